@@ -94,7 +94,7 @@ class DocNamesTest {
   @Test
   void says_in_which_worlds_each_fault_is_available() throws IOException {
     String firstColumns = parts("(?m)^\\| ([^|]*)", Files.readString(DOCS.resolve("faults.md")));
-    Set<String> faults = new TreeSet<>(NamedFaults.types().keySet());
+    Set<String> faults = new TreeSet<>(NamedFaults.typeSummaries().keySet());
 
     found("`([a-z-]+)`", firstColumns).forEach(faults::remove);
     for (String prefix : found("`([a-z-]+)\\.\\.\\.`", firstColumns)) {

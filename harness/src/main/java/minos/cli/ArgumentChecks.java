@@ -13,7 +13,7 @@ public final class ArgumentChecks {
    * @param prefix the start of the error message, such as the option name
    * @throws BadArguments in place of an {@link IllegalArgumentException}
    */
-  public static <T> T parsed(String prefix, Supplier<T> parser) throws BadArguments {
+  public static <T> T parseOrReject(String prefix, Supplier<T> parser) throws BadArguments {
     try {
       return parser.get();
     } catch (IllegalArgumentException e) {

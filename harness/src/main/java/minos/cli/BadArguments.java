@@ -6,8 +6,8 @@ public final class BadArguments extends Exception {
     super(message);
   }
 
-  public static void unless(boolean holds, String message) throws BadArguments {
-    if (!holds) {
+  public static void unless(boolean condition, String message) throws BadArguments {
+    if (!condition) {
       throw new BadArguments(message);
     }
   }

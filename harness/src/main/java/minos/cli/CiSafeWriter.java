@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Keeps text from servers and clients from acting as a CI runner command; runners scan all output
- * for commands. The last character of a command's marker is written as a Unicode escape, like a
- * control character; inside a JSON or EDN string, the value stays the same.
+ * Keeps output from servers and clients from acting as a CI runner command; runners scan all
+ * output. Writes the last character of a command marker as a Unicode escape, which preserves the
+ * value of a JSON or EDN string.
  */
 final class CiSafeWriter extends PrintWriter {
   /** Begins a command of GitHub Actions, at the start of a line or after white space. */
@@ -37,7 +37,7 @@ final class CiSafeWriter extends PrintWriter {
     return target instanceof CiSafeWriter safe ? safe : new CiSafeWriter(target);
   }
 
-  /** Prints a command for GitHub Actions; only the marker at its start stays as it is. */
+  /** Prints a GitHub Actions command; only its leading marker stays unescaped. */
   void printCommand(String command) {
     synchronized (target) {
       target.write(command, 0, LINE_MARKER.length());
@@ -58,15 +58,15 @@ final class CiSafeWriter extends PrintWriter {
   @Override
   public void write(String text, int offset, int length) {
     synchronized (target) {
-      int unwritten = offset;
+      int pendingStart = offset;
       for (int at = offset; at < offset + length; at++) {
         if (appendAndMatch(text.charAt(at))) {
-          target.write(text, unwritten, at - unwritten);
+          target.write(text, pendingStart, at - pendingStart);
           target.write(String.format(Locale.ROOT, "\\u%04x", (int) text.charAt(at)));
-          unwritten = at + 1;
+          pendingStart = at + 1;
         }
       }
-      target.write(text, unwritten, offset + length - unwritten);
+      target.write(text, pendingStart, offset + length - pendingStart);
     }
   }
 

@@ -16,9 +16,8 @@ import minos.run.Workload;
 import minos.run.WorkloadSource;
 
 /**
- * Finds the workloads, systems and commands that are added on the class path. Each kind is loaded
- * on first use: loading all systems takes a tenth of a second, which the check of a small file does
- * not need.
+ * Finds the workloads, systems and commands on the class path. Each kind is loaded lazily: loading
+ * all systems takes 0.1 s, which would slow the check of a small file.
  */
 final class ClassPathExtensions implements InstalledExtensions {
   @Override
@@ -48,7 +47,7 @@ final class ClassPathExtensions implements InstalledExtensions {
   }
 
   /**
-   * Creates an instance of each class that the services files of a class path name.
+   * Instantiates each provider listed in the class path's services files.
    *
    * @throws ServiceConfigurationError with a one-line message if a class is missing or cannot be
    *     created
@@ -65,11 +64,11 @@ final class ClassPathExtensions implements InstalledExtensions {
   private static String explanation(Class<?> service, ClassLoader loader, Error failure) {
     String message = String.valueOf(failure.getMessage()).replace('/', '.');
     String file = "META-INF/services/" + service.getName();
-    List<String> words = Arrays.asList(message.split("[^\\w.$]+"));
+    List<String> tokens = Arrays.asList(message.split("[^\\w.$]+"));
     try {
       for (URL url : Collections.list(loader.getResources(file))) {
-        for (String name : names(url)) {
-          if (words.contains(name)) {
+        for (String name : providerNames(url)) {
+          if (tokens.contains(name)) {
             return "%s on MINOS_CP names the class %s: %s; fix that line or recompile the class"
                 .formatted(url.getPath().replaceFirst("^file:", ""), name, reason(failure));
           }
@@ -81,7 +80,7 @@ final class ClassPathExtensions implements InstalledExtensions {
     return file + " on MINOS_CP cannot be used: " + reason(failure);
   }
 
-  private static List<String> names(URL file) throws IOException {
+  private static List<String> providerNames(URL file) throws IOException {
     try (InputStream in = file.openStream()) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
@@ -105,7 +104,7 @@ final class ClassPathExtensions implements InstalledExtensions {
   }
 
   private static final class Workloads {
-    static final List<Workload> ALL = WorkloadSource.builtInAnd(loadAll(Workload.class));
+    static final List<Workload> ALL = WorkloadSource.withBuiltIns(loadAll(Workload.class));
   }
 
   private static final class Systems {

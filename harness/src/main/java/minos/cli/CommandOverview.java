@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
  * annotations, since picocli needs 0.2 s to load.
  */
 final class CommandOverview {
-  private static final List<String> FOR_STORES =
+  private static final List<String> STORE_COMMANDS =
       List.of(
           "init",
           "try",
@@ -31,10 +31,10 @@ final class CommandOverview {
           "clean",
           "doctor",
           "list");
-  private static final List<String> FOR_HISTORIES = List.of("check", "convert");
+  private static final List<String> HISTORY_COMMANDS = List.of("check", "convert");
 
-  /** Commands that test Minos itself, or teach; the overview only names them. */
-  private static final List<String> MORE =
+  /** Commands for self-tests and teaching; the overview only names them. */
+  private static final List<String> MINOR_COMMANDS =
       List.of("bench", "course", "flaws", "hunt", "self-test", "shell", "generate-completion");
 
   private CommandOverview() {}
@@ -52,10 +52,10 @@ final class CommandOverview {
         .map(CommandOverview::annotation)
         .filter(annotation -> annotation != null && !annotation.hidden())
         .forEach(annotation -> summaries.put(annotation.name(), summary(annotation)));
-    List<String> others = new ArrayList<>(summaries.keySet());
-    others.removeAll(FOR_STORES);
-    others.removeAll(FOR_HISTORIES);
-    others.removeAll(MORE);
+    List<String> extensionNames = new ArrayList<>(summaries.keySet());
+    extensionNames.removeAll(STORE_COMMANDS);
+    extensionNames.removeAll(HISTORY_COMMANDS);
+    extensionNames.removeAll(MINOR_COMMANDS);
     return """
     Test replicated stores: inject faults and check what clients saw.
 
@@ -76,10 +76,12 @@ final class CommandOverview {
     Exit codes: 0 valid, 1 violation, 2 unknown, 254 bad arguments, 255 failed.
     """
         .formatted(
-            lines(FOR_STORES, summaries),
-            lines(FOR_HISTORIES, summaries),
-            others.isEmpty() ? "" : "From extensions:\n" + lines(others, summaries),
-            MORE.stream().filter(summaries::containsKey).collect(Collectors.joining(", ")));
+            lines(STORE_COMMANDS, summaries),
+            lines(HISTORY_COMMANDS, summaries),
+            extensionNames.isEmpty() ? "" : "From extensions:\n" + lines(extensionNames, summaries),
+            MINOR_COMMANDS.stream()
+                .filter(summaries::containsKey)
+                .collect(Collectors.joining(", ")));
   }
 
   /** A user's command with subcommands may arrive as a picocli {@code CommandLine}. */

@@ -8,8 +8,7 @@ import java.util.Map;
 import minos.report.Paint;
 
 /**
- * The output of commands. Nothing that is written to it acts as a command of a CI runner, except
- * for annotations.
+ * The output of commands. CI runner commands are escaped, except for annotations.
  *
  * @param live whether lines can be overwritten, as on a terminal
  * @param colour whether escape codes may be used

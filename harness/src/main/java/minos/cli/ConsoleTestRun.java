@@ -15,7 +15,7 @@ import minos.time.RealTime;
 /**
  * Runs a test, and shows its progress and report on the console.
  *
- * @param repeatCommand returns the command that repeats a run; empty if the command line cannot
+ * @param repeatCommand returns the command that repeats a run, if there is one
  * @param isVerbose whether the report has all details
  */
 public record ConsoleTestRun(
@@ -38,9 +38,9 @@ public record ConsoleTestRun(
   public FinishedRun executeWithoutReport(RunRequest request)
       throws FileAccessException, ClusterFailed {
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
-    status.expect(request.test());
+    status.setPlannedTime(request.test());
     RunExecution run = new RunExecution(request, status);
-    onInterrupt(
+    handleCtrlC(
         status, "the history recorded so far will be checked", run::stop, run::removeCluster);
     try {
       return run.execute();
@@ -62,8 +62,8 @@ public record ConsoleTestRun(
    *
    * @param stopMessage a message that explains what the first Ctrl-C does
    */
-  public static void onInterrupt(
-      StatusLine status, String stopMessage, Runnable stop, Runnable abandon) {
+  public static void handleCtrlC(
+      StatusLine status, String stopMessage, Runnable stop, Runnable abort) {
     InterruptHandlers.installStopThenAbort(
         () -> {
           status.warning("stopping: " + stopMessage + " (Ctrl-C again to abort)");
@@ -73,7 +73,7 @@ public record ConsoleTestRun(
           status.warning(
               "aborting: removing the cluster (Ctrl-C again to exit at once; the next run "
                   + "removes it then)");
-          abandon.run();
+          abort.run();
         });
   }
 }

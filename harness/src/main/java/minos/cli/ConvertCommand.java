@@ -152,7 +152,7 @@ final class ConvertCommand implements Callable<Integer> {
 
   private LoadedHistory load() throws BadArguments, FileAccessException {
     Path path = Path.of(in);
-    Path file = Files.isDirectory(path) ? history(path) : path;
+    Path file = Files.isDirectory(path) ? historyFile(path) : path;
     HistoryLoader loader = new HistoryLoader(lenient, fields.names());
     if (in.equals(STDIO_ARGUMENT)) {
       return loader.loadStandardInput();
@@ -162,11 +162,11 @@ final class ConvertCommand implements Callable<Integer> {
   }
 
   /** Returns the history file in the folder of a Minos or Jepsen run. */
-  private static Path history(Path folder) {
-    Path minosHistory = new RunFolder(folder).history();
+  private static Path historyFile(Path folder) {
+    Path minosHistory = new RunFolder(folder).historyFile();
     return Files.exists(minosHistory)
         ? minosHistory
-        : JepsenRunFolder.history(folder).orElse(minosHistory);
+        : JepsenRunFolder.historyFile(folder).orElse(minosHistory);
   }
 
   private List<String> writeToStdout(LoadedHistory loaded, HistoryPrinter printer)
@@ -200,8 +200,8 @@ final class ConvertCommand implements Callable<Integer> {
       throws IOException, NotRepresentableException {
     try (OutputStream file = Files.newOutputStream(tempFile);
         OutputStream bytes = out.endsWith(".gz") ? new GZIPOutputStream(file) : file;
-        Writer text = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
-      return printer.print(loaded.columns(), text);
+        Writer writer = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
+      return printer.print(loaded.columns(), writer);
     }
   }
 }

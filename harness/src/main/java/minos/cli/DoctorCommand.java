@@ -52,7 +52,7 @@ final class DoctorCommand implements Callable<Integer> {
       names = "--only",
       paramLabel = "containers|knossos",
       description = "What --fix installs (default: both).")
-  private @Nullable Component only;
+  private @Nullable Component onlyComponent;
 
   @Option(
       names = "--knossos-repository",
@@ -78,18 +78,21 @@ final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, IOException {
     if (hosts.values().has(RunOptions.HOSTS)) {
-      return new HostsCheck(console, TABLE).run(HostsOption.all(hosts.values()), fix)
+      return new HostsCheck(console, TABLE).run(HostsOption.validated(hosts.values()), fix)
           ? ExitCode.VALID
           : ExitCode.UNKNOWN;
     }
 
-    if (fix && only != Component.CONTAINERS && !ensureKnossos() && only == Component.KNOSSOS) {
+    if (fix
+        && onlyComponent != Component.CONTAINERS
+        && !ensureKnossos()
+        && onlyComponent == Component.KNOSSOS) {
       return ExitCode.FAILED;
     }
-    if (fix && only != Component.KNOSSOS && !installDocker()) {
+    if (fix && onlyComponent != Component.KNOSSOS && !installDocker()) {
       return ExitCode.FAILED;
     }
-    boolean usable = new Doctor(this::print, this::cleanUpKilledRuns).examine();
+    boolean usable = new Doctor(this::print, this::cleanUpKilledRuns).checkAll();
     print(knossosFinding());
     console.say(
         usable
@@ -125,14 +128,14 @@ final class DoctorCommand implements Callable<Integer> {
   }
 
   private static DoctorFinding knossosFinding() {
-    String what = "Knossos";
+    String subject = "Knossos";
     return KnossosInstaller.inCache(System.getenv())
         .classPath()
-        .map(path -> new DoctorFinding(DoctorFinding.Status.OK, what, path, ""))
+        .map(path -> new DoctorFinding(DoctorFinding.Status.OK, subject, path, ""))
         .orElseGet(() ->
             new DoctorFinding(
                 DoctorFinding.Status.MISSING,
-                what,
+                subject,
                 "not fetched",
                 "only needed for --checker knossos and both; "
                     + MinosCommandName.get()
@@ -159,6 +162,6 @@ final class DoctorCommand implements Callable<Integer> {
 
   private void print(DoctorFinding finding) {
     String remedy = finding.remedy().isEmpty() ? "" : "  -> " + finding.remedy();
-    console.say(TABLE.line(finding.status().label(), finding.what(), finding.detail() + remedy));
+    console.say(TABLE.line(finding.status().label(), finding.subject(), finding.detail() + remedy));
   }
 }

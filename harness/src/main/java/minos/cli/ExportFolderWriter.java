@@ -58,17 +58,17 @@ final class ExportFolderWriter {
     if (tool == ExportTarget.KNOSSOS) {
       return KnossosFolderWriter.write(columns, folder);
     }
-    JepsenFolderWriter.write(columns, results(source), folder);
+    JepsenFolderWriter.write(columns, resultsEdn(source), folder);
     return List.of();
   }
 
   /** The verdict that Jepsen or Minos stored with the history, as {@code results.edn}. */
-  private static String results(Path source) throws IOException, FileAccessException {
+  private static String resultsEdn(Path source) throws IOException, FileAccessException {
     Path jepsenResults = source.resolve("results.edn");
     if (Files.isRegularFile(jepsenResults)) {
       return Files.readString(jepsenResults);
     }
-    Validity validity = VerdictJson.validity(new RunFolder(source)).orElse(Validity.UNKNOWN);
+    Validity validity = VerdictJson.readValidity(new RunFolder(source)).orElse(Validity.UNKNOWN);
     return "{:valid? "
         + switch (validity) {
           case VALID -> "true";

@@ -40,8 +40,8 @@ public interface InstalledExtensions {
     return new ClassPathExtensions();
   }
 
-  /** The workloads on the class path, and a system that need not be on it. */
-  static InstalledExtensions withOnly(SystemUnderTest system) {
+  /** The workloads on the class path, and only the given system. */
+  static InstalledExtensions withOnlySystem(SystemUnderTest system) {
     return new InstalledExtensions() {
       @Override
       public List<Workload> workloads() {
@@ -61,18 +61,18 @@ public interface InstalledExtensions {
   }
 
   default Workload workload(String name) throws BadArguments {
-    return workloadIn(workloads(), name);
+    return findWorkload(workloads(), name);
   }
 
   /** The installed workloads, plus the workloads that the system defines. */
   default List<Workload> workloads(SystemUnderTest system) {
     return system instanceof WorkloadSource source
-        ? Stream.concat(workloads().stream(), source.ownWorkloads().stream()).toList()
+        ? Stream.concat(workloads().stream(), source.providedWorkloads().stream()).toList()
         : workloads();
   }
 
   default Workload workload(String name, SystemUnderTest system) throws BadArguments {
-    return workloadIn(workloads(system), name);
+    return findWorkload(workloads(system), name);
   }
 
   /**
@@ -95,7 +95,7 @@ public interface InstalledExtensions {
   /** See {@link SystemUnderTest#choosing}. */
   static SystemUnderTest applyChoices(SystemUnderTest system, StoreChoices choices)
       throws BadArguments {
-    return ArgumentChecks.parsed("", () -> system.choosing(choices));
+    return ArgumentChecks.parseOrReject("", () -> system.choosing(choices));
   }
 
   default SystemUnderTest system(String name) throws BadArguments {
@@ -107,7 +107,7 @@ public interface InstalledExtensions {
     // Checked last, since listing the versioned systems parses all their descriptions.
     for (VersionedSystems stores : versionedSystems()) {
       Optional<SystemUnderTest> found =
-          ArgumentChecks.parsed("--system " + name + ": ", () -> stores.find(name));
+          ArgumentChecks.parseOrReject("--system " + name + ": ", () -> stores.find(name));
       if (found.isPresent()) {
         return found.get();
       }
@@ -128,18 +128,18 @@ public interface InstalledExtensions {
   /** The named system with the user's own program, if any. */
   default SystemUnderTest system(String name, List<String> program) throws BadArguments {
     SystemUnderTest system = system(name);
-    return ArgumentChecks.parsed("", () -> system.bringing(program));
+    return ArgumentChecks.parseOrReject("", () -> system.bringing(program));
   }
 
   /** Rejects flaws that the system does not have; the message lists the known flaws. */
-  static void requireFlaws(List<String> flaws, SystemUnderTest tested) throws BadArguments {
+  static void requireFlaws(List<String> flaws, SystemUnderTest system) throws BadArguments {
     for (String flaw : flaws) {
       BadArguments.unless(
-          tested.flaws().containsKey(flaw),
+          system.flaws().containsKey(flaw),
           ClosestMatch.unknownMessage(
-              "flaw of " + tested.name(),
+              "flaw of " + system.name(),
               flaw,
-              tested.flaws().keySet().stream().sorted().toList()));
+              system.flaws().keySet().stream().sorted().toList()));
     }
   }
 
@@ -163,7 +163,7 @@ public interface InstalledExtensions {
     return all;
   }
 
-  private static Workload workloadIn(List<Workload> all, String name) throws BadArguments {
+  private static Workload findWorkload(List<Workload> all, String name) throws BadArguments {
     return all.stream()
         .filter(it -> it.name().equals(name))
         .findFirst()

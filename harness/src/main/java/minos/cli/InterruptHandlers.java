@@ -19,7 +19,7 @@ public final class InterruptHandlers {
    * Calls the first handler on the first signal, the second on the second, and so on, each on its
    * own thread. Does nothing if Minos is embedded in another program.
    */
-  static void handle(Runnable... handlers) {
+  static void install(Runnable... handlers) {
     if (!StandaloneProcess.isStandalone()) {
       return;
     }
@@ -31,10 +31,10 @@ public final class InterruptHandlers {
             handlers[number].run();
           }
         };
-    SIGNALS.forEach(name -> handle(name, onSignal));
+    SIGNALS.forEach(name -> install(name, onSignal));
   }
 
-  private static void handle(String name, Runnable onSignal) {
+  private static void install(String name, Runnable onSignal) {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
       Class<?> handler = Class.forName("sun.misc.SignalHandler");
@@ -62,7 +62,7 @@ public final class InterruptHandlers {
 
   /** The first signal stops the work, the second aborts it and exits, the third halts. */
   static void installStopThenAbort(Runnable stop, Runnable abort) {
-    handle(
+    install(
         stop,
         () -> {
           abort.run();

@@ -53,7 +53,7 @@ final class ListCommand implements Callable<Integer> {
 
   private static final int OVERVIEW_COLUMNS = 80;
 
-  /** How many characters the names of one topic may have in the overview: about two lines. */
+  /** The maximum length of a topic's name list in the overview: about two lines. */
   private static final int NAMES_LENGTH_MAX = 100;
 
   private final Console console;
@@ -88,8 +88,8 @@ final class ListCommand implements Callable<Integer> {
             ? null
             : extensions.system(DESCRIBED_STORE_SYSTEM, ResolvedRun.splitCommand(program));
     if (topic != null) {
-      for (String each : topics(topic)) {
-        printTopic(each, store);
+      for (String topicName : topics(topic)) {
+        printTopic(topicName, store);
       }
     } else if (store != null) {
       printTopic("workloads", store);
@@ -113,11 +113,11 @@ final class ListCommand implements Callable<Integer> {
 
   /** Prints one screen with the first few names of each topic. */
   private void printOverview() {
-    for (String each : TOPICS) {
+    for (String topicName : TOPICS) {
       List<String> names = new ArrayList<>();
-      tables(each, null).forEach(table -> names.addAll(table.entries().keySet()));
+      tables(topicName, null).forEach(table -> names.addAll(table.entries().keySet()));
       if (!names.isEmpty()) {
-        String prefix = "%-13s".formatted(each);
+        String prefix = "%-13s".formatted(topicName);
         WordWrap.hanging(prefix, abridged(names), OVERVIEW_COLUMNS).forEach(console::say);
       }
     }
@@ -160,7 +160,7 @@ final class ListCommand implements Callable<Integer> {
       case "consistency" ->
           table(
               "consistency models (check --consistency)", InstalledExtensions.consistencyModels());
-      case "checks" -> table("aggregate checks (check --checks)", AggregateChecks.all());
+      case "checks" -> table("aggregate checks (check --checks)", AggregateChecks.summaries());
       default -> throw new IllegalArgumentException("unknown topic " + name);
     };
   }
@@ -219,19 +219,20 @@ final class ListCommand implements Callable<Integer> {
     return List.of(
         new TopicTable(
             "faults (--faults; all stands for a random one of each family, none for no faults)",
-            NamedFaults.types()),
+            NamedFaults.typeSummaries()),
         new TopicTable(
-            "shapes of partitions between nodes (default: a random one)", NamedFaults.shapes()),
+            "shapes of partitions between nodes (default: a random one)",
+            NamedFaults.shapeSummaries()),
         new TopicTable(
             "targets of other faults, with kill as an example (default: random ones)",
-            NamedFaults.targets()));
+            NamedFaults.targetSummaries()));
   }
 
   private static Map<String, String> schedules() {
     Map<String, String> schedules = new LinkedHashMap<>();
     // The overview shows only the first names.
     Stream.of(SchedulePattern.TURNS, SchedulePattern.DENSE, SchedulePattern.KNOWN_SEQUENCES)
-        .forEach(usual -> schedules.put(usual.label(), usual.summary()));
+        .forEach(common -> schedules.put(common.label(), common.summary()));
     for (SchedulePattern schedule : SchedulePattern.values()) {
       schedules.put(schedule.label(), schedule.summary());
     }
@@ -251,8 +252,7 @@ final class ListCommand implements Callable<Integer> {
     for (World world : World.values()) {
       Map<String, String> missingCapabilities = new TreeMap<>();
       Map<String, String> injectionMethods = new TreeMap<>();
-      // Listing contacts no other machine, and shows a remote world only if it is the store's only
-      // world.
+      // Listing contacts no other machine; a remote world is shown only if the store has no other.
       boolean isShown =
           world.isRemote()
               ? system.worlds().equals(Set.of(world))
@@ -263,7 +263,7 @@ final class ListCommand implements Callable<Integer> {
             .forEach((capability, why) -> missingCapabilities.put(capability.label(), why));
         system
             .means(world)
-            .forEach((capability, how) -> injectionMethods.put(capability.label(), how));
+            .forEach((capability, method) -> injectionMethods.put(capability.label(), method));
       }
       print(
           "faults unavailable for " + system.name() + " in " + world.label(), missingCapabilities);

@@ -68,7 +68,7 @@ public final class Main {
     StandardOutput output = StandardOutput.install();
     Console console = Console.standard(System.getenv());
     try {
-      return output.exitCode(execute(console, InstalledExtensions.installed(), args), console);
+      return output.finalExitCode(execute(console, InstalledExtensions.installed(), args), console);
     } catch (LinkageError e) {
       return reportFailure(console, e);
     }
@@ -79,7 +79,7 @@ public final class Main {
    * all jars for a logger, which takes 50 ms.
    */
   static void exit(int code) {
-    ProcessGroups.endAll();
+    ProcessGroups.killAll();
     boolean isLastUserThread =
         Thread.getAllStackTraces().keySet().stream()
             .allMatch(thread -> thread.isDaemon() || thread.equals(Thread.currentThread()));
@@ -90,16 +90,16 @@ public final class Main {
 
   /** Runs one command, and returns its {@link ExitCode}. */
   static int execute(Console console, InstalledExtensions extensions, String... args) {
-    return reportingErrors(console, List.of(args), () -> executeWith(console, extensions, args));
+    return reportingErrors(console, List.of(args), () -> dispatch(console, extensions, args));
   }
 
   /** Runs a command that the caller has created, with these options. */
   public static int execute(Console console, Object command, List<String> options) {
-    CommandLine line = new CommandLine(new Minos()).addSubcommand(command);
-    List<String> args = new ArrayList<>(line.getSubcommands().keySet());
+    CommandLine cli = new CommandLine(new Minos()).addSubcommand(command);
+    List<String> args = new ArrayList<>(cli.getSubcommands().keySet());
     args.addAll(options);
     return reportingErrors(
-        console, args, () -> configure(line, console).execute(args.toArray(String[]::new)));
+        console, args, () -> configure(cli, console).execute(args.toArray(String[]::new)));
   }
 
   private static int reportingErrors(Console console, List<String> args, IntSupplier command) {
@@ -117,7 +117,7 @@ public final class Main {
     }
   }
 
-  private static int executeWith(Console console, InstalledExtensions extensions, String... args) {
+  private static int dispatch(Console console, InstalledExtensions extensions, String... args) {
     // The next three cases bypass picocli, which takes longer to load than they take to run.
     if (args.length == 1 && List.of("--version", "-V").contains(args[0])) {
       List.of(new VersionText().getVersion()).forEach(console::say);
@@ -143,9 +143,9 @@ public final class Main {
     if (commandFactory == null) {
       return commandLine(console, extensions).execute(args);
     }
-    CommandLine line = new CommandLine(new Minos());
-    line.addSubcommand(commandFactory.get());
-    return configure(line, console).execute(args);
+    CommandLine cli = new CommandLine(new Minos());
+    cli.addSubcommand(commandFactory.get());
+    return configure(cli, console).execute(args);
   }
 
   private static String overview(Console console, InstalledExtensions extensions) {
@@ -158,22 +158,22 @@ public final class Main {
             commands(console, extensions).values().stream().map(Supplier::get), extensionCommands));
   }
 
-  /** Creates all commands: those of the harness, and the {@link Subcommand}s of other modules. */
+  /** Creates all commands: the harness's, and other modules' {@link Subcommand}s. */
   static CommandLine commandLine(Console console, InstalledExtensions extensions) {
-    CommandLine line = new CommandLine(new Minos());
-    line.getCommandSpec()
+    CommandLine cli = new CommandLine(new Minos());
+    cli.getCommandSpec()
         .usageMessage()
         .sectionKeys(List.of("all"))
         .sectionMap(Map.of("all", help -> overview(console, extensions)));
-    commands(console, extensions).values().forEach(command -> line.addSubcommand(command.get()));
-    line.addSubcommand(new AutoComplete.GenerateCompletion());
-    addSubcommands(line, console, extensions);
-    return configure(line, console);
+    commands(console, extensions).values().forEach(command -> cli.addSubcommand(command.get()));
+    cli.addSubcommand(new AutoComplete.GenerateCompletion());
+    addSubcommands(cli, console, extensions);
+    return configure(cli, console);
   }
 
   /**
-   * The harness's commands by name, created on demand: picocli needs some 10 ms for each, and the
-   * check of a small file should not wait for all.
+   * The harness's commands by name, created lazily: picocli needs about 10 ms for each, which would
+   * slow the check of a small file.
    */
   private static Map<String, Supplier<Object>> commands(
       Console console, InstalledExtensions extensions) {
@@ -196,53 +196,50 @@ public final class Main {
     return commands;
   }
 
-  private static CommandLine configure(CommandLine line, Console console) {
-    line.setOut(console.out());
-    line.setErr(console.err());
-    line.setColorScheme(CommandLine.Help.defaultColorScheme(console.colour() ? Ansi.ON : Ansi.OFF));
-    line.setUsageHelpAutoWidth(false);
-    configureHelp(line);
-    line.setExitCodeExceptionMapper(any -> ExitCode.FAILED);
-    line.setParameterExceptionHandler(
+  private static CommandLine configure(CommandLine cli, Console console) {
+    cli.setOut(console.out());
+    cli.setErr(console.err());
+    cli.setColorScheme(CommandLine.Help.defaultColorScheme(console.colour() ? Ansi.ON : Ansi.OFF));
+    cli.setUsageHelpAutoWidth(false);
+    configureHelp(cli);
+    cli.setExitCodeExceptionMapper(any -> ExitCode.FAILED);
+    cli.setParameterExceptionHandler(
         (error, arguments) -> reportBadArguments(console, error, arguments));
-    line.setExecutionExceptionHandler((cause, command, result) -> {
+    cli.setExecutionExceptionHandler((cause, command, result) -> {
       reportNoVerdict(console, result.originalArgs(), oneLine(cause));
       return reportFailure(console, cause);
     });
-    return OptionConverters.register(line);
+    return OptionConverters.register(cli);
   }
 
   /** Sets what the help texts of all commands have in common. */
-  private static void configureHelp(CommandLine line) {
-    UsageMessageSpec usage = line.getCommandSpec().usageMessage();
+  private static void configureHelp(CommandLine cli) {
+    UsageMessageSpec usage = cli.getCommandSpec().usageMessage();
     usage.sortOptions(false);
     usage.synopsisHeading("%nUsage: ");
-    OptionSections.applyTo(line.getCommandSpec());
+    OptionSections.applyTo(cli.getCommandSpec());
     if (usage.exitCodeListHeading().isEmpty() && !usage.exitCodeList().isEmpty()) {
       usage.exitCodeListHeading("%nExit codes:%n");
     }
     if (usage.footerHeading().isEmpty() && usage.footer().length > 0) {
       usage.footerHeading("%nExamples:%n");
     }
-    line.getSubcommands().values().forEach(Main::configureHelp);
+    cli.getSubcommands().values().forEach(Main::configureHelp);
   }
 
   private static void addSubcommands(
-      CommandLine line, Console console, InstalledExtensions extensions) {
+      CommandLine cli, Console console, InstalledExtensions extensions) {
     // A jar that adds a benchmark may come before the jar with its parent command.
     List<Subcommand> parentsFirst = new ArrayList<>(extensions.subcommands());
     parentsFirst.sort(Comparator.comparing(it -> !it.parent().isEmpty()));
-    for (Subcommand contribution : parentsFirst) {
-      String name = contribution.parent();
-      CommandLine parent = name.isEmpty() ? line : line.getSubcommands().get(name);
+    for (Subcommand subcommand : parentsFirst) {
+      String name = subcommand.parent();
+      CommandLine parent = name.isEmpty() ? cli : cli.getSubcommands().get(name);
       if (parent == null) {
         throw new IllegalStateException(
-            contribution.getClass().getName()
-                + ": its parent command '"
-                + name
-                + "' does not exist");
+            subcommand.getClass().getName() + ": its parent command '" + name + "' does not exist");
       }
-      parent.addSubcommand(contribution.command(console));
+      parent.addSubcommand(subcommand.command(console));
     }
   }
 
@@ -260,10 +257,10 @@ public final class Main {
 
   private static String suggestion(UnmatchedArgumentException unmatched) {
     var commandSpec = unmatched.getCommandLine().getCommandSpec();
-    String word = unmatched.getUnmatched().getFirst();
+    String argument = unmatched.getUnmatched().getFirst();
     return ClosestMatch.of(
-            word,
-            word.startsWith("-")
+            argument,
+            argument.startsWith("-")
                 ? commandSpec.optionsMap().keySet()
                 : commandSpec.subcommands().keySet())
         .map(match -> "; did you mean " + match + "?")

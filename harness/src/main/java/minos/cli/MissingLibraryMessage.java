@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public final class MissingLibraryMessage {
   /** What needs each library, by the prefix of its class names. */
-  private static final Map<String, String> USES =
+  private static final Map<String, String> HINT_BY_PREFIX =
       Map.of(
           "org/testcontainers/", "containers need Testcontainers",
           "com/github/dockerjava/", "containers need Testcontainers",
@@ -22,10 +22,10 @@ public final class MissingLibraryMessage {
   public static Optional<String> explain(NoClassDefFoundError missing) {
     String name =
         String.valueOf(missing.getMessage()).replaceFirst("^Could not initialize class ", "");
-    return USES.entrySet().stream()
-        .filter(use -> name.replace('.', '/').startsWith(use.getKey()))
-        .map(use ->
-            use.getValue()
+    return HINT_BY_PREFIX.entrySet().stream()
+        .filter(entry -> name.replace('.', '/').startsWith(entry.getKey()))
+        .map(entry ->
+            entry.getValue()
                 + ", which is not on the class path; add the dependency minos:minos-harness, which"
                 + " includes it")
         .findFirst();

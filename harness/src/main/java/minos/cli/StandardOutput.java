@@ -27,8 +27,8 @@ final class StandardOutput extends FilterOutputStream {
   }
 
   @Override
-  public void write(int single) throws IOException {
-    write(new byte[] {(byte) single}, 0, 1);
+  public void write(int value) throws IOException {
+    write(new byte[] {(byte) value}, 0, 1);
   }
 
   @Override
@@ -45,7 +45,7 @@ final class StandardOutput extends FilterOutputStream {
    * Reports lost output, and adjusts the command's exit code. A violation outranks lost output, and
    * a broken pipe, as in {@code minos list | head}, is not a failure.
    */
-  int exitCode(int code, Console console) {
+  int finalExitCode(int code, Console console) {
     Optional<String> why =
         failure
             .map(e -> String.valueOf(e.getMessage()))

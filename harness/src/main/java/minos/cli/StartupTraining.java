@@ -4,12 +4,12 @@ import java.util.List;
 import minos.check.search.ParallelLoop;
 
 /**
- * Runs each command that should start fast once, so that the JVM can archive the classes that they
- * load. The launcher runs this class when the archive is missing.
+ * Runs each startup-critical command once, so that the JVM can archive the loaded classes (CDS).
+ * The launcher runs this class when the archive is missing.
  */
 public final class StartupTraining {
   /** A model program that accepts every call. */
-  private static final String MODEL =
+  private static final String MODEL_PROGRAM =
       "sh -c 'while read -r _; do echo \"$0\"; done' '{\"state\": [0]}'";
 
   private StartupTraining() {}
@@ -28,10 +28,12 @@ public final class StartupTraining {
       Main.execute(console, extensions, "check", history);
     }
 
-    ParallelLoop.each(2, 2, key -> {}); // loads the classes that a history with several keys needs
+    ParallelLoop.forEachIndex(
+        2, 2, key -> {}); // loads the classes that a history with several keys needs
     if (!args[0].equals("check")) {
       Main.execute(console, extensions, "check", "--json", args[1]);
-      Main.execute(console, extensions, "check", args[args.length - 1], "--model-program", MODEL);
+      Main.execute(
+          console, extensions, "check", args[args.length - 1], "--model-program", MODEL_PROGRAM);
       Main.execute(console, extensions, "--version");
       Main.execute(console, extensions, "--help");
       Main.execute(
@@ -39,6 +41,6 @@ public final class StartupTraining {
     }
     // This must come last, or the run above would write a summary into a user's GitHub job.
     StandaloneProcess.markStandalone();
-    Main.exit(output.exitCode(0, console));
+    Main.exit(output.finalExitCode(0, console));
   }
 }

@@ -40,40 +40,38 @@ public final class StatusLine implements RunListener {
     this.shownAt = startNanos;
   }
 
-  /** Makes the line say how much of a test is left. */
-  public void expect(Test test) {
+  /** Sets the planned duration, to show the test's progress. */
+  public void setPlannedTime(Test test) {
     plannedTime = Optional.of(test.time());
   }
 
   @Override
-  public void phase(String message) {
-    if (!isQuiet() && (console.live() || isDue())) {
+  public void onPhase(String message) {
+    if (!isTooEarly() && (console.live() || isDue())) {
       show(message + " ...");
     }
   }
 
-  /**
-   * A terminal shows each new step at once; a log gets the first, and then those that take long.
-   */
+  /** A terminal shows each new step at once; a log shows only the first step and slow steps. */
   @Override
-  public synchronized void at(String next, String share) {
-    if (step.isEmpty() || (console.live() && !next.equals(step)) || isDue()) {
-      step = next;
-      show(next + (share.isEmpty() ? "" : " (" + share + ")") + " ...");
+  public synchronized void at(String newStep, String progress) {
+    if (step.isEmpty() || (console.live() && !newStep.equals(step)) || isDue()) {
+      step = newStep;
+      show(newStep + (progress.isEmpty() ? "" : " (" + progress + ")") + " ...");
     }
   }
 
   @Override
-  public void checkProgress(Progress progress) {
+  public void onCheckProgress(Progress progress) {
     checkProgress = progress;
   }
 
   @Override
-  public void status(RunStatus status) {
-    if (isQuiet() || !isDue()) {
+  public void onStatus(RunStatus status) {
+    if (isTooEarly() || !isDue()) {
       return;
     }
-    show(text(status, checkProgress, plannedTime));
+    show(format(status, checkProgress, plannedTime));
   }
 
   private boolean isDue() {
@@ -112,7 +110,7 @@ public final class StatusLine implements RunListener {
     }
   }
 
-  static String text(RunStatus status, Progress checkProgress, Optional<Duration> plannedTime) {
+  static String format(RunStatus status, Progress checkProgress, Optional<Duration> plannedTime) {
     Duration elapsed = Duration.ofSeconds(status.nanos() / 1_000_000_000);
     return Durations.label(elapsed)
         + switch (status.phase()) {
@@ -145,10 +143,10 @@ public final class StatusLine implements RunListener {
         status.endedLastSecond(),
         faults,
         leader,
-        text(checkProgress));
+        format(checkProgress));
   }
 
-  private static String text(Progress checkProgress) {
+  private static String format(Progress checkProgress) {
     if (checkProgress.events() == 0) {
       return "";
     }
@@ -160,7 +158,7 @@ public final class StatusLine implements RunListener {
             100 * checkProgress.checkedEvents() / checkProgress.events());
   }
 
-  private boolean isQuiet() {
+  private boolean isTooEarly() {
     return clock.getAsLong() - startNanos < INITIAL_SILENCE_NANOS;
   }
 

@@ -18,9 +18,9 @@ public final class Recording {
   private final RealTime clock = new RealTime();
   private final List<Op> ops = new ArrayList<>();
   private final ThreadLocal<@Nullable Integer> process = new ThreadLocal<>();
-  private int processes;
+  private int nextProcess;
 
-  /** An open call. */
+  /** A call in flight. */
   private record OpenCall(int process, String f, @Nullable Object key) {}
 
   /**
@@ -85,7 +85,7 @@ public final class Recording {
   private synchronized OpenCall begin(String f, @Nullable Object key, @Nullable Object argument) {
     Integer processId = process.get();
     if (processId == null) {
-      processId = processes++;
+      processId = nextProcess++;
       process.set(processId);
     }
     add(processId, Op.Type.INVOKE, f, key, argument);

@@ -73,7 +73,7 @@ record StoreRun(LinearizabilityTest annotation, long seed)
       run(
           annotation.store().isEmpty()
               ? InstalledExtensions.installed()
-              : InstalledExtensions.withOnly(store(annotation.store(), test)));
+              : InstalledExtensions.withOnlySystem(createStore(annotation.store(), test)));
     } catch (NoClassDefFoundError e) {
       // minos-junit leaves out the libraries that only stores need.
       throw new AssertionError(
@@ -91,20 +91,20 @@ record StoreRun(LinearizabilityTest annotation, long seed)
     options.addAll(List.of(annotation.options()));
     StringBuilder reports = new StringBuilder();
     // An IDE shows the URI of a report as a link.
-    Consumer<Path> link =
+    Consumer<Path> addLink =
         folder -> reports.append("  report  " + folder.resolve("report.html").toUri() + "\n");
     // The command line cannot refer to a store that a test method creates.
     boolean isRepeatable = annotation.store().isEmpty();
     // The output is also printed as it comes, since a run may take minutes.
-    StringWriter text = new EchoedText();
-    PrintWriter writer = new PrintWriter(text);
+    StringWriter output = new EchoedText();
+    PrintWriter writer = new PrintWriter(output);
     Console console = new Console(writer, writer, false, false, Minos.COLUMNS);
-    RunCommand command = new RunCommand(console, extensions, description, isRepeatable, link);
+    RunCommand command = new RunCommand(console, extensions, description, isRepeatable, addLink);
     int exitCode = Main.execute(console, command, options);
     writer.flush();
     if (exitCode != ExitCode.VALID) {
-      String repetition = "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
-      throw new AssertionError(text + (isRepeatable ? "" : repetition) + reports);
+      String repeatHint = "  junit   seed = %d, runs = 1 repeats this run\n".formatted(seed);
+      throw new AssertionError(output + (isRepeatable ? "" : repeatHint) + reports);
     }
   }
 
@@ -113,20 +113,20 @@ record StoreRun(LinearizabilityTest annotation, long seed)
     String system = system(extensions);
     RunDescription run =
         RunDescription.EMPTY.with(RunOptions.SYSTEM, system).with(RunOptions.SEED, seed);
-    run = with(run, RunOptions.PROGRAM, annotation.program());
-    run = with(run, RunOptions.WORKLOAD, workload().orElse(""));
-    run = with(run, RunOptions.FAULTS, faults().orElse(""));
-    run = with(run, RunOptions.TIME, annotation.time());
-    run = with(run, RunOptions.RECOVERY, annotation.recovery());
+    run = withIfSet(run, RunOptions.PROGRAM, annotation.program());
+    run = withIfSet(run, RunOptions.WORKLOAD, workload().orElse(""));
+    run = withIfSet(run, RunOptions.FAULTS, faults().orElse(""));
+    run = withIfSet(run, RunOptions.TIME, annotation.time());
+    run = withIfSet(run, RunOptions.RECOVERY, annotation.recovery());
     if (!annotation.in().equals(DEFAULT_WORLD) || canBeSimulated(system, extensions)) {
-      run = with(run, RunOptions.IN, annotation.in());
+      run = withIfSet(run, RunOptions.IN, annotation.in());
     }
     return annotation.nodes() == 0
         ? run
         : run.with(RunOptions.NODES, Map.of("", annotation.nodes()));
   }
 
-  private static RunDescription with(RunDescription run, RunOption<?> option, String text) {
+  private static RunDescription withIfSet(RunDescription run, RunOption<?> option, String text) {
     try {
       return text.isEmpty() ? run : run.withParsed(option, text);
     } catch (IllegalArgumentException e) {
@@ -157,7 +157,7 @@ record StoreRun(LinearizabilityTest annotation, long seed)
 
   private Optional<String> faults() {
     boolean isScripted =
-        Stream.of(annotation.options()).anyMatch(word -> word.startsWith("--fault-script"));
+        Stream.of(annotation.options()).anyMatch(argument -> argument.startsWith("--fault-script"));
     return effectiveValue(annotation.faults(), DEFAULT_FAULTS)
         .filter(names -> !isScripted || !names.equals(DEFAULT_FAULTS));
   }
@@ -174,18 +174,19 @@ record StoreRun(LinearizabilityTest annotation, long seed)
    * @param test the instance of the test class; a nested test may also use a static method of an
    *     enclosing class
    */
-  private static SystemUnderTest store(String method, Object test) {
-    Optional<Method> found = Optional.empty();
+  private static SystemUnderTest createStore(String method, Object test) {
+    Optional<Method> factory = Optional.empty();
     for (Class<?> type = test.getClass();
-        type != null && found.isEmpty();
+        type != null && factory.isEmpty();
         type = type.getEnclosingClass()) {
-      found =
+      factory =
           ReflectionSupport.findMethod(type, method)
               .filter(
                   it -> it.getDeclaringClass().isInstance(test) || ModifierSupport.isStatic(it));
     }
-    if (found.isEmpty()
-        || !(ReflectionSupport.invokeMethod(found.get(), test) instanceof SystemUnderTest store)) {
+    if (factory.isEmpty()
+        || !(ReflectionSupport.invokeMethod(factory.get(), test)
+            instanceof SystemUnderTest store)) {
       throw new ExtensionConfigurationException(
           "store = \"%1$s\": %2$s has no method %1$s() that returns a store; add one that returns a ContainerStore or a SimulatedStore"
               .formatted(method, test.getClass().getSimpleName()));

@@ -72,11 +72,11 @@ public record FaultPeriod(
     fault.exposure().unobservedReason().ifPresent(why -> evidence.addFirst("not observed: " + why));
     return new FaultPeriod(
         fault.label(),
-        (fault.label() + " " + target(fault)).strip(),
+        (fault.label() + " " + formatTarget(fault)).strip(),
         fault.requestedNanos(),
         Objects.requireNonNullElse(fault.appliedNanos(), fault.requestedNanos()),
         Objects.requireNonNullElse(fault.healedNanos(), Math.max(end, fault.requestedNanos())),
-        new Proof(!fault.hitNobody(), fault.proven(), fault.healed(), evidence),
+        new Proof(!fault.hitNoNode(), fault.proven(), fault.healed(), evidence),
         fault.exposure());
   }
 
@@ -136,12 +136,12 @@ public record FaultPeriod(
    * Describes the fault's target, such as {@code n5 73 ms}, unless the fault's name already
    * includes it.
    */
-  private static String target(FaultRecord fault) {
+  private static String formatTarget(FaultRecord fault) {
     String unit = fault.fault().type().packetFault().map(Trouble::unit).orElse("");
     return switch (fault.value()) {
       case null -> "";
       case FaultValue.Nodes(List<String> names) ->
-          fault.fault().scope() instanceof ExplicitTargetNodes(List<String> named)
+          fault.fault().target() instanceof ExplicitTargetNodes(List<String> named)
                   && Set.copyOf(names).equals(Set.copyOf(named))
               ? ""
               : String.join(" ", names);
@@ -150,7 +150,7 @@ public record FaultPeriod(
       case FaultValue.Changes(Map<String, NodeChange> changes) ->
           formatPerNode(new TreeMap<>(changes), NodeChange::label);
       case FaultValue.CutLinks(Grudge grudge) ->
-          groups(grudge.drops())
+          formatPartition(grudge.drops())
               .orElseGet(
                   () -> formatPerNode(grudge.drops(), nodes -> "drops " + String.join(" ", nodes)));
     };
@@ -163,7 +163,7 @@ public record FaultPeriod(
   }
 
   /** {@code n1 | n2 n3} if the nodes are split into groups that do not reach each other. */
-  private static Optional<String> groups(Map<String, Set<String>> drops) {
+  private static Optional<String> formatPartition(Map<String, Set<String>> drops) {
     Map<Set<String>, List<String>> byDropped = new LinkedHashMap<>();
     drops.forEach(
         (node, dropped) -> byDropped.computeIfAbsent(dropped, any -> new ArrayList<>()).add(node));
@@ -179,10 +179,10 @@ public record FaultPeriod(
   }
 
   /**
-   * Whether the fault overlaps a period. The fault counts from its request, since a killed process
-   * is gone before its exit is proven.
+   * Whether the fault overlaps a period. The fault starts at its request, since a killed process
+   * dies before its exit is proven.
    */
-  public boolean overlaps(long begin, long end) {
-    return requestedNanos <= end && to >= begin;
+  public boolean overlaps(long start, long end) {
+    return requestedNanos <= end && to >= start;
   }
 }

@@ -35,7 +35,7 @@ public final class VerdictReasons {
     List<String> lines = new ArrayList<>();
     shown.ifPresent(contradiction -> {
       lines.add(formatter.apply(contradiction.keyedSentence()));
-      otherKeys(all, contradiction, fullListSource).ifPresent(lines::add);
+      otherKeysNote(all, contradiction, fullListSource).ifPresent(lines::add);
     });
     List<Reason> others =
         Reasons.unwrap(verdict.reasons()).stream()
@@ -51,7 +51,7 @@ public final class VerdictReasons {
     return lines.stream().map(Paint::harmless).toList();
   }
 
-  private static Optional<String> otherKeys(
+  private static Optional<String> otherKeysNote(
       List<Contradiction> all, Contradiction shown, String fullListSource) {
     List<String> keys =
         all.stream()
@@ -61,11 +61,11 @@ public final class VerdictReasons {
     if (keys.isEmpty()) {
       return Optional.empty();
     }
-    String named = keys.stream().limit(KEYS_MAX).collect(Collectors.joining(", "));
+    String listed = keys.stream().limit(KEYS_MAX).collect(Collectors.joining(", "));
     String rest = keys.size() > KEYS_MAX ? " and " + (keys.size() - KEYS_MAX) + " more" : "";
     return Optional.of(
         (keys.size() == 1 ? "Key " : "Keys ")
-            + named
+            + listed
             + rest
             + (keys.size() == 1 ? " also has a contradiction" : " also have contradictions")
             + "; see "

@@ -25,7 +25,7 @@ public record OccurrenceShrinker(
    * run fails before the deadline.
    */
   public Occurrence shrink(Occurrence occurrence) throws FileAccessException {
-    if (deadline.isOver()) {
+    if (deadline.hasExpired()) {
       return withWholeRun(occurrence, 0);
     }
 
@@ -36,14 +36,14 @@ public record OccurrenceShrinker(
     if (targetFinding.isEmpty()) {
       return withWholeRun(occurrence, 0);
     }
-    try (TemporaryResultsFolder files = TemporaryResultsFolder.create()) {
+    try (TemporaryResultsFolder tempFolder = TemporaryResultsFolder.create()) {
       RecordedFailure.ShrinkOutcome shrunk =
           RecordedFailure.of(recorded, targetFinding.get(), workload, system)
-              .shrink(true, files, deadline, RealTrials.Listener.NONE);
+              .shrink(true, tempFolder, deadline, RealTrials.Listener.NONE);
 
       return shrunk
           .scenario(Optional.of(targetFinding.get().symptomClass().fingerprint()))
-          .map(it -> shrunkTo(it, shrunk, occurrence))
+          .map(it -> withShrunkRun(it, shrunk, occurrence))
           .orElseGet(() -> withWholeRun(occurrence, (int) shrunk.runs()));
     }
   }
@@ -68,7 +68,7 @@ public record OccurrenceShrinker(
     return occurrence.with(Optional.of(Scenario.of(scripted, 0, passedRuns, Optional.empty())));
   }
 
-  private static Occurrence shrunkTo(
+  private static Occurrence withShrunkRun(
       Scenario scenario, RecordedFailure.ShrinkOutcome shrunk, Occurrence occurrence) {
     // If the scenario does not fail again, the runs with fewer faults may have passed by luck.
     boolean isMinimal = shrunk.isMinimal() && scenario.failedRuns() > 0;

@@ -45,8 +45,7 @@ public record RecordedFailure(
    *
    * @param isComplete whether all smaller candidates were tried
    * @param isMinimal see {@link Shrinker#hasMinimalGroups}
-   * @param otherFindingRuns for every different finding that came up, the first run that had it,
-   *     keyed by the finding's title
+   * @param otherFindingRuns the first run of each other finding, by the finding's title
    */
   public record ShrinkOutcome(
       RealTrials.Result<Optional<FinishedRun>> result,
@@ -83,9 +82,10 @@ public record RecordedFailure(
             .withHistory(verdict, recorded.history().operations())
             .distinctFindings();
     if (findings.isEmpty()
-        && VerdictJson.validity(recorded.folder()).equals(Optional.of(Validity.INVALID))) {
-      // The check has had less time here than in the run.
-      return List.of(Finding.of(RunCheck.HISTORY, true, VerdictJson.reasons(recorded.folder())));
+        && VerdictJson.readValidity(recorded.folder()).equals(Optional.of(Validity.INVALID))) {
+      // This check had less time than the run's, so trust the stored verdict.
+      return List.of(
+          Finding.of(RunCheck.HISTORY, true, VerdictJson.readReasons(recorded.folder())));
     }
     return findings;
   }
@@ -107,11 +107,11 @@ public record RecordedFailure(
             Optional.empty()));
   }
 
-  /** The operations and faults of a run; faults follow the roles of their nodes. */
+  /** The operations and faults of a run; faults target nodes by role. */
   public static RunSchedule schedule(RecordedRun recorded, SystemUnderTest system) {
     return RecordedSchedules.of(
-            recorded.info().testAsRun(), recorded.history(), recorded.faults(), true)
-        .byRole(system);
+            recorded.info().actualTest(), recorded.history(), recorded.faults(), true)
+        .retargetLeader(system);
   }
 
   /**
@@ -120,11 +120,11 @@ public record RecordedFailure(
    * @param isForSuite whether to look for a regression test. Then any symptom of the same class
    *     counts, and the workload generates the operations, since a few fixed operations miss the
    *     bug once the timing changes
-   * @param files receives the failed runs
+   * @param tempFolder receives the failed runs
    */
   public ShrinkOutcome shrink(
       boolean isForSuite,
-      TemporaryResultsFolder files,
+      TemporaryResultsFolder tempFolder,
       ShrinkDeadline deadline,
       RealTrials.Listener progress) {
     SystemUnderTest system = run.system();
@@ -133,7 +133,7 @@ public record RecordedFailure(
             run.test(),
             run.workload(),
             system,
-            files,
+            tempFolder,
             targetFinding,
             isForSuite,
             new ConcurrentSkipListMap<>());
@@ -148,7 +148,11 @@ public record RecordedFailure(
     boolean fixedNodes = system.definedNodes().isPresent() || system.roles().areNamed();
     Shrinker shrinker =
         new Shrinker(
-            originalRun.schedule(), trials, false, fixedNodes, (what, before, after, runs) -> {});
+            originalRun.schedule(),
+            trials,
+            false,
+            fixedNodes,
+            (reduction, before, after, runs) -> {});
     List<String> otherTriggers = List.of();
     if (isForSuite) {
       shrinker.withoutNewPauses().reduceFaultGroups();
@@ -158,10 +162,10 @@ public record RecordedFailure(
               : List.of();
     }
     RunSchedule unused = shrinker.run();
-    boolean isComplete = !trials.isOver();
+    boolean isComplete = !trials.isTimeUp();
     return new ShrinkOutcome(
         trials.measureResult(),
-        trials.count(),
+        trials.runCount(),
         isComplete,
         shrinker.hasMinimalGroups(),
         otherTriggers,

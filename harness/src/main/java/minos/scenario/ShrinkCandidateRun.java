@@ -47,13 +47,13 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
       Test templateTest,
       Workload workload,
       SystemUnderTest system,
-      TemporaryResultsFolder files,
+      TemporaryResultsFolder tempFolder,
       Finding targetFinding,
       boolean matchesBySymptomClass,
       Map<String, FinishedRun> otherFindingRuns) {
     /**
-     * Builds the test for a schedule, both to run and to store: without the check of the nodes, the
-     * replay of a crash would not fail.
+     * Builds the test to run and store for a schedule. Enables node checks for a crash, or its
+     * replay would not fail.
      */
     Test test(RunSchedule schedule) {
       return schedule
@@ -70,7 +70,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
                 context.test(schedule),
                 context.workload(),
                 context.system(),
-                context.files().folder())
+                context.tempFolder().folder())
             .with(RunRequest.Mode.FAIL_FAST, true);
     this.execution = new RunExecution(request, RunListener.NONE);
   }
@@ -110,10 +110,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
             Optional.of(withExecutedSchedule(executed, finished))));
   }
 
-  /**
-   * Returns the outcome with a test that has only the executed operations and faults, so that a
-   * repetition does the same.
-   */
+  /** Trims the run's test to the executed operations and faults, so that a replay does the same. */
   private FinishedRun withExecutedSchedule(RunSchedule executed, FinishedRun finished) {
     return new FinishedRun(
         finished.folder(),
@@ -154,14 +151,14 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
   /** Messages that were lost, duplicated or late; none if the log cannot be read. */
   static List<Mishap> messageFaults(RunFolder run, Test test) {
     try {
-      return MessageDeliveryFaults.readFromLogs(run.nodes(), test.nodeNames());
+      return MessageDeliveryFaults.readFromLogs(run.nodesFolder(), test.nodeNames());
     } catch (IOException e) {
       return List.of();
     }
   }
 
   @Override
-  public void cutOff() {
+  public void cancel() {
     execution.abort();
   }
 }

@@ -28,25 +28,25 @@ final class ComparePage {
       return WebResponse.error(400, "select two runs to compare, one as a and one as b");
     }
     MarkupWriter markup = PageLayout.begin("Compare runs");
-    table(markup, query, "Verdict", verdictRows(a.get()), verdictRows(b.get()));
-    table(markup, query, "Statistics", statisticsRows(a.get()), statisticsRows(b.get()));
-    table(markup, query, "Test", testRows(a.get()), testRows(b.get()));
+    writeTable(markup, query, "Verdict", verdictRows(a.get()), verdictRows(b.get()));
+    writeTable(markup, query, "Statistics", statisticsRows(a.get()), statisticsRows(b.get()));
+    writeTable(markup, query, "Test", testRows(a.get()), testRows(b.get()));
     return WebResponse.page(PageLayout.end(markup));
   }
 
-  private static void table(
+  private static void writeTable(
       MarkupWriter markup,
       QueryString query,
       String title,
       Map<String, String> a,
       Map<String, String> b) {
-    markup.leaf("h2", title).open("div", "class", "scroll").open("table", "class", "two");
+    markup.textTag("h2", title).open("div", "class", "scroll").open("table", "class", "two");
     markup.open("tr");
-    markup.leaf("th", "");
+    markup.textTag("th", "");
     for (String side : List.of("a", "b")) {
       markup.open("th").text(side + ": ");
       markup
-          .leaf("a", query.string(side), "href", PageLayout.reportUrl(query.string(side)))
+          .textTag("a", query.string(side), "href", PageLayout.reportUrl(query.string(side)))
           .close();
     }
     markup.close();
@@ -55,14 +55,14 @@ final class ComparePage {
     for (String name : names) {
       String valueA = a.getOrDefault(name, "");
       String valueB = b.getOrDefault(name, "");
-      markup.open("tr", "class", valueA.equals(valueB) ? "same" : "differs").leaf("td", name);
-      markup.leaf("td", valueA).leaf("td", valueB).close();
+      markup.open("tr", "class", valueA.equals(valueB) ? "same" : "differs").textTag("td", name);
+      markup.textTag("td", valueA).textTag("td", valueB).close();
     }
     markup.close().close();
   }
 
   private static Map<String, String> verdictRows(Path run) throws IOException {
-    JsonNode verdict = json(run, StoredJsonFormat.VERDICT);
+    JsonNode verdict = readJson(run, StoredJsonFormat.VERDICT);
     Map<String, String> rows = new TreeMap<>();
     rows.put("verdict", verdict.path("verdict").asText("unfinished"));
     rows.put("why", verdict.path("reasons").path(0).asText());
@@ -71,7 +71,7 @@ final class ComparePage {
 
   private static Map<String, String> testRows(Path run) throws IOException {
     Map<String, String> rows = new TreeMap<>();
-    JsonNode info = json(run, StoredJsonFormat.RUN);
+    JsonNode info = readJson(run, StoredJsonFormat.RUN);
     flatten("", info.path("test"), rows);
     flatten("version of ", info.path("versions"), rows);
     rows.put("command", info.path("repeat").asText());
@@ -80,16 +80,16 @@ final class ComparePage {
 
   /** Statistics, latencies by function, and the longest recovery from each kind of fault. */
   private static Map<String, String> statisticsRows(Path run) throws IOException {
-    JsonNode figures = json(run, StoredJsonFormat.FIGURES);
+    JsonNode figures = readJson(run, StoredJsonFormat.FIGURES);
     Map<String, String> rows = new TreeMap<>();
     for (Map.Entry<String, JsonNode> field : figures.properties()) {
       if (field.getValue().isValueNode() && !StoredJsonFormat.isVersionField(field.getKey())) {
-        put(field.getKey(), field.getValue(), rows);
+        addRow(field.getKey(), field.getValue(), rows);
       }
     }
     for (Map.Entry<String, JsonNode> function : figures.path("latencies").properties()) {
       for (Map.Entry<String, JsonNode> field : function.getValue().properties()) {
-        put(function.getKey() + " " + field.getKey(), field.getValue(), rows);
+        addRow(function.getKey() + " " + field.getKey(), field.getValue(), rows);
       }
     }
     Map<String, Long> recovery = new TreeMap<>();
@@ -107,7 +107,7 @@ final class ComparePage {
     return rows;
   }
 
-  private static void put(String name, JsonNode value, Map<String, String> rows) {
+  private static void addRow(String name, JsonNode value, Map<String, String> rows) {
     if (name.equals("nanos")) {
       rows.put("time", RunTable.formatNanos(value.asLong()));
     } else if (name.endsWith(NANOS_SUFFIX) && value.isNumber()) {
@@ -115,7 +115,7 @@ final class ComparePage {
           name.substring(0, name.length() - NANOS_SUFFIX.length()),
           RunTable.formatNanos(value.asLong()));
     } else if ((name.endsWith("availability") || name.endsWith("okShare")) && value.isNumber()) {
-      rows.put(name, RunTable.formatShare(value.asDouble()));
+      rows.put(name, RunTable.formatPercent(value.asDouble()));
     } else if (name.equals("rate")) {
       rows.put("ops/s", "%.1f".formatted(value.asDouble()));
     } else {
@@ -131,10 +131,10 @@ final class ComparePage {
   }
 
   /** Reads a file of a run; an empty object if it is missing. */
-  private static JsonNode json(Path run, StoredJsonFormat kind) throws IOException {
-    Path file = run.resolve(kind.file());
+  private static JsonNode readJson(Path run, StoredJsonFormat format) throws IOException {
+    Path file = run.resolve(format.fileName());
     return Files.isRegularFile(file)
-        ? kind.read(file.toString(), Files.readString(file))
-        : kind.newObject();
+        ? format.read(file.toString(), Files.readString(file))
+        : format.newObject();
   }
 }

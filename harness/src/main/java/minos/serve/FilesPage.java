@@ -29,18 +29,19 @@ final class FilesPage {
       "sandbox allow-scripts; default-src 'none'; style-src 'unsafe-inline';"
           + " script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'";
 
-  private static final String REPORT = "/report.html";
-  private static final String TEXT = "text/plain; charset=utf-8";
+  private static final String REPORT_SUFFIX = "/report.html";
+  private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
   private static final Map<String, String> CONTENT_TYPES =
       Map.of(".zip", "application/zip", ".gz", "application/gzip", ".png", "image/png");
 
   private FilesPage() {}
 
-  static WebResponse answer(ResultsPathResolver resolver, String encodedPath) throws IOException {
-    Optional<Path> found = resolver.find(encodedPath);
-    if (found.isEmpty() && encodedPath.endsWith(REPORT)) {
+  static WebResponse respond(ResultsPathResolver resolver, String encodedPath) throws IOException {
+    Optional<Path> resolved = resolver.find(encodedPath);
+    if (resolved.isEmpty() && encodedPath.endsWith(REPORT_SUFFIX)) {
       Optional<Path> run =
-          resolver.findFolder(encodedPath.substring(0, encodedPath.length() - REPORT.length()));
+          resolver.findFolder(
+              encodedPath.substring(0, encodedPath.length() - REPORT_SUFFIX.length()));
       if (run.isPresent()) {
         return WebResponse.page(
             folderListing(
@@ -50,34 +51,34 @@ final class FilesPage {
                     + " only a summary is kept. run.json has the command that repeats it."));
       }
     }
-    if (found.isEmpty()) {
+    if (resolved.isEmpty()) {
       return WebResponse.error(404, "no such file in the results folder");
     }
-    Path path = found.get();
+    Path path = resolved.get();
     return Files.isDirectory(path)
         ? WebResponse.page(folderListing(resolver, path, ""))
-        : file(path);
+        : serveFile(path);
   }
 
-  private static WebResponse file(Path file) throws IOException {
+  private static WebResponse serveFile(Path file) throws IOException {
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       return WebResponse.error(404, "not a regular file");
     }
     String name = file.getFileName().toString();
     boolean isPage = PAGES.contains(name);
     int dot = name.lastIndexOf('.');
-    String type = CONTENT_TYPES.getOrDefault(dot < 0 ? "" : name.substring(dot), TEXT);
+    String type = CONTENT_TYPES.getOrDefault(dot < 0 ? "" : name.substring(dot), PLAIN_TEXT);
     return new WebResponse(
         200,
         isPage ? "text/html; charset=utf-8" : type,
         isPage ? REPORT_SECURITY_POLICY : "sandbox; default-src 'none'",
-        type.equals(TEXT) ? "" : name,
+        type.equals(PLAIN_TEXT) ? "" : name,
         Files.size(file),
         out -> Files.copy(file, out));
   }
 
   /** Packs all files of a folder and its subfolders, without symbolic links. */
-  static WebResponse zip(ResultsPathResolver resolver, String encodedPath) throws IOException {
+  static WebResponse serveZip(ResultsPathResolver resolver, String encodedPath) throws IOException {
     Optional<Path> folder = resolver.findFolder(encodedPath);
     if (folder.isEmpty() || folder.get().equals(resolver.results().toRealPath())) {
       return WebResponse.error(404, "no such folder in the results folder");
@@ -85,10 +86,15 @@ final class FilesPage {
     Path root = folder.get();
     String name = resolver.urlPath(root).replaceAll("[^A-Za-z0-9._-]", "-") + ".zip";
     return new WebResponse(
-        200, "application/zip", "sandbox; default-src 'none'", name, -1, out -> pack(root, out));
+        200,
+        "application/zip",
+        "sandbox; default-src 'none'",
+        name,
+        -1,
+        out -> writeZip(root, out));
   }
 
-  private static void pack(Path root, OutputStream out) throws IOException {
+  private static void writeZip(Path root, OutputStream out) throws IOException {
     try (ZipOutputStream zip = new ZipOutputStream(out);
         Stream<Path> files = Files.walk(root)) {
       for (Path file : (Iterable<Path>) files::iterator) {
@@ -105,15 +111,15 @@ final class FilesPage {
 
   private static String folderListing(ResultsPathResolver resolver, Path folder, String note)
       throws IOException {
-    String address = resolver.urlPath(folder);
+    String urlPath = resolver.urlPath(folder);
     MarkupWriter markup =
-        PageLayout.begin(address.isEmpty() ? "Files" : folder.getFileName().toString());
+        PageLayout.begin(urlPath.isEmpty() ? "Files" : folder.getFileName().toString());
     markup.open("p", "class", "note");
-    markup.text(address).text(" ");
-    if (!address.isEmpty()) {
-      markup.leaf("a", "download as zip", "href", "/zip/" + address + ".zip");
+    markup.text(urlPath).text(" ");
+    if (!urlPath.isEmpty()) {
+      markup.textTag("a", "download as zip", "href", "/zip/" + urlPath + ".zip");
     }
-    markup.close().leaf("p", note).open("ul");
+    markup.close().textTag("p", note).open("ul");
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file :
           files
@@ -122,8 +128,8 @@ final class FilesPage {
               .limit(LISTED_FILES_MAX)
               .toList()) {
         String name = file.getFileName() + (Files.isDirectory(file) ? "/" : "");
-        String pathPrefix = address.isEmpty() ? "" : address + "/";
-        markup.open("li").leaf("a", name, "href", "/files/" + pathPrefix + UrlPath.encode(name));
+        String pathPrefix = urlPath.isEmpty() ? "" : urlPath + "/";
+        markup.open("li").textTag("a", name, "href", "/files/" + pathPrefix + UrlPath.encode(name));
         markup.close();
       }
     }

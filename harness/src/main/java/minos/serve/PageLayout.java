@@ -24,13 +24,13 @@ final class PageLayout {
   static MarkupWriter begin(String title) {
     MarkupWriter markup = new MarkupWriter();
     markup.open("html", "lang", "en").open("head");
-    markup.empty("meta", "charset", "utf-8");
-    markup.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
-    markup.leaf("title", title + " · Minos").style(StyleSheet.CSS + CSS).close().open("body");
-    markup.open("nav").leaf("b", "Minos");
-    markup.leaf("a", "Runs", "href", "/").leaf("a", "Trends", "href", "/trends");
-    markup.leaf("a", "Suites", "href", "/suites").leaf("a", "Files", "href", "/files/");
-    markup.close().leaf("h1", title);
+    markup.emptyTag("meta", "charset", "utf-8");
+    markup.emptyTag("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
+    markup.textTag("title", title + " · Minos").style(StyleSheet.CSS + CSS).close().open("body");
+    markup.open("nav").textTag("b", "Minos");
+    markup.textTag("a", "Runs", "href", "/").textTag("a", "Trends", "href", "/trends");
+    markup.textTag("a", "Suites", "href", "/suites").textTag("a", "Files", "href", "/files/");
+    markup.close().textTag("h1", title);
     return markup;
   }
 
@@ -41,7 +41,7 @@ final class PageLayout {
   /** Writes a search form, which keeps the sort order. */
   static void writeSearchForm(MarkupWriter markup, String action, QueryString query) {
     markup.open("form", "class", "find", "action", action, "method", "get", "role", "search");
-    markup.empty(
+    markup.emptyTag(
         "input",
         "type",
         "search",
@@ -53,8 +53,8 @@ final class PageLayout {
         "runs to show",
         "placeholder",
         "verdict=invalid workload=register since=2026-11-20, or any word");
-    markup.empty("input", "type", "hidden", "name", "sort", "value", query.string("sort"));
-    markup.leaf("button", "search", "type", "submit").close();
+    markup.emptyTag("input", "type", "hidden", "name", "sort", "value", query.string("sort"));
+    markup.textTag("button", "search", "type", "submit").close();
   }
 
   /**

@@ -11,15 +11,15 @@ import minos.results.runs.RunSummary;
 
 /** Maps URL paths to pages. Uses no sockets and writes nothing. */
 final class PageRouter {
-  private static final String FILES = "/files/";
-  private static final String ZIP = "/zip/";
+  private static final String FILES_PREFIX = "/files/";
+  private static final String ZIP_PREFIX = "/zip/";
   private static final long CACHE_TTL_NANOS = 1_000_000_000;
 
   private final RunIndex index;
   private final ResultsPathResolver resolver;
   private final Path results;
   private final LongSupplier nanoClock;
-  private List<RunSummary> runs = List.of();
+  private List<RunSummary> cachedRuns = List.of();
   private long readAt;
   private boolean hasCachedRuns;
 
@@ -40,7 +40,7 @@ final class PageRouter {
    *
    * @param path the percent-encoded path of the URL
    */
-  WebResponse answer(String path, QueryString query) {
+  WebResponse respond(String path, QueryString query) {
     try {
       return switch (path) {
         case "/" -> WebResponse.page(RunsPage.of(matchingRuns(query), query));
@@ -60,11 +60,11 @@ final class PageRouter {
   /** Reads the folder once a second at most. */
   synchronized List<RunSummary> runs() throws FileAccessException {
     if (!hasCachedRuns || nanoClock.getAsLong() - readAt >= CACHE_TTL_NANOS) {
-      runs = index.runs();
+      cachedRuns = index.runs();
       readAt = nanoClock.getAsLong();
       hasCachedRuns = true;
     }
-    return runs;
+    return cachedRuns;
   }
 
   private List<RunSummary> matchingRuns(QueryString query) throws FileAccessException {
@@ -72,11 +72,12 @@ final class PageRouter {
   }
 
   private WebResponse serveFiles(String path) throws IOException {
-    if (path.startsWith(FILES)) {
-      return FilesPage.answer(resolver, path.substring(FILES.length()));
+    if (path.startsWith(FILES_PREFIX)) {
+      return FilesPage.respond(resolver, path.substring(FILES_PREFIX.length()));
     }
-    if (path.startsWith(ZIP) && path.endsWith(".zip")) {
-      return FilesPage.zip(resolver, path.substring(ZIP.length(), path.length() - ".zip".length()));
+    if (path.startsWith(ZIP_PREFIX) && path.endsWith(".zip")) {
+      return FilesPage.serveZip(
+          resolver, path.substring(ZIP_PREFIX.length(), path.length() - ".zip".length()));
     }
     return WebResponse.error(404, "no such page");
   }

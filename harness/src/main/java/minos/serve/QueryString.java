@@ -16,10 +16,10 @@ record QueryString(Map<String, String> values) {
   static QueryString of(@Nullable String raw) {
     Map<String, String> values = new LinkedHashMap<>();
     for (String pair : raw == null ? new String[0] : raw.split("&", -1)) {
-      int equals = pair.indexOf('=');
-      if (equals > 0) {
-        UrlPath.decode(pair.substring(equals + 1).replace('+', ' '))
-            .ifPresent(value -> values.put(pair.substring(0, equals), value));
+      int equalsIndex = pair.indexOf('=');
+      if (equalsIndex > 0) {
+        UrlPath.decode(pair.substring(equalsIndex + 1).replace('+', ' '))
+            .ifPresent(value -> values.put(pair.substring(0, equalsIndex), value));
       }
     }
     return new QueryString(values);
@@ -38,9 +38,9 @@ record QueryString(Map<String, String> values) {
   String with(String name, String value) {
     Map<String, String> changed = new LinkedHashMap<>(values);
     changed.put(name, value);
-    StringJoiner address = new StringJoiner("&", "?", "");
+    StringJoiner query = new StringJoiner("&", "?", "");
     changed.forEach((key, each) ->
-        address.add(UrlPath.encode(key) + "=" + UrlPath.encode(each).replace("/", "%2F")));
-    return address.toString();
+        query.add(UrlPath.encode(key) + "=" + UrlPath.encode(each).replace("/", "%2F")));
+    return query.toString();
   }
 }

@@ -28,8 +28,8 @@ record ResultsPathResolver(Path results) {
       Path root = results.toRealPath();
       Path resolved = root;
       // Each name is decoded once; it must not be hidden, be "..", or hold a separator.
-      for (String part : encoded.split("/", -1)) {
-        Optional<String> name = UrlPath.decode(part);
+      for (String segment : encoded.split("/", -1)) {
+        Optional<String> name = UrlPath.decode(segment);
         if (name.isEmpty() || name.get().startsWith(".") || !isSafeName(name.get())) {
           return Optional.empty();
         }

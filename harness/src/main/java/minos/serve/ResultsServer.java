@@ -50,7 +50,7 @@ public final class ResultsServer implements AutoCloseable {
   }
 
   /** The URL of this server: {@code http://127.0.0.1:7070/}. */
-  public String address() {
+  public String url() {
     InetSocketAddress bound = http.getAddress();
     String host = bound.getAddress().getHostAddress();
     return "http://%s:%d/".formatted(host.contains(":") ? "[" + host + "]" : host, bound.getPort());
@@ -74,7 +74,7 @@ public final class ResultsServer implements AutoCloseable {
 
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      send(exchange, answer(exchange));
+      send(exchange, respond(exchange));
     } catch (IOException e) {
       LOG.info("a client disconnected: {}", e.getMessage());
     } catch (RuntimeException e) {
@@ -83,7 +83,7 @@ public final class ResultsServer implements AutoCloseable {
     }
   }
 
-  private WebResponse answer(HttpExchange exchange) {
+  private WebResponse respond(HttpExchange exchange) {
     if (!METHODS.contains(exchange.getRequestMethod())) {
       return WebResponse.error(405, "this server is read-only: use GET or HEAD");
     }
@@ -91,7 +91,7 @@ public final class ResultsServer implements AutoCloseable {
       return WebResponse.error(
           403, "unknown host name: open this server as localhost or by its address");
     }
-    return router.answer(
+    return router.respond(
         exchange.getRequestURI().getRawPath(),
         QueryString.of(exchange.getRequestURI().getRawQuery()));
   }
@@ -108,24 +108,24 @@ public final class ResultsServer implements AutoCloseable {
     return LOOPBACK.contains(host.replaceFirst(":\\d+$", ""));
   }
 
-  private static void send(HttpExchange exchange, WebResponse answer) throws IOException {
+  private static void send(HttpExchange exchange, WebResponse response) throws IOException {
     Headers headers = exchange.getResponseHeaders();
-    headers.set("Content-Type", answer.contentType());
-    headers.set("Content-Security-Policy", answer.securityPolicy());
+    headers.set("Content-Type", response.contentType());
+    headers.set("Content-Security-Policy", response.securityPolicy());
     headers.set("X-Content-Type-Options", "nosniff");
     headers.set("Referrer-Policy", "no-referrer");
     headers.set("Cache-Control", "no-store");
-    if (!answer.downloadName().isEmpty()) {
+    if (!response.downloadName().isEmpty()) {
       headers.set(
           "Content-Disposition",
-          "attachment; filename=\"" + safeFileName(answer.downloadName()) + "\"");
+          "attachment; filename=\"" + safeFileName(response.downloadName()) + "\"");
     }
-    boolean head = exchange.getRequestMethod().equals("HEAD");
-    long length = head || answer.length() == 0 ? -1 : Math.max(0, answer.length());
-    exchange.sendResponseHeaders(answer.status(), length);
-    if (!head && answer.length() != 0) {
+    boolean isHead = exchange.getRequestMethod().equals("HEAD");
+    long length = isHead || response.length() == 0 ? -1 : Math.max(0, response.length());
+    exchange.sendResponseHeaders(response.status(), length);
+    if (!isHead && response.length() != 0) {
       try (OutputStream out = exchange.getResponseBody()) {
-        answer.body().writeTo(out);
+        response.body().writeTo(out);
       }
     }
   }

@@ -41,77 +41,78 @@ final class RunsPage {
     int page = Math.min(query.number("page"), pages - 1);
     List<RunSummary> shown =
         runs.subList(page * RUNS_PER_PAGE, Math.min(runs.size(), (page + 1) * RUNS_PER_PAGE));
-    counts(markup, runs);
+    writeCounts(markup, runs);
     markup.open("form", "action", "/compare", "method", "get");
-    markup.open("p").leaf("button", "compare selected runs", "type", "submit");
+    markup.open("p").textTag("button", "compare selected runs", "type", "submit");
     writePagination(markup, query, page, pages);
     markup.close().open("div", "class", "wide").open("table");
-    headings(markup, query);
-    shown.forEach(run -> row(markup, run));
+    writeHeadings(markup, query);
+    shown.forEach(run -> writeRow(markup, run));
     markup.close().close().close();
     return PageLayout.end(markup);
   }
 
-  private static void counts(MarkupWriter markup, List<RunSummary> runs) {
+  private static void writeCounts(MarkupWriter markup, List<RunSummary> runs) {
     StringBuilder counts = new StringBuilder(String.format(Locale.ROOT, "%,d runs", runs.size()));
     for (String verdict :
         List.of("invalid", "unknown", RunSummary.UNFINISHED, RunSummary.UNREADABLE, "valid")) {
       long count = runs.stream().filter(run -> run.outcome().verdict().equals(verdict)).count();
       counts.append(count == 0 ? "" : String.format(Locale.ROOT, " · %,d %s", count, verdict));
     }
-    markup.leaf("p", counts);
+    markup.textTag("p", counts);
   }
 
   private static void writePagination(MarkupWriter markup, QueryString query, int page, int pages) {
     if (page > 0) {
-      markup.leaf("a", "previous", "href", "/" + query.with("page", Integer.toString(page - 1)));
+      markup.textTag("a", "previous", "href", "/" + query.with("page", Integer.toString(page - 1)));
     }
     if (pages > 1) {
       markup.text(" page " + (page + 1) + " of " + pages + " ");
     }
     if (page + 1 < pages) {
-      markup.leaf("a", "next", "href", "/" + query.with("page", Integer.toString(page + 1)));
+      markup.textTag("a", "next", "href", "/" + query.with("page", Integer.toString(page + 1)));
     }
   }
 
-  private static void headings(MarkupWriter markup, QueryString query) {
-    markup.open("tr").leaf("th", "a").leaf("th", "b");
+  private static void writeHeadings(MarkupWriter markup, QueryString query) {
+    markup.open("tr").textTag("th", "a").textTag("th", "b");
     HEADINGS.forEach((heading, sort) -> {
       String nextSort = query.string("sort").equals("-" + sort) ? sort : "-" + sort;
-      markup.open("th").leaf("a", heading, "href", "/" + query.with("sort", nextSort)).close();
+      markup.open("th").textTag("a", heading, "href", "/" + query.with("sort", nextSort)).close();
     });
-    markup.leaf("th", "").close();
+    markup.textTag("th", "").close();
   }
 
-  private static void row(MarkupWriter markup, RunSummary run) {
+  private static void writeRow(MarkupWriter markup, RunSummary run) {
     String folder = UrlPath.encode(run.path());
     markup.open("tr");
     writeRadioButton(markup, "a", run);
     writeRadioButton(markup, "b", run);
     markup.open("td", "class", "v " + run.outcome().verdict());
-    markup.leaf("a", run.outcome().verdict(), "href", PageLayout.reportUrl(run.path()));
+    markup.textTag("a", run.outcome().verdict(), "href", PageLayout.reportUrl(run.path()));
     markup.close();
-    markup.leaf("td", run.tested().name()).leaf("td", run.tested().world());
+    markup.textTag("td", run.tested().name()).textTag("td", run.tested().world());
     String started = run.started().replace('T', ' ');
-    markup.leaf(
+    markup.textTag(
         "td", started.substring(0, Math.min(TIMESTAMP_CHARS, started.length())), "class", "number");
-    markup.leaf("td", run.isReadable() ? run.tested().seed() : "", "class", "number");
-    markup.leaf("td", run.tested().faults()).leaf("td", run.tested().flaws());
+    markup.textTag("td", run.isReadable() ? run.tested().seed() : "", "class", "number");
+    markup.textTag("td", run.tested().faults()).textTag("td", run.tested().flaws());
     String ops =
         run.figures().ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.figures().ops());
-    markup.leaf("td", ops, "class", "number");
-    markup.leaf("td", RunTable.formatShare(run.figures().availability()), "class", "number");
-    markup.leaf("td", RunTable.formatNanos(run.figures().p99Nanos()), "class", "number");
-    markup.leaf("td", RunTable.formatNanos(run.figures().recoveryNanos()), "class", "number");
+    markup.textTag("td", ops, "class", "number");
+    markup.textTag("td", RunTable.formatPercent(run.figures().availability()), "class", "number");
+    markup.textTag("td", RunTable.formatNanos(run.figures().p99Nanos()), "class", "number");
+    markup.textTag("td", RunTable.formatNanos(run.figures().recoveryNanos()), "class", "number");
     String why = run.outcome().reason();
-    markup.leaf("td", why, "class", "why", "title", run.outcome().why());
-    markup.open("td").leaf("a", "files", "href", "/files/" + folder + "/");
-    markup.text(" ").leaf("a", "zip", "href", "/zip/" + folder + ".zip").close().close();
+    markup.textTag("td", why, "class", "why", "title", run.outcome().why());
+    markup.open("td").textTag("a", "files", "href", "/files/" + folder + "/");
+    markup.text(" ").textTag("a", "zip", "href", "/zip/" + folder + ".zip").close().close();
   }
 
   private static void writeRadioButton(MarkupWriter markup, String name, RunSummary run) {
     markup.open("td");
-    markup.empty("input", "type", "radio", "name", name, "value", run.path(), "aria-label", name);
+    markup.emptyTag(
+        "input", "type", "radio", "name", name, "value", run.path(), "aria-label", name);
     markup.close();
   }
 }

@@ -87,7 +87,7 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
     for (Path suite : Files.isSymbolicLink(root) ? List.<Path>of() : RunFolder.foldersIn(root)) {
       List<SuiteRun> runs = new ArrayList<>();
       for (Path run : RunFolder.foldersIn(suite).reversed().stream().limit(RUNS_MAX).toList()) {
-        Path file = run.resolve(StoredJsonFormat.SUITE.file());
+        Path file = run.resolve(StoredJsonFormat.SUITE.fileName());
         if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
           runs.add(read(run, Files.readString(file)));
         }
@@ -103,9 +103,9 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
    * Parses a suite run. An unreadable run has no groups, and the reason in place of its verdict.
    */
   private static SuiteRun read(Path folder, String text) {
-    String started = RunSummary.startOf(folder.getFileName().toString());
+    String started = RunSummary.startTimeOf(folder.getFileName().toString());
     try {
-      return toSuiteRun(SuiteJson.read(StoredJsonFormat.SUITE.file(), text));
+      return toSuiteRun(SuiteJson.read(StoredJsonFormat.SUITE.fileName(), text));
     } catch (UnreadableJsonException e) {
       String reason = e.isVersionUnknown() ? "written by a newer version of Minos" : "damaged";
       return new SuiteRun(started, reason, Map.of(), List.of());
@@ -131,7 +131,7 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
         .formatted(
             suiteCase.option(SuiteCase.SYSTEM),
             suiteCase.option(SuiteCase.WORKLOAD),
-            suiteCase.group())
+            suiteCase.groupName())
         .strip();
   }
 }

@@ -28,25 +28,25 @@ final class SuitesPage {
         .bySuite()
         .forEach((suite, suiteRuns) -> {
           if (suite.contains(nameFilter)) {
-            markup.leaf("h2", suite);
+            markup.textTag("h2", suite);
             suiteRuns.stream()
                 .filter(run -> !run.verdict().isEmpty())
                 .findFirst()
                 .map(SuiteResults.SuiteRun::findings)
                 .filter(all -> !all.isEmpty())
-                .ifPresent(all -> findings(markup, all));
-            grid(markup, suiteRuns);
+                .ifPresent(all -> writeFindings(markup, all));
+            writeGrid(markup, suiteRuns);
           }
         });
     if (results.bySuite().isEmpty()) {
-      markup.leaf(
+      markup.textTag(
           "p", "No suite has run yet. Run one with: " + MinosCommandName.get() + " suite FILE");
     }
     String legend =
         Stream.of(CaseStatus.values())
             .map(status -> symbol(status) + " " + status.label().replace('-', ' '))
             .collect(Collectors.joining(", "));
-    markup.leaf(
+    markup.textTag(
         "p",
         legend
             + ". The newest run is on the left. A group of several cases shows the worst result,"
@@ -60,7 +60,7 @@ final class SuitesPage {
    * Writes the table of findings. The nights come from the findings folder, so they include nights
    * that ran on other machines.
    */
-  private static void findings(MarkupWriter markup, List<TrackedFinding> findings) {
+  private static void writeFindings(MarkupWriter markup, List<TrackedFinding> findings) {
     List<Night> nights =
         findings.stream()
             .flatMap(it -> it.history().nights().stream())
@@ -69,29 +69,29 @@ final class SuitesPage {
             .sorted(Comparator.comparing(Night::started).reversed())
             .toList();
     markup.open("div", "class", "wide").open("table", "class", "grid");
-    markup.open("tr").leaf("th", "finding");
-    nights.forEach(night -> markup.leaf("th", night.date(), "title", night.commit().orElse("")));
+    markup.open("tr").textTag("th", "finding");
+    nights.forEach(night -> markup.textTag("th", night.date(), "title", night.commit().orElse("")));
     markup.close();
     for (TrackedFinding finding : findings) {
       markup
           .open("tr")
           .open("td")
-          .leaf("b", finding.status().label())
-          .text(" " + finding.fingerprint() + " " + finding.example().inWords());
-      markup.empty("br").text(new FindingText(finding).commitRange()).close();
+          .textTag("b", finding.status().label())
+          .text(" " + finding.fingerprint() + " " + finding.example().describe());
+      markup.emptyTag("br").text(new FindingText(finding).commitRange()).close();
       for (Night night : nights) {
         markup.open("td");
         finding.history().nights().stream()
             .filter(it -> it.night().equals(night) && it.totalRate().runs() > 0)
             .map(FindingHistory.Entry::totalRate)
             .forEach(rate ->
-                markup.leaf(
+                markup.textTag(
                     "span",
                     rate.failed() + "/" + rate.runs(),
                     "class",
                     rate.failed() > 0 ? "s violation" : "s passed",
                     "title",
-                    "failed in " + rate.inWords()));
+                    "failed in " + rate.describe()));
         markup.close();
       }
       markup.close();
@@ -99,29 +99,29 @@ final class SuitesPage {
     markup.close().close();
   }
 
-  private static void grid(MarkupWriter markup, List<SuiteResults.SuiteRun> runs) {
+  private static void writeGrid(MarkupWriter markup, List<SuiteResults.SuiteRun> runs) {
     markup.open("div", "class", "wide").open("table", "class", "grid");
     markup.open("tr");
-    markup.leaf("th", "group");
+    markup.textTag("th", "group");
     for (SuiteResults.SuiteRun run : runs) {
       String started = run.started().replace('T', ' ');
       markup.open("th").text(started.substring(0, Math.min(TIMESTAMP_CHARS, started.length())));
       String verdict = run.verdict().isEmpty() ? "unfinished" : run.verdict();
-      markup.empty("br").leaf("span", verdict, "class", "v " + verdict);
+      markup.emptyTag("br").textTag("span", verdict, "class", "v " + verdict);
       markup.close();
     }
     markup.close();
     Set<String> groups = new LinkedHashSet<>();
     runs.forEach(run -> groups.addAll(run.groups().keySet()));
     for (String group : groups) {
-      markup.open("tr").leaf("td", group);
-      runs.forEach(run -> cell(markup, run.groups().get(group)));
+      markup.open("tr").textTag("td", group);
+      runs.forEach(run -> writeCell(markup, run.groups().get(group)));
       markup.close();
     }
     markup.close().close();
   }
 
-  private static void cell(MarkupWriter markup, SuiteResults.@Nullable GroupResult cell) {
+  private static void writeCell(MarkupWriter markup, SuiteResults.@Nullable GroupResult cell) {
     markup.open("td");
     if (cell != null) {
       boolean ranPartly = cell.casesRun() > 0 && cell.casesRun() < cell.cases();
@@ -134,10 +134,10 @@ final class SuitesPage {
               + (cell.reason().isEmpty() ? "" : ": " + cell.reason());
       String cssClass = "s " + cell.status().label();
       if (cell.folder().isEmpty()) {
-        markup.leaf("span", symbol, "class", cssClass, "title", tooltip, "aria-label", tooltip);
+        markup.textTag("span", symbol, "class", cssClass, "title", tooltip, "aria-label", tooltip);
       } else {
         String reportUrl = PageLayout.reportUrl(cell.folder());
-        markup.leaf(
+        markup.textTag(
             "a",
             symbol,
             "class",

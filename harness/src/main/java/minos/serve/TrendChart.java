@@ -9,11 +9,11 @@ import minos.results.runs.RunSummary;
 /**
  * Draws one measured value, such as the latency, over a series of runs.
  *
- * @param runs the number of runs, including those without a value
+ * @param runCount the number of runs, including those without a value
  * @param axisMax the value at the top of the chart, or 0 to use the largest measured value
  */
 record TrendChart(
-    List<Point> points, int runs, double axisMax, Function<Double, String> formatter) {
+    List<Point> points, int runCount, double axisMax, Function<Double, String> formatter) {
   private static final double LEFT = 64;
   private static final double RIGHT = 380;
   private static final double TOP = 8;
@@ -25,15 +25,15 @@ record TrendChart(
   void draw(MarkupWriter markup) {
     double maxValue =
         axisMax > 0 ? axisMax : points.stream().mapToDouble(Point::value).max().orElse(1);
-    double top = maxValue > 0 ? maxValue : 1;
+    double scaleMax = maxValue > 0 ? maxValue : 1;
     markup.open("svg", "viewBox", "0 0 390 96", "role", "img", "aria-label", "one mark per run");
     markup.open("g", "class", "axis");
-    for (double share : new double[] {0, 1}) {
-      double y = BOTTOM - share * (BOTTOM - TOP);
-      markup.empty("line", "x1", LEFT, "x2", RIGHT, "y1", y, "y2", y);
-      markup.leaf(
+    for (double fraction : new double[] {0, 1}) {
+      double y = BOTTOM - fraction * (BOTTOM - TOP);
+      markup.emptyTag("line", "x1", LEFT, "x2", RIGHT, "y1", y, "y2", y);
+      markup.textTag(
           "text",
-          share == 0 ? "0" : formatter.apply(share * top),
+          fraction == 0 ? "0" : formatter.apply(fraction * scaleMax),
           "x",
           LEFT - 6,
           "y",
@@ -46,14 +46,18 @@ record TrendChart(
     for (Point point : points) {
       line.append(
           String.format(
-              Locale.ROOT, "%s%.1f %.1f", line.isEmpty() ? "M" : "L", x(point), y(point, top)));
+              Locale.ROOT,
+              "%s%.1f %.1f",
+              line.isEmpty() ? "M" : "L",
+              x(point),
+              y(point, scaleMax)));
     }
-    markup.empty("path", "class", "line", "d", line);
-    points.forEach(point -> drawPoint(markup, point, top));
+    markup.emptyTag("path", "class", "line", "d", line);
+    points.forEach(point -> drawPoint(markup, point, scaleMax));
     markup.close();
   }
 
-  private void drawPoint(MarkupWriter markup, Point point, double top) {
+  private void drawPoint(MarkupWriter markup, Point point, double scaleMax) {
     RunSummary run = point.run();
     markup.open("a", "href", PageLayout.reportUrl(run.path()));
     markup.open(
@@ -63,10 +67,10 @@ record TrendChart(
         "cx",
         x(point),
         "cy",
-        y(point, top),
+        y(point, scaleMax),
         "r",
         run.outcome().verdict().equals("valid") ? 2 : 3.5);
-    markup.leaf(
+    markup.textTag(
         "title",
         "%s, %s, seed %s, %s"
             .formatted(
@@ -78,10 +82,10 @@ record TrendChart(
   }
 
   private double x(Point point) {
-    return LEFT + (RIGHT - LEFT) * (point.runIndex() + 0.5) / Math.max(1, runs);
+    return LEFT + (RIGHT - LEFT) * (point.runIndex() + 0.5) / Math.max(1, runCount);
   }
 
-  private static double y(Point point, double top) {
-    return BOTTOM - Math.clamp(point.value() / top, 0, 1) * (BOTTOM - TOP);
+  private static double y(Point point, double scaleMax) {
+    return BOTTOM - Math.clamp(point.value() / scaleMax, 0, 1) * (BOTTOM - TOP);
   }
 }

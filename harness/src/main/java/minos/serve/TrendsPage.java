@@ -32,7 +32,7 @@ final class TrendsPage {
   private static final List<Measure> MEASURES =
       List.of(
           new Measure(
-              "availability", 1, run -> run.figures().availability(), RunTable::formatShare),
+              "availability", 1, run -> run.figures().availability(), RunTable::formatPercent),
           durationMeasure("longest recovery", run -> run.figures().recoveryNanos()),
           durationMeasure("p99 latency of successful operations", run -> run.figures().p99Nanos()),
           durationMeasure("time until the contradiction", run -> run.figures().seenNanos()));
@@ -62,17 +62,17 @@ final class TrendsPage {
     tests.entrySet().stream()
         .limit(TESTS_MAX)
         .forEach(test -> drawCharts(markup, test.getKey(), test.getValue().reversed()));
-    String more =
+    String omittedNote =
         tests.size() <= TESTS_MAX
             ? ""
             : " " + (tests.size() - TESTS_MAX) + " more tests: use the search.";
-    markup.leaf(
+    markup.textTag(
         "p",
         "The last "
             + RUNS_MAX
             + " runs of each test, the oldest on the left. Dot: valid; red ring: invalid;"
             + " orange ring: unknown. Click a mark to open its run."
-            + more,
+            + omittedNote,
         "class",
         "note");
     return PageLayout.end(markup);
@@ -85,7 +85,7 @@ final class TrendsPage {
   }
 
   private static void drawCharts(MarkupWriter markup, String name, List<RunSummary> runs) {
-    markup.leaf("h2", name).open("div", "class", "trend");
+    markup.textTag("h2", name).open("div", "class", "trend");
     for (Measure measure : MEASURES) {
       List<TrendChart.Point> points = new ArrayList<>();
       for (int i = 0; i < runs.size(); i++) {
@@ -95,7 +95,7 @@ final class TrendsPage {
         }
       }
       if (!points.isEmpty()) {
-        markup.open("div").leaf("h3", measure.name());
+        markup.open("div").textTag("h3", measure.name());
         new TrendChart(points, runs.size(), measure.axisMax(), measure.formatter()).draw(markup);
         markup.close();
       }

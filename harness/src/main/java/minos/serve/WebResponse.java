@@ -32,15 +32,15 @@ record WebResponse(
   }
 
   static WebResponse page(String html) {
-    return bytes(200, HTML, STRICT_SECURITY_POLICY, html);
+    return ofString(200, HTML, STRICT_SECURITY_POLICY, html);
   }
 
   /** Creates an error response with a message of one line. */
   static WebResponse error(int status, String line) {
-    return bytes(status, "text/plain; charset=utf-8", STRICT_SECURITY_POLICY, line + "\n");
+    return ofString(status, "text/plain; charset=utf-8", STRICT_SECURITY_POLICY, line + "\n");
   }
 
-  private static WebResponse bytes(
+  private static WebResponse ofString(
       int status, String contentType, String securityPolicy, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return new WebResponse(

@@ -88,15 +88,15 @@ public record CaseMatrix(
   private static List<Map<String, String>> product(Map<String, List<String>> options) {
     List<Map<String, String>> product = new ArrayList<>(List.of(Map.of()));
     for (Map.Entry<String, List<String>> option : seedFirst(options).entrySet()) {
-      List<Map<String, String>> longer = new ArrayList<>();
-      for (Map<String, String> shorter : product) {
+      List<Map<String, String>> extended = new ArrayList<>();
+      for (Map<String, String> partial : product) {
         for (String value : option.getValue()) {
-          Map<String, String> combination = new LinkedHashMap<>(shorter);
+          Map<String, String> combination = new LinkedHashMap<>(partial);
           combination.put(option.getKey(), value);
-          longer.add(combination);
+          extended.add(combination);
         }
       }
-      product = longer;
+      product = extended;
     }
     return product.stream().map(CaseMatrix::seedLast).toList();
   }

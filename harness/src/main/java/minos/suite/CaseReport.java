@@ -60,22 +60,23 @@ public record CaseReport(
       SuiteCase testCase, List<Quarantine> quarantine, LocalDate today) {
     return quarantine.stream()
         .filter(entry ->
-            entry.cases().filter(testCase::matchesName).isPresent() && !entry.isExpired(today))
+            entry.casePattern().filter(testCase::matchesName).isPresent()
+                && !entry.isExpired(today))
         .findFirst();
   }
 
-  /** A replay that proves nothing leaves its finding open, but does not fail the suite. */
+  /** An inconclusive replay leaves its finding open, but does not fail the suite. */
   private static CaseReport replayWithoutFinding(SuiteCase testCase, List<CaseRunResult> attempts) {
-    return countMisses(attempts) > 0
+    return countValid(attempts) > 0
         ? new CaseReport(
             testCase,
             CaseStatus.PASSED,
-            "%d of %d runs were valid".formatted(countMisses(attempts), attempts.size()),
+            "%d of %d runs were valid".formatted(countValid(attempts), attempts.size()),
             attempts)
         : new CaseReport(
             testCase,
             CaseStatus.UNAVAILABLE,
-            testCase.group() + ": " + attempts.getLast().reason(),
+            testCase.groupName() + ": " + attempts.getLast().reason(),
             attempts);
   }
 
@@ -142,7 +143,7 @@ public record CaseReport(
   /**
    * Counts the valid attempts. For a case with a bug, these are the attempts that missed the bug.
    */
-  public static int countMisses(List<CaseRunResult> attempts) {
+  public static int countValid(List<CaseRunResult> attempts) {
     return (int) attempts.stream().filter(it -> it.ending() == CaseRunResult.Ending.VALID).count();
   }
 
@@ -157,7 +158,7 @@ public record CaseReport(
                   testCase.expectsKnownBug()
                       ? "known bug was not found"
                       : "planted flaw was not detected",
-                  countMisses(attempts) == 1 ? "" : " in " + countMisses(attempts) + " runs");
+                  countValid(attempts) == 1 ? "" : " in " + countValid(attempts) + " runs");
       case VIOLATION, UNKNOWN, ERROR, QUARANTINED, UNAVAILABLE, NOT_RUN -> firstReason;
     };
   }
@@ -166,8 +167,7 @@ public record CaseReport(
     if (attempts.size() == 1) {
       return "";
     }
-    int missed =
-        testCase.expectation() == SuiteCase.Expectation.INVALID ? countMisses(attempts) : 0;
+    int missed = testCase.expectation() == SuiteCase.Expectation.INVALID ? countValid(attempts) : 0;
     return "passed on attempt "
         + attempts.size()
         + (missed == 0

@@ -87,7 +87,7 @@ public record CaseRunResult(
 
     public Finding trackedAs(TrackedFinding tracked) {
       Optional<Instant> first =
-          tracked.status().hasAppeared()
+          tracked.status().isNewOrReturned()
               ? Optional.empty()
               : Optional.of(tracked.span().first().started());
       return new Finding(
@@ -104,7 +104,7 @@ public record CaseRunResult(
     }
 
     /** Describes the finding: {@code lost write after kill, at the leader}. */
-    public String inWords() {
+    public String describe() {
       return (anomaly + " " + circumstances).strip();
     }
   }
@@ -113,9 +113,9 @@ public record CaseRunResult(
    * The measured values of a run.
    *
    * @param p99Micros latency of successful operations; empty if there was none
-   * @param recoveryMillis by family of faults, the longest from the end of a fault to the next ok
-   * @param faultGroups of the faults that took effect
-   * @param reached how often the run reached each {@link minos.fault.Situation}, by its label
+   * @param recoveryMillis per fault family, the longest time from healing to the next ok
+   * @param faultGroups the groups of the faults that took effect
+   * @param situations how often the run reached each {@link minos.fault.Situation}, by its label
    */
   public record Figures(
       long ok,
@@ -125,7 +125,7 @@ public record CaseRunResult(
       Faults faults,
       Map<String, Long> recoveryMillis,
       List<String> faultGroups,
-      Map<String, Integer> reached) {
+      Map<String, Integer> situations) {
     static final Figures NONE =
         new Figures(0, 0, 0, OptionalLong.empty(), Faults.NONE, Map.of(), List.of(), Map.of());
 
@@ -186,11 +186,11 @@ public record CaseRunResult(
         notTested);
   }
 
-  public CaseRunResult withCommand(String other) {
+  public CaseRunResult withCommand(String newCommand) {
     return new CaseRunResult(
         ending,
         reasons,
-        Optional.of(other),
+        Optional.of(newCommand),
         folder,
         finding,
         secondOpinion,

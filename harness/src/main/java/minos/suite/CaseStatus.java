@@ -45,7 +45,7 @@ public enum CaseStatus {
   }
 
   /** Whether a case with this status did not run. */
-  public boolean isLeftOut() {
+  public boolean isSkipped() {
     return this == UNAVAILABLE || this == NOT_RUN;
   }
 }

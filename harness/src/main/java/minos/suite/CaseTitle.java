@@ -19,7 +19,7 @@ final class CaseTitle {
   private CaseTitle() {}
 
   static String of(SuiteCase testCase) {
-    return testCase.name().equals(SuitePlan.name(testCase.options()))
+    return testCase.name().equals(SuitePlan.caseName(testCase.options()))
         ? String.join(", ", titleParts(testCase.options()))
         : SEED_SUFFIX.matcher(testCase.name()).replaceFirst(", seed $1");
   }
@@ -43,8 +43,7 @@ final class CaseTitle {
       titleParts.add("as processes");
     }
     options.forEach((option, value) -> {
-      if (!SuitePlan.SPECIALLY_WORDED_OPTIONS.contains(option)
-          && !option.equals(SuiteCase.PROGRAM)) {
+      if (!SuitePlan.BASIC_OPTIONS.contains(option) && !option.equals(SuiteCase.PROGRAM)) {
         titleParts.add(option.replace('-', ' ').toLowerCase(Locale.ROOT) + " " + value);
       }
     });

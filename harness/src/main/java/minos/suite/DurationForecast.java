@@ -23,13 +23,12 @@ public final class DurationForecast {
   private static final double SIMULATED_MIN_SECONDS = 1;
 
   /**
-   * For each world, by how much the last cases exceeded their configured time; for the simulation,
-   * their real time per simulated time.
+   * Recent samples per world: wall time minus configured time, or their ratio in the simulation.
    */
   private final Map<String, Deque<Double>> samplesByWorld = new HashMap<>();
 
   /** The expected duration of a case, including its check; errs on the long side. */
-  public Duration of(SuiteCase testCase) {
+  public Duration estimate(SuiteCase testCase) {
     double time = configuredSeconds(testCase);
     double seconds =
         testCase.isSimulated()
@@ -39,24 +38,24 @@ public final class DurationForecast {
   }
 
   /** Records the duration of a finished case, for later forecasts. */
-  public void recordDuration(SuiteCase testCase, Duration wall) {
-    double seconds = wall.toNanos() / 1e9;
-    double excess =
+  public void recordDuration(SuiteCase testCase, Duration wallTime) {
+    double seconds = wallTime.toNanos() / 1e9;
+    double sample =
         testCase.isSimulated()
             ? seconds / configuredSeconds(testCase)
             : Math.max(0, seconds - configuredSeconds(testCase));
     Deque<Double> samples =
         samplesByWorld.computeIfAbsent(
             testCase.option(SuiteCase.WORLD), world -> new ArrayDeque<>());
-    samples.addLast(excess);
+    samples.addLast(sample);
     if (samples.size() > SAMPLES_MAX) {
       samples.removeFirst();
     }
   }
 
   /**
-   * The least time that a recent run in real time took beyond its configured time; zero before the
-   * first run.
+   * The minimum of (wall time - configured time) over recent real-time runs; zero before the first
+   * run.
    */
   public Duration overhead(SuiteCase testCase) {
     Deque<Double> samples =

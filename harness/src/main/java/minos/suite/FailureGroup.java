@@ -18,10 +18,15 @@ public record FailureGroup(CaseReport first, List<CaseReport> others) {
   /** Groups cases, in the order of the first case of each group. */
   public static List<FailureGroup> of(List<CaseReport> failures) {
     Map<Object, List<CaseReport>> groups = new LinkedHashMap<>();
-    for (CaseReport each : failures) {
+    for (CaseReport failure : failures) {
       Object finding =
-          each.finding().<Object>map(CaseRunResult.Finding::fingerprint).orElse(each.testCase());
-      groups.computeIfAbsent(List.of(each.status(), finding), any -> new ArrayList<>()).add(each);
+          failure
+              .finding()
+              .<Object>map(CaseRunResult.Finding::fingerprint)
+              .orElse(failure.testCase());
+      groups
+          .computeIfAbsent(List.of(failure.status(), finding), any -> new ArrayList<>())
+          .add(failure);
     }
     return groups.values().stream()
         .map(cases ->
@@ -30,7 +35,7 @@ public record FailureGroup(CaseReport first, List<CaseReport> others) {
   }
 
   /** Names the other cases; empty if there are none. */
-  public Optional<String> othersInWords() {
+  public Optional<String> describeOthers() {
     String titles =
         others.stream()
             .limit(LISTED_CASES_MAX)

@@ -24,7 +24,7 @@ public record KubernetesJob(
     List<String> podCommand,
     List<Integer> finalExitCodes,
     long casesNeedingDocker) {
-  private static final int NAME_MAX = 50;
+  private static final int NAME_LENGTH_MAX = 50;
 
   /** The manifest for {@code kubectl apply}. */
   public String yaml() {
@@ -81,15 +81,16 @@ public record KubernetesJob(
 
   private String name() {
     String name = "minos-" + suite.toLowerCase(Locale.ROOT).replace('_', '-');
-    return name.substring(0, Math.min(NAME_MAX, name.length())).replaceFirst("-+$", "");
+    return name.substring(0, Math.min(NAME_LENGTH_MAX, name.length())).replaceFirst("-+$", "");
   }
 
   /** Escapes dollar signs, since Kubernetes replaces $(...) by variables. */
   private String command() {
-    Stream<String> escapedArguments = podCommand.stream().map(word -> word.replace("$", "$$"));
+    Stream<String> escapedArguments =
+        podCommand.stream().map(argument -> argument.replace("$", "$$"));
     return Stream.concat(
             escapedArguments, Stream.of("--results", "/results/shard-$(JOB_COMPLETION_INDEX)"))
-        .map(word -> new TextNode(word).toString())
+        .map(argument -> new TextNode(argument).toString())
         .collect(Collectors.joining(", "));
   }
 }

@@ -9,56 +9,57 @@ import minos.time.Durations;
  * Gives a slow store fewer, longer runs. If starting and ending a run takes 30 s, one run of 120 s
  * replaces four of 30 s that differ only in their seeds.
  *
- * @param required a suite in which every case must run keeps its cases as they are
+ * @param required the must-run cases; if all must run, none is replaced
  */
 public record LongerRuns(RequiredCases required, DurationForecast forecast) {
-  /** The load should last this many times as long as the rest of a run. */
+  /** The target ratio of load time to overhead. */
   private static final int LOAD_PER_OVERHEAD = 8;
 
   /** A store with less overhead is not slow, and gains more from further seeds. */
   private static final Duration SLOW_OVERHEAD = Duration.ofSeconds(12);
 
-  /** A longer run is harder to shrink. */
+  /** Limits the cases per run: longer runs shrink worse. */
   private static final int CASES_MAX = 4;
 
   /** How many other cases the run of this case should replace. */
-  public int casesToReplace(SuiteCase one) {
-    Duration overhead = forecast.overhead(one);
-    boolean mayChange =
+  public int casesToReplace(SuiteCase testCase) {
+    Duration overhead = forecast.overhead(testCase);
+    boolean canExtend =
         required.share() < 1
-            && !one.isSimulated()
-            && one.expectation() == SuiteCase.Expectation.VALID
-            && one.replay().isEmpty()
-            && one.option("fault-schedule").equals("dense");
-    return mayChange && overhead.compareTo(SLOW_OVERHEAD) >= 0
+            && !testCase.isSimulated()
+            && testCase.expectation() == SuiteCase.Expectation.VALID
+            && testCase.replay().isEmpty()
+            && testCase.option("fault-schedule").equals("dense");
+    return canExtend && overhead.compareTo(SLOW_OVERHEAD) >= 0
         ? Math.clamp(
-                Math.ceilDiv(LOAD_PER_OVERHEAD * overhead.toNanos(), time(one).toNanos()),
+                Math.ceilDiv(LOAD_PER_OVERHEAD * overhead.toNanos(), time(testCase).toNanos()),
                 1,
                 CASES_MAX)
             - 1
         : 0;
   }
 
-  public boolean canReplace(SuiteCase one, SuiteCase other) {
-    return other.expectation() == one.expectation()
-        && withoutSeed(other).equals(withoutSeed(one))
+  public boolean canReplace(SuiteCase testCase, SuiteCase other) {
+    return other.expectation() == testCase.expectation()
+        && withoutSeed(other).equals(withoutSeed(testCase))
         && !required.matches(other);
   }
 
-  /** A copy of a case that also lasts for the time of some others. */
-  public static SuiteCase extended(SuiteCase one, int replacedCases) {
+  /** A copy whose duration is multiplied by 1 + replacedCases. */
+  public static SuiteCase extended(SuiteCase testCase, int replacedCases) {
     return replacedCases == 0
-        ? one
-        : one.with(SuiteCase.TIME, Durations.label(time(one).multipliedBy(1L + replacedCases)));
+        ? testCase
+        : testCase.with(
+            SuiteCase.TIME, Durations.label(time(testCase).multipliedBy(1L + replacedCases)));
   }
 
-  private static Map<String, String> withoutSeed(SuiteCase one) {
-    Map<String, String> options = new HashMap<>(one.options());
+  private static Map<String, String> withoutSeed(SuiteCase testCase) {
+    Map<String, String> options = new HashMap<>(testCase.options());
     options.remove(SuiteCase.SEED);
     return options;
   }
 
-  private static Duration time(SuiteCase one) {
-    return Durations.parse(one.option(SuiteCase.TIME));
+  private static Duration time(SuiteCase testCase) {
+    return Durations.parse(testCase.option(SuiteCase.TIME));
   }
 }

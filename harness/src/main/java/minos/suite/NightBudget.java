@@ -34,7 +34,7 @@ public record NightBudget(Optional<Duration> total) {
   public boolean allowsCase(Duration end, int pendingShrinks) {
     return total
         .map(it ->
-            end.plus(shorter(it.dividedBy(2), defaultShrinkTime().multipliedBy(pendingShrinks)))
+            end.plus(min(it.dividedBy(2), defaultShrinkTime().multipliedBy(pendingShrinks)))
                     .compareTo(it)
                 <= 0)
         .orElse(true);
@@ -44,7 +44,7 @@ public record NightBudget(Optional<Duration> total) {
    * Returns the time for shrinking the next pending finding. One complete shrink is better than two
    * half-finished ones.
    */
-  public Duration forShrinking(Duration elapsed, int pendingShrinks) {
+  public Duration shrinkTime(Duration elapsed, int pendingShrinks) {
     if (total.isEmpty()) {
       return defaultShrinkTime();
     }
@@ -53,7 +53,7 @@ public record NightBudget(Optional<Duration> total) {
         remaining.dividedBy(Math.clamp(remaining.dividedBy(SHRINK_MIN), 1, pendingShrinks));
     return remaining.compareTo(USEFUL_SHRINK_MIN) < 0
         ? Duration.ZERO
-        : shorter(share, defaultShrinkTime());
+        : min(share, defaultShrinkTime());
   }
 
   private Duration defaultShrinkTime() {
@@ -61,7 +61,7 @@ public record NightBudget(Optional<Duration> total) {
     return Duration.ofSeconds(Math.clamp(seconds, SHRINK_MIN.toSeconds(), SHRINK_MAX.toSeconds()));
   }
 
-  private static Duration shorter(Duration one, Duration other) {
+  private static Duration min(Duration one, Duration other) {
     return one.compareTo(other) < 0 ? one : other;
   }
 }

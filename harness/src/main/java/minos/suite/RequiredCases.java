@@ -8,21 +8,21 @@ import java.util.stream.Collectors;
  * The cases that must run; otherwise the verdict on the suite is unknown.
  *
  * @param share the fraction of all cases that must run, from 0 to 1
- * @param cases name patterns, as for {@link SuiteCase#matchesName}
+ * @param patterns name patterns, as for {@link SuiteCase#matchesName}
  */
-public record RequiredCases(double share, List<String> cases) {
+public record RequiredCases(double share, List<String> patterns) {
   /** The default, which requires all cases. */
   public static final RequiredCases ALL = new RequiredCases(1, List.of());
 
   private static final int LISTED_CASES_MAX = 5;
 
   public RequiredCases {
-    cases = List.copyOf(cases);
+    patterns = List.copyOf(patterns);
   }
 
   /** Whether a pattern names the case. */
   public boolean matches(SuiteCase testCase) {
-    return cases.stream().anyMatch(testCase::matchesName);
+    return patterns.stream().anyMatch(testCase::matchesName);
   }
 
   /**
@@ -54,15 +54,15 @@ public record RequiredCases(double share, List<String> cases) {
                       .collect(Collectors.joining(", ")),
                   requiredButNotRun.size() > LISTED_CASES_MAX ? ", ..." : ""));
     }
-    int ran = runnable.size() - notRun.size();
-    return runnable.isEmpty() || (double) ran / runnable.size() >= share
+    int ranCount = runnable.size() - notRun.size();
+    return runnable.isEmpty() || (double) ranCount / runnable.size() >= share
         ? List.of()
         : List.of(
             String.format(
                 Locale.ROOT,
                 "Only %,d of %,d cases ran, but %s must. Raise --budget, or lower 'must-run' in"
                     + " %s.",
-                ran,
+                ranCount,
                 runnable.size(),
                 share == 1 ? "all" : Math.round(100 * share) + " %",
                 file));

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
  * @param options the {@code minos run} options, by name without dashes; empty to keep the options
  *     in the file
  * @param worlds the worlds that the store runs in, the preferred world first
- * @param nodes the value of {@code --nodes} if the store fixes it, for example because it has no
- *     peers or has roles
+ * @param fixedNodeCount the value of {@code --nodes} if the store fixes it, for example because it
+ *     has no peers or has roles
  */
 public record StoreOverride(
-    Map<String, String> options, List<String> worlds, Optional<String> nodes) {
+    Map<String, String> options, List<String> worlds, Optional<String> fixedNodeCount) {
   /** An override that changes nothing. */
   public static final StoreOverride NONE = new StoreOverride(Map.of(), List.of(), Optional.empty());
 
@@ -55,16 +55,16 @@ public record StoreOverride(
     if (!worlds.contains(testCase.option(SuiteCase.WORLD))) {
       newOptions.put(SuiteCase.WORLD, worlds.getFirst());
     }
-    nodes.ifPresent(fixedNodes -> newOptions.put(NODES, fixedNodes));
+    fixedNodeCount.ifPresent(fixedNodes -> newOptions.put(NODES, fixedNodes));
     newOptions.putAll(options);
     if (!newOptions.getOrDefault(SuiteCase.WORLD, "").equals(SuiteCase.SIMULATED)) {
       newOptions.remove(SuiteCase.SWARM);
     }
-    boolean hasGeneratedName = testCase.name().equals(SuitePlan.name(testCase.options()));
+    boolean hasGeneratedName = testCase.name().equals(SuitePlan.caseName(testCase.options()));
     return Optional.of(
         new SuiteCase(
             testCase.suite(),
-            hasGeneratedName ? SuitePlan.name(newOptions) : testCase.name(),
+            hasGeneratedName ? SuitePlan.caseName(newOptions) : testCase.name(),
             CaseMatrix.seedLast(newOptions),
             testCase.expectation(),
             true,

@@ -23,7 +23,7 @@ import minos.text.MinosCommandName;
  * @param location the file and line that define the case: {@code smoke.yaml:12}
  * @param store the store's name in reports: the name in its description, or else the name of the
  *     system
- * @param attempts how many runs may be used to find an expected violation; more than 1 if a bug
+ * @param attemptLimit how many runs may be used to find an expected violation; more than 1 if a bug
  *     appears only in some runs
  * @param replay the earlier finding that this case replays; empty for a case from the suite's file
  */
@@ -35,7 +35,7 @@ public record SuiteCase(
     boolean ifAvailable,
     String location,
     String store,
-    int attempts,
+    int attemptLimit,
     Optional<Replay> replay) {
   public static final String SYSTEM = "system";
   public static final String PROGRAM = "program";
@@ -50,7 +50,7 @@ public record SuiteCase(
   static final String SIMULATED = "sim";
 
   /** Large enough that an attempt rarely gets the seed of another case. */
-  private static final long SEEDS_BETWEEN_ATTEMPTS = 1000;
+  private static final long ATTEMPT_SEED_STEP = 1000;
 
   private static final Pattern SEED_IN_NAME = Pattern.compile(" ?\\[seed -?\\d+]$");
 
@@ -95,12 +95,12 @@ public record SuiteCase(
   /** A copy with another name for the store. */
   public SuiteCase withStoreName(String storeName) {
     return new SuiteCase(
-        suite, name, options, expectation, ifAvailable, location, storeName, attempts, replay);
+        suite, name, options, expectation, ifAvailable, location, storeName, attemptLimit, replay);
   }
 
-  public SuiteCase withReplay(Optional<Replay> other) {
+  public SuiteCase withReplay(Optional<Replay> newReplay) {
     return new SuiteCase(
-        suite, name, options, expectation, ifAvailable, location, store, attempts, other);
+        suite, name, options, expectation, ifAvailable, location, store, attemptLimit, newReplay);
   }
 
   /**
@@ -110,7 +110,8 @@ public record SuiteCase(
   public SuiteCase with(String option, String value) {
     Map<String, String> newOptions = new LinkedHashMap<>(options);
     newOptions.put(option, value);
-    String renamed = name.equals(SuitePlan.name(options)) ? SuitePlan.name(newOptions) : name;
+    String renamed =
+        name.equals(SuitePlan.caseName(options)) ? SuitePlan.caseName(newOptions) : name;
     return new SuiteCase(
         suite,
         renamed,
@@ -119,11 +120,11 @@ public record SuiteCase(
         ifAvailable,
         location,
         store,
-        attempts,
+        attemptLimit,
         replay);
   }
 
-  /** The values in its option {@code var}. */
+  /** The variables set by the {@code var} option. */
   public Map<String, String> variables() {
     return option(VAR).isEmpty()
         ? Map.of()
@@ -134,15 +135,12 @@ public record SuiteCase(
     return values.equals(variables()) ? this : with(VAR, RunOptions.VAR.print(values));
   }
 
-  /**
-   * A copy that picks a random value, from the case's seed, for each given variable that has no
-   * value yet.
-   */
+  /** A copy in which each unset variable gets a random choice, drawn from the case's seed. */
   public SuiteCase withRandomVariables(Map<String, List<String>> choicesByVariable) {
     Seed seed = new Seed(Long.parseLong(option(SEED)));
     Map<String, String> values = new TreeMap<>(variables());
     choicesByVariable.forEach(
-        (variable, all) -> values.putIfAbsent(variable, seed.child(variable).pick(all)));
+        (variable, choices) -> values.putIfAbsent(variable, seed.child(variable).pick(choices)));
     return withVariables(values);
   }
 
@@ -163,11 +161,19 @@ public record SuiteCase(
       return this;
     }
     Map<String, String> newOptions = new LinkedHashMap<>(options);
-    long seed = Long.parseLong(option(SEED)) + missedAttempts * SEEDS_BETWEEN_ATTEMPTS;
+    long seed = Long.parseLong(option(SEED)) + missedAttempts * ATTEMPT_SEED_STEP;
     newOptions.put(SEED, Long.toString(seed));
     String renamed = name.replace("[seed " + option(SEED) + "]", "[seed " + seed + "]");
     return new SuiteCase(
-        suite, renamed, newOptions, expectation, ifAvailable, location, store, attempts, replay);
+        suite,
+        renamed,
+        newOptions,
+        expectation,
+        ifAvailable,
+        location,
+        store,
+        attemptLimit,
+        replay);
   }
 
   /**
@@ -210,7 +216,7 @@ public record SuiteCase(
   }
 
   /** The name without the seeds. */
-  public String group() {
+  public String groupName() {
     return withoutPartSeeds(SEED_IN_NAME.matcher(name).replaceFirst(""));
   }
 

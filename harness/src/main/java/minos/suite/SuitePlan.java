@@ -19,8 +19,8 @@ import minos.text.Sha256;
  * @param cases only the cases of one shard, if the suite is sharded
  */
 public record SuitePlan(String suite, List<SuiteCase> cases) {
-  /** The options that have their own wording in names and titles. */
-  static final List<String> SPECIALLY_WORDED_OPTIONS =
+  /** The options with a special format in case names and titles. */
+  static final List<String> BASIC_OPTIONS =
       List.of(
           SuiteCase.SYSTEM,
           SuiteCase.WORKLOAD,
@@ -90,7 +90,7 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
   private static SuiteCase asCase(String suite, CaseMatrix matrix, Map<String, String> options) {
     return new SuiteCase(
         suite,
-        name(options),
+        caseName(options),
         options,
         matrix.expectation(),
         matrix.ifAvailable(),
@@ -106,19 +106,20 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
     for (SuiteCase testCase : cases) {
       override
           .applyTo(testCase)
-          .ifPresent(
-              other -> casesByName.putIfAbsent(other.classname() + " " + other.name(), other));
+          .ifPresent(overridden ->
+              casesByName.putIfAbsent(
+                  overridden.classname() + " " + overridden.name(), overridden));
     }
     return new SuitePlan(suite, List.copyOf(casesByName.values()));
   }
 
   /** The unique name of a case: {@code partition,kill x5 in sim 30s rate=10 [seed 7]}. */
-  public static String name(Map<String, String> options) {
+  public static String caseName(Map<String, String> options) {
     StringJoiner name = new StringJoiner(" ");
     name.add(options.getOrDefault("faults", "") + " x" + options.get("nodes"));
     name.add("in " + options.get(SuiteCase.WORLD) + " " + options.get(SuiteCase.TIME));
     options.forEach((option, value) -> {
-      if (!SPECIALLY_WORDED_OPTIONS.contains(option)) {
+      if (!BASIC_OPTIONS.contains(option)) {
         name.add(option + "=" + value);
       }
     });

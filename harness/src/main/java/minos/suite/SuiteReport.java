@@ -50,8 +50,8 @@ public record SuiteReport(
       Optional<RequiredCases> mustRun) {
 
     /** A copy with another budget, if one is given. */
-    Request withBudget(Optional<Duration> other) {
-      return new Request(suite, file, digest, shard, other.or(() -> budget), mustRun);
+    Request withBudget(Optional<Duration> newBudget) {
+      return new Request(suite, file, digest, shard, newBudget.or(() -> budget), mustRun);
     }
 
     /** A copy for all shards together. */
@@ -93,29 +93,29 @@ public record SuiteReport(
     if (count(CaseStatus.ERROR) > 0) {
       return SuiteVerdict.ERROR;
     }
-    boolean doubtful =
+    boolean isUnknown =
         !complete
             || count(CaseStatus.UNKNOWN) + count(CaseStatus.MISSED) > 0
             || !problems.isEmpty()
             || cases.stream()
                 .allMatch(
-                    each -> each.status().isLeftOut() || each.testCase().replay().isPresent());
-    return doubtful ? SuiteVerdict.UNKNOWN : SuiteVerdict.VALID;
+                    each -> each.status().isSkipped() || each.testCase().replay().isPresent());
+    return isUnknown ? SuiteVerdict.UNKNOWN : SuiteVerdict.VALID;
   }
 
   /**
    * A copy with the duration, problems and cases of a suite that has finished or was interrupted.
    */
-  public SuiteReport ended(
+  public SuiteReport withResults(
       Duration elapsed, boolean isComplete, List<String> newProblems, List<CaseReport> reports) {
     return new SuiteReport(
         request, started, elapsed, isComplete, versions, newProblems, reports, findingSummary);
   }
 
   /** A copy for resuming the suite, with another budget if one is given. */
-  public SuiteReport withBudget(Optional<Duration> other) {
+  public SuiteReport withBudget(Optional<Duration> newBudget) {
     return new SuiteReport(
-        request.withBudget(other),
+        request.withBudget(newBudget),
         started,
         wallTime,
         false,
@@ -125,16 +125,13 @@ public record SuiteReport(
         findingSummary);
   }
 
-  public SuiteReport with(List<CaseReport> others, FindingSummary summary) {
+  public SuiteReport with(List<CaseReport> newCases, FindingSummary summary) {
     return new SuiteReport(
-        request, started, wallTime, complete, versions, problems, others, summary);
+        request, started, wallTime, complete, versions, problems, newCases, summary);
   }
 
   public List<SuiteCase> replays() {
-    return cases.stream()
-        .map(CaseReport::testCase)
-        .filter(one -> one.replay().isPresent())
-        .toList();
+    return cases.stream().map(CaseReport::testCase).filter(it -> it.replay().isPresent()).toList();
   }
 
   public Night night() {
@@ -172,7 +169,7 @@ public record SuiteReport(
         .toList();
   }
 
-  /** What quarantines hide and what no passed case has tested, by store, in a few lines each. */
+  /** Each store's coverage gaps: hidden by quarantines, or untested by every passed case. */
   public Map<String, List<String>> notTested() {
     Map<String, List<List<NotTested>>> byStore = new TreeMap<>();
     for (CaseReport each : cases) {
@@ -193,7 +190,7 @@ public record SuiteReport(
           store,
           Stream.concat(
                   findingSummary.notTested(store).stream(),
-                  NotTestedText.brief(common, "suite.json").stream())
+                  NotTestedText.briefLines(common, "suite.json").stream())
               .toList());
     }
     lines.values().removeIf(List::isEmpty);
@@ -202,21 +199,21 @@ public record SuiteReport(
 
   /** The cases that did not run, for whatever reason. */
   public List<CaseReport> skippedCases() {
-    return cases.stream().filter(each -> each.status().isLeftOut()).toList();
+    return cases.stream().filter(each -> each.status().isSkipped()).toList();
   }
 
   public long count(CaseStatus status) {
-    return cases.stream().filter(one -> one.status() == status).count();
+    return cases.stream().filter(it -> it.status() == status).count();
   }
 
   /** Counts the cases by status: {@code 40 passed, 1 violation, 3 not run}. */
-  public String inWords() {
-    String words = inWords(cases.stream().map(CaseReport::status));
-    return words.isEmpty() ? "no case" : words;
+  public String formatCounts() {
+    String text = formatCounts(cases.stream().map(CaseReport::status));
+    return text.isEmpty() ? "no case" : text;
   }
 
   /** Counts the given statuses; empty if there are none. */
-  public static String inWords(Stream<CaseStatus> statuses) {
+  public static String formatCounts(Stream<CaseStatus> statuses) {
     Map<CaseStatus, Long> counts =
         statuses.collect(Collectors.groupingBy(each -> each, TreeMap::new, Collectors.counting()));
     return counts.entrySet().stream()

@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One of several parts of a suite; each part runs on another machine.
+ * A subset of a suite's cases, run on its own machine.
  *
- * @param index from 1
+ * @param index 1-based
  * @param count the number of shards
  */
 public record SuiteShard(int index, int count) {
@@ -46,7 +46,7 @@ public record SuiteShard(int index, int count) {
    */
   public static SuiteShard parse(String text, Map<String, String> environment) {
     if (text.equals(AUTO)) {
-      return of(environment)
+      return fromEnvironment(environment)
           .orElseThrow(() ->
               new IllegalArgumentException(
                   "no variable of a CI system names the shard; write it, such as 2/4, or set"
@@ -60,7 +60,7 @@ public record SuiteShard(int index, int count) {
     return new SuiteShard(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
   }
 
-  private static Optional<SuiteShard> of(Map<String, String> environment) {
+  private static Optional<SuiteShard> fromEnvironment(Map<String, String> environment) {
     for (CiVariables source : CI_VARIABLES) {
       String index = environment.get(source.index());
       String count = environment.get(source.count());

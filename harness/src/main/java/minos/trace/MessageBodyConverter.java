@@ -25,7 +25,7 @@ final class MessageBodyConverter {
           "SnapshotMetadata", "SnapshotMark",
           "TimestampedCommand", "Stamped");
 
-  /** Looking up the components of a record takes much longer than reading them. */
+  /** Cached, since looking up record components is much slower than reading them. */
   private static final ClassValue<RecordComponent[]> COMPONENTS =
       new ClassValue<>() {
         @Override

@@ -24,17 +24,17 @@ import minos.history.History;
 import minos.history.Op;
 
 /**
- * Reads the log of the messages that Minos carried between programs, with a line for each message
- * that is sent, received or lost.
+ * Reads the log of messages that Minos relayed between programs: one line per send, receive or
+ * loss.
  */
 public final class MessageLogReader {
-  private static final TypeReference<Map<String, Object>> FIELDS = new TypeReference<>() {};
+  private static final TypeReference<Map<String, Object>> MAP_TYPE = new TypeReference<>() {};
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}$");
 
-  private final Set<String> members;
+  private final Set<String> nodeNames;
 
-  /** The names of clients, such as {@code client-3}, by the names that they have in the log. */
-  private final Map<String, String> clients = new HashMap<>();
+  /** Maps client names in the log to names such as {@code client-3}. */
+  private final Map<String, String> clientNames = new HashMap<>();
 
   private final List<Traced> events = new ArrayList<>();
 
@@ -52,7 +52,7 @@ public final class MessageLogReader {
 
   private MessageLogReader(List<String> nodes, History history, TraceWindow window) {
     this.window = window;
-    this.members = new LinkedHashSet<>(nodes);
+    this.nodeNames = new LinkedHashSet<>(nodes);
     this.firstOperation = history.ops().stream().filter(op -> !op.isByNemesis()).findFirst();
   }
 
@@ -80,7 +80,7 @@ public final class MessageLogReader {
         throw new IllegalArgumentException("line %d is not JSON".formatted(lineNumber), e);
       }
     }
-    return new RunTrace(List.copyOf(log.members), history, List.of(), log.events);
+    return new RunTrace(List.copyOf(log.nodeNames), history, List.of(), log.events);
   }
 
   private void flushPendingEvents() {
@@ -105,14 +105,14 @@ public final class MessageLogReader {
     }
     String source = line.path("source").asText();
     String target = line.path("target").asText();
-    if (!members.contains(source) && !clients.containsKey(source)) {
+    if (!nodeNames.contains(source) && !clientNames.containsKey(source)) {
       addClient(source, nanos); // An unknown sender that has not received anything yet is a client.
     }
-    if (!clients.containsKey(target)) {
-      members.add(target);
+    if (!clientNames.containsKey(target)) {
+      nodeNames.add(target);
     }
-    String from = clients.getOrDefault(source, source);
-    String to = clients.getOrDefault(target, target);
+    String from = clientNames.getOrDefault(source, source);
+    String to = clientNames.getOrDefault(target, target);
     pendingEvents.add(startNanos -> event(line, nanos - startNanos, from, to));
   }
 
@@ -123,13 +123,13 @@ public final class MessageLogReader {
   private void addClient(String name, long nanos) {
     Matcher digits = NUMBER.matcher(name);
     int number = digits.find() ? Integer.parseInt(digits.group()) : 0;
-    if (clients.isEmpty()) {
+    if (clientNames.isEmpty()) {
       if (runStartNanos.isEmpty()) {
         runStartNanos = OptionalLong.of(nanos - firstOperation.map(Op::time).orElse(0L));
       }
       clientNumberOffset = number - firstOperation.map(Op::process).orElse(0);
     }
-    clients.put(name, "client-" + (number - clientNumberOffset));
+    clientNames.put(name, "client-" + (number - clientNumberOffset));
   }
 
   private static Traced event(JsonNode line, long nanos, String source, String target) {
@@ -144,6 +144,6 @@ public final class MessageLogReader {
   /** The {@code body} of the message if it has one, else the whole message. */
   private static Map<String, Object> body(JsonNode message) {
     JsonNode body = message.path("body").isObject() ? message.path("body") : message;
-    return JSON.convertValue(body, FIELDS);
+    return JSON.convertValue(body, MAP_TYPE);
   }
 }

@@ -25,23 +25,23 @@ public record RunTrace(
     events = events.stream().sorted(Comparator.comparingLong(Traced::nanos)).toList(); // stable
   }
 
-  public List<Op> history() {
+  public List<Op> ops() {
     return fullHistory.ops();
   }
 
   /** The time of the last operation or event. */
   public long end() {
-    long lastOpNanos = history().isEmpty() ? 0 : history().getLast().time();
+    long lastOpNanos = ops().isEmpty() ? 0 : ops().getLast().time();
     return events.isEmpty() ? lastOpNanos : Math.max(lastOpNanos, events.getLast().nanos());
   }
 
   /** The events that nodes reported, ordered by time. */
   public List<TracedNodeEvent> nodeEvents() {
-    return TracedNodeEvent.in(events);
+    return TracedNodeEvent.extractFrom(events);
   }
 
   /** The type of a message, ignoring its envelope. */
-  public static String type(Object body) {
+  public static String messageType(Object body) {
     return MessageBodyConverter.of(body) instanceof Map<?, ?> map
         ? map.get("message") instanceof Map<?, ?> innerMessage
                 && innerMessage.containsKey(MessageBodyConverter.TYPE)

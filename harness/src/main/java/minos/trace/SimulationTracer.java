@@ -36,8 +36,8 @@ public final class SimulationTracer {
     this.progress = progress;
   }
 
-  /** The events of the window; empty if this version of Minos repeats the run differently. */
-  public Optional<List<Traced>> events(Test test, Workload workload, SystemUnderTest system)
+  /** Reruns the test and returns the window's events; empty if the history diverges. */
+  public Optional<List<Traced>> recordEvents(Test test, Workload workload, SystemUnderTest system)
       throws ClusterFailed {
     List<Traced> events = new ArrayList<>();
     try {

@@ -26,7 +26,7 @@ public final class TraceJsonLines {
     record Line(long nanos, Supplier<ObjectNode> node) {}
     return Stream.concat(
             trace.events().stream().map(event -> new Line(event.nanos(), () -> node(event))),
-            trace.history().stream().map(op -> new Line(op.time(), () -> node(op))))
+            trace.ops().stream().map(op -> new Line(op.time(), () -> node(op))))
         .sorted(Comparator.comparingLong(Line::nanos)) // The sort is stable.
         .map(line -> line.node().get().toString());
   }
@@ -54,7 +54,7 @@ public final class TraceJsonLines {
     return node.set("op", JsonTrees.parseTrusted(JsonLines.line(op)));
   }
 
-  private static ObjectNode line(Traced event, String what) {
-    return JSON.createObjectNode().put("time", event.nanos()).put("what", what);
+  private static ObjectNode line(Traced event, String kind) {
+    return JSON.createObjectNode().put("time", event.nanos()).put("what", kind);
   }
 }

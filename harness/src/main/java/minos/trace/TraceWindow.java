@@ -44,8 +44,8 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
     if (to.isPresent()) {
       return new TraceWindow(new TreeMap<>(Map.of(from, to.getAsLong())));
     }
-    List<Long> later = moments.stream().filter(moment -> moment >= from).sorted().toList();
-    for (long moment : later.isEmpty() ? List.of(from) : later) {
+    List<Long> anchors = moments.stream().filter(moment -> moment >= from).sorted().toList();
+    for (long moment : anchors.isEmpty() ? List.of(from) : anchors) {
       int line = firstLineAt(history, moment);
       long start =
           Math.max(from, line <= CONTEXT_LINES ? 0 : history.get(line - CONTEXT_LINES).time());
@@ -94,7 +94,7 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
    * Cuts a history down to its faults and the operations that begin or end in the window, each with
    * its invocation and completion.
    */
-  public History cut(History history) {
+  public History restrict(History history) {
     if (isWhole()) {
       return history;
     }

@@ -16,8 +16,8 @@ import minos.json.JsonTrees;
 public record TracedNodeEvent(
     long nanos, String node, String event, long term, long index, String line) {
 
-  /** The events of nodes among all events, ordered by time. */
-  public static List<TracedNodeEvent> in(List<Traced> events) {
+  /** Selects the node events of a trace, ordered by time. */
+  public static List<TracedNodeEvent> extractFrom(List<Traced> events) {
     return events.stream()
         .flatMap(
             event -> event instanceof Traced.Noted noted ? Stream.of(of(noted)) : Stream.empty())
@@ -54,7 +54,7 @@ public record TracedNodeEvent(
   }
 
   /** The label of the event in a diagram: {@code election-won, term 3}, {@code committed 7}. */
-  public String inWords() {
+  public String describe() {
     return switch (event) {
       case "committed", "session-opened" -> event + " " + index;
       case "membership-changed" -> event;

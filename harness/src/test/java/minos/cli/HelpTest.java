@@ -123,7 +123,7 @@ class HelpTest {
 
   @Test
   void has_words_for_every_fault_and_model() {
-    NamedFaults.types().forEach((name, words) -> assertFalse(words.isEmpty(), name));
+    NamedFaults.typeSummaries().forEach((name, words) -> assertFalse(words.isEmpty(), name));
     Models.summaries().forEach((name, words) -> assertFalse(words.isEmpty(), name));
   }
 

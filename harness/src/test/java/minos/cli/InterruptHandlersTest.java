@@ -23,7 +23,7 @@ class InterruptHandlersTest {
     List<Handler> before = List.of(Handler.of("INT"), Handler.of("TERM"), Handler.of("HUP"));
     StandaloneProcess.markStandalone();
     try {
-      InterruptHandlers.handle(
+      InterruptHandlers.install(
           () -> heard.add("first"), () -> heard.add("second"), () -> heard.add("third"));
 
       raise("TERM");

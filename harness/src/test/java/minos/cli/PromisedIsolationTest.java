@@ -28,7 +28,7 @@ class PromisedIsolationTest {
         new ResolvedRun(
             RunDescription.EMPTY, database, TestCommandLine.REGISTERS, 5, Optional.empty());
 
-    Isolation isolation = run.test(World.SIM, 1).clients().isolation();
+    Isolation isolation = run.toTest(World.SIM, 1).clients().isolation();
 
     assertEquals(checked, isolation.name());
   }

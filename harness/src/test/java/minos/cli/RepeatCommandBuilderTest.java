@@ -156,7 +156,7 @@ class RepeatCommandBuilderTest {
             SoftwareVersions.current(),
             Map.of(),
             Optional.empty());
-    RunFolder run = RunFolder.create(folder, "run", info.started());
+    RunFolder run = RunFolder.create(folder, "run", info.startTime());
 
     info.writeTo(run);
 
@@ -267,7 +267,7 @@ class RepeatCommandBuilderTest {
             .orElse(
                 system.hasPeers() ? options.find(RunOptions.HOSTS).map(List::size).orElse(5) : 1);
     return new ResolvedRun(named, system, TestCommandLine.REGISTERS, nodes, Optional.empty())
-        .request(
+        .toRequest(
             options.get(RunOptions.IN),
             options.find(RunOptions.SEED).orElse(1L),
             Path.of("results"));

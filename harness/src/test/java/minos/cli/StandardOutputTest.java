@@ -34,7 +34,7 @@ class StandardOutputTest {
             });
     new PrintStream(output, true, StandardCharsets.UTF_8).println("LINEARIZABLE");
     PrintWriter writer = new PrintWriter(errors);
-    return output.exitCode(code, new Console(writer, writer, false, false, 100));
+    return output.finalExitCode(code, new Console(writer, writer, false, false, 100));
   }
 
   @Test

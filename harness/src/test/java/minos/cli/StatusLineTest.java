@@ -31,7 +31,7 @@ class StatusLineTest {
   void says_how_far_a_run_is_and_what_is_broken() {
     assertEquals(
         "12s of 30s · 1,201 ok, 3 failed, 2 unknown · 98 ops/s · fault kill-leader · leader n2",
-        StatusLine.text(status(12), Progress.NONE, Optional.of(Duration.ofSeconds(30))));
+        StatusLine.format(status(12), Progress.NONE, Optional.of(Duration.ofSeconds(30))));
   }
 
   @Test
@@ -46,17 +46,17 @@ class StatusLineTest {
             List.of(),
             Optional.empty());
 
-    assertTrue(StatusLine.text(status(12), Progress.NONE, time).startsWith("12s, extended"));
+    assertTrue(StatusLine.format(status(12), Progress.NONE, time).startsWith("12s, extended"));
     assertTrue(
-        StatusLine.text(reading, Progress.NONE, time).startsWith("12s · reading all data back"));
+        StatusLine.format(reading, Progress.NONE, time).startsWith("12s · reading all data back"));
   }
 
   @Test
   void is_written_over_on_a_terminal() {
     StatusLine line = line(true, 100);
     now.set(2 * SECOND);
-    line.phase("starting 5 nodes of raft-kv");
-    line.phase("running");
+    line.onPhase("starting 5 nodes of raft-kv");
+    line.onPhase("running");
 
     line.clear();
 
@@ -72,7 +72,7 @@ class StatusLineTest {
     StatusLine line = line(true, 40);
     now.set(2 * SECOND);
 
-    line.status(status(12));
+    line.onStatus(status(12));
 
     assertEquals("\r12s · 1,201 ok, 3 failed, 2 unknown · 9", out.toString());
   }
@@ -83,7 +83,7 @@ class StatusLineTest {
 
     for (int second = 1; second <= 20; second++) {
       now.set(second * SECOND);
-      line.status(status(second));
+      line.onStatus(status(second));
     }
 
     assertEquals(
@@ -96,8 +96,8 @@ class StatusLineTest {
     StatusLine line = line(true, 100);
     now.set(SECOND / 2);
 
-    line.phase("running");
-    line.status(status(30));
+    line.onPhase("running");
+    line.onStatus(status(30));
     line.clear();
 
     assertEquals("", out.toString());
@@ -122,7 +122,7 @@ class StatusLineTest {
   void makes_room_for_a_warning() {
     StatusLine line = line(true, 100);
     now.set(2 * SECOND);
-    line.phase("running");
+    line.onPhase("running");
 
     line.warning("the disk is slow");
 

@@ -57,7 +57,7 @@ class LogLineCheckTest {
         CHECK.addTo(
             Outcome.EMPTY,
             NodeLogs.of(new RunFolder(folder), SampleReports.INFO, new History(List.of())));
-    Verdict verdict = outcome.verdictOnRun();
+    Verdict verdict = outcome.runVerdict();
 
     assertEquals(Validity.INVALID, verdict.validity());
     assertEquals(3, outcome.distinctFindings().size(), "a known line must hide no other");

@@ -56,7 +56,7 @@ class FlawResultBuilderTest {
                 Set.of(BugDetector.HISTORY),
                 BugDetector.HISTORY,
                 "as it should not be")),
-        row.example());
+        row.firstExample());
   }
 
   @Test
@@ -91,7 +91,7 @@ class FlawResultBuilderTest {
     }
 
     assertEquals(OptionalLong.of(2), tally.result().reached());
-    assertTrue(HuntResultJson.json(List.of(tally.result())).contains("\"reached\" : 2"));
+    assertTrue(HuntResultJson.toJson(List.of(tally.result())).contains("\"reached\" : 2"));
   }
 
   @Test
@@ -99,7 +99,7 @@ class FlawResultBuilderTest {
     add(QUEUE, 1, Set.of(BugDetector.HISTORY));
     add(QUEUE, 2, Set.of());
 
-    String json = HuntResultJson.json(List.of(tally.result()));
+    String json = HuntResultJson.toJson(List.of(tally.result()));
 
     assertEquals(
         Map.of("XX01", new HuntResultJson.Earlier(1, 2)), HuntResultJson.read("hunt.json", json));

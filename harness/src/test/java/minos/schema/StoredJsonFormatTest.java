@@ -100,7 +100,7 @@ class StoredJsonFormatTest {
     Set<String> known = new TreeSet<>(LINES);
     known.addAll(OF_OTHERS);
     Arrays.stream(StoredJsonFormat.values())
-        .map(StoredJsonFormat::file)
+        .map(StoredJsonFormat::fileName)
         .filter(file -> file.endsWith(".json"))
         .forEach(known::add);
 

@@ -288,7 +288,7 @@ class ResultsServerTest {
 
   /** Sends a request without an HTTP client, because clients normalize paths. */
   private Reply raw(String request, String header) throws IOException {
-    URI address = URI.create(server.address());
+    URI address = URI.create(server.url());
     try (Socket socket = new Socket(address.getHost(), address.getPort())) {
       socket
           .getOutputStream()

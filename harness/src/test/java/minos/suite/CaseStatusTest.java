@@ -67,7 +67,7 @@ class CaseStatusTest {
     assertEquals(2, suite(CaseReport.notRun(ONE, "no time")).verdict().exitCode());
     assertEquals(2, suite().verdict().exitCode());
     SuiteReport whole = suite(PASSED);
-    SuiteReport killed = whole.ended(whole.wallTime(), false, List.of(), whole.cases());
+    SuiteReport killed = whole.withResults(whole.wallTime(), false, List.of(), whole.cases());
     assertEquals(2, killed.verdict().exitCode());
   }
 

@@ -19,7 +19,7 @@ class DurationForecastTest {
 
   @Test
   void reserves_time_for_containers_and_judging_before_anything_is_known() {
-    assertEquals(Duration.ofSeconds(75), forecast.of(REAL));
+    assertEquals(Duration.ofSeconds(75), forecast.estimate(REAL));
   }
 
   @Test
@@ -27,7 +27,7 @@ class DurationForecastTest {
     forecast.recordDuration(REAL, Duration.ofSeconds(50));
     forecast.recordDuration(REAL, Duration.ofSeconds(42));
 
-    assertEquals(Duration.ofSeconds(50), forecast.of(REAL));
+    assertEquals(Duration.ofSeconds(50), forecast.estimate(REAL));
   }
 
   @Test
@@ -37,18 +37,18 @@ class DurationForecastTest {
       forecast.recordDuration(REAL, Duration.ofSeconds(40));
     }
 
-    assertEquals(Duration.ofSeconds(40), forecast.of(REAL));
+    assertEquals(Duration.ofSeconds(40), forecast.estimate(REAL));
   }
 
   @Test
   void knows_virtual_time_from_real_time() {
     forecast.recordDuration(SIMULATED, Duration.ofSeconds(3));
 
-    assertEquals(Duration.ofSeconds(3), forecast.of(SIMULATED));
-    assertEquals(Duration.ofSeconds(75), forecast.of(REAL));
+    assertEquals(Duration.ofSeconds(3), forecast.estimate(SIMULATED));
+    assertEquals(Duration.ofSeconds(75), forecast.estimate(REAL));
     assertTrue(
         forecast
-                .of(SampleCases.in("sim", "60s", "longer", 1, SuiteCase.Expectation.VALID))
+                .estimate(SampleCases.in("sim", "60s", "longer", 1, SuiteCase.Expectation.VALID))
                 .compareTo(Duration.ofSeconds(6))
             == 0);
   }

@@ -44,7 +44,7 @@ class FailureGroupTest {
 
     assertEquals(
         List.of("the same in 1 more case: c, seed 1", "", "", ""),
-        groups.stream().map(group -> group.othersInWords().orElse("")).toList());
+        groups.stream().map(group -> group.describeOthers().orElse("")).toList());
   }
 
   @Test

@@ -29,7 +29,7 @@ class NightBudgetTest {
   @CsvSource({"0, 1, 5", "24, 2, 3", "27, 5, 3", "31, 1, 0"})
   void gives_a_shrink_its_share_of_what_is_left(int elapsed, int findings, int minutes) {
     assertEquals(
-        Duration.ofMinutes(minutes), HALF_HOUR.forShrinking(Duration.ofMinutes(elapsed), findings));
+        Duration.ofMinutes(minutes), HALF_HOUR.shrinkTime(Duration.ofMinutes(elapsed), findings));
   }
 
   @Test

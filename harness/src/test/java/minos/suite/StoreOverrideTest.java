@@ -30,7 +30,7 @@ class StoreOverrideTest {
     assertEquals("process", moved.option("in"));
     assertEquals("kill", moved.option("faults"));
     assertEquals("suite.exec.register", moved.classname());
-    assertEquals(SuitePlan.name(moved.options()), moved.name());
+    assertEquals(SuitePlan.caseName(moved.options()), moved.name());
     assertTrue(moved.ifAvailable());
   }
 
@@ -101,7 +101,7 @@ class StoreOverrideTest {
     SuiteCase varied = with(with(kill("sim", 7), "part-seed", "faults=3,network=9"), "rate", "10");
 
     assertEquals("register, kill, 3 nodes, rate 10", varied.groupTitle());
-    assertEquals(one.group(), varied.group());
+    assertEquals(one.groupName(), varied.groupName());
     assertNotEquals(with(kill("sim", 7), "rate", "10").name(), varied.name());
   }
 
@@ -143,7 +143,7 @@ class StoreOverrideTest {
   private static SuiteCase generated(SuiteCase one) {
     return new SuiteCase(
         one.suite(),
-        SuitePlan.name(one.options()),
+        SuitePlan.caseName(one.options()),
         one.options(),
         one.expectation(),
         one.ifAvailable(),

@@ -115,7 +115,7 @@ class SuitePlanTest {
         new HashSet<>(plan.cases().stream().map(one -> one.classname() + one.name()).toList())
             .size());
     assertEquals("kill x5 in sim 30s [seed 1]", plan.cases().getFirst().name());
-    assertEquals("kill x5 in sim 30s", plan.cases().getFirst().group());
+    assertEquals("kill x5 in sim 30s", plan.cases().getFirst().groupName());
   }
 
   @Test

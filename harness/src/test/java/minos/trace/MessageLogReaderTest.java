@@ -61,7 +61,8 @@ class MessageLogReaderTest {
             new Traced.Sent(150, 4, "n1", "client-0", Map.of("type", "echo_ok"))),
         timeline.events());
     assertEquals(NODES, timeline.nodes());
-    assertEquals("gossip", RunTrace.type(Map.of("type", "gossip", "message", Map.of("a", 1))));
+    assertEquals(
+        "gossip", RunTrace.messageType(Map.of("type", "gossip", "message", Map.of("a", 1))));
   }
 
   @Test

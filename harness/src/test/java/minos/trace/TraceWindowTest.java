@@ -56,7 +56,7 @@ class TraceWindowTest {
     List<Op> history = history(100_000);
 
     History part =
-        TraceWindow.of(history, 11, OptionalLong.of(12), List.of()).cut(new History(history));
+        TraceWindow.of(history, 11, OptionalLong.of(12), List.of()).restrict(new History(history));
 
     assertEquals(history.subList(10, 14), part.ops());
   }

@@ -31,9 +31,9 @@ public final class CodecTable<T> {
   }
 
   /** Registers a record under a tag; its components are written in the given order. */
-  public <R extends T> CodecTable<T> kind(int tag, Class<R> kind, String componentOrder) {
-    Codec<R> content = RecordLayout.of(kind, componentOrder, componentCodecs);
-    addWriter(kind, (to, value) -> content.encode(value, to.octet(tag)));
+  public <R extends T> CodecTable<T> add(int tag, Class<R> subtype, String componentOrder) {
+    Codec<R> content = RecordLayout.of(subtype, componentOrder, componentCodecs);
+    addWriter(subtype, (to, value) -> content.encode(value, to.octet(tag)));
     return addReader(tag, content::decode);
   }
 
@@ -41,16 +41,16 @@ public final class CodecTable<T> {
    * Registers a record that only wraps a value of another table. The wrapper has no tag of its own
    * and uses that table's tags.
    */
-  public <R extends T, U> CodecTable<T> wrapper(
-      Class<R> kind, Function<U, R> wrap, Function<R, U> unwrap, CodecTable<U> table) {
-    Codec<U> content = table.codec();
+  public <R extends T, U> CodecTable<T> addWrapper(
+      Class<R> subtype, Function<U, R> wrap, Function<R, U> unwrap, CodecTable<U> table) {
+    Codec<U> content = table.build();
     table.readers.forEach((tag, reader) -> addReader(tag, from -> wrap.apply(reader.read(from))));
-    return addWriter(kind, (to, value) -> content.encode(unwrap.apply(value), to));
+    return addWriter(subtype, (to, value) -> content.encode(unwrap.apply(value), to));
   }
 
   /** Registers a custom writer for a subtype. The writer must also write the tag. */
-  public <R extends T> CodecTable<T> addWriter(Class<R> kind, BiConsumer<Encoder, R> writer) {
-    writers.put(kind, (to, value) -> writer.accept(to, kind.cast(value)));
+  public <R extends T> CodecTable<T> addWriter(Class<R> subtype, BiConsumer<Encoder, R> writer) {
+    writers.put(subtype, (to, value) -> writer.accept(to, subtype.cast(value)));
     return this;
   }
 
@@ -67,16 +67,16 @@ public final class CodecTable<T> {
    *
    * @throws IllegalStateException if the type permits a record that was not registered
    */
-  public Codec<T> codec() {
+  public Codec<T> build() {
     requireWriters(type);
     return new Codec<>(type, this::write, this::read);
   }
 
-  private void requireWriters(Class<?> kind) {
-    if (kind.isSealed()) {
-      List.of(kind.getPermittedSubclasses()).forEach(this::requireWriters);
-    } else if (!writers.containsKey(kind)) {
-      throw new IllegalStateException(kind + " has no number");
+  private void requireWriters(Class<?> subtype) {
+    if (subtype.isSealed()) {
+      List.of(subtype.getPermittedSubclasses()).forEach(this::requireWriters);
+    } else if (!writers.containsKey(subtype)) {
+      throw new IllegalStateException(subtype + " has no number");
     }
   }
 

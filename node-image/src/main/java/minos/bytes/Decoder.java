@@ -123,7 +123,7 @@ public final class Decoder {
     }
   }
 
-  /** Creates an exception for a value that the caller does not know; includes the position. */
+  /** Creates an exception for an invalid value; the message includes the position. */
   public MalformedBytesException malformed(String problem) {
     return new MalformedBytesException(problem + " (byte " + position + ")");
   }

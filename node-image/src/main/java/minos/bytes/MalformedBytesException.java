@@ -3,8 +3,8 @@ package minos.bytes;
 import java.io.IOException;
 
 /**
- * Received or stored bytes cannot be decoded. They came from another process, a disk or another
- * version; whoever reads them decides what to do, for example closes the connection.
+ * Thrown if bytes from another process, a disk or another version cannot be decoded. The caller
+ * decides what to do, such as closing the connection.
  */
 public final class MalformedBytesException extends IOException {
   public MalformedBytesException(String why) {

@@ -29,7 +29,7 @@ public final class RecordLayout {
    */
   private record ComponentCodec(int argumentIndex, Method accessor, Codec<Object> codec) {}
 
-  private final List<ComponentCodec> parts = new ArrayList<>();
+  private final List<ComponentCodec> fields = new ArrayList<>();
   private final Constructor<?> constructor;
 
   /**
@@ -52,14 +52,14 @@ public final class RecordLayout {
       throws ReflectiveOperationException {
     List<RecordComponent> components = List.of(type.getRecordComponents());
     List<String> declared = components.stream().map(RecordComponent::getName).toList();
-    List<String> named = order.isEmpty() ? List.of() : List.of(order.split(" "));
-    if (named.size() != declared.size() || !named.containsAll(declared)) {
-      throw new IllegalArgumentException(type + " has " + declared + ", not " + named);
+    List<String> listed = order.isEmpty() ? List.of() : List.of(order.split(" "));
+    if (listed.size() != declared.size() || !listed.containsAll(declared)) {
+      throw new IllegalArgumentException(type + " has " + declared + ", not " + listed);
     }
-    for (String name : named) {
+    for (String name : listed) {
       int argumentIndex = declared.indexOf(name);
       Codec<Object> codec = codecOf(components.get(argumentIndex).getGenericType(), codecs);
-      parts.add(
+      fields.add(
           new ComponentCodec(argumentIndex, components.get(argumentIndex).getAccessor(), codec));
     }
     Class<?>[] types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
@@ -73,10 +73,10 @@ public final class RecordLayout {
         Stream.concat(customCodecs.stream(), BASIC_CODECS.stream())
             .filter(codec -> codec.type().equals(raw))
             .findFirst()
-            .orElseGet(() -> containerOf(type, customCodecs));
+            .orElseGet(() -> containerCodec(type, customCodecs));
   }
 
-  private static Codec<?> containerOf(Type type, List<Codec<?>> customCodecs) {
+  private static Codec<?> containerCodec(Type type, List<Codec<?>> customCodecs) {
     if (type instanceof ParameterizedType generic) {
       Codec<Object> element = codecOf(generic.getActualTypeArguments()[0], customCodecs);
       if (generic.getRawType().equals(List.class)) {
@@ -97,8 +97,8 @@ public final class RecordLayout {
 
   private void write(Encoder to, Object record) {
     try {
-      for (ComponentCodec part : parts) {
-        part.codec.encode(part.accessor.invoke(record), to);
+      for (ComponentCodec field : fields) {
+        field.codec.encode(field.accessor.invoke(record), to);
       }
     } catch (ReflectiveOperationException e) {
       throw unwrapped(e);
@@ -106,9 +106,9 @@ public final class RecordLayout {
   }
 
   private Object read(Decoder from) throws MalformedBytesException {
-    Object[] arguments = new Object[parts.size()];
-    for (ComponentCodec part : parts) {
-      arguments[part.argumentIndex] = part.codec.decode(from);
+    Object[] arguments = new Object[fields.size()];
+    for (ComponentCodec field : fields) {
+      arguments[field.argumentIndex] = field.codec.decode(from);
     }
     try {
       return constructor.newInstance(arguments);

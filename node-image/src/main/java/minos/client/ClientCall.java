@@ -3,7 +3,7 @@ package minos.client;
 import minos.kv.Command;
 import minos.kv.StateQuery;
 
-/** A call of the program that uses the client: a change, a read, or a request to the cluster. */
+/** A call by the client's user: a change, a read, or an admin request. */
 public sealed interface ClientCall {
   /** A change of an object. */
   record Change(Command.Change change) implements ClientCall {}
@@ -11,8 +11,8 @@ public sealed interface ClientCall {
   /**
    * A read.
    *
-   * @param anywhere whether any server may answer, after it has asked the leader for a read index:
-   *     just as fresh, with less work for the leader
+   * @param anywhere whether a follower may answer, using a read index from the leader; such a read
+   *     is just as fresh, and less work for the leader
    */
   record Ask(StateQuery query, boolean anywhere) implements ClientCall {}
 

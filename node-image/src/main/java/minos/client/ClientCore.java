@@ -30,11 +30,11 @@ public final class ClientCore {
     /**
      * The user makes a call.
      *
-     * @param number the user's number for the call; exactly one {@link Effect.Finish} returns it
+     * @param number the user's id for the call; exactly one {@link Effect.Finish} carries it
      */
     record Call(long number, ClientCall call) implements Event {}
 
-    /** From now on, reads that any server may answer go to this server first. */
+    /** Sets the server to try first for follower reads. */
     record ReadFrom(NodeId server) implements Event {}
 
     record Received(NodeId from, ClientResponse response) implements Event {}
@@ -70,7 +70,7 @@ public final class ClientCore {
   private final UnfinishedCalls attempts = new UnfinishedCalls();
   private final RaftRules rules;
   private long nowNanos;
-  private long lastOrder;
+  private long lastOrdinal;
   private Consumer<? super Effect> effects = effect -> {};
 
   /** The user's calls, oldest first, and therefore ordered by deadline. */
@@ -138,7 +138,7 @@ public final class ClientCore {
         handleTimeouts();
       }
     }
-    sendWaiting();
+    sendQueued();
   }
 
   private void startCall(long call, ClientCall request) {
@@ -151,15 +151,16 @@ public final class ClientCore {
     if (calls.isEmpty()) {
       routing.resetAfterIdle(nowNanos);
     }
-    PendingCall pending = new PendingCall(++lastOrder, call, request, nowNanos + callTimeoutNanos);
+    PendingCall pending =
+        new PendingCall(++lastOrdinal, call, request, nowNanos + callTimeoutNanos);
     calls.put(call, pending);
-    attempts.add(pending);
+    attempts.enqueue(pending);
   }
 
   // Sending
 
-  private void sendWaiting() {
-    if (routing.pausedUntil() > nowNanos || !attempts.hasQueued()) {
+  private void sendQueued() {
+    if (routing.backoffUntil() > nowNanos || !attempts.hasQueued()) {
       return;
     }
     for (PendingCall call : attempts.queued()) {
@@ -170,10 +171,10 @@ public final class ClientCore {
       }
     }
     if (openSessionCall.isEmpty() && session.isEmpty() && attempts.hasQueued()) {
-      PendingCall open = new PendingCall(++lastOrder, 0, new ClientCall.Open(), NEVER);
+      PendingCall open = new PendingCall(++lastOrdinal, 0, new ClientCall.Open(), NEVER);
       openSessionCall = Optional.of(open);
-      attempts.add(open);
-      sendWaiting();
+      attempts.enqueue(open);
+      sendQueued();
     }
   }
 
@@ -202,21 +203,21 @@ public final class ClientCore {
         finish(pending, new CallOutcome.Administered(cluster));
       }
       case ClientResponse.Declined(long id, String why) ->
-          finish(pending, rejectedUnless(pending.isUnknown(), why));
+          finish(pending, failureOutcome(pending.isIndeterminate(), why));
       case ClientResponse.Rejected(long id, Optional<NodeId> leader) -> {
         pending.recordFailure("no leader accepted the request");
-        attempts.add(pending);
+        attempts.enqueue(pending);
         routing.failOverFrom(from, pending, leader, nowNanos);
       }
       case ClientResponse.NoSpace(long id) -> {
         pending.recordFailure("the leader's disk is full");
-        attempts.add(pending);
+        attempts.enqueue(pending);
         routing.failOverFrom(from, pending, Optional.empty(), nowNanos);
       }
       case ClientResponse.Indeterminate(long id, Optional<NodeId> leader) -> {
         pending.markInDoubt();
         pending.recordFailure("the leader lost its leadership");
-        attempts.add(pending);
+        attempts.enqueue(pending);
         routing.failOverFrom(from, pending, leader, nowNanos);
         finishIfNotRetryable(pending);
       }
@@ -226,7 +227,7 @@ public final class ClientCore {
   private void onReply(PendingCall pending, Reply reply) {
     if (reply instanceof Reply.SessionOpened(long id)
         && pending.clientCall() instanceof ClientCall.Open) {
-      attempts.forgetTimedOut(pending);
+      attempts.removeTimedOut(pending);
       session = Optional.of(new SessionSequence(id));
       openSessionCall = Optional.empty();
     } else if (reply instanceof Reply.NoSession) {
@@ -236,7 +237,7 @@ public final class ClientCore {
     }
   }
 
-  /** The session has expired: this attempt had no effect, but an earlier one may have had. */
+  /** The session has expired: this attempt had no effect, but an earlier one may have executed. */
   private void onNoSession(PendingCall pending) {
     pending.recordFailure("the client's session has expired");
     session = session.filter(current -> !pending.isInSession(current));
@@ -244,7 +245,7 @@ public final class ClientCore {
       finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     } else {
       pending.leaveSession();
-      attempts.add(pending);
+      attempts.enqueue(pending);
       routing.backOff(nowNanos);
     }
   }
@@ -263,7 +264,7 @@ public final class ClientCore {
 
   private void finishIfNotRetryable(PendingCall pending) {
     if (pending.isUnsafeToRetry()) {
-      attempts.drop(pending);
+      attempts.remove(pending);
       finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     }
   }
@@ -273,7 +274,7 @@ public final class ClientCore {
   private void handleTimeouts() {
     while (!calls.isEmpty() && calls.firstEntry().getValue().deadline() <= nowNanos) {
       PendingCall overdue = calls.firstEntry().getValue();
-      if (attempts.drop(overdue)) {
+      if (attempts.remove(overdue)) {
         overdue.markInDoubt();
       }
       finish(overdue, timeoutOutcome(overdue));
@@ -283,22 +284,22 @@ public final class ClientCore {
     }
   }
 
-  private void onAttemptTimeout(UnfinishedCalls.Attempt late) {
-    PendingCall pending = late.pending();
+  private void onAttemptTimeout(UnfinishedCalls.Attempt attempt) {
+    PendingCall pending = attempt.pending();
     pending.markInDoubt();
-    pending.recordFailure(late.server() + " did not answer");
-    routing.skipUnresponsive(late.server(), pending);
+    pending.recordFailure(attempt.server() + " did not answer");
+    routing.skipUnresponsive(attempt.server(), pending);
     finishIfNotRetryable(pending);
   }
 
   private CallOutcome timeoutOutcome(PendingCall overdue) {
     String why = overdue.lastFailure() + "; gave up after " + callTimeoutNanos / 1_000_000 + " ms";
     boolean isRead = overdue.clientCall() instanceof ClientCall.Ask;
-    return rejectedUnless(!isRead && rules.isUnknownAtTheLimit(overdue.isUnknown()), why);
+    return failureOutcome(!isRead && rules.isUnknownAtTheLimit(overdue.isIndeterminate()), why);
   }
 
-  /** Rejected, unless an earlier attempt may have taken effect. */
-  private static CallOutcome rejectedUnless(boolean inDoubt, String why) {
+  /** Indeterminate if an attempt may have taken effect; else rejected. */
+  private static CallOutcome failureOutcome(boolean inDoubt, String why) {
     return inDoubt ? new CallOutcome.Indeterminate(why) : new CallOutcome.Rejected(why);
   }
 
@@ -306,10 +307,10 @@ public final class ClientCore {
     boolean ended = calls.remove(pending.callNumber(), pending);
     Assertion.that(ended, "a call must end only once");
     pending.releaseSequence();
-    attempts.forgetTimedOut(pending);
+    attempts.removeTimedOut(pending);
     if (calls.isEmpty()) {
       // An unused session does no harm.
-      openSessionCall.ifPresent(attempts::drop);
+      openSessionCall.ifPresent(attempts::remove);
       openSessionCall = Optional.empty();
     }
     effects.accept(new Effect.Finish(pending.callNumber(), outcome));
@@ -323,8 +324,8 @@ public final class ClientCore {
   /** The time at which the next {@link Event.Tick} is needed; Long.MAX_VALUE if none is. */
   public long nextDeadlineNanos() {
     long callDeadline = calls.isEmpty() ? NEVER : calls.firstEntry().getValue().deadline();
-    long pause = routing.pausedUntil();
-    long sendDeadline = attempts.hasQueued() && nowNanos < pause ? pause : NEVER;
+    long backoffEnd = routing.backoffUntil();
+    long sendDeadline = attempts.hasQueued() && nowNanos < backoffEnd ? backoffEnd : NEVER;
     return Math.min(callDeadline, Math.min(attempts.nextDeadline(), sendDeadline));
   }
 }

@@ -5,7 +5,7 @@ import minos.kv.StateQuery;
 
 /** A request from a client to a server. */
 public sealed interface ClientRequest {
-  /** The number that the client gave to the request; the {@link ClientResponse} repeats it. */
+  /** The request id that the client chose; the {@link ClientResponse} echoes it. */
   long id();
 
   record Propose(long id, Command command) implements ClientRequest {}

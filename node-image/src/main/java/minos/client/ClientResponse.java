@@ -6,7 +6,7 @@ import minos.raft.NodeId;
 
 /** The answer to a {@link ClientRequest}. */
 public sealed interface ClientResponse {
-  /** The number of the request. */
+  /** The id of the request. */
   long id();
 
   /** The command was applied, or the read was served. */

@@ -10,8 +10,7 @@ public sealed interface ClusterAdminRequest {
   record Members() implements ClusterAdminRequest {}
 
   /**
-   * Changes the membership; completes when the new members form quorums without the removed
-   * members. Requesting the same change twice has no further effect.
+   * Changes the membership; completes when quorums no longer need the removed members. Idempotent.
    */
   record Change(MembershipChange change) implements ClusterAdminRequest {}
 

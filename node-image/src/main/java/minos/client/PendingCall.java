@@ -9,7 +9,7 @@ import minos.raft.Assertion;
  * taken effect.
  */
 final class PendingCall {
-  private final long order;
+  private final long ordinal;
   private final long callNumber;
   private final ClientCall clientCall;
   private final long deadline;
@@ -21,19 +21,19 @@ final class PendingCall {
   /**
    * Creates a pending call.
    *
-   * @param order its position among all calls
+   * @param ordinal its position among all calls
    * @param callNumber the user's number for the call
    * @param deadline when the call must end, on the client's clock
    */
-  PendingCall(long order, long callNumber, ClientCall clientCall, long deadline) {
-    this.order = order;
+  PendingCall(long ordinal, long callNumber, ClientCall clientCall, long deadline) {
+    this.ordinal = ordinal;
     this.callNumber = callNumber;
     this.clientCall = clientCall;
     this.deadline = deadline;
   }
 
-  long order() {
-    return order;
+  long ordinal() {
+    return ordinal;
   }
 
   long callNumber() {
@@ -48,9 +48,9 @@ final class PendingCall {
     return deadline;
   }
 
-  /** Whether any server may answer it. */
-  boolean isForAnyServer() {
-    return clientCall instanceof ClientCall.Ask ask && ask.anywhere();
+  /** Whether a follower may serve this call. */
+  boolean allowsAnyServer() {
+    return clientCall instanceof ClientCall.Ask read && read.anywhere();
   }
 
   boolean needsSession() {
@@ -58,14 +58,14 @@ final class PendingCall {
   }
 
   /** Assigns a session and a sequence number, which all attempts use. */
-  void joinSession(SessionSequence opened) {
+  void joinSession(SessionSequence current) {
     Assertion.that(needsSession(), "a change must have only one sequence number");
-    session = Optional.of(opened);
-    sequence = opened.allocateNumber();
+    session = Optional.of(current);
+    sequence = current.allocateNumber();
   }
 
   boolean isInSession(SessionSequence other) {
-    return session.filter(own -> own == other).isPresent();
+    return session.filter(current -> current == other).isPresent();
   }
 
   /**
@@ -80,20 +80,20 @@ final class PendingCall {
 
   /** Releases the sequence number, because no further attempt will use it. */
   void releaseSequence() {
-    session.ifPresent(opened -> opened.release(sequence));
+    session.ifPresent(current -> current.release(sequence));
   }
 
-  ClientRequest request(long id) {
+  ClientRequest toRequest(long id) {
     return switch (clientCall) {
-      case ClientCall.Ask ask -> new ClientRequest.Read(id, ask.query(), ask.anywhere());
+      case ClientCall.Ask read -> new ClientRequest.Read(id, read.query(), read.anywhere());
       case ClientCall.Administer administer ->
           new ClientRequest.Administer(id, administer.request());
       case ClientCall.Open() -> new ClientRequest.Propose(id, new Command.OpenSession());
       case ClientCall.Change change -> {
-        SessionSequence opened = session.orElseThrow();
+        SessionSequence current = session.orElseThrow();
         yield new ClientRequest.Propose(
             id,
-            new Command.InSession(opened.id(), sequence, opened.acknowledged(), change.change()));
+            new Command.InSession(current.id(), sequence, current.acknowledged(), change.change()));
       }
     };
   }
@@ -108,10 +108,10 @@ final class PendingCall {
     return inDoubt;
   }
 
-  /** Whether the outcome is unknown to the user, because an attempt may have been executed. */
-  boolean isUnknown() {
+  /** Whether the call is in doubt and has an effect that the user can see, unlike a read. */
+  boolean isIndeterminate() {
     return switch (clientCall) {
-      case ClientCall.Ask ask -> false;
+      case ClientCall.Ask read -> false;
       case ClientCall.Open open -> false;
       case ClientCall.Change change -> inDoubt;
       case ClientCall.Administer(ClusterAdminRequest request) ->
@@ -121,7 +121,7 @@ final class PendingCall {
 
   /** Whether a retry could take effect again, as for a leadership transfer without a target. */
   boolean isUnsafeToRetry() {
-    return isUnknown()
+    return isIndeterminate()
         && clientCall instanceof ClientCall.Administer(ClusterAdminRequest.Transfer transfer)
         && transfer.target().isEmpty();
   }

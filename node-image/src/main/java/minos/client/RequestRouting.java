@@ -11,17 +11,17 @@ import minos.raft.NodeId;
  * leader. All times are in nanoseconds on the client's clock.
  */
 final class RequestRouting {
-  private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(10).toNanos();
-  private static final long LONGEST_PAUSE_NANOS = Duration.ofMillis(320).toNanos();
+  private static final long BACKOFF_MIN_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long BACKOFF_MAX_NANOS = Duration.ofMillis(320).toNanos();
 
   private final ServerSelector servers;
 
-  /** Selects the server for reads that any server may answer; stays with one while it answers. */
-  private final ServerSelector readServers;
+  /** Selects the server for follower reads; keeps the same server while it answers. */
+  private final ServerSelector readSelector;
 
   private final SplittableRandom random;
-  private long pauseLimit = FIRST_PAUSE_NANOS;
-  private long pausedUntil;
+  private long backoffLimit = BACKOFF_MIN_NANOS;
+  private long backoffUntil;
 
   /**
    * Creates the routing.
@@ -30,32 +30,32 @@ final class RequestRouting {
    */
   RequestRouting(List<NodeId> servers, long seed, long now) {
     this.servers = new ServerSelector(servers);
-    this.readServers = new ServerSelector(servers);
+    this.readSelector = new ServerSelector(servers);
     this.random = new SplittableRandom(seed);
-    this.pausedUntil = now;
+    this.backoffUntil = now;
   }
 
   /** Ends and resets the backoff, because a call starts after an idle period. */
   void resetAfterIdle(long now) {
     resetBackoff();
-    pausedUntil = now;
+    backoffUntil = now;
   }
 
-  /** Makes the next pause short again. */
+  /** Resets the backoff to its minimum. */
   void resetBackoff() {
-    pauseLimit = FIRST_PAUSE_NANOS;
+    backoffLimit = BACKOFF_MIN_NANOS;
   }
 
   /** The time until which no request may be sent. */
-  long pausedUntil() {
-    return pausedUntil;
+  long backoffUntil() {
+    return backoffUntil;
   }
 
-  /** Pauses for between half the limit and the limit, then doubles it: exponential backoff. */
+  /** Exponential backoff: waits a random time in [limit / 2, limit), then doubles the limit. */
   void backOff(long now) {
-    if (now >= pausedUntil) {
-      pausedUntil = now + pauseLimit / 2 + random.nextLong(pauseLimit / 2);
-      pauseLimit = Math.min(2 * pauseLimit, LONGEST_PAUSE_NANOS);
+    if (now >= backoffUntil) {
+      backoffUntil = now + backoffLimit / 2 + random.nextLong(backoffLimit / 2);
+      backoffLimit = Math.min(2 * backoffLimit, BACKOFF_MAX_NANOS);
     }
   }
 
@@ -64,12 +64,12 @@ final class RequestRouting {
   }
 
   private ServerSelector selectorFor(PendingCall call) {
-    return call.isForAnyServer() ? readServers : servers;
+    return call.allowsAnyServer() ? readSelector : servers;
   }
 
-  /** Selects the server for reads that any server may answer; ignores an unknown server. */
+  /** Selects the server for follower reads; ignores an unknown server. */
   void readFrom(NodeId server) {
-    readServers.select(server);
+    readSelector.select(server);
   }
 
   /** Records that a server has answered, so that the client stays with it. */
@@ -84,16 +84,16 @@ final class RequestRouting {
    */
   void failOverFrom(NodeId server, PendingCall call, Optional<NodeId> leader, long now) {
     ServerSelector selector = selectorFor(call);
-    Optional<NodeId> hint = call.isForAnyServer() ? Optional.empty() : leader;
+    Optional<NodeId> hint = call.allowsAnyServer() ? Optional.empty() : leader;
     if (server.equals(selector.target()) && !selector.followRedirect(hint)) {
       backOff(now);
     }
   }
 
   /** Switches to the next server at once, because the current one does not answer. */
-  void skipUnresponsive(NodeId silent, PendingCall call) {
+  void skipUnresponsive(NodeId server, PendingCall call) {
     ServerSelector selector = selectorFor(call);
-    if (silent.equals(selector.target())) {
+    if (server.equals(selector.target())) {
       selector.selectNext();
     }
   }

@@ -1,19 +1,18 @@
 package minos.client;
 
 /**
- * A request to one particular server about itself; needs no leader and no majority. A connection
- * takes one at a time.
+ * A request to one server about itself; needs no leader and no majority. Only one may be in flight
+ * per connection.
  */
 public sealed interface ServerAdminRequest {
   /** The current state of the server; answered by {@link ServerAdminResponse.ServerStatus}. */
   record Status() implements ServerAdminRequest {}
 
   /**
-   * A part of the server's log, committed or not; answered by {@link
-   * ServerAdminResponse.LogEntries}.
+   * Requests log entries, committed or not; answered by {@link ServerAdminResponse.LogEntries}.
    *
-   * @param from first index; if it is no longer in the log, the log's first index
-   * @param max limit of entries; large entries may mean fewer
+   * @param from the first index; raised to the log's first index if compacted
+   * @param max the most entries to return; large entries may mean fewer
    */
   record Entries(long from, int max) implements ServerAdminRequest {}
 

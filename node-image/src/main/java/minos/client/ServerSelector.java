@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import minos.raft.NodeId;
 
-/** Selects the server to ask next: the last known leader, or the next in turn. */
+/** Selects the server to ask next: the last known leader, or else round-robin. */
 final class ServerSelector {
   /** Limit of redirects in a row, since two servers may name each other as leader. */
   private static final int REDIRECTS_MAX = 2;
@@ -41,7 +41,7 @@ final class ServerSelector {
     }
   }
 
-  /** Selects the next server in turn, skipping the one that was just asked. */
+  /** Selects the next server round-robin, skipping the current target. */
   void selectNext() {
     roundRobinIndex = (roundRobinIndex + 1) % servers.size();
     if (roundRobinIndex == target) {
@@ -58,17 +58,17 @@ final class ServerSelector {
   /**
    * Follows a redirect, or selects the next server.
    *
-   * @return whether to ask it at once
+   * @return whether to retry at once
    */
   boolean followRedirect(Optional<NodeId> leader) {
-    int hinted = leader.map(servers::indexOf).orElse(-1);
-    if (hinted < 0 || hinted == target || redirects >= REDIRECTS_MAX) {
+    int leaderIndex = leader.map(servers::indexOf).orElse(-1);
+    if (leaderIndex < 0 || leaderIndex == target || redirects >= REDIRECTS_MAX) {
       redirects = 0;
       selectNext();
       return false;
     }
     redirects++;
-    target = hinted;
+    target = leaderIndex;
     return true;
   }
 }

@@ -9,8 +9,7 @@ import minos.raft.Assertion;
  */
 final class SessionSequence {
   /**
-   * The largest allowed distance between the oldest number without an outcome and the newest; the
-   * store keeps no more replies.
+   * The maximum span of unacknowledged sequence numbers; the store keeps only this many replies.
    */
   static final int WINDOW = 1_000;
 
@@ -27,7 +26,7 @@ final class SessionSequence {
     return id;
   }
 
-  /** Whether another number may be used now. */
+  /** Whether the window allows another number. */
   boolean hasFreeNumber() {
     return lastSequence - acknowledged() < WINDOW;
   }

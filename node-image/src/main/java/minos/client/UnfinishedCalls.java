@@ -18,26 +18,26 @@ final class UnfinishedCalls {
   /**
    * A request that was sent.
    *
-   * @param deadline when the answer counts as late
+   * @param deadline when the attempt times out
    */
   record Attempt(PendingCall pending, NodeId server, long deadline) {}
 
   /** The unanswered requests by id, oldest first, and therefore ordered by deadline. */
   private final LinkedHashMap<Long, Attempt> inFlight = new LinkedHashMap<>();
 
-  /** Attempts whose deadline has passed, while their calls are unfinished. */
+  /** The timed-out attempts of unfinished calls, by request id. */
   private final Map<Long, Attempt> timedOut = new HashMap<>();
 
   private final SortedSet<PendingCall> queued =
-      new TreeSet<>(Comparator.comparingLong(PendingCall::order));
+      new TreeSet<>(Comparator.comparingLong(PendingCall::ordinal));
   private long lastId;
 
-  /** Marks a call to be sent, or to be sent again. */
-  void add(PendingCall pending) {
+  /** Queues a call for sending or resending. */
+  void enqueue(PendingCall pending) {
     queued.add(pending);
   }
 
-  /** The calls to send, in their original order, including those that have to be sent again. */
+  /** The calls to send or resend, in their original order. */
   List<PendingCall> queued() {
     return List.copyOf(queued);
   }
@@ -50,7 +50,7 @@ final class UnfinishedCalls {
   ClientRequest startAttempt(PendingCall call, NodeId server, long deadline) {
     queued.remove(call);
     inFlight.put(++lastId, new Attempt(call, server, deadline));
-    return call.request(lastId);
+    return call.toRequest(lastId);
   }
 
   /**
@@ -61,23 +61,23 @@ final class UnfinishedCalls {
   Optional<PendingCall> removeAnswered(NodeId server, ClientResponse response) {
     boolean inTime = inFlight.containsKey(response.id());
     Attempt attempt = inTime ? inFlight.get(response.id()) : timedOut.get(response.id());
-    if (attempt == null || !attempt.server.equals(server) || !(inTime || isReply(response))) {
+    if (attempt == null || !attempt.server.equals(server) || !(inTime || isStoreReply(response))) {
       return Optional.empty();
     }
     if (inTime) {
       inFlight.remove(response.id());
     } else {
-      boolean ignored = drop(attempt.pending);
+      boolean ignored = remove(attempt.pending);
     }
     return Optional.of(attempt.pending);
   }
 
-  private static boolean isReply(ClientResponse response) {
+  private static boolean isStoreReply(ClientResponse response) {
     return response instanceof ClientResponse.Answered(long id, Reply reply)
         && !(reply instanceof Reply.NoSession);
   }
 
-  /** Marks all calls that were sent to this server to be sent again. */
+  /** Requeues and returns all calls in flight to this server. */
   List<PendingCall> requeueSentTo(NodeId server) {
     List<PendingCall> requeued =
         inFlight.values().stream()
@@ -89,7 +89,7 @@ final class UnfinishedCalls {
     return requeued;
   }
 
-  /** Marks the call of the oldest attempt to be sent again, because its answer is late. */
+  /** Marks the oldest attempt as timed out, and requeues its call. */
   Attempt requeueOldest() {
     Map.Entry<Long, Attempt> first = inFlight.pollFirstEntry();
     Attempt attempt = first.getValue();
@@ -98,14 +98,14 @@ final class UnfinishedCalls {
     return attempt;
   }
 
-  /** Ignores further answers to late attempts of this call. */
-  void forgetTimedOut(PendingCall pending) {
+  /** Ignores further answers to this call's timed-out attempts. */
+  void removeTimedOut(PendingCall pending) {
     if (!timedOut.isEmpty()) {
       timedOut.values().removeIf(attempt -> attempt.pending == pending);
     }
   }
 
-  /** The time from which the next answer counts as late. */
+  /** The time at which the oldest attempt times out. */
   long nextDeadline() {
     return inFlight.isEmpty() ? NEVER : inFlight.firstEntry().getValue().deadline;
   }
@@ -115,8 +115,8 @@ final class UnfinishedCalls {
    *
    * @return whether it was waiting for an answer
    */
-  boolean drop(PendingCall pending) {
-    forgetTimedOut(pending);
+  boolean remove(PendingCall pending) {
+    removeTimedOut(pending);
     queued.remove(pending);
     return inFlight.values().removeIf(attempt -> attempt.pending == pending);
   }

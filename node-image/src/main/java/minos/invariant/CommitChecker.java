@@ -46,14 +46,14 @@ public final class CommitChecker {
   /**
    * Checks an entry that a server has committed.
    *
-   * @return whether it is the first to do so
+   * @return whether this is its first commit
    */
-  public boolean add(Entry entry, long term) {
+  public boolean recordCommit(Entry entry, long term) {
     int index = (int) entry.index();
     if (index <= entries.size()) {
-      EntryId known = entries.get(index - 1).id();
+      EntryId expected = entries.get(index - 1).id();
       PropertyViolationError.throwUnless(
-          known.equals(entry.id()), "State Machine Safety", known, entry);
+          expected.equals(entry.id()), "State Machine Safety", expected, entry);
       return false;
     }
     PropertyViolationError.throwUnless(
@@ -105,9 +105,9 @@ public final class CommitChecker {
   }
 
   private void compareStates(NodeId server, long index, long digest) {
-    long known = digests.set((int) index - 1, digest);
+    long expected = digests.set((int) index - 1, digest);
     PropertyViolationError.throwUnless(
-        known == 0 || known == digest, "Equal states", server, index);
+        expected == 0 || expected == digest, "Equal states", server, index);
   }
 
   /** The number of leaders' snapshots that servers have installed. */
@@ -127,9 +127,9 @@ public final class CommitChecker {
   /**
    * Checks the read index, not the value, since a stale read may return the right value by luck.
    */
-  public void onRead(NodeId server, long minReadIndex, long atIndex, long applied) {
+  public void onRead(NodeId server, long minReadIndex, long readIndex, long applied) {
     PropertyViolationError.throwUnless(
-        atIndex >= minReadIndex, "Reads", server, "read at", atIndex, "after", minReadIndex);
+        readIndex >= minReadIndex, "Reads", server, "read at", readIndex, "after", minReadIndex);
     acknowledgedIndex = Math.max(acknowledgedIndex, applied);
   }
 }

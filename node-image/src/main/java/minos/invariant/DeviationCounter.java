@@ -35,7 +35,7 @@ public final class DeviationCounter {
     this.flaw = flaw;
   }
 
-  /** Whether a flaw replaces this rule; what all flaws have in common does not count. */
+  /** Whether a flaw overrides this rule; overrides in the base class do not count. */
   private static boolean isOverriddenBy(Class<?> flaw, Method rule) {
     try {
       Class<?> owner = flaw.getMethod(rule.getName(), rule.getParameterTypes()).getDeclaringClass();
@@ -45,7 +45,7 @@ public final class DeviationCounter {
     }
   }
 
-  /** Returns rules that give the same answers as the flaw, and are counted. */
+  /** Returns rules that behave like the flaw and count its deviations. */
   public RaftRules rules() {
     Object counting =
         Proxy.newProxyInstance(
@@ -59,7 +59,7 @@ public final class DeviationCounter {
     }
   }
 
-  /** How often the flaw has given another answer than the paper. */
+  /** How often the flaw has deviated from the Raft paper. */
   public long deviations() {
     return deviations;
   }

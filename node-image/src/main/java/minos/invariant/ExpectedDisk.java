@@ -22,7 +22,7 @@ public final class ExpectedDisk implements PersistentState {
   private final List<EntryId> log = new ArrayList<>();
 
   /**
-   * Entries that a damaged disk held. The server must get them back before its copies count again.
+   * Entries lost to disk damage. The server must fetch them again before it counts as a replica.
    */
   private final Set<EntryId> lost = new HashSet<>();
 
@@ -30,7 +30,7 @@ public final class ExpectedDisk implements PersistentState {
   private long lostUpTo;
 
   private Optional<SnapshotMetadata> snapshotMetadata = Optional.empty();
-  private TermAndVote ballot = TermAndVote.NONE;
+  private TermAndVote termAndVote = TermAndVote.NONE;
 
   /**
    * Records a change of the log that was submitted to the disk; the disk applies changes in this
@@ -41,16 +41,16 @@ public final class ExpectedDisk implements PersistentState {
   }
 
   /** Records that the disk has reported all writes up to this number as durable. */
-  public void onFsynced(long number) {
+  public void onFsynced(long writeNumber) {
     while (!pending.isEmpty()
-        && !(pending.getFirst() instanceof Effect.Write write && write.number() > number)) {
+        && !(pending.getFirst() instanceof Effect.Write write && write.number() > writeNumber)) {
       applyDurable(pending.removeFirst());
     }
   }
 
   private void applyDurable(Effect change) {
     if (change instanceof Effect.Write write) {
-      write.ballot().ifPresent(next -> ballot = next);
+      write.ballot().ifPresent(next -> termAndVote = next);
       write.truncateFrom().ifPresent(from -> log.removeIf(id -> id.index() >= from));
       write.append().forEach(entry -> log.add(entry.id()));
     } else if (change instanceof Effect.Compact compact) {
@@ -80,23 +80,29 @@ public final class ExpectedDisk implements PersistentState {
       lost.addAll(log);
       lostUpTo = Math.max(lostUpTo, snapshotIndex());
     } else {
-      assertBallot(contents.ballot());
+      assertTermAndVote(contents.ballot());
       assertLog(contents);
     }
     pending.clear();
-    ballot = contents.ballot();
+    termAndVote = contents.ballot();
     snapshotMetadata = contents.snapshot();
     log.clear();
     contents.log().forEach(entry -> log.add(entry.id()));
   }
 
-  private void assertBallot(TermAndVote recovered) {
-    boolean kept =
-        recovered.term() > ballot.term()
-            || (recovered.term() == ballot.term()
-                && (ballot.votedFor().isEmpty() || recovered.votedFor().equals(ballot.votedFor())));
+  private void assertTermAndVote(TermAndVote recovered) {
+    boolean survived =
+        recovered.term() > termAndVote.term()
+            || (recovered.term() == termAndVote.term()
+                && (termAndVote.votedFor().isEmpty()
+                    || recovered.votedFor().equals(termAndVote.votedFor())));
     PropertyViolationError.throwUnless(
-        kept, "Fsynced data must survive a restart", "voted", ballot, "and finds", recovered);
+        survived,
+        "Fsynced data must survive a restart",
+        "voted",
+        termAndVote,
+        "and finds",
+        recovered);
   }
 
   private void assertLog(RecoveredState contents) {
@@ -130,8 +136,8 @@ public final class ExpectedDisk implements PersistentState {
   }
 
   @Override
-  public TermAndVote ballot() {
-    return ballot;
+  public TermAndVote termAndVote() {
+    return termAndVote;
   }
 
   @Override

@@ -21,16 +21,16 @@ public final class LeaderChecker {
   private static final long HEARTBEAT_GAP_MAX_NANOS = Duration.ofMillis(150).toNanos();
 
   /**
-   * The maximum duration of a leadership transfer: the shortest election timeout, and the time
-   * until the next heartbeat.
+   * The maximum duration of a leadership transfer: the shortest election timeout plus the time to
+   * the next heartbeat.
    */
   private static final long TRANSFER_MAX_NANOS =
       LivenessChecker.ELECTION_TIMEOUT_MIN + Duration.ofMillis(100).toNanos();
 
-  /** One leadership; times are by the leader's monotonic clock. */
+  /** One leader's term; times are on its monotonic clock. */
   private static final class Leadership {
     private final long term;
-    private final long since;
+    private final long electedAt;
     private final Map<Long, Long> roundSentAt = new HashMap<>();
     private final Map<NodeId, Long> confirmedRoundSentAt = new HashMap<>();
     private final Map<NodeId, Long> matchIndex = new HashMap<>();
@@ -42,7 +42,7 @@ public final class LeaderChecker {
 
     Leadership(RaftCore.Status leader, long now) {
       this.term = leader.term();
-      this.since = now;
+      this.electedAt = now;
       this.lastHeartbeatAt = now;
       this.membershipChangedAt = now;
       this.transferDeadline = now;
@@ -78,12 +78,12 @@ public final class LeaderChecker {
     if (status.role() != Role.LEADER) {
       return Optional.empty();
     }
-    Leadership known = leaderships.get(server.id());
-    if (known == null || known.term != status.term()) {
-      known = new Leadership(status, server.monotonicNanos());
-      leaderships.put(server.id(), known);
+    Leadership leadership = leaderships.get(server.id());
+    if (leadership == null || leadership.term != status.term()) {
+      leadership = new Leadership(status, server.monotonicNanos());
+      leaderships.put(server.id(), leadership);
     }
-    return Optional.of(known);
+    return Optional.of(leadership);
   }
 
   /** Called when a message has left a server. */
@@ -123,18 +123,18 @@ public final class LeaderChecker {
   }
 
   /** Records a read request of another server, or an answer that may confirm reads. */
-  public void onArrived(ObservedServer server, Event.Received received) {
+  public void beforeReceive(ObservedServer server, Event.Received received) {
     if (received.message() instanceof Message.ReadIndexRequest request) {
       readIndexRequestedAt.putIfAbsent(
           new ReadIndexKey(server.id(), received.from(), request.id()), server.monotonicNanos());
     } else if (received.message() instanceof Message.AppendReply reply) {
-      onAnswer(server, received, reply.round());
+      onRoundReply(server, received, reply.round());
     } else if (received.message() instanceof Message.InstallReply reply) {
-      onAnswer(server, received, reply.round());
+      onRoundReply(server, received, reply.round());
     }
   }
 
-  public void onReceived(
+  public void afterReceive(
       ObservedServer server,
       RaftCore.Status before,
       Event.Received received,
@@ -159,7 +159,7 @@ public final class LeaderChecker {
     }
   }
 
-  private void onAnswer(ObservedServer leader, Event.Received received, long round) {
+  private void onRoundReply(ObservedServer leader, Event.Received received, long round) {
     ServerIncarnation sender = new ServerIncarnation(received.from(), received.incarnation());
     leadershipOf(leader)
         .filter(leadership -> leadership.term == received.message().term())
@@ -228,9 +228,9 @@ public final class LeaderChecker {
     if (now - leadership.membershipChangedAt < LivenessChecker.ELECTION_TIMEOUT_MAX) {
       return; // a lease may still rely on the old majority
     }
-    boolean leased = timing.leases() && !leadership.sentTimeoutNow;
+    boolean mayUseLease = timing.leases() && !leadership.sentTimeoutNow;
     long leasedSince = now - (long) (LivenessChecker.ELECTION_TIMEOUT_MIN / (1 + timing.drift()));
-    long minConfirmedAt = leased ? Math.min(requestedAt, leasedSince) : requestedAt;
+    long minConfirmedAt = mayUseLease ? Math.min(requestedAt, leasedSince) : requestedAt;
     Membership membership = server.membership();
     PropertyViolationError.throwUnless(
         MembershipChecker.hasQuorum(
@@ -276,7 +276,7 @@ public final class LeaderChecker {
       leadership.matchIndex.keySet().retainAll(leadership.membership.all());
     }
     PropertyViolationError.throwUnless(
-        now - Math.max(leadership.since, leadership.membershipChangedAt)
+        now - Math.max(leadership.electedAt, leadership.membershipChangedAt)
                 <= 2 * LivenessChecker.ELECTION_TIMEOUT_MAX
             || lastContact.hasHeardFromMajority(
                 server, leadership.membership, 2 * LivenessChecker.ELECTION_TIMEOUT_MAX),

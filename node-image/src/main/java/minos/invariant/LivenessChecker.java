@@ -26,7 +26,7 @@ public final class LivenessChecker {
 
   private final SafetyChecker safetyChecker;
   private final LeaderChecker leaderChecker;
-  private final ElectionTimeoutChecker timers = new ElectionTimeoutChecker();
+  private final ElectionTimeoutChecker timeoutChecker = new ElectionTimeoutChecker();
   private final LastContact lastContact = new LastContact();
   private final Map<NodeId, Long> lastHeardLeaderAt = new HashMap<>();
   private final Set<NodeId> usedPauseGrace = new HashSet<>();
@@ -46,14 +46,14 @@ public final class LivenessChecker {
 
   public void onStart(ObservedServer server) {
     lastHeardLeaderAt.remove(server.id());
-    timers.resetTimer(server);
+    timeoutChecker.resetTimer(server);
     leaderChecker.onStart(server);
     lastContact.onStart(server);
   }
 
   /** Called when a server has produced a message, which may still wait for the disk. */
   public void onMessageProduced(ObservedServer from, Message message) {
-    timers.onMessageProduced(from, message);
+    timeoutChecker.onMessageProduced(from, message);
     if (message instanceof Message.PreVoteRequest) {
       RaftCore.Status status = from.raftStatus();
       PropertyViolationError.throwUnless(
@@ -90,7 +90,7 @@ public final class LivenessChecker {
   public void beforeStep(ObservedServer server, Event event) {
     if (event instanceof Event.Received received) {
       lastContact.onReceived(server, received.from());
-      leaderChecker.onArrived(server, received);
+      leaderChecker.beforeReceive(server, received);
     }
   }
 
@@ -99,7 +99,7 @@ public final class LivenessChecker {
       ObservedServer server, RaftCore.Status before, Event event, RaftCore.Status after) {
     if (event instanceof Event.Received received) {
       onReceived(server, before, received, after);
-      leaderChecker.onReceived(server, before, received, after);
+      leaderChecker.afterReceive(server, before, received, after);
     }
     boolean receivedTimeoutNow =
         event instanceof Event.Received received
@@ -112,26 +112,26 @@ public final class LivenessChecker {
             || lastContact.hasHeardFromMajority(server, after.membership(), preVoteMaxNanos),
         "A server must win a Pre-Vote before it starts an election",
         after);
-    timers.onStep(server, before, event, after);
+    timeoutChecker.onStep(server, before, event, after);
     leaderChecker.onStep(server, before, after);
   }
 
   /** Called before a paused server continues. */
   public void beforeResume(ObservedServer server) {
-    timers.resetTimer(server);
+    timeoutChecker.resetTimer(server);
   }
 
   /**
-   * Called after a paused server has resumed: it knows the new time, but has not received any
-   * message yet. After a long pause it must allow one grace period for messages that its leader has
-   * sent meanwhile. A shorter pause may already have used up the grace period if the server's
-   * timeout was short, too.
+   * Called after a paused server has resumed: it sees the new time, but no message yet. After a
+   * long pause it must wait one grace period for the leader's queued messages. If its election
+   * timeout was short, a shorter pause may already have used that grace period.
    */
   public void afterResume(ObservedServer server, RaftCore.Status before) {
-    Long since = lastHeardLeaderAt.get(server.id());
-    long late = since == null ? 0 : server.monotonicNanos() - since - ELECTION_TIMEOUT_MIN / 2;
-    boolean isFirstGrace = late >= ELECTION_TIMEOUT_MIN && usedPauseGrace.add(server.id());
-    if (isFirstGrace && late >= ELECTION_TIMEOUT_MAX && before.role() == Role.FOLLOWER) {
+    Long heardAt = lastHeardLeaderAt.get(server.id());
+    long overdueNanos =
+        heardAt == null ? 0 : server.monotonicNanos() - heardAt - ELECTION_TIMEOUT_MIN / 2;
+    boolean isFirstGrace = overdueNanos >= ELECTION_TIMEOUT_MIN && usedPauseGrace.add(server.id());
+    if (isFirstGrace && overdueNanos >= ELECTION_TIMEOUT_MAX && before.role() == Role.FOLLOWER) {
       PropertyViolationError.throwUnless(
           before.leader().equals(server.raftStatus().leader()),
           "A paused server must hear its leader before it starts an election",
@@ -145,10 +145,10 @@ public final class LivenessChecker {
       Event.Received received,
       RaftCore.Status after) {
     Message message = received.message();
-    boolean member = before.membership().members().containsKey(received.from());
+    boolean isMember = before.membership().members().containsKey(received.from());
     ServerIncarnation sender = new ServerIncarnation(received.from(), received.incarnation());
     boolean isKnownIncarnation =
-        member && MembershipChecker.matchesIncarnation(before.membership(), sender);
+        isMember && MembershipChecker.matchesIncarnation(before.membership(), sender);
     if (message instanceof Message.AppendRequest append) {
       assertAdoptedTerm(append, after);
       PropertyViolationError.throwUnless(
@@ -158,18 +158,18 @@ public final class LivenessChecker {
       assertAdoptedTerm(install, after);
       onLeaderMessage(server, install, after);
     } else if (message instanceof Message.VoteRequest request) {
-      boolean handedOver = request.byTransfer() && before.membership().isVoter(received.from());
+      boolean isTransfer = request.byTransfer() && before.membership().isVoter(received.from());
       PropertyViolationError.throwUnless(
-          after.term() == before.term() || handedOver || !followsKnownLeader(server, before),
+          after.term() == before.term() || isTransfer || !followsKnownLeader(server, before),
           "Loyalty",
           before,
           after);
     } else if (message instanceof Message.TimeoutNow request) {
       // An earlier leader's request that arrives late would depose the current leader.
       boolean campaigns = after.term() > Math.max(before.term(), request.term());
-      boolean ofThisTerm = after.term() == request.term() + 1;
+      boolean isNextTerm = after.term() == request.term() + 1;
       PropertyViolationError.throwUnless(
-          !campaigns || (ofThisTerm && safetyChecker.hasLed(received.from(), request.term())),
+          !campaigns || (isNextTerm && safetyChecker.wasLeader(received.from(), request.term())),
           "Only the leader of this term may ask a server to start an election",
           received,
           before,
@@ -180,7 +180,7 @@ public final class LivenessChecker {
     boolean isFromLeader =
         message instanceof Message.AppendRequest || message instanceof Message.InstallRequest;
     PropertyViolationError.throwUnless(
-        member
+        isMember
             || isFromLeader
             || after.term() == before.term()
             || !followsKnownLeader(server, before)
@@ -206,10 +206,10 @@ public final class LivenessChecker {
   }
 
   private boolean followsKnownLeader(ObservedServer server, RaftCore.Status before) {
-    Long since = lastHeardLeaderAt.get(server.id());
+    Long heardAt = lastHeardLeaderAt.get(server.id());
     return before.role() == Role.LEADER
         || (before.leader().isPresent()
-            && since != null
-            && server.monotonicNanos() - since < ELECTION_TIMEOUT_MIN);
+            && heardAt != null
+            && server.monotonicNanos() - heardAt < ELECTION_TIMEOUT_MIN);
   }
 }

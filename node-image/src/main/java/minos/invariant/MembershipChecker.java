@@ -24,9 +24,9 @@ public final class MembershipChecker {
   private final CommitChecker commitChecker;
   private final Map<ServerIncarnation, PersistentState> disks = new HashMap<>();
   private final Map<NodeId, PersistentState> currentDisks = new HashMap<>();
-  private Optional<EntryId> committedIn = Optional.empty();
+  private Optional<EntryId> committedEntry = Optional.empty();
   private Optional<Membership> committed = Optional.empty();
-  private long changes;
+  private long changeCount;
 
   public MembershipChecker(CommitChecker commitChecker) {
     this.commitChecker = commitChecker;
@@ -67,7 +67,7 @@ public final class MembershipChecker {
 
   /** Checks a membership that a leader appends to its log. */
   public void onChange(ObservedLog log, long commitIndex, Entry entry) {
-    changes++;
+    changeCount++;
     Membership before = log.membership();
     Membership after = decode(entry);
     PropertyViolationError.throwUnless(
@@ -98,16 +98,16 @@ public final class MembershipChecker {
 
   /** New voters must hold everything that the log held when they joined as learners. */
   private void assertCaughtUp(ObservedLog log, Membership before, Membership after) {
-    SortedSet<NodeId> joining = new TreeSet<>(after.voters());
-    joining.removeAll(before.voters());
-    for (NodeId server : joining) {
-      long joined = log.joinedAt(server);
+    SortedSet<NodeId> newVoters = new TreeSet<>(after.voters());
+    newVoters.removeAll(before.voters());
+    for (NodeId server : newVoters) {
+      long joinIndex = log.joinIndex(server);
       PropertyViolationError.throwUnless(
-          diskOf(before, server).map(disk -> disk.coversIndex(joined)).orElse(false),
+          diskOf(before, server).map(disk -> disk.coversIndex(joinIndex)).orElse(false),
           "New voters must have caught up",
           server,
           "joined at",
-          joined);
+          joinIndex);
     }
   }
 
@@ -119,25 +119,22 @@ public final class MembershipChecker {
             : disks.get(new ServerIncarnation(server, expectedIncarnation)));
   }
 
-  private boolean holds(Membership membership, NodeId server, EntryId id) {
+  private boolean hasOnDisk(Membership membership, NodeId server, EntryId id) {
     return diskOf(membership, server).map(disk -> disk.holds(id)).orElse(false);
   }
 
-  /**
-   * Checks an entry that is committed for the first time, with the log of the server that commits
-   * it.
-   */
+  /** Checks the first commit of an entry, given the log of the committing server. */
   public void onCommit(ObservedLog log, Entry entry) {
     Membership membership = log.membership();
     PropertyViolationError.throwUnless(
-        hasQuorum(membership, voter -> holds(membership, voter, entry.id())),
+        hasQuorum(membership, voter -> hasOnDisk(membership, voter, entry.id())),
         "Committed entries must be durable on a majority",
         entry.id(),
         "under",
         membership);
     if (entry.kind() == Entry.Kind.MEMBERSHIP) {
       committed = Optional.of(decode(entry));
-      committedIn = Optional.of(entry.id());
+      committedEntry = Optional.of(entry.id());
     }
   }
 
@@ -145,11 +142,11 @@ public final class MembershipChecker {
   public void assertAllDurable() {
     committed.ifPresent(membership -> {
       for (CommitChecker.Committed each : commitChecker.entries()) {
-        boolean kept =
+        boolean isDurable =
             voterGroups(membership).stream()
                 .anyMatch(
-                    voters -> hasQuorum(voters, voter -> holds(membership, voter, each.id())));
-        PropertyViolationError.throwUnless(kept, "Durability", each, "under", membership);
+                    voters -> hasQuorum(voters, voter -> hasOnDisk(membership, voter, each.id())));
+        PropertyViolationError.throwUnless(isDurable, "Durability", each, "under", membership);
       }
     });
   }
@@ -160,8 +157,8 @@ public final class MembershipChecker {
   }
 
   /** The log entry that contains the latest committed membership. */
-  public Optional<EntryId> committedIn() {
-    return committedIn;
+  public Optional<EntryId> committedEntry() {
+    return committedEntry;
   }
 
   /**
@@ -174,7 +171,7 @@ public final class MembershipChecker {
   }
 
   /** The number of memberships that leaders have appended. */
-  public long changes() {
-    return changes;
+  public long changeCount() {
+    return changeCount;
   }
 }

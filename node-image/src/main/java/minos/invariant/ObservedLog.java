@@ -22,12 +22,12 @@ final class ObservedLog {
   private final List<Entry> entries;
   private final List<IndexedMembership> memberships = new ArrayList<>();
 
-  /** The last entry that was removed from the beginning of the log. */
+  /** The last entry removed by compaction. */
   private EntryId base;
 
   /**
-   * Creates the log that a server has recovered; if the entry before its first one is unknown, the
-   * first one serves as {@code base}.
+   * Creates a server's recovered log. If the first entry's predecessor is unknown, the first entry
+   * serves as {@code base}.
    */
   ObservedLog(RecoveredState durable, Membership initial) {
     EntryId snapshot = durable.snapshot().map(SnapshotMetadata::last).orElse(EntryId.NONE);
@@ -69,8 +69,8 @@ final class ObservedLog {
   }
 
   /**
-   * Whether this is the latest membership in the log. Keeps the given object, so that the next
-   * comparison is fast.
+   * Whether this is the latest membership in the log. If so, caches this instance to speed up the
+   * next comparison.
    */
   boolean isLatest(Membership claimed) {
     IndexedMembership latest = memberships.getLast();
@@ -85,8 +85,8 @@ final class ObservedLog {
     return memberships.getLast().index();
   }
 
-  /** The index from which on a server has been a member without interruption, as far as known. */
-  long joinedAt(NodeId server) {
+  /** The earliest known index since which the server has continuously been a member. */
+  long joinIndex(NodeId server) {
     long joined = memberships.getLast().index();
     for (IndexedMembership indexed : memberships.reversed()) {
       if (!indexed.membership().members().containsKey(server)) {
@@ -119,11 +119,11 @@ final class ObservedLog {
   }
 
   /** Replaces the whole log by a snapshot. */
-  void reset(EntryId at, Membership membership) {
+  void reset(EntryId lastIncluded, Membership membership) {
     entries.clear();
-    base = at;
+    base = lastIncluded;
     memberships.clear();
-    memberships.add(new IndexedMembership(at.index(), membership));
+    memberships.add(new IndexedMembership(lastIncluded.index(), membership));
   }
 
   /** Whether the log contains this entry, or contained it before a snapshot replaced it. */

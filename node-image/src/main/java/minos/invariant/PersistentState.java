@@ -7,7 +7,7 @@ import minos.raft.TermAndVote;
 
 /** The persistent state of a server as the checkers see it: what survives a power failure. */
 public interface PersistentState {
-  TermAndVote ballot();
+  TermAndVote termAndVote();
 
   /** The last index of the log; 0 if the log is empty. */
   long lastIndex();

@@ -27,10 +27,10 @@ import org.objectweb.asm.Type;
  * 50 % longer, since servers call the rules so often.
  */
 final class RulesDelegate {
-  private static final String SELF = "minos/invariant/DelegatedRules";
+  private static final String CLASS_NAME = "minos/invariant/DelegatedRules";
   private static final String OBJECT = Type.getInternalName(Object.class);
   private static final String RULES = Type.getInternalName(RaftRules.class);
-  private static final String RULES_TYPE = Type.getDescriptor(RaftRules.class);
+  private static final String RULES_DESC = Type.getDescriptor(RaftRules.class);
   private static final String MATCHING_FIELD = "some";
   private static final String FALLBACK_FIELD = "rest";
 
@@ -52,20 +52,20 @@ final class RulesDelegate {
   }
 
   private static byte[] classFile(Predicate<Method> matching) {
-    ClassWriter file = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-    file.visit(V21, ACC_PUBLIC | ACC_FINAL, SELF, null, OBJECT, new String[] {RULES});
-    file.visitField(ACC_FINAL, MATCHING_FIELD, RULES_TYPE, null, null);
-    file.visitField(ACC_FINAL, FALLBACK_FIELD, RULES_TYPE, null, null);
-    writeConstructor(file);
+    ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+    writer.visit(V21, ACC_PUBLIC | ACC_FINAL, CLASS_NAME, null, OBJECT, new String[] {RULES});
+    writer.visitField(ACC_FINAL, MATCHING_FIELD, RULES_DESC, null, null);
+    writer.visitField(ACC_FINAL, FALLBACK_FIELD, RULES_DESC, null, null);
+    writeConstructor(writer);
     for (Method rule : RaftRules.class.getMethods()) {
-      writeRule(file, rule, matching.test(rule) ? MATCHING_FIELD : FALLBACK_FIELD);
+      writeRule(writer, rule, matching.test(rule) ? MATCHING_FIELD : FALLBACK_FIELD);
     }
-    return file.toByteArray();
+    return writer.toByteArray();
   }
 
-  private static void writeConstructor(ClassWriter file) {
-    String type = "(" + RULES_TYPE + RULES_TYPE + ")V";
-    MethodVisitor code = file.visitMethod(ACC_PUBLIC, "<init>", type, null, null);
+  private static void writeConstructor(ClassWriter writer) {
+    String descriptor = "(" + RULES_DESC + RULES_DESC + ")V";
+    MethodVisitor code = writer.visitMethod(ACC_PUBLIC, "<init>", descriptor, null, null);
     code.visitVarInsn(ALOAD, 0);
     code.visitMethodInsn(INVOKESPECIAL, OBJECT, "<init>", "()V", false);
     writeField(code, MATCHING_FIELD, 1);
@@ -77,21 +77,21 @@ final class RulesDelegate {
   private static void writeField(MethodVisitor code, String field, int argument) {
     code.visitVarInsn(ALOAD, 0);
     code.visitVarInsn(ALOAD, argument);
-    code.visitFieldInsn(PUTFIELD, SELF, field, RULES_TYPE);
+    code.visitFieldInsn(PUTFIELD, CLASS_NAME, field, RULES_DESC);
   }
 
   /** Writes a method that forwards the rule to the delegate in the given field. */
-  private static void writeRule(ClassWriter file, Method rule, String field) {
-    String type = Type.getMethodDescriptor(rule);
-    MethodVisitor code = file.visitMethod(ACC_PUBLIC, rule.getName(), type, null, null);
+  private static void writeRule(ClassWriter writer, Method rule, String field) {
+    String descriptor = Type.getMethodDescriptor(rule);
+    MethodVisitor code = writer.visitMethod(ACC_PUBLIC, rule.getName(), descriptor, null, null);
     code.visitVarInsn(ALOAD, 0);
-    code.visitFieldInsn(GETFIELD, SELF, field, RULES_TYPE);
+    code.visitFieldInsn(GETFIELD, CLASS_NAME, field, RULES_DESC);
     int slot = 1;
     for (Type argument : Type.getArgumentTypes(rule)) {
       code.visitVarInsn(argument.getOpcode(ILOAD), slot);
       slot += argument.getSize();
     }
-    code.visitMethodInsn(INVOKEINTERFACE, RULES, rule.getName(), type, true);
+    code.visitMethodInsn(INVOKEINTERFACE, RULES, rule.getName(), descriptor, true);
     code.visitInsn(Type.getReturnType(rule).getOpcode(IRETURN));
     code.visitMaxs(0, 0);
   }

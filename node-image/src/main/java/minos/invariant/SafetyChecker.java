@@ -24,10 +24,10 @@ import minos.raft.TermAndVote;
  * MembershipChecker} membership changes.
  */
 public final class SafetyChecker {
-  /** Content of an entry; equal ids must mean equal entries and equal logs before them. */
+  /** The content of an entry. By Log Matching, equal ids imply equal entries and prefixes. */
   private record EntryContent(Entry.Kind kind, Payload payload, long previousTerm) {}
 
-  private record Vote(ServerIncarnation voter, long term) {}
+  private record ServerTerm(ServerIncarnation voter, long term) {}
 
   private record Candidacy(NodeId candidate, long term) {}
 
@@ -37,11 +37,11 @@ public final class SafetyChecker {
   private final Map<Long, ServerIncarnation> leaders = new HashMap<>();
   private final Map<EntryId, EntryContent> entryContents = new HashMap<>();
   private final Map<NodeId, ObservedLog> logs = new HashMap<>();
-  private final Map<NodeId, TermAndVote> ballots = new HashMap<>();
+  private final Map<NodeId, TermAndVote> termsAndVotes = new HashMap<>();
   private final Map<NodeId, RaftCore.Status> lastStatus = new HashMap<>();
-  private final Map<Vote, NodeId> votes = new HashMap<>();
-  private final Map<Vote, EntryId> candidateLastEntries = new HashMap<>();
-  private final Map<Candidacy, Set<NodeId>> supporters = new HashMap<>();
+  private final Map<ServerTerm, NodeId> votes = new HashMap<>();
+  private final Map<ServerTerm, EntryId> candidateLastEntries = new HashMap<>();
+  private final Map<Candidacy, Set<NodeId>> votesReceived = new HashMap<>();
 
   /**
    * Creates a checker for a cluster.
@@ -65,35 +65,37 @@ public final class SafetyChecker {
 
   public void onStart(ObservedServer server, RecoveredState durable) {
     lastStatus.remove(server.id());
-    ballots.put(server.id(), durable.ballot());
+    termsAndVotes.put(server.id(), durable.ballot());
     logs.put(server.id(), new ObservedLog(durable, server.initialMembership()));
     membershipChecker.onStart(server.incarnation(), server.disk());
   }
 
-  public void onStep(RaftCore.Status now, PersistentState disk) {
+  public void onStep(RaftCore.Status after, PersistentState disk) {
     PropertyViolationError.throwUnless(
-        now.log().firstIndex() - 1 <= now.log().snapshotIndex()
-            && now.log().snapshotIndex() <= now.commitIndex()
-            && now.commitIndex() <= now.log().lastIndex(),
+        after.log().firstIndex() - 1 <= after.log().snapshotIndex()
+            && after.log().snapshotIndex() <= after.commitIndex()
+            && after.commitIndex() <= after.log().lastIndex(),
         "Log indexes must be contiguous",
-        now);
+        after);
     PropertyViolationError.throwUnless(
-        now.log().snapshotIndex() <= disk.snapshotIndex(),
+        after.log().snapshotIndex() <= disk.snapshotIndex(),
         "Only entries in a durable snapshot may be removed from the log",
-        now,
+        after,
         disk.snapshotIndex());
-    RaftCore.Status before = lastStatus.put(now.self(), now);
+    RaftCore.Status before = lastStatus.put(after.self(), after);
     if (before != null) {
       PropertyViolationError.throwUnless(
-          now.term() >= before.term(), "Monotonic term", before, now);
+          after.term() >= before.term(), "Monotonic term", before, after);
       PropertyViolationError.throwUnless(
-          now.commitIndex() >= before.commitIndex(), "Monotonic commit", before, now);
+          after.commitIndex() >= before.commitIndex(), "Monotonic commit", before, after);
       boolean sameLeadership =
-          now.role() == Role.LEADER && before.role() == Role.LEADER && now.term() == before.term();
+          after.role() == Role.LEADER
+              && before.role() == Role.LEADER
+              && after.term() == before.term();
       PropertyViolationError.throwUnless(
-          !sameLeadership || now.log().lastIndex() >= before.log().lastIndex(),
+          !sameLeadership || after.log().lastIndex() >= before.log().lastIndex(),
           "Leader Append-Only",
-          now);
+          after);
     }
   }
 
@@ -114,7 +116,7 @@ public final class SafetyChecker {
   }
 
   public void onWrite(RaftCore.Status server, Effect.Write write) {
-    write.ballot().ifPresent(ballot -> onBallot(server.self(), ballot));
+    write.ballot().ifPresent(ballot -> onTermAndVote(server.self(), ballot));
     ObservedLog log = logOf(server.self());
     write
         .truncateFrom()
@@ -127,9 +129,9 @@ public final class SafetyChecker {
       PropertyViolationError.throwUnless(
           entry.index() == log.lastIndex() + 1, "Log", "entries are missing before", entry);
       EntryContent content = new EntryContent(entry.kind(), entry.payload(), log.last().term());
-      EntryContent known = entryContents.putIfAbsent(entry.id(), content);
+      EntryContent previous = entryContents.putIfAbsent(entry.id(), content);
       PropertyViolationError.throwUnless(
-          known == null || known.equals(content), "Log Matching", server.self(), entry);
+          previous == null || previous.equals(content), "Log Matching", server.self(), entry);
       if (entry.kind() == Entry.Kind.MEMBERSHIP && server.role() == Role.LEADER) {
         membershipChecker.onChange(log, server.commitIndex(), entry);
       }
@@ -156,13 +158,13 @@ public final class SafetyChecker {
   }
 
   /** Called when a snapshot replaces the whole log of a server. */
-  public void onReset(NodeId server, EntryId at) {
+  public void onReset(NodeId server, EntryId lastIncluded) {
     PersistentState disk = server(server).disk();
-    logOf(server).reset(at, disk.snapshotMetadata().orElseThrow().membership());
+    logOf(server).reset(lastIncluded, disk.snapshotMetadata().orElseThrow().membership());
   }
 
-  private void onBallot(NodeId server, TermAndVote ballot) {
-    TermAndVote before = ballots.getOrDefault(server, TermAndVote.NONE);
+  private void onTermAndVote(NodeId server, TermAndVote ballot) {
+    TermAndVote before = termsAndVotes.getOrDefault(server, TermAndVote.NONE);
     PropertyViolationError.throwUnless(
         ballot.term() >= before.term(), "Monotonic term", server, before, ballot);
     PropertyViolationError.throwUnless(
@@ -173,7 +175,7 @@ public final class SafetyChecker {
         server,
         before,
         ballot);
-    ballots.put(server, ballot);
+    termsAndVotes.put(server, ballot);
     ballot
         .votedFor()
         .filter(candidate -> !candidate.equals(server))
@@ -183,7 +185,7 @@ public final class SafetyChecker {
   /** "The voter denies its vote if its own log is more up-to-date" (§5.4.1). */
   private void onVote(NodeId voter, NodeId candidate, long term) {
     EntryId candidateLast =
-        candidateLastEntries.get(new Vote(server(candidate).incarnation(), term));
+        candidateLastEntries.get(new ServerTerm(server(candidate).incarnation(), term));
     EntryId voterLast = logOf(voter).last();
     if (candidateLast != null) {
       PropertyViolationError.throwUnless(
@@ -201,9 +203,9 @@ public final class SafetyChecker {
   }
 
   public void onLeader(ServerIncarnation leader, long term) {
-    ServerIncarnation known = leaders.putIfAbsent(term, leader);
+    ServerIncarnation previous = leaders.putIfAbsent(term, leader);
     PropertyViolationError.throwUnless(
-        known == null || known.equals(leader), "Election Safety", term, known, leader);
+        previous == null || previous.equals(leader), "Election Safety", term, previous, leader);
     ObservedLog log = logOf(leader.id());
     assertElected(leader.id(), term, log.membership());
     for (CommitChecker.Committed committed : commitChecker.entries()) {
@@ -224,7 +226,7 @@ public final class SafetyChecker {
    * "Receives votes from a majority of the servers in the full cluster for the same term" (§5.2).
    */
   private void assertElected(NodeId leader, long term, Membership membership) {
-    Set<NodeId> voters = supporters.getOrDefault(new Candidacy(leader, term), Set.of());
+    Set<NodeId> voters = votesReceived.getOrDefault(new Candidacy(leader, term), Set.of());
     PropertyViolationError.throwUnless(
         MembershipChecker.hasQuorum(
             membership, voter -> voter.equals(leader) || voters.contains(voter)),
@@ -239,24 +241,22 @@ public final class SafetyChecker {
   }
 
   /** Whether the server was elected in this term. */
-  boolean hasLed(NodeId server, long term) {
+  boolean wasLeader(NodeId server, long term) {
     ServerIncarnation leader = leaders.get(term);
     return leader != null && leader.id().equals(server);
   }
 
   public void onCommit(RaftCore.Status server, Entry entry) {
-    if (commitChecker.add(entry, server.term())) {
+    if (commitChecker.recordCommit(entry, server.term())) {
       membershipChecker.onCommit(logOf(server.self()), entry);
     }
   }
 
-  /**
-   * Checks a message that has left a server. Its promises hold forever, even if the server crashes.
-   */
+  /** Checks a sent message. A vote or acknowledgement in it must survive a crash of the sender. */
   public void onMessage(ObservedServer from, NodeId to, Message message) {
-    Vote senderAndTerm = new Vote(from.incarnation(), message.term());
+    ServerTerm senderAndTerm = new ServerTerm(from.incarnation(), message.term());
     if (message instanceof Message.VoteReply reply && reply.granted()) {
-      TermAndVote durable = from.disk().ballot();
+      TermAndVote durable = from.disk().termAndVote();
       PropertyViolationError.throwUnless(
           durable.term() > reply.term()
               || durable.equals(new TermAndVote(reply.term(), Optional.of(to))),
@@ -264,25 +264,24 @@ public final class SafetyChecker {
           senderAndTerm,
           to,
           durable);
-      NodeId known = votes.putIfAbsent(senderAndTerm, to);
+      NodeId previous = votes.putIfAbsent(senderAndTerm, to);
       PropertyViolationError.throwUnless(
-          known == null || known.equals(to),
+          previous == null || previous.equals(to),
           "A server must not vote twice in a term",
           senderAndTerm,
-          known,
+          previous,
           to);
-      supporters
+      votesReceived
           .computeIfAbsent(new Candidacy(to, reply.term()), candidacy -> new TreeSet<>())
           .add(from.id());
     } else if (message instanceof Message.VoteRequest request) {
       candidateLastEntries.put(senderAndTerm, request.lastEntry());
     } else if (message instanceof Message.AppendReply reply && reply.matched()) {
-      // An acknowledgement that waited for an fsync may leave after a leader of a newer term has
-      // truncated the entry, if the same fsync covers both. That is safe: the entry was there
-      // until the server learned of the newer term, and before that it voted for no candidate
-      // without the entry.
+      // An acknowledgement may be sent after a newer leader has truncated the entry, if one fsync
+      // covers both append and truncation. That is safe: the server held the entry until it learned
+      // of the newer term, and until then it voted for no candidate that lacked the entry.
       PropertyViolationError.throwUnless(
-          from.disk().ballot().term() > reply.term() || from.disk().coversIndex(reply.index()),
+          from.disk().termAndVote().term() > reply.term() || from.disk().coversIndex(reply.index()),
           "Entries must be durable before they are acknowledged",
           senderAndTerm,
           reply);

@@ -8,8 +8,8 @@ import minos.bytes.Encoder;
 import minos.bytes.MalformedBytesException;
 
 /**
- * The replies to a client's recent changes, for retries. If there are too many, those with the
- * lowest sequence numbers are dropped, as if the client had acknowledged them.
+ * Caches the replies to a client's recent changes, for retries. On overflow, the lowest sequence
+ * numbers are removed, as if the client had acknowledged them.
  */
 final class ClientSession {
   private final int repliesMax;

@@ -12,10 +12,9 @@ import minos.bytes.MalformedBytesException;
 
 /**
  * The sessions of all clients. A session expires after a minute without requests. The time comes
- * from the log, so all servers expire it at the same entry. The number of sessions is limited; a
- * new session replaces the least recently used. Commands of an expired session are answered with
- * {@link Reply.NoSession}. Locks belong to named owners, not to sessions, so they outlive a
- * session.
+ * from the log, so all servers expire it at the same entry. At the session limit, a new session
+ * evicts the least recently used. Commands of an expired session are answered with {@link
+ * Reply.NoSession}. Locks belong to named owners, not to sessions, so they outlive a session.
  */
 final class ClientSessions {
   /**
@@ -40,8 +39,8 @@ final class ClientSessions {
   private final List<Long> expired = new ArrayList<>();
 
   /**
-   * The sessions by their ids, the least recently used first. The order is part of the state: it
-   * decides which session is replaced.
+   * The sessions by id, in LRU order. The order is replicated state: it decides which session is
+   * evicted.
    */
   private final LinkedHashMap<Long, ClientSession> byId = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -62,14 +61,13 @@ final class ClientSessions {
 
   /** Removes and returns the ids of sessions that have expired since the last call. */
   List<Long> drainExpired() {
-    List<Long> taken = List.copyOf(expired);
+    List<Long> drained = List.copyOf(expired);
     expired.clear();
-    return taken;
+    return drained;
   }
 
   /**
-   * Advances the time. It never goes back, although an entry may carry an earlier time than those
-   * before it.
+   * Advances the time monotonically, even if an entry's timestamp is older than its predecessor's.
    */
   void advanceTimeTo(long nanos) {
     timeNanos = Math.max(timeNanos, nanos);
@@ -90,7 +88,7 @@ final class ClientSessions {
   }
 
   /** Finds a session and marks it as the most recently used. */
-  Optional<ClientSession> use(long id) {
+  Optional<ClientSession> access(long id) {
     return Optional.ofNullable(byId.get(id));
   }
 
@@ -105,7 +103,7 @@ final class ClientSessions {
   }
 
   /** The sessions, the least recently used first. */
-  Map<Long, ClientSession> inOrder() {
+  Map<Long, ClientSession> inLruOrder() {
     return Collections.unmodifiableMap(byId);
   }
 

@@ -9,9 +9,9 @@ public sealed interface Command {
   /**
    * A change that a client requests in its session.
    *
-   * @param session from {@link Reply.SessionOpened}
-   * @param sequence number of the change in its session, from 1; a repeated number is a retry and
-   *     gets the first reply again
+   * @param session the id from {@link Reply.SessionOpened}
+   * @param sequence the sequence number, from 1; a repeated number is a retry and gets the first
+   *     reply again
    * @param acknowledged the client has received all replies up to this number
    */
   record InSession(long session, long sequence, long acknowledged, Change change)

@@ -24,19 +24,19 @@ final class NamedObjects {
   }
 
   /**
-   * Creates the objects of a snapshot.
+   * Restores objects from a snapshot.
    *
-   * @param objects owned by this class from now on
+   * @param objects the map, which is kept, not copied
    */
   NamedObjects(NavigableMap<String, StoredObject> objects) throws MalformedBytesException {
     this.objects = objects;
-    List<StoredQueue> found = new ArrayList<>();
+    List<StoredQueue> allQueues = new ArrayList<>();
     for (StoredObject object : objects.values()) {
       if (object instanceof StoredQueue queue) {
-        found.add(queue);
+        allQueues.add(queue);
       }
     }
-    queues.restore(found);
+    queues.restore(allQueues);
   }
 
   Reply execute(Change change) {
@@ -78,17 +78,17 @@ final class NamedObjects {
   /**
    * Applies an operation to the object of this name.
    *
-   * @param absent a stand-in that is used if there is no such object, and then discarded
+   * @param fallback a stand-in that is used if there is no such object, and then discarded
    */
   <T extends StoredObject> Reply withObjectOrDefault(
-      String name, T absent, Function<T, Reply> operation) {
-    StoredObject found = objects.getOrDefault(name, absent);
-    Optional<Reply> mismatch = wrongKindReply(name, absent.kind());
+      String name, T fallback, Function<T, Reply> operation) {
+    StoredObject stored = objects.getOrDefault(name, fallback);
+    Optional<Reply> mismatch = wrongKindReply(name, fallback.kind());
     if (mismatch.isPresent()) {
       return mismatch.get();
     }
     @SuppressWarnings("unchecked") // one class for each kind
-    T object = (T) found;
+    T object = (T) stored;
     return operation.apply(object);
   }
 
@@ -116,7 +116,7 @@ final class NamedObjects {
   }
 
   /** The names of all objects that a change may create, change or remove. */
-  Stream<String> namesIn(Change change) {
+  Stream<String> affectedNames(Change change) {
     return switch (change) {
       case Change.Put(String key, String value) -> Stream.of(key);
       case Change.CompareAndSet(String key, String expected, String value) -> Stream.of(key);

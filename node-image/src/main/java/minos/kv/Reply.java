@@ -17,7 +17,7 @@ public sealed interface Reply {
   /** The name belongs to an object of another kind; nothing was done. */
   record WrongKind(String name, ObjectKind found) implements Reply {}
 
-  /** There is no queue with this number; nothing was done. */
+  /** There is no queue with this id; nothing was done. */
   record NoQueue(long id) implements Reply {}
 
   record Done() implements Reply {}
@@ -43,7 +43,7 @@ public sealed interface Reply {
     }
   }
 
-  /** The number of a queue; empty if no queue has this label. */
+  /** The id of a queue; empty if no queue has this label. */
   record QueueId(OptionalLong id) implements Reply {}
 
   /**

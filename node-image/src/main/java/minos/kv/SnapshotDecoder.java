@@ -19,7 +19,7 @@ public final class SnapshotDecoder {
   private final NavigableMap<String, StoredObject> objects = new TreeMap<>();
   private byte[] pendingBytes = new byte[0];
   private @Nullable StoredObject currentObject;
-  private long applied;
+  private long appliedIndex;
   private long recordsRead;
   private boolean sawHeader;
   private boolean sawEnd;
@@ -31,7 +31,7 @@ public final class SnapshotDecoder {
   /**
    * Decodes the next bytes of the snapshot.
    *
-   * @throws MalformedBytesException if no {@link SnapshotEncoder} has written them
+   * @throws MalformedBytesException if they are not valid {@link SnapshotEncoder} output
    */
   public void add(byte[] piece) throws MalformedBytesException {
     byte[] bytes = Arrays.copyOf(pendingBytes, pendingBytes.length + piece.length);
@@ -55,12 +55,12 @@ public final class SnapshotDecoder {
   /**
    * Reads the format version of a snapshot.
    *
-   * @param beginning its first bytes: a length, the tag of a header, and the version
+   * @param firstBytes its first bytes: a length, the tag of a header, and the version
    * @throws MalformedBytesException if the bytes are not the start of a snapshot
    */
-  public static long version(byte[] beginning) throws MalformedBytesException {
-    int start = Math.min(LENGTH_BYTES, beginning.length);
-    Decoder from = new Decoder(Arrays.copyOfRange(beginning, start, beginning.length));
+  public static long readVersion(byte[] firstBytes) throws MalformedBytesException {
+    int start = Math.min(LENGTH_BYTES, firstBytes.length);
+    Decoder from = new Decoder(Arrays.copyOfRange(firstBytes, start, firstBytes.length));
     if (from.octet() != SnapshotEncoder.HEADER) {
       throw from.malformed("the snapshot has no header");
     }
@@ -98,7 +98,7 @@ public final class SnapshotDecoder {
       throw from.malformed(
           "the snapshot has format version " + version + ", expected " + SnapshotEncoder.VERSION);
     }
-    applied = from.varint();
+    appliedIndex = from.varint();
     sessions.advanceTimeTo(from.varint());
     sawHeader = true;
   }
@@ -142,10 +142,10 @@ public final class SnapshotDecoder {
    *
    * @throws MalformedBytesException if bytes are missing
    */
-  public StateMachine machine() throws MalformedBytesException {
+  public StateMachine finish() throws MalformedBytesException {
     if (!sawEnd || pendingBytes.length > 0) {
       throw new MalformedBytesException("the snapshot ends after " + recordsRead + " records");
     }
-    return new StateMachine(rules, new NamedObjects(objects), sessions, applied);
+    return new StateMachine(rules, new NamedObjects(objects), sessions, appliedIndex);
   }
 }

@@ -14,13 +14,13 @@ import minos.raft.RaftRules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a snapshot of the state machine piece by piece, while the state machine continues
+ * Writes a snapshot of the state machine piece by piece, while commands are still applied
  * ("copy-on-write", §7). Equal states give equal bytes.
  *
- * <p>The output consists of blocks, each preceded by its length in four bytes. They hold whole
- * records: a header, the sessions from the least recently used on, the objects by name, and an end
- * record that counts them. Elements that do not fit into an object's record follow in records of
- * their own.
+ * <p>The output consists of blocks, each with a four-byte length prefix. Blocks hold whole records:
+ * a header, the sessions in LRU order, the objects by name, and an end record with the count of
+ * sessions and objects. Elements that do not fit into an object's record follow in separate
+ * records.
  */
 public final class SnapshotEncoder {
   /** Version of this format. */
@@ -31,7 +31,7 @@ public final class SnapshotEncoder {
   static final int OBJECT = 3;
   static final int END = 4;
 
-  /** The type of a record with more elements of the preceding object. */
+  /** The tag of a record with more elements of the preceding object. */
   static final int ELEMENTS = 5;
 
   private enum Stage {
@@ -41,7 +41,7 @@ public final class SnapshotEncoder {
     DONE
   }
 
-  private final long applied;
+  private final long appliedIndex;
   private final long timeNanos;
   private final NavigableMap<String, StoredObject> objects;
   private final Map<Long, ClientSession> sessions;
@@ -51,7 +51,7 @@ public final class SnapshotEncoder {
    * Copies of the objects that changed before they were written, by name; a value is empty if the
    * object did not exist.
    */
-  private final NavigableMap<String, Optional<Frozen>> objectCopies = new TreeMap<>();
+  private final NavigableMap<String, Optional<ObjectCopy>> objectCopies = new TreeMap<>();
 
   /** Elements of the current object that are still to be written. */
   private Iterator<String> elements = Collections.emptyIterator();
@@ -61,41 +61,41 @@ public final class SnapshotEncoder {
   private long recordsWritten;
 
   /**
-   * A copy of an object, unaffected by later changes of the object.
+   * A point-in-time copy of an object.
    *
-   * @param head the encoding up to the elements, or all of it
-   * @param elements empty if the object is no collection
+   * @param head the object's encoding without its elements
+   * @param elements empty unless the object is a collection
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Frozen(byte[] head, Optional<Iterator<String>> elements) {
-    static Frozen of(StoredObject object) {
+  private record ObjectCopy(byte[] head, Optional<Iterator<String>> elements) {
+    static ObjectCopy of(StoredObject object) {
       Encoder head = new Encoder().octet(object.kind().code());
       if (object instanceof StoredCollection collection) {
         collection.encodeHead(head);
-        return new Frozen(head.toBytes(), Optional.of(collection.elements().iterator()));
+        return new ObjectCopy(head.toBytes(), Optional.of(collection.elements().iterator()));
       }
       object.encode(head);
-      return new Frozen(head.toBytes(), Optional.empty());
+      return new ObjectCopy(head.toBytes(), Optional.empty());
     }
   }
 
   SnapshotEncoder(
-      long applied,
+      long appliedIndex,
       NavigableMap<String, StoredObject> objects,
       ClientSessions sessions,
       RaftRules rules) {
-    this.applied = applied;
+    this.appliedIndex = appliedIndex;
     this.timeNanos = sessions.timeNanos();
     this.objects = objects;
     this.sessions =
         rules.snapshotHoldsSessions()
-            ? new LinkedHashMap<>(sessions.inOrder())
+            ? new LinkedHashMap<>(sessions.inLruOrder())
             : new LinkedHashMap<>();
   }
 
   /** Copies a session if the snapshot still needs it; to be called before the session is used. */
   void beforeUse(long id, ClientSession session) {
-    boolean isStillNeeded = (stage == Stage.BEGIN || stage == Stage.SESSIONS) && id <= applied;
+    boolean isStillNeeded = (stage == Stage.BEGIN || stage == Stage.SESSIONS) && id <= appliedIndex;
     if (isStillNeeded && !sessionCopies.containsKey(id)) {
       sessionCopies.put(id, encode(session));
     }
@@ -109,7 +109,7 @@ public final class SnapshotEncoder {
     boolean isAlreadyWritten =
         stage == Stage.DONE || (cursor != null && name.compareTo(cursor) <= 0);
     if (!isAlreadyWritten && !objectCopies.containsKey(name)) {
-      objectCopies.put(name, Optional.ofNullable(objects.get(name)).map(Frozen::of));
+      objectCopies.put(name, Optional.ofNullable(objects.get(name)).map(ObjectCopy::of));
     }
   }
 
@@ -118,7 +118,7 @@ public final class SnapshotEncoder {
    *
    * @param targetBytes approximate size
    */
-  public Optional<byte[]> next(int targetBytes) {
+  public Optional<byte[]> nextPiece(int targetBytes) {
     if (stage == Stage.DONE) {
       return Optional.empty();
     }
@@ -126,7 +126,7 @@ public final class SnapshotEncoder {
     while (stage != Stage.DONE && block.size() < targetBytes) {
       switch (stage) {
         case BEGIN -> {
-          block.octet(HEADER).varint(VERSION).varint(applied).varint(timeNanos);
+          block.octet(HEADER).varint(VERSION).varint(appliedIndex).varint(timeNanos);
           stage = Stage.SESSIONS;
         }
         case SESSIONS -> writeSessions(block, targetBytes);
@@ -149,16 +149,16 @@ public final class SnapshotEncoder {
   }
 
   private void writeSessions(Encoder block, int targetBytes) {
-    Iterator<Map.Entry<Long, ClientSession>> left = sessions.entrySet().iterator();
-    while (left.hasNext() && block.size() < targetBytes) {
-      Map.Entry<Long, ClientSession> next = left.next();
+    Iterator<Map.Entry<Long, ClientSession>> remaining = sessions.entrySet().iterator();
+    while (remaining.hasNext() && block.size() < targetBytes) {
+      Map.Entry<Long, ClientSession> next = remaining.next();
       byte[] copy = sessionCopies.remove(next.getKey());
       block.octet(SESSION).varint(next.getKey());
       block.raw(copy == null ? encode(next.getValue()) : copy);
       recordsWritten++;
-      left.remove();
+      remaining.remove();
     }
-    if (!left.hasNext()) {
+    if (!remaining.hasNext()) {
       stage = Stage.OBJECTS;
       sessionCopies.clear();
     }
@@ -173,7 +173,7 @@ public final class SnapshotEncoder {
         (cursor == null ? objects : objects.tailMap(cursor, false)).entrySet().iterator();
     Map.@Nullable Entry<String, StoredObject> next = live.hasNext() ? live.next() : null;
     while (block.size() < targetBytes) {
-      Map.Entry<String, Optional<Frozen>> copy = objectCopies.firstEntry();
+      Map.Entry<String, Optional<ObjectCopy>> copy = objectCopies.firstEntry();
       if (next == null && copy == null) {
         block.octet(END).varint(recordsWritten);
         stage = Stage.DONE;
@@ -182,7 +182,7 @@ public final class SnapshotEncoder {
       if (copy != null && (next == null || copy.getKey().compareTo(next.getKey()) <= 0)) {
         objectCopies.remove(copy.getKey());
         cursor = copy.getKey();
-        copy.getValue().ifPresent(frozen -> writeObject(block, copy.getKey(), frozen, targetBytes));
+        copy.getValue().ifPresent(saved -> writeObject(block, copy.getKey(), saved, targetBytes));
       } else if (next != null) {
         cursor = next.getKey();
         writeObject(block, next.getKey(), next.getValue(), targetBytes);
@@ -196,14 +196,14 @@ public final class SnapshotEncoder {
   /** Writes an object that has not changed since the snapshot began. */
   private void writeObject(Encoder block, String name, StoredObject object, int targetBytes) {
     if (object instanceof StoredCollection) {
-      writeObject(block, name, Frozen.of(object), targetBytes);
+      writeObject(block, name, ObjectCopy.of(object), targetBytes);
     } else {
       object.encode(block.octet(OBJECT).string(name).octet(object.kind().code()));
       recordsWritten++;
     }
   }
 
-  private void writeObject(Encoder block, String name, Frozen object, int targetBytes) {
+  private void writeObject(Encoder block, String name, ObjectCopy object, int targetBytes) {
     block.octet(OBJECT).string(name).raw(object.head());
     recordsWritten++;
     if (object.elements().isPresent()) {
@@ -214,13 +214,13 @@ public final class SnapshotEncoder {
 
   /** Writes as many elements as fit. */
   private void writeElements(Encoder block, int targetBytes) {
-    Encoder run = new Encoder();
+    Encoder batch = new Encoder();
     int count = 0;
-    while (elements.hasNext() && block.size() + run.size() < targetBytes) {
-      run.string(elements.next());
+    while (elements.hasNext() && block.size() + batch.size() < targetBytes) {
+      batch.string(elements.next());
       count++;
     }
-    block.varint(count).raw(run.toBytes());
+    block.varint(count).raw(batch.toBytes());
   }
 
   private static byte[] encode(ClientSession session) {

@@ -6,12 +6,12 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * A set of strings, sorted by UTF-16 code units, whose iterators do not see later changes. Creating
- * an iterator copies only the list of leaves, which have a limited size and are replaced, never
- * modified.
+ * A set of strings, sorted by UTF-16 code units, whose iterators do not see later changes. The
+ * strings are kept in bounded copy-on-write arrays (leaves); an iterator copies only the list of
+ * leaves.
  */
 final class SortedStringSet implements StringCollection {
-  private static final int LEAF_MAX = 512;
+  private static final int LEAF_SIZE_MAX = 512;
 
   /** The strings in sorted order, split into parts (leaves) that are never empty. */
   private final List<String[]> leaves = new ArrayList<>();
@@ -44,20 +44,20 @@ final class SortedStringSet implements StringCollection {
     String[] larger = Arrays.copyOf(leaf, leaf.length + 1);
     larger[position] = element;
     System.arraycopy(leaf, position, larger, position + 1, leaf.length - position);
-    replace(leafIndex, larger, position);
+    setOrSplit(leafIndex, larger, position);
     size++;
     return true;
   }
 
   /**
-   * Replaces a leaf to which a string was added; splits it if it is too large, in half or before a
-   * new last string.
+   * Replaces a leaf after an insert. Splits an oversized leaf in half, or before the new string if
+   * that is last.
    */
-  private void replace(int leafIndex, String[] leaf, int added) {
-    if (leaf.length <= LEAF_MAX) {
+  private void setOrSplit(int leafIndex, String[] leaf, int insertIndex) {
+    if (leaf.length <= LEAF_SIZE_MAX) {
       leaves.set(leafIndex, leaf);
     } else {
-      int splitIndex = added == leaf.length - 1 ? added : leaf.length / 2;
+      int splitIndex = insertIndex == leaf.length - 1 ? insertIndex : leaf.length / 2;
       leaves.set(leafIndex, Arrays.copyOf(leaf, splitIndex));
       leaves.add(leafIndex + 1, Arrays.copyOfRange(leaf, splitIndex, leaf.length));
     }
@@ -76,7 +76,7 @@ final class SortedStringSet implements StringCollection {
       int position = Arrays.binarySearch(leaf, element);
       String[] smaller = Arrays.copyOf(leaf, leaf.length - 1);
       System.arraycopy(leaf, position + 1, smaller, position, smaller.length - position);
-      shrink(leafIndex, smaller);
+      setOrMerge(leafIndex, smaller);
     }
     size--;
     return true;
@@ -86,10 +86,10 @@ final class SortedStringSet implements StringCollection {
    * Replaces a leaf from which a string was removed, and merges it with the next leaf if both are
    * small.
    */
-  private void shrink(int leafIndex, String[] leaf) {
+  private void setOrMerge(int leafIndex, String[] leaf) {
     String[] next =
-        leafIndex + 1 < leaves.size() ? leaves.get(leafIndex + 1) : new String[LEAF_MAX];
-    if (leaf.length + next.length <= LEAF_MAX / 2) {
+        leafIndex + 1 < leaves.size() ? leaves.get(leafIndex + 1) : new String[LEAF_SIZE_MAX];
+    if (leaf.length + next.length <= LEAF_SIZE_MAX / 2) {
       String[] joined = Arrays.copyOf(leaf, leaf.length + next.length);
       System.arraycopy(next, 0, joined, leaf.length, next.length);
       leaves.set(leafIndex, joined);

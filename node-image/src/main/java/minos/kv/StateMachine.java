@@ -14,7 +14,7 @@ public final class StateMachine {
   private final RaftRules rules;
   private final NamedObjects store;
   private final ClientSessions sessions;
-  private long applied;
+  private long appliedIndex;
   private Optional<SnapshotEncoder> activeSnapshot = Optional.empty();
 
   public StateMachine(RaftRules rules) {
@@ -25,20 +25,20 @@ public final class StateMachine {
     this(rules, new NamedObjects(), sessions, 0);
   }
 
-  /** Creates the state machine of a snapshot. */
-  StateMachine(RaftRules rules, NamedObjects store, ClientSessions sessions, long applied) {
+  /** Restores a state machine from a snapshot. */
+  StateMachine(RaftRules rules, NamedObjects store, ClientSessions sessions, long appliedIndex) {
     this.rules = rules;
     this.store = store;
     this.sessions = sessions;
-    this.applied = applied;
+    this.appliedIndex = appliedIndex;
   }
 
   /**
-   * Begins a snapshot of the current state; the state machine may continue while it is written.
-   * Ends an earlier one.
+   * Begins a snapshot of the current state, and invalidates any unfinished one. Commands may be
+   * applied meanwhile.
    */
   public SnapshotEncoder beginSnapshot() {
-    SnapshotEncoder encoder = new SnapshotEncoder(applied, store.objects(), sessions, rules);
+    SnapshotEncoder encoder = new SnapshotEncoder(appliedIndex, store.objects(), sessions, rules);
     activeSnapshot = Optional.of(encoder);
     return encoder;
   }
@@ -53,9 +53,10 @@ public final class StateMachine {
    */
   public Reply apply(long index, Command command) {
     if (rules.stopsOnViolation()) {
-      Assertion.that(index > applied, "entries must be applied in log order", index, applied);
+      Assertion.that(
+          index > appliedIndex, "entries must be applied in log order", index, appliedIndex);
     }
-    applied = index;
+    appliedIndex = index;
     return switch (command) {
       case OpenSession() -> {
         sessions.open(index);
@@ -63,8 +64,8 @@ public final class StateMachine {
       }
       case InSession(long id, long sequence, long acknowledged, Change change) ->
           sessions
-              .use(id)
-              .or(() -> recreatedSession(id))
+              .access(id)
+              .or(() -> tryRecreateSession(id))
               .map(session -> executeOnce(id, session, sequence, acknowledged, change))
               .orElseGet(Reply.NoSession::new);
     };
@@ -80,7 +81,7 @@ public final class StateMachine {
     return sessions.timeNanos();
   }
 
-  private Optional<ClientSession> recreatedSession(long id) {
+  private Optional<ClientSession> tryRecreateSession(long id) {
     return rules.recreatesExpiredSessions() ? Optional.of(sessions.open(id)) : Optional.empty();
   }
 
@@ -128,7 +129,7 @@ public final class StateMachine {
     if (!rules.mayExecute(session.isFinished(sequence), natureOf(change))) {
       return session.replyTo(sequence).orElseGet(Reply.NoSession::new);
     }
-    activeSnapshot.ifPresent(encoder -> store.namesIn(change).forEach(encoder::beforeChange));
+    activeSnapshot.ifPresent(encoder -> store.affectedNames(change).forEach(encoder::beforeChange));
     Reply reply = store.execute(change);
     session.storeReply(sequence, reply);
     return reply;
@@ -140,7 +141,7 @@ public final class StateMachine {
   }
 
   /** The number of client sessions. */
-  public int sessions() {
+  public int sessionCount() {
     return sessions.size();
   }
 

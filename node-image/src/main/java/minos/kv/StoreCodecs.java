@@ -12,45 +12,45 @@ import minos.kv.Command.Change;
 public final class StoreCodecs {
   private static final Codec<ListTransaction.Step> STEP =
       new CodecTable<>(ListTransaction.Step.class, "transaction step")
-          .kind(1, ListTransaction.Append.class, "name element")
-          .kind(2, ListTransaction.Read.class, "name")
-          .codec();
+          .add(1, ListTransaction.Append.class, "name element")
+          .add(2, ListTransaction.Read.class, "name")
+          .build();
 
   private static final Codec<Change> CHANGE =
       new CodecTable<>(Change.class, "change", STEP)
-          .kind(1, Change.Put.class, "key value")
-          .kind(2, Change.CompareAndSet.class, "key expected value")
-          .kind(3, Change.Delete.class, "key")
-          .kind(4, StoredCounter.Add.class, "name amount")
-          .kind(5, StoredSet.Add.class, "name element")
-          .kind(6, StoredSet.Remove.class, "name element")
-          .kind(7, StoredList.Append.class, "name element")
-          .kind(8, StoredQueue.Create.class, "label")
-          .kind(9, StoredQueue.Push.class, "id element")
-          .kind(10, StoredQueue.Pop.class, "id")
-          .kind(11, StoredLock.Acquire.class, "name owner")
-          .kind(12, StoredLock.Release.class, "name owner")
-          .kind(13, ListTransaction.class, "steps")
-          .codec();
+          .add(1, Change.Put.class, "key value")
+          .add(2, Change.CompareAndSet.class, "key expected value")
+          .add(3, Change.Delete.class, "key")
+          .add(4, StoredCounter.Add.class, "name amount")
+          .add(5, StoredSet.Add.class, "name element")
+          .add(6, StoredSet.Remove.class, "name element")
+          .add(7, StoredList.Append.class, "name element")
+          .add(8, StoredQueue.Create.class, "label")
+          .add(9, StoredQueue.Push.class, "id element")
+          .add(10, StoredQueue.Pop.class, "id")
+          .add(11, StoredLock.Acquire.class, "name owner")
+          .add(12, StoredLock.Release.class, "name owner")
+          .add(13, ListTransaction.class, "steps")
+          .build();
 
   public static final Codec<Command> COMMAND =
       new CodecTable<>(Command.class, "command", CHANGE)
-          .kind(1, Command.OpenSession.class, "")
-          .kind(2, Command.InSession.class, "session sequence acknowledged change")
-          .codec();
+          .add(1, Command.OpenSession.class, "")
+          .add(2, Command.InSession.class, "session sequence acknowledged change")
+          .build();
 
   public static final Codec<StateQuery> QUERY =
       new CodecTable<>(StateQuery.class, "query")
-          .kind(1, StateQuery.Get.class, "key")
-          .kind(2, StoredCounter.Read.class, "name")
-          .kind(3, StoredSet.Contains.class, "name element")
-          .kind(4, StoredSet.Read.class, "name")
-          .kind(5, StoredList.Read.class, "name")
-          .kind(6, StoredQueue.IdOf.class, "label")
-          .kind(7, StoredQueue.Top.class, "id")
-          .kind(8, StoredQueue.Size.class, "id")
-          .kind(9, StoredLock.Read.class, "name")
-          .codec();
+          .add(1, StateQuery.Get.class, "key")
+          .add(2, StoredCounter.Read.class, "name")
+          .add(3, StoredSet.Contains.class, "name element")
+          .add(4, StoredSet.Read.class, "name")
+          .add(5, StoredList.Read.class, "name")
+          .add(6, StoredQueue.IdOf.class, "label")
+          .add(7, StoredQueue.Top.class, "id")
+          .add(8, StoredQueue.Size.class, "id")
+          .add(9, StoredLock.Read.class, "name")
+          .build();
 
   private static final Codec<ObjectKind> KIND =
       new Codec<>(ObjectKind.class, (to, kind) -> to.octet(kind.code()), ObjectKind::decode);
@@ -63,23 +63,23 @@ public final class StoreCodecs {
 
   public static final Codec<Reply> REPLY =
       new CodecTable<>(Reply.class, "reply", KIND, OPTIONAL_LONG)
-          .kind(1, Reply.SessionOpened.class, "session")
-          .kind(2, Reply.NoSession.class, "")
-          .kind(3, Reply.Done.class, "")
-          .kind(4, Reply.Swapped.class, "matched")
-          .kind(5, Reply.Value.class, "value")
-          .kind(6, Reply.WrongKind.class, "name found")
-          .kind(7, Reply.NoQueue.class, "id")
-          .kind(8, Reply.Amount.class, "amount")
-          .kind(9, Reply.Changed.class, "changed")
-          .kind(10, Reply.Found.class, "found")
-          .kind(11, Reply.Values.class, "values")
-          .kind(12, Reply.QueueId.class, "id")
-          .kind(13, Reply.Acquired.class, "token")
-          .kind(14, Reply.Held.class, "owner")
-          .kind(15, Reply.Holder.class, "owner token")
-          .kind(16, Reply.Reads.class, "lists")
-          .codec();
+          .add(1, Reply.SessionOpened.class, "session")
+          .add(2, Reply.NoSession.class, "")
+          .add(3, Reply.Done.class, "")
+          .add(4, Reply.Swapped.class, "matched")
+          .add(5, Reply.Value.class, "value")
+          .add(6, Reply.WrongKind.class, "name found")
+          .add(7, Reply.NoQueue.class, "id")
+          .add(8, Reply.Amount.class, "amount")
+          .add(9, Reply.Changed.class, "changed")
+          .add(10, Reply.Found.class, "found")
+          .add(11, Reply.Values.class, "values")
+          .add(12, Reply.QueueId.class, "id")
+          .add(13, Reply.Acquired.class, "token")
+          .add(14, Reply.Held.class, "owner")
+          .add(15, Reply.Holder.class, "owner token")
+          .add(16, Reply.Reads.class, "lists")
+          .build();
 
   private StoreCodecs() {}
 }

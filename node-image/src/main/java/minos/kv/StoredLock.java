@@ -19,8 +19,8 @@ public final class StoredLock implements StoredObject {
   public sealed interface Change extends Command.Change {}
 
   /**
-   * Acquires the lock if it is free; otherwise the reply is {@link Reply.Held}, even if the same
-   * owner already holds the lock. On success it is {@link Reply.Acquired}.
+   * Acquires a free lock; the reply is {@link Reply.Acquired}. If the lock is held, even by the
+   * same owner, the reply is {@link Reply.Held}.
    */
   public record Acquire(String name, String owner) implements Change {}
 
@@ -54,11 +54,11 @@ public final class StoredLock implements StoredObject {
   }
 
   private Reply release(String requester) {
-    boolean held = owner.equals(Optional.of(requester));
-    if (held) {
+    boolean isOwner = owner.equals(Optional.of(requester));
+    if (isOwner) {
       owner = Optional.empty();
     }
-    return new Reply.Changed(held);
+    return new Reply.Changed(isOwner);
   }
 
   @Override

@@ -16,6 +16,6 @@ sealed interface StoredObject permits StoredRegister, StoredCounter, StoredColle
     };
   }
 
-  /** Writes the whole state: objects of one kind give equal bytes exactly if they are equal. */
+  /** Writes the whole state. Objects of one kind have equal bytes if and only if they are equal. */
   void encode(Encoder to);
 }

@@ -12,11 +12,11 @@ import minos.bytes.MalformedBytesException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A first-in, first-out queue. It is created under a label, its name among the objects, and used by
- * its number: queues are numbered from 1 and never removed.
+ * A FIFO queue. It is created under a label (its object name) and accessed by id. Ids count from 1,
+ * and queues are never removed.
  */
 public final class StoredQueue implements StoredCollection {
-  private static final long NONE = 0;
+  private static final long NO_ID = 0;
 
   private final long id;
   private final String label;
@@ -45,7 +45,7 @@ public final class StoredQueue implements StoredCollection {
   /** A query of a queue. */
   public sealed interface Query extends minos.kv.StateQuery {}
 
-  /** Finds the number of a queue by its label; the reply is {@link Reply.QueueId}. */
+  /** Finds the id of a queue by its label; the reply is {@link Reply.QueueId}. */
   public record IdOf(String label) implements Query {}
 
   /** Reads the oldest element without removing it; the reply is {@link Reply.Value}. */
@@ -66,21 +66,21 @@ public final class StoredQueue implements StoredCollection {
               });
       case Push(long id, String element) ->
           store.queues().withQueue(id, queue -> queue.push(element));
-      case Pop(long id) -> store.queues().withQueue(id, queue -> value(queue.elements.poll()));
+      case Pop(long id) -> store.queues().withQueue(id, queue -> valueReply(queue.elements.poll()));
     };
   }
 
   static Reply query(Query query, NamedObjects store) {
     return switch (query) {
       case IdOf(String label) ->
-          store.withObjectOrDefault(label, new StoredQueue(NONE, label), StoredQueue::idReply);
-      case Top(long id) -> store.queues().withQueue(id, queue -> value(queue.elements.peek()));
+          store.withObjectOrDefault(label, new StoredQueue(NO_ID, label), StoredQueue::idReply);
+      case Top(long id) -> store.queues().withQueue(id, queue -> valueReply(queue.elements.peek()));
       case Size(long id) ->
           store.queues().withQueue(id, queue -> new Reply.Amount(queue.elements.size()));
     };
   }
 
-  private static Reply value(@Nullable String element) {
+  private static Reply valueReply(@Nullable String element) {
     return new Reply.Value(Optional.ofNullable(element));
   }
 
@@ -90,7 +90,7 @@ public final class StoredQueue implements StoredCollection {
   }
 
   private Reply idReply() {
-    return new Reply.QueueId(id == NONE ? OptionalLong.empty() : OptionalLong.of(id));
+    return new Reply.QueueId(id == NO_ID ? OptionalLong.empty() : OptionalLong.of(id));
   }
 
   @Override
@@ -107,13 +107,12 @@ public final class StoredQueue implements StoredCollection {
     return new StoredQueue(from.varint(), label);
   }
 
-  /** All queues, by their numbers. */
+  /** All queues, by id. */
   static final class Numbered {
     private final List<StoredQueue> queues = new ArrayList<>();
 
     /**
-     * Creates a queue with the next free number, which stays free until {@link #register} adds the
-     * queue.
+     * Creates a queue with the next id; the id is taken only when {@link #register} adds the queue.
      */
     private StoredQueue createNext(String label) {
       return new StoredQueue(queues.size() + 1L, label);
@@ -125,7 +124,7 @@ public final class StoredQueue implements StoredCollection {
       }
     }
 
-    /** The label of a queue; empty if no queue has this number. */
+    /** The label of a queue; empty if no queue has this id. */
     Optional<String> labelOf(long id) {
       return find(id).map(queue -> queue.label);
     }

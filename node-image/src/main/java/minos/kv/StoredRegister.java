@@ -23,7 +23,7 @@ public final class StoredRegister implements StoredObject {
           store.withObjectOrCreate(key, StoredRegister::new, register -> register.put(value));
       case Command.Change.CompareAndSet(String key, String expected, String value) ->
           store.withObjectOrDefault(
-              key, new StoredRegister(), register -> register.replace(expected, value));
+              key, new StoredRegister(), register -> register.compareAndSet(expected, value));
       case Command.Change.Delete(String key) ->
           store.withObjectOrDefault(
               key,
@@ -40,15 +40,15 @@ public final class StoredRegister implements StoredObject {
         query.key(), new StoredRegister(), register -> new Reply.Value(register.value()));
   }
 
-  private Reply put(String next) {
-    value = next;
+  private Reply put(String newValue) {
+    value = newValue;
     return new Reply.Done();
   }
 
-  private Reply replace(String expected, String next) {
+  private Reply compareAndSet(String expected, String newValue) {
     boolean matched = expected.equals(value);
     if (matched) {
-      value = next;
+      value = newValue;
     }
     return new Reply.Swapped(matched);
   }

@@ -12,7 +12,7 @@ final class StringSequence implements StringCollection {
   private static final int CHUNK_MIN = 4;
   private static final int CHUNK_MAX = 1024;
 
-  /** A part of the strings, in order; its elements are never replaced. */
+  /** An append-only array of strings, linked to the next chunk. */
   private static final class Chunk {
     private final @Nullable String[] strings;
     private @Nullable Chunk next;

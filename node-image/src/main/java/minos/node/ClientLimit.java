@@ -3,7 +3,7 @@ package minos.node;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/** Limits the number of clients by the number of files and sockets that this process may open. */
+/** Derives the client limit from this process's file descriptor limit. */
 final class ClientLimit {
   private static final int MAX_CLIENTS = 16_384;
 
@@ -26,7 +26,7 @@ final class ClientLimit {
   }
 
   static int maxClients(long descriptors) {
-    long free = Math.max(descriptors - RESERVED_DESCRIPTORS, descriptors / 4);
-    return (int) Math.min(MAX_CLIENTS, free);
+    long clientFds = Math.max(descriptors - RESERVED_DESCRIPTORS, descriptors / 4);
+    return (int) Math.min(MAX_CLIENTS, clientFds);
   }
 }

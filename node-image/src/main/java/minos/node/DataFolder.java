@@ -40,36 +40,36 @@ record DataFolder(
   /**
    * Opens the folder and recovers the server's state.
    *
-   * @param opened closes the files if the start fails
+   * @param resources closes the files if startup fails
    */
-  Contents open(RaftRules rules, OpenedResources opened) throws IOException {
+  Contents open(RaftRules rules, OpenedResources resources) throws IOException {
     try {
       Disk disk = openDisk();
       long incarnation = IdentityFile.readOrCreate(disk, new SecureRandom().nextLong());
-      ServerStorage storage = opened.add(storage(disk, rules));
+      ServerStorage storage = resources.add(openStorage(disk, rules));
       return new Contents(
           incarnation, storage, QueuedSnapshotOperations.restoreNewest(storage.snapshots(), rules));
     } catch (IOException e) {
-      throw new IOException("--data " + options.storage().data() + ": " + describe(e), e);
+      throw new IOException("--data " + options.storage().folder() + ": " + describe(e), e);
     }
   }
 
   private Disk openDisk() throws IOException {
-    FolderDisk folder = new FolderDisk(options.storage().data());
+    FolderDisk folder = new FolderDisk(options.storage().folder());
     DataFormatCheck.requireSupported(folder);
     Disk disk =
-        switch (options.storage().disk()) {
+        switch (options.storage().diskKind()) {
           case REAL -> folder;
           case VOLATILE -> new VolatileDisk(folder);
           case TORN -> VolatileDisk.withTornWrites(folder, new SplittableRandom(System.nanoTime()));
         };
     return new MeasuredDisk(
         diskWrapper.apply(disk),
-        recorder.counters().appends::record,
-        recorder.counters().fsyncs::record);
+        recorder.counters().writeLatency::record,
+        recorder.counters().fsyncLatency::record);
   }
 
-  private ServerStorage storage(Disk disk, RaftRules rules) throws IOException {
+  private ServerStorage openStorage(Disk disk, RaftRules rules) throws IOException {
     DurableLog.Settings settings =
         new DurableLog.Settings(
             options.id(),
@@ -78,18 +78,18 @@ record DataFolder(
             options.peers().joins() || options.peers().servers().size() > 1,
             rules);
     ServerStorage storage = ServerStorage.open(disk, settings, log);
-    RecoveredState durable = storage.durable();
+    RecoveredState recovered = storage.durable();
     log.accept(
         "recovered from %s: term %s%s, %s log entries"
             .formatted(
-                options.storage().data(),
-                durable.ballot().term(),
-                durable
+                options.storage().folder(),
+                recovered.ballot().term(),
+                recovered
                     .snapshot()
                     .map(snapshot -> ", snapshot up to " + snapshot.index())
                     .orElse(""),
-                durable.log().size()));
-    if (durable.isEmpty() && !options.peers().joins() && options.peers().servers().size() > 1) {
+                recovered.log().size()));
+    if (recovered.isEmpty() && !options.peers().joins() && options.peers().servers().size() > 1) {
       log.accept(
           "new cluster: starts once all of"
               + options.peers().servers().keySet().stream().map(id -> " " + id).collect(joining())

@@ -16,8 +16,8 @@ import minos.raft.Entry;
 import minos.raft.EntryId;
 
 /**
- * Writes the log on a thread of its own: takes all waiting writes as one batch, and makes them
- * durable with one fsync. Meanwhile the next batch gathers, so a slow disk gets larger batches.
+ * Writes the log on a dedicated thread, with group commit: all queued writes form one batch with
+ * one fsync. Meanwhile the next batch accumulates, so a slow disk gets larger batches.
  */
 final class DiskThread {
 
@@ -28,10 +28,10 @@ final class DiskThread {
   private final Thread thread;
 
   /**
-   * The waiting steps; their size is limited, since the loop accepts no requests while {@link
+   * The queued steps; bounded in practice, since the event loop rejects requests while {@link
    * #backlogBytes} is high.
    */
-  private final BlockingQueue<Step> waiting = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Step> queue = new LinkedBlockingQueue<>();
 
   private volatile DiskSpace space = DiskSpace.ENOUGH;
   private long lastDurableWrite;
@@ -52,7 +52,7 @@ final class DiskThread {
     this.onFailure = onFailure;
     this.preallocator =
         new SegmentPreallocator(
-            name + "-spare", log, () -> waiting.add(this::checkSpace), onFailure);
+            name + "-spare", log, () -> queue.add(this::refreshSpace), onFailure);
     this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
   }
 
@@ -62,22 +62,22 @@ final class DiskThread {
   }
 
   void write(Effect.Write write) {
-    backlog.addAndGet(bytes(write));
-    waiting.add(() -> batch.add(write));
+    backlog.addAndGet(estimateBytes(write));
+    queue.add(() -> batch.add(write));
   }
 
   /** Removes the log up to this entry, after all earlier writes. */
   void compact(EntryId upTo) {
-    waiting.add(() -> {
-      commit();
+    queue.add(() -> {
+      commitBatch();
       log.compact(upTo);
     });
   }
 
-  /** Removes the whole log, after all earlier writes; it continues after this entry. */
+  /** Removes the whole log, after all earlier writes; new entries follow {@code at}. */
   void resetLog(EntryId at) {
-    waiting.add(() -> {
-      commit();
+    queue.add(() -> {
+      commitBatch();
       log.reset(at);
     });
   }
@@ -92,23 +92,23 @@ final class DiskThread {
     return space;
   }
 
-  private void checkSpace() {
+  private void refreshSpace() {
     DiskSpace currentSpace = log.space();
     if (currentSpace != space) {
       space = currentSpace;
-      onPersisted.accept(lastDurableWrite); // so that the loop checks the space
+      onPersisted.accept(lastDurableWrite); // wakes the loop to check disk space
     }
   }
 
-  /** Discards the waiting writes, because the server is being killed. */
-  void dropWaiting() {
-    waiting.clear();
+  /** Drops the queued writes, because the server is being killed. */
+  void dropQueued() {
+    queue.clear();
   }
 
-  /** Makes the waiting writes durable, and then closes the log. */
+  /** Makes the queued writes durable, and then closes the log. */
   void close() throws InterruptedException {
     preallocator.close();
-    waiting.add(() -> stopped = true);
+    queue.add(() -> stopped = true);
     thread.join();
   }
 
@@ -117,36 +117,36 @@ final class DiskThread {
       List<Step> steps = new ArrayList<>();
 
       while (!stopped) {
-        steps.add(waiting.take());
-        waiting.drainTo(steps);
+        steps.add(queue.take());
+        queue.drainTo(steps);
         for (Step step : steps) {
           step.run();
         }
-        commit();
+        commitBatch();
         steps.clear();
-        checkSpace();
+        refreshSpace();
       }
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
       onFailure.accept(e);
     }
   }
 
-  private void commit() throws IOException {
+  private void commitBatch() throws IOException {
     if (batch.isEmpty()) {
       return;
     }
     batch.forEach(log::stage);
     log.commit();
-    if (log.wantsSpare()) {
+    if (log.needsSpare()) {
       preallocator.wake();
     }
     lastDurableWrite = batch.getLast().number();
     onPersisted.accept(lastDurableWrite);
-    batch.forEach(write -> backlog.addAndGet(-bytes(write)));
+    batch.forEach(write -> backlog.addAndGet(-estimateBytes(write)));
     batch.clear();
   }
 
-  private static long bytes(Effect.Write write) {
+  private static long estimateBytes(Effect.Write write) {
     long bytes = 64;
     for (Entry entry : write.append()) {
       bytes += 64 + entry.payload().size();

@@ -25,11 +25,11 @@ import minos.raft.Role;
 import minos.raft.TermAndVote;
 
 /**
- * Records a server's events: as metrics, in the event log, and partly as log lines for operators.
- * Used for real and simulated servers, by any thread.
+ * Records the events of a real or simulated server as metrics and in the event log; some also go to
+ * the operator's log. Thread-safe.
  *
- * <p>Commits are frequent, so at most one per second is recorded, and the last one before any other
- * event.
+ * <p>Commits are frequent, so at most one per second is recorded, plus the latest commit before any
+ * other event.
  */
 public final class EventRecorder implements ReplicaListener, Closeable {
   private static final long COMMIT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -38,12 +38,12 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   private final ServerCounters counters = new ServerCounters();
   private final LongSupplier clock;
   private final Consumer<String> log;
-  private final Consumer<NodeEvent> out;
+  private final Consumer<NodeEvent> eventSink;
   private Optional<EventFile> file = Optional.empty();
   private Role role = Role.FOLLOWER;
   private Optional<NodeId> leader = Optional.empty();
   private long term;
-  private EntryId applied = EntryId.NONE;
+  private EntryId lastApplied = EntryId.NONE;
   private EntryId lastRecorded = EntryId.NONE;
   private long lastRecordedNanos = Long.MIN_VALUE;
 
@@ -59,27 +59,27 @@ public final class EventRecorder implements ReplicaListener, Closeable {
     this.self = self;
     this.clock = clock;
     this.log = log;
-    this.out = counters.andThen(events);
+    this.eventSink = counters.andThen(events);
   }
 
   /**
    * Creates the recorder of a real server, not a simulated one.
    *
-   * @param events file for the event log, if any
+   * @param eventFile file for the event log, if any
    * @throws IOException with one line for the user
    */
-  static EventRecorder open(NodeId self, Optional<Path> events, Consumer<String> log)
+  static EventRecorder open(NodeId self, Optional<Path> eventFile, Consumer<String> log)
       throws IOException {
-    if (events.isEmpty()) {
+    if (eventFile.isEmpty()) {
       return new EventRecorder(self, System::nanoTime, event -> {}, log);
     }
     try {
-      EventFile file = EventFile.open(events.get(), self, log);
+      EventFile file = EventFile.open(eventFile.get(), self, log);
       EventRecorder recorder = new EventRecorder(self, System::nanoTime, file, log);
       recorder.file = Optional.of(file);
       return recorder;
     } catch (IOException e) {
-      throw new IOException("--events " + events.get() + ": cannot be written: " + e, e);
+      throw new IOException("--events " + eventFile.get() + ": cannot be written: " + e, e);
     }
   }
 
@@ -88,26 +88,26 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   }
 
   /** Records that the server has started. */
-  public void started() {
+  public void recordStart() {
     record(Kind.STARTED, Map.of("version", NodeMain.version()));
   }
 
   /** Records an event with the current term and the index of the last applied entry. */
   synchronized void record(Kind kind, Map<String, Object> details) {
-    record(kind, applied, details);
+    record(kind, lastApplied, details);
   }
 
   private void record(Kind kind, EntryId entry, Map<String, Object> details) {
     recordCommit();
-    out.accept(new NodeEvent(kind, term, entry.index(), details));
+    eventSink.accept(new NodeEvent(kind, term, entry.index(), details));
   }
 
   private void recordCommit() {
-    if (!applied.equals(lastRecorded)) {
-      lastRecorded = applied;
-      out.accept(
+    if (!lastApplied.equals(lastRecorded)) {
+      lastRecorded = lastApplied;
+      eventSink.accept(
           new NodeEvent(
-              Kind.COMMITTED, term, applied.index(), Map.of("entryTerm", applied.term())));
+              Kind.COMMITTED, term, lastApplied.index(), Map.of("entryTerm", lastApplied.term())));
     }
   }
 
@@ -141,9 +141,9 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   }
 
   /** Records a vote for another server and a log truncation, if this write contains them. */
-  public synchronized void persisting(Effect.Write write) {
+  public synchronized void recordWrite(Effect.Write write) {
     Optional<NodeId> vote = write.ballot().flatMap(TermAndVote::votedFor);
-    // A vote for itself belongs to an election, which is recorded already.
+    // A self-vote is part of an election, which is already recorded.
     if (vote.isPresent() && !vote.get().equals(self)) {
       term = Math.max(term, write.ballot().orElseThrow().term());
       record(Kind.VOTED, Map.of("for", vote.get()));
@@ -151,7 +151,7 @@ public final class EventRecorder implements ReplicaListener, Closeable {
     write.truncateFrom().ifPresent(from -> record(Kind.LOG_TRUNCATED, Map.of("from", from)));
   }
 
-  /** Records that the server uses another membership from now on. */
+  /** Records that the server has switched to a new membership. */
   public synchronized void membershipChanged(Membership membership) {
     record(Kind.MEMBERSHIP_CHANGED, Map.of("membership", membership));
     log.accept("members: " + membership);
@@ -159,7 +159,7 @@ public final class EventRecorder implements ReplicaListener, Closeable {
 
   @Override
   public synchronized void applied(Entry entry, Optional<Reply> reply) {
-    applied = entry.id();
+    lastApplied = entry.id();
     term = Math.max(term, entry.term());
     long now = clock.getAsLong();
     if (lastRecordedNanos == Long.MIN_VALUE || now - lastRecordedNanos >= COMMIT_INTERVAL_NANOS) {
@@ -182,22 +182,22 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   }
 
   @Override
-  public synchronized void snapshotGivenUp(EntryId last, String why) {
+  public synchronized void snapshotFailed(EntryId last, String why) {
     record(Kind.SNAPSHOT_GIVEN_UP, last, Map.of("why", why));
     log.accept("snapshot up to " + last.index() + " could not be written (" + why + ")");
   }
 
   @Override
   public synchronized void snapshotInstalled(EntryId last) {
-    applied = last;
+    lastApplied = last;
     lastRecorded = last;
     record(Kind.SNAPSHOT_INSTALLED, Map.of());
   }
 
   @Override
-  public synchronized void spaceChanged(DiskSpace now) {
-    Kind kind = now == DiskSpace.ENOUGH ? Kind.DISK_FREE : Kind.DISK_FULL;
-    record(kind, Map.of("room", now.name().toLowerCase(Locale.ROOT)));
+  public synchronized void spaceChanged(DiskSpace space) {
+    Kind kind = space == DiskSpace.ENOUGH ? Kind.DISK_FREE : Kind.DISK_FULL;
+    record(kind, Map.of("room", space.name().toLowerCase(Locale.ROOT)));
   }
 
   @Override

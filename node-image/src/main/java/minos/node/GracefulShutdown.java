@@ -17,11 +17,10 @@ import minos.raft.NodeId;
 import minos.raft.Role;
 
 /**
- * Shuts a server down so that clients notice little: answers pending requests, transfers the
- * leadership (dissertation §3.10), and sends all responses before it closes connections. Each step
- * has a time limit.
+ * Shuts a server down with little impact on clients: answers pending requests, transfers leadership
+ * (dissertation §3.10), and sends all responses before connections close. Each step has a timeout.
  *
- * @param log takes the result of the transfer
+ * @param log receives the result of the transfer
  */
 record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<String> log) {
   private static final long STEP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -32,14 +31,14 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
    * remaining answers; each step has a time limit. New requests must be rejected meanwhile.
    */
   void drainAndTransfer() throws InterruptedException {
-    awaitAnswers();
+    awaitDrained();
     queryLoop(GracefulShutdown::transfer)
         .flatMap(GracefulShutdown::describeTransfer)
         .ifPresent(log);
-    awaitAnswers();
+    awaitDrained();
   }
 
-  private void awaitAnswers() throws InterruptedException {
+  private void awaitDrained() throws InterruptedException {
     long deadline = System.nanoTime() + STEP_TIMEOUT_NANOS;
     while (System.nanoTime() < deadline && !isDrained()) {
       Thread.sleep(POLL_MILLIS);
@@ -47,8 +46,8 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
   }
 
   /**
-   * Whether all requests are answered and all responses are sent; also true if the loop does not
-   * answer, since nothing will be answered then.
+   * Whether all requests are answered and all responses sent; also true if the event loop is
+   * unresponsive, since waiting is then useless.
    */
   private boolean isDrained() throws InterruptedException {
     Optional<Integer> pending =
@@ -56,14 +55,14 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
     return pending.isEmpty() || (pending.get() == 0 && clients.areResponsesSent());
   }
 
-  private static void transfer(Replica replica, Consumer<Optional<ClientResponse>> answer) {
+  private static void transfer(Replica replica, Consumer<Optional<ClientResponse>> callback) {
     if (replica.status().role() == Role.LEADER) {
-      ClusterAdminRequest toTheMostUpToDate = new ClusterAdminRequest.Transfer(Optional.empty());
-      replica.request(
-          new ClientRequest.Administer(0, toTheMostUpToDate),
-          response -> answer.accept(Optional.of(response)));
+      ClusterAdminRequest transferRequest = new ClusterAdminRequest.Transfer(Optional.empty());
+      replica.onRequest(
+          new ClientRequest.Administer(0, transferRequest),
+          response -> callback.accept(Optional.of(response)));
     } else {
-      answer.accept(Optional.empty());
+      callback.accept(Optional.empty());
     }
   }
 

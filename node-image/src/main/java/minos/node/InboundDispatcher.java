@@ -39,54 +39,55 @@ record InboundDispatcher(
   }
 
   @Override
-  public void received(Frame.Caller peer, Frame.Peer frame) {
+  public void onMessage(Frame.Caller peer, Frame.Peer frame) {
     Message message = frame.message();
     // If the loop is overloaded, the message is lost, as in a network.
     boolean ignored =
         loop.post(
             FrameSizeEstimate.bytes(frame),
-            replica -> replica.received(peer.id(), peer.incarnation(), message));
+            replica -> replica.onMessage(peer.id(), peer.incarnation(), message));
   }
 
   @Override
-  public void request(Frame.Ask ask, Consumer<ClientResponse> answer) {
-    ClientRequest request = ask.request();
+  public void onRequest(Frame.Ask frame, Consumer<ClientResponse> callback) {
+    ClientRequest request = frame.request();
     long start = System.nanoTime();
     Consumer<ClientResponse> countingCallback =
         response -> {
           counters.recordResponse(request, response, System.nanoTime() - start);
-          answer.accept(response);
+          callback.accept(response);
         };
     Optional<String> addressError = PeerLinks.invalidAddressIn(request);
     if (addressError.isPresent()) {
       countingCallback.accept(new ClientResponse.Declined(request.id(), addressError.get()));
     } else if (shuttingDown.getAsBoolean()
         || !loop.post(
-            FrameSizeEstimate.bytes(ask), replica -> replica.request(request, countingCallback))) {
+            FrameSizeEstimate.bytes(frame),
+            replica -> replica.onRequest(request, countingCallback))) {
       countingCallback.accept(new ClientResponse.Rejected(request.id(), Optional.empty()));
     }
   }
 
   @Override
-  public void request(ServerAdminRequest request, Consumer<ServerAdminResponse> answer) {
+  public void onRequest(ServerAdminRequest request, Consumer<ServerAdminResponse> callback) {
     // On the event loop, so that an answer proves that the loop is running.
-    if (!loop.offer(replica -> answer.accept(answer(request, replica)))) {
-      answer.accept(new ServerAdminResponse.Refused("the server is overloaded; try again later"));
+    if (!loop.offer(replica -> callback.accept(handleAdmin(request, replica)))) {
+      callback.accept(new ServerAdminResponse.Refused("the server is overloaded; try again later"));
     }
   }
 
   @Override
-  public boolean awaitEntries(long from, Consumer<News> watcher) {
+  public boolean watchEntries(long from, Consumer<News> watcher) {
     return loop.offer(replica -> replica.watchers().add(from, watcher));
   }
 
   @Override
-  public void cancel(Consumer<News> watcher) {
+  public void cancelWatch(Consumer<News> watcher) {
     // If the loop is overloaded, the watcher stays until the next committed entry removes it.
     boolean ignored = loop.offer(replica -> replica.watchers().remove(watcher));
   }
 
-  private ServerAdminResponse answer(ServerAdminRequest request, Replica replica) {
+  private ServerAdminResponse handleAdmin(ServerAdminRequest request, Replica replica) {
     return switch (request) {
       case ServerAdminRequest.Status() -> status(replica);
       case ServerAdminRequest.Entries(long from, int max) ->
@@ -104,23 +105,23 @@ record InboundDispatcher(
   }
 
   private ServerAdminResponse status(Replica replica) {
-    RaftCore.Status core = replica.status();
-    Map<NodeId, String> servers = new LinkedHashMap<>();
-    for (NodeId member : core.membership().all()) {
-      servers.put(member, peers.addressOf(member).map(HostPort::toString).orElse("unknown"));
+    RaftCore.Status raftStatus = replica.status();
+    Map<NodeId, String> addresses = new LinkedHashMap<>();
+    for (NodeId member : raftStatus.membership().all()) {
+      addresses.put(member, peers.addressOf(member).map(HostPort::toString).orElse("unknown"));
     }
     return new ServerAdminResponse.ServerStatus(
-        core.self(),
-        core.term(),
-        core.role(),
-        core.leader(),
+        raftStatus.self(),
+        raftStatus.term(),
+        raftStatus.role(),
+        raftStatus.leader(),
         new ServerAdminResponse.LogIndices(
-            core.log().firstIndex(),
-            core.commitIndex(),
+            raftStatus.log().firstIndex(),
+            raftStatus.commitIndex(),
             replica.appliedIndex(),
-            core.log().lastIndex()),
+            raftStatus.log().lastIndex()),
         detached.get(),
-        servers,
-        core.membership().learners());
+        addresses,
+        raftStatus.membership().learners());
   }
 }

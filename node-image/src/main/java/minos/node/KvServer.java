@@ -34,8 +34,8 @@ import minos.wire.TrafficCounters;
 /** A complete server of the key-value store: disk, event loop, connections and admin endpoint. */
 public final class KvServer implements AutoCloseable {
   /**
-   * The maximum size of a batch of log entries: a quarter of the limit for unacknowledged entries,
-   * so that several batches can be on their way.
+   * The maximum size of a batch of log entries: a quarter of the replication window, so that
+   * several batches can be in flight.
    */
   private static final int MAX_BATCH_BYTES = 256 << 10;
 
@@ -46,7 +46,7 @@ public final class KvServer implements AutoCloseable {
   private final EventRecorder recorder;
   private volatile boolean shuttingDown;
   private final ReplicaLoop loop;
-  private final ConnectionAcceptor listener;
+  private final ConnectionAcceptor acceptor;
   private final StatusReport report;
   private final Optional<AdminEndpoint> admin;
 
@@ -76,14 +76,14 @@ public final class KvServer implements AutoCloseable {
       Consumer<String> log,
       Consumer<Throwable> onFatal)
       throws IOException {
-    try (OpenedResources opened = new OpenedResources()) {
-      KvServer server = new KvServer(options, rules, diskWrapper, opened, log, onFatal);
-      server.recorder.started();
+    try (OpenedResources resources = new OpenedResources()) {
+      KvServer server = new KvServer(options, rules, diskWrapper, resources, log, onFatal);
+      server.recorder.recordStart();
       server.loop.start();
       server.reactor.start();
-      server.listener.start();
+      server.acceptor.start();
       server.admin.ifPresent(AdminEndpoint::start);
-      opened.keepOpen();
+      resources.keepOpen();
       return server;
     }
   }
@@ -92,20 +92,20 @@ public final class KvServer implements AutoCloseable {
       ServerOptions options,
       RaftRules rules,
       UnaryOperator<Disk> diskWrapper,
-      OpenedResources opened,
+      OpenedResources resources,
       Consumer<String> log,
       Consumer<Throwable> onFatal)
       throws IOException {
     this.options = options;
     this.log = log;
     this.recorder =
-        opened.add(EventRecorder.open(options.id(), options.logAndSecurity().events(), log));
-    Credentials credentials = options.logAndSecurity().credentials();
+        resources.add(EventRecorder.open(options.id(), options.logAndSecurity().eventFile(), log));
+    Credentials credentials = options.logAndSecurity().loadCredentials();
     options.logAndSecurity().notes().forEach(log);
-    ServerSocket socket = opened.listen(options.listenAddress());
+    ServerSocket socket = resources.listen(options.listenAddress());
     this.admin = openAdmin();
-    admin.ifPresent(opened::add);
-    DataFolder data =
+    admin.ifPresent(resources::add);
+    DataFolder folder =
         new DataFolder(
             options,
             options.logAndSecurity().acceptsFaultCommands()
@@ -113,28 +113,28 @@ public final class KvServer implements AutoCloseable {
                 : diskWrapper,
             recorder,
             log);
-    DataFolder.Contents stored = data.open(rules, opened);
+    DataFolder.Contents recovered = folder.open(rules, resources);
     this.reactor =
-        opened.add(
-            new Reactor(options.id().name(), this::runPendingTasks, why -> fail(why, onFatal)));
+        resources.add(
+            new Reactor(options.id().name(), this::runPendingTasks, cause -> fail(cause, onFatal)));
     NetworkResources network =
         new NetworkResources(
             new AtomicBoolean(), credentials, new TrafficCounters(), reactor, new FlushBatcher());
     this.peers =
         new PeerLinks(
-            new Frame.Caller(options.id(), stored.incarnation(), options.address().toString()),
+            new Frame.Caller(options.id(), recovered.incarnation(), options.address().toString()),
             options.peers().servers(),
             network,
             log);
     this.loop =
         new ReplicaLoop(
             options.id().name(),
-            stored.storage(),
-            loop -> createReplica(stored, rules, loop),
+            recovered.storage(),
+            loop -> createReplica(recovered, rules, loop),
             () -> timeNanos(rules),
-            network.flushes(),
-            why -> fail(why, onFatal));
-    this.listener =
+            network.flushBatcher(),
+            cause -> fail(cause, onFatal));
+    this.acceptor =
         new ConnectionAcceptor(
             options.id(),
             socket,
@@ -145,13 +145,13 @@ public final class KvServer implements AutoCloseable {
             log);
     this.report =
         new StatusReport(
-            options, loop, peers, recorder.counters(), network.traffic(), listener.clients());
+            options, loop, peers, recorder.counters(), network.traffic(), acceptor.clients());
   }
 
-  private void fail(Throwable why, Consumer<Throwable> onFatal) {
-    recorder.record(Kind.FATAL, Map.of("why", why.toString()));
+  private void fail(Throwable cause, Consumer<Throwable> onFatal) {
+    recorder.record(Kind.FATAL, Map.of("why", cause.toString()));
     recorder.close();
-    onFatal.accept(why);
+    onFatal.accept(cause);
   }
 
   private Optional<AdminEndpoint> openAdmin() throws IOException {
@@ -168,7 +168,7 @@ public final class KvServer implements AutoCloseable {
   }
 
   private Disk enableSabotage(Disk disk) {
-    String kind = options.storage().disk().name().toLowerCase(Locale.ROOT);
+    String kind = options.storage().diskKind().name().toLowerCase(Locale.ROOT);
     SabotageCommands sabotage = new SabotageCommands(disk, kind, log);
     admin.ifPresent(endpoint -> endpoint.enableSabotage(sabotage::execute));
     log.accept("*** FOR TESTS ONLY: requests to --admin can make this server fail ***");
@@ -176,16 +176,16 @@ public final class KvServer implements AutoCloseable {
   }
 
   private static long timeNanos(RaftRules rules) {
-    long wall = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-    return rules.timeNanos(System.nanoTime(), wall);
+    long wallNanos = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+    return rules.timeNanos(System.nanoTime(), wallNanos);
   }
 
-  private Replica createReplica(DataFolder.Contents stored, RaftRules rules, ReplicaLoop loop) {
+  private Replica createReplica(DataFolder.Contents recovered, RaftRules rules, ReplicaLoop loop) {
     long now = timeNanos(rules);
     RaftConfig config =
         new RaftConfig(
                 options.id(),
-                stored.incarnation(),
+                recovered.incarnation(),
                 options.initialMembership(),
                 options.raft().timeouts(),
                 MAX_BATCH_BYTES,
@@ -195,20 +195,20 @@ public final class KvServer implements AutoCloseable {
     RaftCore core =
         new RaftCore(
             drift.isPresent() ? config.withLeases(drift.getAsDouble()) : config,
-            stored.storage().durable(),
+            recovered.storage().durable(),
             rules,
             now);
     peers.membershipChanged(core.status().membership());
     QueuedSnapshotOperations snapshots =
         new QueuedSnapshotOperations(
-            stored.storage().snapshots(),
+            recovered.storage().snapshots(),
             rules,
             loop.snapshots()::add,
             peers::send,
             loop::postUrgent);
     return new Replica(
         core,
-        stored.machine(),
+        recovered.machine(),
         new RealReplicaEnvironment(loop.disk(), peers, recorder, snapshots));
   }
 
@@ -218,7 +218,7 @@ public final class KvServer implements AutoCloseable {
   }
 
   /**
-   * The server's status as JSON. It comes from the loop, so an answer proves that the loop runs.
+   * The server's status as JSON. The event loop computes it, so a result proves the loop is alive.
    *
    * @throws IllegalStateException if the loop does not answer within a second
    */
@@ -235,31 +235,31 @@ public final class KvServer implements AutoCloseable {
   }
 
   /**
-   * Shuts the server down. It rejects new connections and requests, answers pending ones within a
-   * second, transfers leadership within another, makes all writes durable, and ends all threads and
+   * Shuts the server down: rejects new connections and requests, answers pending requests (up to 1
+   * s), transfers leadership (up to 1 s), makes all writes durable, and ends all threads and
    * sockets.
    */
   @Override
   public void close() throws IOException {
     shuttingDown = true;
     stop(() -> {
-      new GracefulShutdown(loop, listener.clients(), log).drainAndTransfer();
+      new GracefulShutdown(loop, acceptor.clients(), log).drainAndTransfer();
       loop.close();
       recorder.record(Kind.STOPPED, Map.of());
     });
   }
 
   /** How to stop the loop. */
-  private interface Stop {
+  private interface StopAction {
     void run() throws InterruptedException;
   }
 
-  private void stop(Stop loopStop) throws IOException {
+  private void stop(StopAction loopStop) throws IOException {
     try {
-      listener.stopAccepting();
+      acceptor.stopAccepting();
       loopStop.run();
       admin.ifPresent(AdminEndpoint::close);
-      listener.close();
+      acceptor.close();
       peers.close();
       reactor.close();
       recorder.close();

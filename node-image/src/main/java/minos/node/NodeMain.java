@@ -58,14 +58,15 @@ public final class NodeMain {
     return version == null ? "development" : version;
   }
 
-  private static RaftRules rules(Optional<String> id) {
-    if (id.isEmpty()) {
+  private static RaftRules rules(Optional<String> flawId) {
+    if (flawId.isEmpty()) {
       return RaftRules.OF_THE_PAPER;
     }
-    String known = Flaws.all().stream().map(it -> it.card().id()).collect(Collectors.joining(", "));
-    return Flaws.named(id.get())
-        .orElseThrow(
-            () -> new IllegalArgumentException("--flaw " + id.get() + ": known are " + known));
+    String knownIds =
+        Flaws.all().stream().map(it -> it.card().id()).collect(Collectors.joining(", "));
+    return Flaws.byId(flawId.get())
+        .orElseThrow(() ->
+            new IllegalArgumentException("--flaw " + flawId.get() + ": known are " + knownIds));
   }
 
   private static void run(ServerOptions options, RaftRules rules)
@@ -78,7 +79,7 @@ public final class NodeMain {
     if (!options.raft().flaws().isEmpty()) {
       log.accept("*** FLAW PLANTED: this server breaks a rule of Raft on purpose *** " + rules);
     }
-    KvServer server = KvServer.start(options, rules, log, why -> die(log, why));
+    KvServer server = KvServer.start(options, rules, log, cause -> die(log, cause));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, log), "stop"));
     log.accept("listening on " + options.listenAddress());
     new CountDownLatch(1).await(); // until a signal ends the process
@@ -86,9 +87,9 @@ public final class NodeMain {
 
   /** Closes the server with a timeout: a disk that hangs must not keep the process alive. */
   private static void stop(KvServer server, ConsoleLog log) {
-    Thread closing = Thread.ofPlatform().daemon().start(() -> close(server, log));
+    Thread closeThread = Thread.ofPlatform().daemon().start(() -> close(server, log));
     try {
-      if (!closing.join(STOP_TIMEOUT)) {
+      if (!closeThread.join(STOP_TIMEOUT)) {
         log.accept("did not stop within " + STOP_TIMEOUT.toSeconds() + " s; exiting anyway");
       }
     } catch (InterruptedException e) {
@@ -109,10 +110,10 @@ public final class NodeMain {
    * Ends the process at once: if disk or memory cannot be trusted, the server must not send
    * messages.
    */
-  private static void die(ConsoleLog log, Throwable why) {
-    log.accept("FATAL: " + why);
-    if (!(why instanceof IOException)) {
-      why.printStackTrace();
+  private static void die(ConsoleLog log, Throwable cause) {
+    log.accept("FATAL: " + cause);
+    if (!(cause instanceof IOException)) {
+      cause.printStackTrace();
     }
     Runtime.getRuntime().halt(EXIT_FAILED);
   }

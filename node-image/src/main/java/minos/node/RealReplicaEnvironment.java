@@ -21,7 +21,7 @@ record RealReplicaEnvironment(
 
   @Override
   public void persist(Effect.Write write) {
-    listener.persisting(write);
+    listener.recordWrite(write);
     disk.write(write);
   }
 
@@ -31,8 +31,8 @@ record RealReplicaEnvironment(
   }
 
   @Override
-  public void resetLog(EntryId at) {
-    disk.resetLog(at);
+  public void resetLog(EntryId base) {
+    disk.resetLog(base);
   }
 
   @Override

@@ -21,22 +21,22 @@ import minos.node.storage.ServerStorage;
  * The event loop of a {@link Replica}, run by one thread at a time. Other threads post tasks
  * without blocking; if the queue is full, they drop the message or reject the request.
  *
- * <p>A thread that posts a task also runs the loop, for a turn or two, if no other thread does:
- * that is faster than waking one up. The loop's own thread handles timeouts and remaining tasks.
+ * <p>If the loop is idle, the posting thread runs it for one or two turns (iterations), which is
+ * faster than waking a thread. The loop's own thread handles timeouts and remaining tasks.
  */
 final class ReplicaLoop {
   private static final int INBOX_CAPACITY = 8192;
   private static final int TASKS_PER_TURN = 256;
 
   /**
-   * The maximum number of turns that another thread runs in {@link #runOnCallerThread} before the
-   * loop's own thread continues.
+   * The maximum number of turns per call of {@link #runOnCallerThread}; then the loop's own thread
+   * takes over.
    */
   private static final int CALLER_TURNS_MAX = 2;
 
   /**
-   * The number of bytes waiting for the loop and the disk at which the server is overloaded and
-   * drops new tasks.
+   * The server is overloaded, and drops new tasks, once inbox bytes + disk backlog reach this
+   * limit.
    */
   private static final long MAX_BACKLOG_BYTES = 64L << 20;
 
@@ -45,13 +45,13 @@ final class ReplicaLoop {
   private static final Task WAKE_UP_TASK = new Task(0, replica -> {});
 
   private final BlockingQueue<Task> inbox = new ArrayBlockingQueue<>(INBOX_CAPACITY);
-  private final Queue<Consumer<Replica>> urgent = new ConcurrentLinkedQueue<>();
+  private final Queue<Consumer<Replica>> urgentTasks = new ConcurrentLinkedQueue<>();
   private final AtomicLong inboxBytes = new AtomicLong();
   private final AtomicLong lastDurableWrite = new AtomicLong();
-  private final AtomicBoolean failing = new AtomicBoolean();
+  private final AtomicBoolean hasFailed = new AtomicBoolean();
   private final Consumer<Throwable> onFatal;
   private final LongSupplier clock;
-  private final FlushBatcher flushes;
+  private final FlushBatcher flushBatcher;
   private final DiskThread disk;
   private final SnapshotThread snapshots;
   private final Replica replica;
@@ -64,7 +64,7 @@ final class ReplicaLoop {
   private final List<Task> tasks = new ArrayList<>();
 
   /** When the loop's thread wakes up by itself. */
-  private volatile long wakesAt = Long.MIN_VALUE;
+  private volatile long wakeUpNanos = Long.MIN_VALUE;
 
   private volatile boolean started;
   private volatile boolean stopping;
@@ -72,21 +72,21 @@ final class ReplicaLoop {
   /**
    * Creates the loop without starting it.
    *
-   * @param replica creates the replica for this loop; nothing else may use the replica
+   * @param replicaFactory creates the replica for this loop; nothing else may use the replica
    * @param clock the clock for the replica's timeouts, in nanoseconds
-   * @param flushes sends the replica's messages
+   * @param flushBatcher sends the replica's messages
    * @param onFatal receives the first failure after which the server must stop
    */
   ReplicaLoop(
       String name,
       ServerStorage storage,
-      Function<ReplicaLoop, Replica> replica,
+      Function<ReplicaLoop, Replica> replicaFactory,
       LongSupplier clock,
-      FlushBatcher flushes,
+      FlushBatcher flushBatcher,
       Consumer<Throwable> onFatal) {
     this.onFatal = onFatal;
     this.clock = clock;
-    this.flushes = flushes;
+    this.flushBatcher = flushBatcher;
     this.disk = new DiskThread(name + "-disk", storage.log(), this::onDurable, this::fail);
     this.snapshots =
         new SnapshotThread(
@@ -95,7 +95,7 @@ final class ReplicaLoop {
             System::nanoTime,
             LockSupport::parkNanos,
             this::fail);
-    this.replica = replica.apply(this);
+    this.replica = replicaFactory.apply(this);
     this.thread = Thread.ofPlatform().name(name + "-loop").daemon().unstarted(this::run);
   }
 
@@ -147,8 +147,8 @@ final class ReplicaLoop {
 
   /** Like {@link #offer}, but never drops the task. */
   void postUrgent(Consumer<Replica> task) {
-    urgent.add(task);
-    // Each turn also runs these tasks, so it does not matter if the inbox is full.
+    urgentTasks.add(task);
+    // Every turn runs the urgent tasks, so a wake-up lost to a full inbox is harmless.
     boolean ignored = inbox.offer(WAKE_UP_TASK);
     LockSupport.unpark(thread);
   }
@@ -179,27 +179,27 @@ final class ReplicaLoop {
   /** Stops the loop like {@code kill -9}: waiting writes are lost. */
   void kill() throws InterruptedException {
     stopping = true;
-    disk.dropWaiting();
+    disk.dropQueued();
     close();
   }
 
-  private void onDurable(long write) {
-    lastDurableWrite.set(write);
-    // Each turn also reads this number, so it does not matter if the inbox is full.
+  private void onDurable(long writeNumber) {
+    lastDurableWrite.set(writeNumber);
+    // Every turn reads this number, so a wake-up lost to a full inbox is harmless.
     boolean ignored = inbox.offer(WAKE_UP_TASK);
     runOnCallerThread();
   }
 
-  private void fail(Throwable why) {
+  private void fail(Throwable cause) {
     stopping = true;
-    if (failing.compareAndSet(false, true)) {
-      onFatal.accept(why);
+    if (hasFailed.compareAndSet(false, true)) {
+      onFatal.accept(cause);
     }
   }
 
   /**
-   * Runs the waiting tasks on the calling thread, unless another thread does so. Whoever runs the
-   * loop checks for new tasks afterwards, so none is left behind.
+   * Runs the waiting tasks on the calling thread, unless another thread is running the loop. That
+   * thread rechecks the inbox afterwards, so no task is missed.
    */
   void runOnCallerThread() {
     int turns = 0;
@@ -212,7 +212,7 @@ final class ReplicaLoop {
         return;
       }
       try {
-        takeTurn();
+        drainAndRunTurn();
       } finally {
         turnLock.unlock();
       }
@@ -223,24 +223,24 @@ final class ReplicaLoop {
     while (!stopping) {
       turnLock.lock();
       try {
-        takeTurn();
+        drainAndRunTurn();
       } finally {
         turnLock.unlock();
       }
-      long wait = wakesAt - clock.getAsLong();
-      if (inbox.isEmpty() && wait > 0 && !stopping) {
-        LockSupport.parkNanos(this, wait);
+      long waitNanos = wakeUpNanos - clock.getAsLong();
+      if (inbox.isEmpty() && waitNanos > 0 && !stopping) {
+        LockSupport.parkNanos(this, waitNanos);
       }
     }
   }
 
-  private void takeTurn() {
+  private void drainAndRunTurn() {
     if (stopping) {
       return;
     }
     try {
       inbox.drainTo(tasks, TASKS_PER_TURN);
-      flushes.batch(this::runTurn);
+      flushBatcher.batch(this::runTurn);
       wakeUpAt(replica.nextDeadlineNanos());
     } catch (RuntimeException | Error e) {
       fail(e);
@@ -250,14 +250,14 @@ final class ReplicaLoop {
   private void runTurn() {
     replica.batch(this::runTasks);
     tasks.clear();
-    for (Consumer<Replica> next = urgent.poll(); next != null; next = urgent.poll()) {
+    for (Consumer<Replica> next = urgentTasks.poll(); next != null; next = urgentTasks.poll()) {
       next.accept(replica);
     }
   }
 
   private void runTasks() {
     replica.tick(clock.getAsLong());
-    replica.persisted(lastDurableWrite.get());
+    replica.onPersisted(lastDurableWrite.get());
     replica.diskSpaceChanged(disk.space());
     for (Task task : tasks) {
       inboxBytes.addAndGet(-task.bytes());
@@ -265,12 +265,12 @@ final class ReplicaLoop {
     }
   }
 
-  /** Makes the loop's thread wake up for this deadline, unless an earlier one will. */
+  /** Wakes the loop's thread at this deadline, unless it wakes earlier anyway. */
   private void wakeUpAt(long deadline) {
-    boolean sooner = deadline < wakesAt;
+    boolean sooner = deadline < wakeUpNanos;
     boolean isLoopThread = Thread.currentThread().equals(thread);
     if (sooner || isLoopThread) {
-      wakesAt = deadline;
+      wakeUpNanos = deadline;
     }
     if (sooner && !isLoopThread) {
       LockSupport.unpark(thread);

@@ -52,10 +52,10 @@ final class SabotageCommands {
   }
 
   /**
-   * Carries out a command of {@link SabotagedDisk#execute}, or {@code wait MILLIS}, which answers
-   * after that time and so shows whether sleeps take as long as they should.
+   * Executes a command of {@link SabotagedDisk#execute}, or {@code wait MILLIS}, which sleeps so
+   * that the caller can check the duration of sleeps.
    *
-   * @return JSON with the active faults and both clocks
+   * @return JSON with the active faults and the wall and monotonic times
    * @throws IllegalArgumentException if there is no such command
    */
   String execute(String command) {

@@ -15,7 +15,7 @@ import minos.node.storage.DurableLog;
 final class SegmentPreallocator {
   private static final long RETRY_MILLIS = 500;
 
-  /** Pause between pieces of the work, so that fsyncs of the log are not delayed. */
+  /** Pause between allocation steps, so that fsyncs of the log are not delayed. */
   private static final long PAUSE_NANOS = 2_000_000;
 
   private final DurableLog log;

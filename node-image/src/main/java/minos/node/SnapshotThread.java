@@ -10,12 +10,12 @@ import minos.node.replica.QueuedSnapshotOperations;
 import minos.node.storage.SnapshotStore;
 
 /**
- * Carries out snapshot operations on a thread of their own, so that neither the loop nor the log's
- * fsyncs wait for them. After a long operation it pauses for a multiple of that time, so that most
- * of the disk's time is left for the log.
+ * Runs snapshot operations on a dedicated thread, so that they block neither the event loop nor the
+ * log's fsyncs. After a long operation the thread pauses for a multiple of its duration, leaving
+ * most disk time to the log.
  */
 final class SnapshotThread {
-  /** The length of a pause, as a multiple of the duration of the operation before it. */
+  /** Pause = this factor * duration of the preceding operation. */
   private static final int PAUSE_FACTOR = 3;
 
   private static final long PAUSE_THRESHOLD_NANOS = 1_000_000;
@@ -26,7 +26,7 @@ final class SnapshotThread {
   private final LongConsumer sleep;
   private final Consumer<Throwable> onFailure;
   private final Thread thread;
-  private final BlockingQueue<QueuedSnapshotOperations.Step> waiting = new LinkedBlockingQueue<>();
+  private final BlockingQueue<QueuedSnapshotOperations.Step> queue = new LinkedBlockingQueue<>();
   private boolean stopping;
 
   /**
@@ -54,19 +54,19 @@ final class SnapshotThread {
   }
 
   void add(QueuedSnapshotOperations.Step step) {
-    waiting.add(step);
+    queue.add(step);
   }
 
-  /** Carries out all waiting operations, closes the store, and waits for that. */
+  /** Blocks until all queued operations have run and the store is closed. */
   void close() throws InterruptedException {
-    waiting.add(() -> stopping = true);
+    queue.add(() -> stopping = true);
     thread.join();
   }
 
   private void run() {
     try (store) {
       while (!stopping) {
-        QueuedSnapshotOperations.Step step = waiting.take();
+        QueuedSnapshotOperations.Step step = queue.take();
         long startNanos = clock.getAsLong();
         step.run();
         pauseAfter(clock.getAsLong() - startNanos);

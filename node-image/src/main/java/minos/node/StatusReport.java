@@ -25,7 +25,7 @@ import minos.raft.Role;
 import minos.wire.TrafficCounters;
 
 /**
- * The server's status and metrics. They come from the loop, so an answer proves that the loop runs.
+ * The server's status and metrics. The event loop computes them, so a result proves it is alive.
  */
 record StatusReport(
     ServerOptions options,
@@ -40,7 +40,7 @@ record StatusReport(
    * @throws IllegalStateException if the loop does not answer within a second
    */
   String status() {
-    return queryLoop(replica -> JsonFormatter.of(describe(replica)));
+    return queryLoop(replica -> JsonFormatter.of(statusFields(replica)));
   }
 
   /**
@@ -67,8 +67,8 @@ record StatusReport(
     throw new IllegalStateException("the server is overloaded");
   }
 
-  private Map<String, Object> describe(Replica replica) {
-    RaftCore.Status core = replica.status();
+  private Map<String, Object> statusFields(Replica replica) {
+    RaftCore.Status raftStatus = replica.status();
     List<Map<String, Object>> peerStatuses = new ArrayList<>();
     peers
         .links()
@@ -80,20 +80,20 @@ record StatusReport(
           peerStatuses.add(peerStatus);
         });
     Map<String, Object> status = new LinkedHashMap<>();
-    status.put("id", core.self());
-    status.put("term", core.term());
-    status.put("role", core.role().name().toLowerCase(Locale.ROOT));
-    status.put("leader", core.leader());
-    status.put("commitIndex", core.commitIndex());
+    status.put("id", raftStatus.self());
+    status.put("term", raftStatus.term());
+    status.put("role", raftStatus.role().name().toLowerCase(Locale.ROOT));
+    status.put("leader", raftStatus.leader());
+    status.put("commitIndex", raftStatus.commitIndex());
     status.put("appliedIndex", replica.appliedIndex());
-    status.put("lastIndex", core.log().lastIndex());
-    status.put("firstIndex", core.log().firstIndex());
-    status.put("snapshotIndex", core.log().snapshotIndex());
+    status.put("lastIndex", raftStatus.log().lastIndex());
+    status.put("firstIndex", raftStatus.log().firstIndex());
+    status.put("snapshotIndex", raftStatus.log().snapshotIndex());
     status.put("takesSnapshot", replica.isTakingSnapshot());
-    status.put("voters", List.copyOf(core.membership().voters()));
-    status.put("outgoing", List.copyOf(core.membership().outgoing()));
-    status.put("learners", List.copyOf(core.membership().learners()));
-    status.put("joint", core.membership().isJoint());
+    status.put("voters", List.copyOf(raftStatus.membership().voters()));
+    status.put("outgoing", List.copyOf(raftStatus.membership().outgoing()));
+    status.put("learners", List.copyOf(raftStatus.membership().learners()));
+    status.put("joint", raftStatus.membership().isJoint());
     status.put("peers", peerStatuses);
     status.put("flaws", options.raft().flaws());
     status.put("version", NodeMain.version());
@@ -103,26 +103,30 @@ record StatusReport(
   }
 
   private String formatMetrics(Replica replica) {
-    RaftCore.Status core = replica.status();
+    RaftCore.Status raftStatus = replica.status();
     Collection<OutboundPeerLink> links = peers.links().values();
     long connected = links.stream().filter(OutboundPeerLink::isConnected).count();
-    long waiting = links.stream().mapToLong(OutboundPeerLink::waiting).sum();
-    long dropped = links.stream().mapToLong(OutboundPeerLink::dropped).sum();
+    long waiting = links.stream().mapToLong(OutboundPeerLink::queueSize).sum();
+    long dropped = links.stream().mapToLong(OutboundPeerLink::droppedCount).sum();
     PrometheusText metrics =
         new PrometheusText()
             .labelled(
                 "info",
                 "gauge",
                 "Always 1; the labels identify the server.",
-                Map.of(labels(core.self()), 1L))
+                Map.of(labels(raftStatus.self()), 1L))
             .labelled(
-                "role", "gauge", "1 for the current role, 0 for the others.", roles(core.role()))
-            .gauge("term", "Current Raft term.", core.term())
-            .gauge("commit_index", "Index of the last committed log entry.", core.commitIndex())
+                "role",
+                "gauge",
+                "1 for the current role, 0 for the others.",
+                roleGauges(raftStatus.role()))
+            .gauge("term", "Current Raft term.", raftStatus.term())
+            .gauge(
+                "commit_index", "Index of the last committed log entry.", raftStatus.commitIndex())
             .gauge("applied_index", "Index of the last applied log entry.", replica.appliedIndex())
-            .gauge("last_index", "Index of the last log entry.", core.log().lastIndex())
-            .gauge("first_index", "Index of the first log entry.", core.log().firstIndex())
-            .gauge("sessions", "Client sessions.", replica.sessions())
+            .gauge("last_index", "Index of the last log entry.", raftStatus.log().lastIndex())
+            .gauge("first_index", "Index of the first log entry.", raftStatus.log().firstIndex())
+            .gauge("sessions", "Client sessions.", replica.sessionCount())
             .gauge(
                 "questions", "Client requests without a response yet.", replica.pendingRequests())
             .gauge("loop_tasks", "Tasks that wait for the event loop.", loop.waitingTasks())
@@ -154,11 +158,11 @@ record StatusReport(
         + PrometheusText.label("version", NodeMain.version());
   }
 
-  private static Map<String, Long> roles(Role role) {
+  private static Map<String, Long> roleGauges(Role currentRole) {
     Map<String, Long> roles = new LinkedHashMap<>();
-    for (Role one : Role.values()) {
-      String word = one.name().toLowerCase(Locale.ROOT);
-      roles.put(PrometheusText.label("role", word), one == role ? 1L : 0L);
+    for (Role role : Role.values()) {
+      String name = role.name().toLowerCase(Locale.ROOT);
+      roles.put(PrometheusText.label("role", name), role == currentRole ? 1L : 0L);
     }
     return roles;
   }

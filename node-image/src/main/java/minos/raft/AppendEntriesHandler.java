@@ -33,28 +33,28 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
     if (previous.index() < log.base().index()) {
       return onRequestBelowBase(leader, request);
     }
-    long ownTerm = log.idAt(previous.index()).term();
-    if (!rules.isConsistent(previous, ownTerm, log.last().term())) {
-      reply(leader, request, false, log.lastIndexBeforeTerm(ownTerm));
+    long localTerm = log.idAt(previous.index()).term();
+    if (!rules.isConsistent(previous, localTerm, log.last().term())) {
+      reply(leader, request, false, log.lastIndexBeforeTerm(localTerm));
       return -1;
     }
-    long lastNew = previous.index() + request.entries().size();
+    long lastNewIndex = previous.index() + request.entries().size();
     store(rules.stopsOnViolation() ? request.entries() : renumbered(request));
-    Assertion.that(log.lastIndex() >= lastNew, "an acknowledged entry must be in the log");
-    reply(leader, request, true, lastNew);
-    return lastNew;
+    Assertion.that(log.lastIndex() >= lastNewIndex, "an acknowledged entry must be in the log");
+    reply(leader, request, true, lastNewIndex);
+    return lastNewIndex;
   }
 
   /**
-   * Handles a request whose previous entry is already in a snapshot: it was committed, so every
-   * leader's log has it.
+   * Handles a request whose previous entry is in a snapshot. That entry is committed, so it is in
+   * every leader's log.
    */
   private long onRequestBelowBase(NodeId leader, Message.AppendRequest request) {
     long base = server.log().base().index();
-    long lastNew = request.previous().index() + request.entries().size();
+    long lastNewIndex = request.previous().index() + request.entries().size();
     store(request.entries().stream().filter(entry -> entry.index() > base).toList());
-    reply(leader, request, true, lastNew);
-    return lastNew;
+    reply(leader, request, true, lastNewIndex);
+    return lastNewIndex;
   }
 
   /**
@@ -74,20 +74,20 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
   }
 
   /**
-   * Replaces the end of the log by the sent entries, beginning with the first that is missing or
-   * conflicts. Matching entries and what follows them stay, since the request may be an old one.
+   * Overwrites the log from the first sent entry that is missing or conflicts. If all sent entries
+   * match, nothing is truncated, since the request may be stale.
    */
-  private void store(List<Entry> sent) {
+  private void store(List<Entry> entries) {
     Log log = server.log();
     int matchingCount = 0;
-    while (matchingCount < sent.size()
-        && sent.get(matchingCount).index() <= log.lastIndex()
+    while (matchingCount < entries.size()
+        && entries.get(matchingCount).index() <= log.lastIndex()
         && !rules.conflicts(
-            log.idAt(sent.get(matchingCount).index()), sent.get(matchingCount).id())) {
+            log.idAt(entries.get(matchingCount).index()), entries.get(matchingCount).id())) {
       matchingCount++;
     }
-    if (matchingCount < sent.size()) {
-      server.overwrite(List.copyOf(sent.subList(matchingCount, sent.size())));
+    if (matchingCount < entries.size()) {
+      server.overwrite(List.copyOf(entries.subList(matchingCount, entries.size())));
     }
   }
 
@@ -97,7 +97,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
       UnsyncedWrites writes = server.writes();
       afterWrite =
           rules.acknowledgementLeavesAfter(
-              Math.max(writes.pendingForBallot(), writes.pendingForLog(index)));
+              Math.max(writes.pendingVoteWrite(), writes.pendingLogWrite(index)));
     }
     Message reply = new Message.AppendReply(server.term(), matched, index, request.round());
     server.emit(new Effect.Send(leader, reply, afterWrite));

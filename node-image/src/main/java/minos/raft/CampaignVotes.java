@@ -28,8 +28,8 @@ record CampaignVotes(
     this(phase, term, rules, new TreeMap<>(), new TreeMap<>());
   }
 
-  boolean matches(Phase expectedPhase, long inTerm) {
-    return phase == expectedPhase && term == inTerm;
+  boolean matches(Phase expectedPhase, long expectedTerm) {
+    return phase == expectedPhase && term == expectedTerm;
   }
 
   /**

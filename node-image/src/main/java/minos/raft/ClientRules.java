@@ -18,15 +18,15 @@ public interface ClientRules {
   }
 
   /**
-   * The number of the read round that an answer confirms. The leader "issues a new round of
-   * heartbeats and waits for their acknowledgments" (dissertation §6.4), so a late answer to an
-   * older heartbeat confirms no newer round.
+   * The read round that a reply confirms. The leader "issues a new round of heartbeats and waits
+   * for their acknowledgments" (dissertation §6.4), so a late reply to an older heartbeat does not
+   * confirm a newer round.
    *
-   * @param echoed round of the heartbeat that was answered
-   * @param newest current round
+   * @param replyRound the round in the reply
+   * @param currentRound the current round
    */
-  default long roundConfirmed(long echoed, long newest) {
-    return echoed;
+  default long roundConfirmed(long replyRound, long currentRound) {
+    return replyRound;
   }
 
   /**
@@ -46,11 +46,11 @@ public interface ClientRules {
   }
 
   /**
-   * How long a leader may serve reads after it has sent a round of heartbeats that a majority
-   * answers: "start + election timeout / clock drift bound" (dissertation §6.4.1).
+   * How long a leader may serve reads after sending heartbeats that a majority acknowledges: "start
+   * + election timeout / clock drift bound" (dissertation §6.4.1).
    *
-   * @param timeoutMinNanos shortest election timeout; until then nobody who heard the leader votes
-   *     for another
+   * @param timeoutMinNanos minimum election timeout; for this long after a heartbeat, a follower
+   *     grants no votes
    * @param drift how much faster one server's clock may run than another's; 0.01 is 1 %
    */
   default long leaseNanos(long timeoutMinNanos, double drift) {
@@ -58,10 +58,10 @@ public interface ClientRules {
   }
 
   /**
-   * When a lease begins: when the leader <em>sent</em> the heartbeats that a majority answers. Each
-   * follower began to wait for the next one at some time after that (dissertation §6.4.1).
+   * A lease begins when the leader <em>sent</em> the heartbeats that a majority acknowledges, since
+   * each follower restarted its election timer later (dissertation §6.4.1).
    *
-   * @param answeredNanos when the answer arrived that made the majority
+   * @param answeredNanos arrival time of the reply that completed the majority
    */
   default long leaseBeginsAt(long sentNanos, long answeredNanos) {
     return sentNanos;
@@ -95,8 +95,8 @@ public interface ClientRules {
   }
 
   /**
-   * Whether a server may execute a command; a command that was executed before gets its first reply
-   * "without re-executing the request" (§8).
+   * Whether a server may execute a command; a duplicate gets the cached reply "without re-executing
+   * the request" (§8).
    */
   default boolean mayExecute(boolean executedBefore, Nature nature) {
     return !executedBefore;
@@ -104,7 +104,7 @@ public interface ClientRules {
 
   /** The kind of a command, which decides what a second execution would do. */
   enum Nature {
-    /** The command changes something only if the old value is the expected one. */
+    /** The command is a conditional update, such as compare-and-set. */
     COMPARES,
     /** The command removes the value that it returns. */
     TAKES,
@@ -112,8 +112,8 @@ public interface ClientRules {
   }
 
   /**
-   * The time that decides whether a session has expired: the one that the leader wrote into the
-   * log, since all servers must expire a session at the same entry (dissertation §6.3).
+   * The time used for session expiry: the leader's timestamp in the log, since all servers must
+   * expire a session at the same entry (dissertation §6.3).
    *
    * @param localNanos clock of the applying server
    */
@@ -167,8 +167,8 @@ public interface ClientRules {
   }
 
   /**
-   * Whether a client reports an unknown outcome, rather than a failure, when its time limit is
-   * reached. It must if an attempt may have arrived (§8).
+   * Whether a client that times out reports an unknown outcome, rather than a failure. It must if
+   * an attempt may have arrived (§8).
    *
    * @param inDoubt whether an attempt was sent whose result is unknown
    */

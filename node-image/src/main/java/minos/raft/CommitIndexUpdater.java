@@ -17,10 +17,13 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
     long index =
         server
             .quorum()
-            .highestReached(
+            .majorityValue(
                 rules.timesLeaderCounts(),
                 voter ->
-                    leadership.progressOf(voter).map(this::replicated).orElse(leaderMatchIndex));
+                    leadership
+                        .progressOf(voter)
+                        .map(this::replicatedIndex)
+                        .orElse(leaderMatchIndex));
     if (index > server.commitIndex()
         && rules.mayCommitUpTo(index, server.log().lastIndex())
         && rules.mayCommitByCounting(server.log().idAt(index).term(), leadership.term())) {
@@ -28,7 +31,7 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
     }
   }
 
-  private long replicated(FollowerProgress follower) {
+  private long replicatedIndex(FollowerProgress follower) {
     return rules.replicatedUpTo(follower.matchIndex(), follower.nextIndex() - 1);
   }
 
@@ -39,7 +42,7 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
   void onLeaderCommit(long leaderCommit, long lastNewIndex) {
     long lastIndex = server.log().lastIndex();
     long index = rules.followerCommit(server.commitIndex(), leaderCommit, lastNewIndex, lastIndex);
-    // After the removal of committed entries, the log ends before the commit index.
+    // If a flaw removed committed entries, the log ends before the commit index.
     if (rules.stopsOnViolation() || index <= lastIndex) {
       server.commitUpTo(index);
     }

@@ -1,15 +1,14 @@
 package minos.raft;
 
 /**
- * When a server takes a snapshot, and how much of the log before the snapshot it keeps (§7). Sizes
- * are those of the entries: payload plus 32 bytes each.
+ * When a server takes a snapshot, and how much of the log before the snapshot it keeps (§7). An
+ * entry's size is its payload plus 32 bytes.
  *
- * @param logBytes take a snapshot after this many applied bytes, but never before they exceed the
- *     size of the last snapshot: otherwise most of the work would be snapshots (dissertation
- *     §5.1.2)
- * @param tailBytes log to keep before a snapshot, so that followers that are only slow need no
+ * @param logBytes take a snapshot once the bytes applied since the last one reach max(logBytes, its
+ *     size), so that snapshots do not dominate the work (dissertation §5.1.2)
+ * @param tailBytes log to keep before a snapshot, so that slightly lagging followers need no
  *     snapshot
- * @param chunkBytes size of one chunk of a snapshot on its way to a follower
+ * @param chunkBytes size of each snapshot chunk sent to a follower
  */
 public record CompactionSettings(long logBytes, long tailBytes, int chunkBytes) {
   public static final CompactionSettings DEFAULT =

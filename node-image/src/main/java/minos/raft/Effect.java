@@ -13,8 +13,8 @@ public sealed interface Effect {
   /**
    * Sends a message, best effort.
    *
-   * @param afterWrite number of the {@link Write} that must be durable before the message may
-   *     leave; 0 for none
+   * @param afterWrite number of the {@link Write} that must be durable before the message is sent;
+   *     0 for none
    */
   record Send(NodeId to, Message message, long afterWrite) implements Effect {}
 
@@ -65,8 +65,8 @@ public sealed interface Effect {
   record Decline(long request, String why) implements Effect {}
 
   /**
-   * This server uses another membership from now on, committed or not (§6); the driver connects to
-   * its members.
+   * This server has switched to a new membership, committed or not (§6); the driver connects to the
+   * members.
    */
   record MembershipChanged(Membership membership) implements Effect {}
 

@@ -8,7 +8,7 @@ public sealed interface Event {
   /**
    * Time has passed.
    *
-   * @param nowNanos monotonic clock of this server; a value that goes back is ignored
+   * @param nowNanos this server's monotonic clock; a backward step is ignored
    */
   record Tick(long nowNanos) implements Event {}
 
@@ -41,8 +41,7 @@ public sealed interface Event {
    * A client wants to read.
    *
    * @param request this server's number for the request; exactly one effect answers it
-   * @param anywhere whether this server may answer although it does not lead; it then asks the
-   *     leader for a read index first
+   * @param anywhere whether a follower may serve the read, after asking the leader for a read index
    */
   record ReadRequested(long request, boolean anywhere) implements Event {
     /** Creates a read that only the leader may answer. */
@@ -64,15 +63,15 @@ public sealed interface Event {
   /**
    * A snapshot could not be written, for example because the disk is full.
    *
-   * @param why in a few words, for the operator
+   * @param why a short reason, for the operator
    */
   record SnapshotGivenUp(SnapshotMetadata mark, String why) implements OfSnapshot {}
 
   /**
    * A chunk could not be stored, and all earlier chunks are lost.
    *
-   * @param snapshot last entry of the chunk's snapshot
-   * @param why in a few words, for the operator
+   * @param snapshot the snapshot's last included entry
+   * @param why a short reason, for the operator
    */
   record ChunksLost(EntryId snapshot, String why) implements OfSnapshot {}
 

@@ -48,7 +48,7 @@ final class FollowerProgress {
   }
 
   /** The number of the newest read round that the follower has confirmed. */
-  long round() {
+  long confirmedRound() {
     return round;
   }
 
@@ -61,12 +61,12 @@ final class FollowerProgress {
     return lastHeartbeatNanos;
   }
 
-  void heartbeatSent(long nowNanos) {
+  void onHeartbeatSent(long nowNanos) {
     lastHeartbeatNanos = nowNanos;
   }
 
   /**
-   * The incarnation of the follower that answered this leader first; answers of other incarnations
+   * The incarnation in the follower's first reply to this leader; replies from other incarnations
    * are ignored.
    */
   long incarnation() {
@@ -78,8 +78,8 @@ final class FollowerProgress {
   }
 
   /**
-   * Whether the leader may send another batch before it gets an answer. If not, entries gather and
-   * leave later as one larger batch.
+   * Whether the leader may send another batch without waiting for a reply. If not, entries
+   * accumulate into one larger batch.
    */
   boolean maySend(long windowBytes) {
     return !probing && bytesInFlight < windowBytes;
@@ -110,12 +110,12 @@ final class FollowerProgress {
    * @param newMatchIndex the new matchIndex
    * @param newestRound the newest read round that the leader has begun
    */
-  void onAcknowledged(long index, long newMatchIndex, long newestRound) {
+  void onAcknowledged(long ackedIndex, long newMatchIndex, long newestRound) {
     if (newMatchIndex > matchIndex) {
       matchRound = newestRound;
     }
     matchIndex = newMatchIndex;
-    if (probing && index >= nextIndex - 1) {
+    if (probing && ackedIndex >= nextIndex - 1) {
       probing = false;
     }
     nextIndex = Math.max(nextIndex, matchIndex + 1);
@@ -156,10 +156,10 @@ final class FollowerProgress {
   }
 
   /**
-   * Records that the follower does not answer, so that sent batches may be lost; starts probing.
+   * Starts probing, because the follower does not reply and sent batches may be lost.
    *
-   * @param base the last entry that is no longer in the leader's log; only a rejection proves that
-   *     the follower lacks it
+   * @param base the leader's last compacted index; only a rejection proves that the follower lacks
+   *     that entry
    */
   void onUnresponsive(long base) {
     probeFrom(Math.max(matchIndex, base) + 1);

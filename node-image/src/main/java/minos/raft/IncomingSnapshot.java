@@ -18,16 +18,16 @@ final class IncomingSnapshot {
   }
 
   /**
-   * Whether the follower continues to receive this snapshot after a request, which may belong to
-   * another snapshot. A leader never returns to an older snapshot, so a request for one is late.
+   * Whether this transfer continues after the request: true if the request is for this snapshot, or
+   * for an older one in the same term. The latter is stale, since a leader never goes back.
    */
   boolean staysValidAfter(Message.InstallRequest request) {
     return request.mark().equals(metadata)
         || (request.term() == term && request.mark().index() < metadata.index());
   }
 
-  boolean endsAt(EntryId snapshot) {
-    return metadata.last().equals(snapshot);
+  boolean endsAt(EntryId lastIncluded) {
+    return metadata.last().equals(lastIncluded);
   }
 
   /**
@@ -35,8 +35,8 @@ final class IncomingSnapshot {
    * an older snapshot while the last chunk from the previous leader is still being stored. The disk
    * keeps only the newer snapshot.
    */
-  boolean isReplacedBy(SnapshotMetadata complete) {
-    return endsAt(complete.last()) || complete.index() > metadata.index();
+  boolean isReplacedBy(SnapshotMetadata received) {
+    return endsAt(received.last()) || received.index() > metadata.index();
   }
 
   /** Whether the request contains the next chunk, undamaged. */
@@ -55,12 +55,12 @@ final class IncomingSnapshot {
     return storing;
   }
 
-  void onStored(long next) {
+  void onStored(long offset) {
     storing = false;
-    nextOffset = next;
+    nextOffset = offset;
   }
 
-  EntryId snapshot() {
+  EntryId lastIncluded() {
     return metadata.last();
   }
 

@@ -40,7 +40,7 @@ final class LeaderElection {
         electionDeadline > server.nowNanos(), "an election timeout must be in the future");
   }
 
-  /** Handles the arrival of a message of the current term's leader. */
+  /** Handles a message from the current term's leader. */
   void onLeaderMessage(NodeId leader) {
     if (rules.stopsOnViolation()) {
       Assertion.that(server.role() != Role.LEADER, "a term must not have two leaders (§5.2)");
@@ -67,7 +67,7 @@ final class LeaderElection {
       waitedAfterPause = true;
       restartTimer();
       // Votes in a Pre-Vote from before the pause are outdated.
-      campaign = campaign.filter(open -> !open.matches(Phase.PRE_VOTE, server.term()));
+      campaign = campaign.filter(votes -> !votes.matches(Phase.PRE_VOTE, server.term()));
     } else if (overdueNanos >= 0) {
       waitedAfterPause = false;
       if (!mayCampaign()) {
@@ -88,11 +88,11 @@ final class LeaderElection {
    */
   private boolean mayCampaign() {
     Membership membership = server.membership();
-    boolean learner = membership.learners().contains(server.self());
-    boolean isNonMember = !learner && !membership.isVoter(server.self());
+    boolean isLearner = membership.learners().contains(server.self());
+    boolean isNonMember = !isLearner && !membership.isVoter(server.self());
     return server.isKnownIncarnation(server.self(), server.config().incarnation())
         && server.mayVote()
-        && rules.mayCampaign(learner)
+        && rules.mayCampaign(isLearner)
         && !(isNonMember && server.isMembershipCommitted());
   }
 
@@ -102,10 +102,10 @@ final class LeaderElection {
     campaign = Optional.of(preVote);
     restartTimer();
     sendToVoters(new Message.PreVoteRequest(server.term(), server.log().last()), 0);
-    campaignIfPreVoteWon(preVote);
+    advancePreVote(preVote);
   }
 
-  private void campaignIfPreVoteWon(CampaignVotes preVote) {
+  private void advancePreVote(CampaignVotes preVote) {
     if (hasEnoughVotes(preVote, 1)) {
       startElection(false);
     }
@@ -117,24 +117,21 @@ final class LeaderElection {
     boolean hasLogEntries = server.log().lastIndex() > 0;
     boolean majoritySuffices =
         !server.config().mayBeWiped() || rules.isMajorityEnough(hasLogEntries);
-    return server.quorum().winsElection(votes) && (majoritySuffices || haveAllVotes(votes));
+    return server.quorum().winsElection(votes) && (majoritySuffices || isUnanimous(votes));
   }
 
-  private boolean haveAllVotes(ToIntFunction<NodeId> votes) {
+  private boolean isUnanimous(ToIntFunction<NodeId> votes) {
     return server.membership().voters().stream().allMatch(voter -> votes.applyAsInt(voter) > 0);
   }
 
-  /**
-   * Starts an election. The candidate's vote for itself must be durable before the requests for
-   * votes leave.
-   */
+  /** Starts an election. The candidate's self-vote must be durable before RequestVote is sent. */
   private void startElection(boolean byTransfer) {
     server.becomeCandidate();
     campaign = Optional.of(new CampaignVotes(Phase.ELECTION, server.term(), rules));
     restartTimer();
     sendToVoters(
         new Message.VoteRequest(server.term(), server.log().last(), byTransfer),
-        rules.voteLeavesAfter(server.writes().pendingForBallot()));
+        rules.voteLeavesAfter(server.writes().pendingVoteWrite()));
   }
 
   private void sendToVoters(Message message, long afterWrite) {
@@ -150,20 +147,20 @@ final class LeaderElection {
     if (server.role() != Role.CANDIDATE) {
       return false;
     }
-    Optional<CampaignVotes> election = current(Phase.ELECTION);
+    Optional<CampaignVotes> election = campaignIn(Phase.ELECTION);
     Assertion.that(election.isPresent(), "a candidate must have an election in its term");
-    int selfVotes = rules.voteLeavesAfter(server.writes().pendingForBallot()) == 0 ? 1 : 0;
+    int selfVotes = rules.voteLeavesAfter(server.writes().pendingVoteWrite()) == 0 ? 1 : 0;
     return hasEnoughVotes(election.get(), selfVotes);
   }
 
   /** Records the incarnations of the servers that elected this leader. */
   void recordVoterIncarnations(LeaderState leadership) {
-    for (var voter : current(Phase.ELECTION).orElseThrow().incarnations().entrySet()) {
+    for (var voter : campaignIn(Phase.ELECTION).orElseThrow().incarnations().entrySet()) {
       leadership.progressOf(voter.getKey()).ifPresent(f -> f.setIncarnation(voter.getValue()));
     }
   }
 
-  private Optional<CampaignVotes> current(Phase phase) {
+  private Optional<CampaignVotes> campaignIn(Phase phase) {
     return campaign.filter(c -> c.matches(phase, server.term()));
   }
 
@@ -188,8 +185,8 @@ final class LeaderElection {
 
   /**
    * Whether this server leads, or has heard from a leader within the minimum election timeout. With
-   * leases, an answered heartbeat binds a server for that whole time, even if it restarted or
-   * learned of a newer term meanwhile.
+   * leases, this holds for the whole timeout after a heartbeat, even if the server restarts or sees
+   * a newer term.
    */
   private boolean hasLiveLeader() {
     boolean heardLately = server.nowNanos() - lastLeaderContactNanos < timeoutMinNanos;
@@ -211,10 +208,10 @@ final class LeaderElection {
 
   void onPreVoteReply(NodeId voter, long incarnation, Message.PreVoteReply reply) {
     if (reply.granted() && reply.term() == server.term() && server.role() == Role.FOLLOWER) {
-      current(Phase.PRE_VOTE)
+      campaignIn(Phase.PRE_VOTE)
           .ifPresent(preVote -> {
             preVote.add(voter, incarnation);
-            campaignIfPreVoteWon(preVote);
+            advancePreVote(preVote);
           });
     }
   }
@@ -250,7 +247,7 @@ final class LeaderElection {
     if (rules.restartsTimerAfterVote(granted)) {
       restartTimer();
     }
-    long afterWrite = granted ? rules.voteLeavesAfter(server.writes().pendingForBallot()) : 0;
+    long afterWrite = granted ? rules.voteLeavesAfter(server.writes().pendingVoteWrite()) : 0;
     server.emit(
         new Effect.Send(candidate, new Message.VoteReply(server.term(), granted), afterWrite));
   }
@@ -259,7 +256,7 @@ final class LeaderElection {
     if (reply.granted()
         && server.role() == Role.CANDIDATE
         && rules.isVoteInTerm(reply.term(), server.term())) {
-      current(Phase.ELECTION).ifPresent(election -> election.add(voter, incarnation));
+      campaignIn(Phase.ELECTION).ifPresent(election -> election.add(voter, incarnation));
     }
   }
 }

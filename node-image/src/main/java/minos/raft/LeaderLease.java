@@ -6,20 +6,20 @@ import java.util.OptionalDouble;
 
 /**
  * The time during which a leader may answer reads without asking a majority (dissertation §6.4.1).
- * Whoever has answered a heartbeat votes for no other server for the minimum election timeout. So
- * there is no other leader for that time, shortened by the bound on clock drift, after the leader
- * <em>sent</em> a round that a majority answered.
+ * A server that acknowledges a heartbeat votes for no other server for the minimum election
+ * timeout. So if a majority acknowledges a round, no other leader exists until its <em>send</em>
+ * time + timeout / (1 + drift).
  *
- * <p>A lease is safe under three conditions. The monotonic clocks of any two servers differ in
- * speed by no more than the bound, and do not stop with the machine (moving or suspending a virtual
- * machine may break this). Voters ignore candidates for a whole timeout, also after a restart.
- * Nobody campaigns earlier; since a leadership transfer makes its target do so, it ends the lease.
+ * <p>A lease is safe under three conditions. (1) The rates of any two servers' monotonic clocks
+ * differ by at most the drift bound, and no clock stops (migrating or suspending a VM may break
+ * this). (2) Voters ignore candidates for a whole timeout, even after a restart. (3) No server
+ * campaigns earlier; the target of a leadership transfer does, so a transfer ends the lease.
  */
 final class LeaderLease {
-  private record SentRound(long round, long atNanos) {}
+  private record SentRound(long round, long sentNanos) {}
 
   private final ClientRules rules;
-  private final long lengthNanos; // on the leader's own clock
+  private final long durationNanos; // on the leader's own clock
   private final Deque<SentRound> unconfirmed = new ArrayDeque<>();
   private long startNanos;
   private boolean isConfirmed;
@@ -30,11 +30,11 @@ final class LeaderLease {
     long timeoutMin = config.timeouts().electionMin().toNanos();
     OptionalDouble drift = config.leaseDrift();
     this.rules = rules;
-    this.lengthNanos = drift.isPresent() ? rules.leaseNanos(timeoutMin, drift.getAsDouble()) : 0;
+    this.durationNanos = drift.isPresent() ? rules.leaseNanos(timeoutMin, drift.getAsDouble()) : 0;
   }
 
   boolean isEnabled() {
-    return lengthNanos > 0 && !isEnded;
+    return durationNanos > 0 && !isEnded;
   }
 
   /** Records that the leader sends the first message of this round. */
@@ -47,13 +47,13 @@ final class LeaderLease {
   /** Records that a majority has answered this round, and thereby all earlier ones. */
   void onRoundConfirmed(long round, long nowNanos) {
     while (!unconfirmed.isEmpty() && unconfirmed.getFirst().round() <= round) {
-      startNanos = rules.leaseBeginsAt(unconfirmed.removeFirst().atNanos(), nowNanos);
+      startNanos = rules.leaseBeginsAt(unconfirmed.removeFirst().sentNanos(), nowNanos);
       isConfirmed = true;
     }
   }
 
-  boolean holdsAt(long nowNanos) {
-    return isEnabled() && isConfirmed && nowNanos - startNanos < lengthNanos;
+  boolean isValidAt(long nowNanos) {
+    return isEnabled() && isConfirmed && nowNanos - startNanos < durationNanos;
   }
 
   /**

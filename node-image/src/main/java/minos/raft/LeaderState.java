@@ -6,9 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The state that only a leader has (figure 2: volatile state on leaders); it is discarded when the
- * leadership ends. Its term is the one that it won, so a deposed leader cannot send messages in a
- * newer term.
+ * The state that only a leader has (figure 2: volatile state on leaders); discarded on step-down.
+ * Its term is fixed at the election, so a deposed leader cannot send messages in a newer term.
  */
 final class LeaderState {
   private final long term;
@@ -18,7 +17,7 @@ final class LeaderState {
   private final PendingReads reads = new PendingReads();
   private final SortedMap<NodeId, OutgoingSnapshot> outgoingSnapshots = new TreeMap<>();
   private final LeaderLease lease;
-  private Optional<PendingMembershipChange> change = Optional.empty();
+  private Optional<PendingMembershipChange> pendingChange = Optional.empty();
 
   /**
    * Creates the state of a new leader.
@@ -55,7 +54,7 @@ final class LeaderState {
     return followers;
   }
 
-  Collection<FollowerProgress> progress() {
+  Collection<FollowerProgress> allProgress() {
     return followers.values();
   }
 
@@ -84,15 +83,15 @@ final class LeaderState {
   }
 
   /** The membership change that this leader is carrying out, if any. */
-  Optional<PendingMembershipChange> change() {
-    return change;
+  Optional<PendingMembershipChange> pendingChange() {
+    return pendingChange;
   }
 
   void beginChange(PendingMembershipChange next) {
-    change = Optional.of(next);
+    pendingChange = Optional.of(next);
   }
 
   void endChange() {
-    change = Optional.empty();
+    pendingChange = Optional.empty();
   }
 }

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Leadership transfer (dissertation §3.10): the leader takes no new requests, brings the target's
+ * Leadership transfer (dissertation §3.10): the leader accepts no new requests, brings the target's
  * log up to date, and sends it TimeoutNow. If the target has not taken over after about an election
- * timeout, the leader continues as before. The operator gets the answer once it is known who leads.
+ * timeout, the leader resumes. The operator gets an answer once the leader is known.
  */
 final class LeadershipTransfer {
   /**
@@ -26,7 +26,7 @@ final class LeadershipTransfer {
   /** Whether TimeoutNow was sent for the current transfer. */
   private boolean sentTimeoutNow;
 
-  /** A transfer after which this server no longer leads, and whose new leader is not known yet. */
+  /** A transfer for which this server has stepped down, while the new leader is still unknown. */
   private Optional<Transfer> unanswered = Optional.empty();
 
   LeadershipTransfer(ServerState server) {
@@ -92,25 +92,25 @@ final class LeadershipTransfer {
    * Asks the most up-to-date voter to start an election, because this leader is about to step down.
    */
   void transferBeforeStepDown(LeaderState leadership) {
-    mostUpToDate(leadership).ifPresent(best -> sendTimeoutNow(leadership, best));
+    mostUpToDate(leadership).ifPresent(target -> sendTimeoutNow(leadership, target));
   }
 
   /**
-   * Asks one of the voters that have the whole log to start an election; chooses another one each
-   * time.
+   * Asks a fully caught-up voter to start an election; {@code attempt} selects the voter
+   * round-robin.
    */
   void offerLeadership(LeaderState leadership, int attempt) {
     List<NodeId> upToDateVoters =
         server.membership().voters().stream()
             .filter(voter -> !voter.equals(server.self()) && server.isReachable(voter))
-            .filter(voter -> hasWholeLog(leadership, voter))
+            .filter(voter -> isCaughtUp(leadership, voter))
             .toList();
     if (!upToDateVoters.isEmpty()) {
       sendTimeoutNow(leadership, upToDateVoters.get(attempt % upToDateVoters.size()));
     }
   }
 
-  private boolean hasWholeLog(LeaderState leadership, NodeId voter) {
+  private boolean isCaughtUp(LeaderState leadership, NodeId voter) {
     return leadership
         .progressOf(voter)
         .filter(progress -> progress.matchIndex() == server.log().lastIndex())

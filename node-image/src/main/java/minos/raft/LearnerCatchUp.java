@@ -9,27 +9,27 @@ final class LearnerCatchUp {
   /** The number of rounds after which the server counts as too slow. */
   static final int ROUNDS_MAX = 10;
 
-  private long target;
+  private long targetIndex;
   private long roundStartNanos;
   private int rounds;
   private long lastRoundNanos;
 
   LearnerCatchUp(long lastIndex, long nowNanos) {
-    this.target = lastIndex;
+    this.targetIndex = lastIndex;
     this.roundStartNanos = nowNanos;
   }
 
   /**
    * Ends the current round and starts the next if the server has reached the target.
    *
-   * @param match the server's matchIndex
+   * @param matchIndex the server's matchIndex
    * @param lastIndex the target of the next round
    */
-  void observe(long match, long lastIndex, long nowNanos) {
-    if (match >= target) {
+  void onProgress(long matchIndex, long lastIndex, long nowNanos) {
+    if (matchIndex >= targetIndex) {
       rounds++;
       lastRoundNanos = nowNanos - roundStartNanos;
-      target = lastIndex;
+      targetIndex = lastIndex;
       roundStartNanos = nowNanos;
     }
   }

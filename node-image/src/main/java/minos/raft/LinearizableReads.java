@@ -10,31 +10,27 @@ import java.util.function.ToLongFunction;
  */
 record LinearizableReads(ServerState server, RaftRules rules, LogReplication replication) {
 
-  /**
-   * Handles the request of another server for a read index, with which it answers its own clients.
-   */
+  /** Handles a ReadIndex request from a server that wants to serve reads to its own clients. */
   void onRequest(NodeId from, Message.ReadIndexRequest request) {
     PendingReads.Reader reader = new PendingReads.Reader.Other(from, request.id());
     server
         .leaderState()
         .ifPresentOrElse(
             leadership -> leadership.reads().add(reader),
-            () -> server.emit(refusal(server, reader)));
+            () -> server.emit(rejection(server, reader)));
   }
 
   /**
-   * Serves the reads that a majority has confirmed, and begins the next round if reads wait for
-   * one.
+   * Serves the reads that a majority has confirmed, and begins the next round if reads are queued.
    */
   void advance(LeaderState leadership) {
     PendingReads reads = leadership.reads();
     extendLease(leadership);
     serveConfirmed(leadership);
-    if (!reads.isAnyWaiting()
-        || !rules.mayStartRead(server.commitIndex(), leadership.firstIndex())) {
+    if (!reads.hasQueued() || !rules.mayStartRead(server.commitIndex(), leadership.firstIndex())) {
       return;
     }
-    if (leadership.lease().holdsAt(server.nowNanos())) {
+    if (leadership.lease().isValidAt(server.nowNanos())) {
       reads.drainQueued().forEach(reader -> serve(reader, server.commitIndex()));
     } else if (reads.mayBeginRound()) {
       reads.beginRound(server.commitIndex());
@@ -49,11 +45,11 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
   }
 
   /** Creates the rejection of a read by a server that does not lead. */
-  static Effect refusal(ServerState server, PendingReads.Reader reader) {
+  static Effect rejection(ServerState server, PendingReads.Reader reader) {
     return switch (reader) {
       case PendingReads.Reader.Own(long request) -> new Effect.Reject(request, server.leader());
-      case PendingReads.Reader.Other(NodeId other, long id) ->
-          new Effect.Send(other, new Message.ReadIndexReply(server.term(), id, false, 0), 0);
+      case PendingReads.Reader.Other(NodeId peer, long id) ->
+          new Effect.Send(peer, new Message.ReadIndexReply(server.term(), id, false, 0), 0);
     };
   }
 
@@ -61,10 +57,10 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
     switch (reader) {
       case PendingReads.Reader.Own(long request) ->
           server.emit(new Effect.ServeRead(request, rules.servesReadAt(readIndex)));
-      case PendingReads.Reader.Other(NodeId other, long id) ->
+      case PendingReads.Reader.Other(NodeId peer, long id) ->
           server.emit(
               new Effect.Send(
-                  other, new Message.ReadIndexReply(server.term(), id, true, readIndex), 0));
+                  peer, new Message.ReadIndexReply(server.term(), id, true, readIndex), 0));
     }
   }
 
@@ -83,19 +79,19 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
   private boolean hasConfirmedRound(LeaderState leadership, NodeId voter) {
     return leadership
         .progressOf(voter)
-        .map(follower -> follower.round() >= leadership.reads().activeRound())
+        .map(follower -> follower.confirmedRound() >= leadership.reads().activeRound())
         .orElse(true);
   }
 
   /** Extends the lease according to the newest round that a majority has answered. */
   private void extendLease(LeaderState leadership) {
     if (leadership.lease().isEnabled()) {
-      long newest = leadership.reads().round();
-      ToLongFunction<NodeId> round =
-          id -> leadership.progressOf(id).map(FollowerProgress::round).orElse(newest);
+      long newestRound = leadership.reads().newestRound();
+      ToLongFunction<NodeId> roundOf =
+          id -> leadership.progressOf(id).map(FollowerProgress::confirmedRound).orElse(newestRound);
       leadership
           .lease()
-          .onRoundConfirmed(server.quorum().highestReached(1, round), server.nowNanos());
+          .onRoundConfirmed(server.quorum().majorityValue(1, roundOf), server.nowNanos());
     }
   }
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The log of one server, in memory. Indexes are contiguous and terms never decrease; which entries
- * are durable is known to {@link UnsyncedWrites}.
+ * The log of one server, in memory. Indexes are contiguous and terms never decrease; {@link
+ * UnsyncedWrites} tracks which entries are durable.
  */
 final class Log {
   /** Added to the size of each payload, so that batches of many small entries are limited, too. */
@@ -20,26 +20,26 @@ final class Log {
   /**
    * Creates the log from the recovered state.
    *
-   * @param durable the recovered entries, which begin at index 1, or at the latest right after the
-   *     snapshot
+   * @param recovered the recovered entries; the first index is between 1 and the snapshot's last
+   *     index + 1
    */
-  Log(Optional<EntryId> snapshot, List<Entry> durable) {
-    long first = durable.isEmpty() ? Long.MAX_VALUE : durable.getFirst().index();
+  Log(Optional<EntryId> snapshot, List<Entry> recovered) {
+    long first = recovered.isEmpty() ? Long.MAX_VALUE : recovered.getFirst().index();
     EntryId last = snapshot.orElse(EntryId.NONE);
     Assertion.that(
-        durable.isEmpty() || first <= last.index() + 1,
+        recovered.isEmpty() || first <= last.index() + 1,
         "the log must not begin after the end of the snapshot",
         first,
         last.index());
     if (first == 1 || first > last.index()) {
       base = first == 1 ? EntryId.NONE : last;
-      durable.forEach(this::append);
+      recovered.forEach(this::append);
     } else {
-      base = durable.getFirst().id(); // the real base is gone, so use the first entry
-      durable.stream().skip(1).forEach(this::append);
+      base = recovered.getFirst().id(); // the real base is gone, so use the first entry
+      recovered.stream().skip(1).forEach(this::append);
     }
     Assertion.that(
-        last.index() == 0 || holds(last),
+        last.index() == 0 || contains(last),
         "the log must contain the snapshot's last entry: " + last);
   }
 
@@ -60,23 +60,23 @@ final class Log {
     return idAt(lastIndex());
   }
 
-  /** The id of the entry at this index; the index may be that of the base. */
+  /** The id of the entry at this index, which may be the base index. */
   EntryId idAt(long index) {
-    return index == base.index() ? base : at(index).id();
+    return index == base.index() ? base : entryAt(index).id();
   }
 
-  Entry at(long index) {
+  Entry entryAt(long index) {
     Assertion.above(index, base.index(), "the log no longer contains this index");
     Assertion.atMost(index, lastIndex(), "the log does not contain this index yet");
-    return entries.get(slot(index));
+    return entries.get(listIndex(index));
   }
 
-  private int slot(long index) {
+  private int listIndex(long index) {
     return (int) (index - base.index()) - 1;
   }
 
   /** Whether the log contains this entry, or begins right after it. */
-  boolean holds(EntryId id) {
+  boolean contains(EntryId id) {
     return id.index() >= base.index() && id.index() <= lastIndex() && idAt(id.index()).equals(id);
   }
 
@@ -98,25 +98,25 @@ final class Log {
         index,
         base.index() + 1);
     Assertion.atMost(index, lastIndex(), "only existing log entries can be truncated");
-    entries.subList(slot(index), entries.size()).clear();
+    entries.subList(listIndex(index), entries.size()).clear();
   }
 
   /** Removes this entry and all before it, since a snapshot has replaced them. */
   void compactTo(long index) {
     EntryId last = idAt(index);
-    entries.subList(0, slot(index) + 1).clear();
+    entries.subList(0, listIndex(index) + 1).clear();
     base = last;
   }
 
   /**
    * Replaces the log by a snapshot.
    *
-   * @param keepsRest whether entries after the snapshot's last one stay
+   * @param keepsSuffix whether to keep the entries after the snapshot
    */
-  void replaceBy(EntryId snapshot, boolean keepsRest) {
+  void replaceBy(EntryId snapshot, boolean keepsSuffix) {
     Assertion.above(snapshot.index(), base.index(), "a snapshot must not replace a newer one");
     int removedCount =
-        keepsRest ? Math.min(slot(snapshot.index()) + 1, entries.size()) : entries.size();
+        keepsSuffix ? Math.min(listIndex(snapshot.index()) + 1, entries.size()) : entries.size();
     entries.subList(0, removedCount).clear();
     base = snapshot;
   }
@@ -126,16 +126,16 @@ final class Log {
    * {@code index}.
    */
   long compactionIndex(long index, long bytes) {
-    long start = index;
-    long weight = 0;
-    while (start > base.index()) {
-      weight += entryBytes(at(start));
-      if (weight > bytes) {
-        return start;
+    long upTo = index;
+    long totalBytes = 0;
+    while (upTo > base.index()) {
+      totalBytes += entryBytes(entryAt(upTo));
+      if (totalBytes > bytes) {
+        return upTo;
       }
-      start--;
+      upTo--;
     }
-    return start;
+    return upTo;
   }
 
   /**
@@ -143,8 +143,8 @@ final class Log {
    *
    * @param maxBytes limit of their total size, but at least one entry is returned if there is one
    */
-  List<Entry> from(long index, int maxBytes) {
-    int start = slot(index);
+  List<Entry> entriesFrom(long index, int maxBytes) {
+    int start = listIndex(index);
     int end = start;
     long bytes = 0;
     while (end < entries.size()) {
@@ -157,7 +157,7 @@ final class Log {
     return List.copyOf(entries.subList(start, end));
   }
 
-  /** The index before the first entry of this term or a later one, by binary search. */
+  /** The last index with a term below {@code term}, or the base index; binary search. */
   long lastIndexBeforeTerm(long term) {
     int low = 0;
     int high = entries.size();

@@ -8,7 +8,8 @@ import java.util.Optional;
  */
 final class LogCompaction {
   /**
-   * While a leader sends a snapshot, its log may grow by this factor before it takes the next one.
+   * While a leader sends a snapshot, the threshold for the next snapshot is multiplied by this
+   * factor.
    */
   private static final int MAX_DELAY_FACTOR = 4;
 
@@ -38,7 +39,7 @@ final class LogCompaction {
       bytesAtPendingSnapshot = server.appliedBytes();
       server.emit(new Effect.TakeSnapshot(metadata));
       if (rules.mayCompact(false)) {
-        replaceLog(metadata);
+        compactLog(metadata);
       }
     }
   }
@@ -49,12 +50,12 @@ final class LogCompaction {
    */
   private boolean isDue() {
     long thresholdBytes = Math.max(settings.logBytes(), snapshotBytes);
-    long applied = server.appliedBytes() - bytesAtSnapshot;
-    return applied >= thresholdBytes
-        && (applied >= MAX_DELAY_FACTOR * thresholdBytes || !isSending());
+    long newBytes = server.appliedBytes() - bytesAtSnapshot;
+    return newBytes >= thresholdBytes
+        && (newBytes >= MAX_DELAY_FACTOR * thresholdBytes || !isSendingSnapshot());
   }
 
-  private boolean isSending() {
+  private boolean isSendingSnapshot() {
     return server.leaderState().stream()
         .flatMap(leadership -> leadership.outgoingSnapshots().keySet().stream())
         .anyMatch(server::isReachable);
@@ -75,7 +76,7 @@ final class LogCompaction {
    * Called when a snapshot could not be written. The next attempt waits for as much log growth as
    * after a successful snapshot.
    */
-  void onGivenUp(SnapshotMetadata metadata) {
+  void onFailed(SnapshotMetadata metadata) {
     if (pendingSnapshot.filter(metadata::equals).isPresent()) {
       pendingSnapshot = Optional.empty();
       bytesAtSnapshot = bytesAtPendingSnapshot;
@@ -90,25 +91,25 @@ final class LogCompaction {
     onDurable(metadata, bytes, server.appliedBytes());
   }
 
-  private void onDurable(SnapshotMetadata metadata, long bytes, long applied) {
+  private void onDurable(SnapshotMetadata metadata, long bytes, long appliedBytes) {
     snapshotBytes = bytes;
-    bytesAtSnapshot = applied;
+    bytesAtSnapshot = appliedBytes;
     if (metadata.index() > server.snapshotIndex() && rules.mayCompact(true)) {
-      replaceLog(metadata);
+      compactLog(metadata);
     }
   }
 
-  private void replaceLog(SnapshotMetadata metadata) {
+  private void compactLog(SnapshotMetadata metadata) {
     server.onSnapshotDurable(metadata);
-    long covered = server.log().compactionIndex(metadata.index(), settings.tailBytes());
-    server.compactTo(rules.removesLogUpTo(covered, server.lastApplied()));
+    long coveredIndex = server.log().compactionIndex(metadata.index(), settings.tailBytes());
+    server.compactTo(rules.removesLogUpTo(coveredIndex, server.lastApplied()));
   }
 
   /**
    * Called when a leader's snapshot has replaced the state machine; cancels a snapshot of the old
    * state.
    */
-  void onReplaced(long bytes) {
+  void onInstalled(long bytes) {
     pendingSnapshot = Optional.empty();
     snapshotBytes = bytes;
     bytesAtSnapshot = server.appliedBytes();

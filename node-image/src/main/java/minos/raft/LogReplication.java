@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Copies the leader's log to its followers (§5.3); {@link AppendEntriesHandler} is the other side.
- * The leader sends entries before its own disk has them (dissertation §10.2.1).
+ * Copies the leader's log to its followers (§5.3); {@link AppendEntriesHandler} is the receiver.
+ * The leader sends entries before they are on its own disk (dissertation §10.2.1).
  */
 final class LogReplication {
   private final ServerState server;
@@ -22,10 +22,7 @@ final class LogReplication {
     this.rules = server.rules();
   }
 
-  /**
-   * The time at which the next heartbeat is due, or the next check whether a majority still
-   * answers.
-   */
+  /** The time of the next heartbeat or quorum check, whichever comes first. */
   long deadline() {
     return Math.min(heartbeatDeadline, quorumDeadline);
   }
@@ -56,14 +53,14 @@ final class LogReplication {
   /** Sends new entries to all followers that may receive another batch. */
   void sendNewEntries(LeaderState leadership) {
     if (server.config().batching().savesMessages()
-        && leadership.progress().stream().anyMatch(this::hasNewEntriesFor)) {
+        && leadership.allProgress().stream().anyMatch(this::hasNewEntriesFor)) {
       beginLeaseRound(leadership);
     }
     leadership
         .followers()
         .forEach((peer, progress) -> {
           while (hasNewEntriesFor(progress)) {
-            send(leadership, peer, progress);
+            sendBatch(leadership, peer, progress);
           }
         });
   }
@@ -74,25 +71,26 @@ final class LogReplication {
         && follower.nextIndex() <= server.log().lastIndex();
   }
 
-  private void send(LeaderState leadership, NodeId peer, FollowerProgress progress) {
-    long next = progress.nextIndex();
+  private void sendBatch(LeaderState leadership, NodeId peer, FollowerProgress progress) {
+    long nextIndex = progress.nextIndex();
     int maxBytes = server.config().batching().maxBytes();
-    boolean tooLarge = Log.entryBytes(server.log().at(next)) > maxBytes;
+    boolean tooLarge = Log.entryBytes(server.log().entryAt(nextIndex)) > maxBytes;
     List<Entry> batch =
         server
             .log()
-            .from(Math.min(rules.sendsFrom(next, tooLarge), server.log().lastIndex()), maxBytes);
-    emitAppend(leadership, peer, next - 1, batch);
+            .entriesFrom(
+                Math.min(rules.sendsFrom(nextIndex, tooLarge), server.log().lastIndex()), maxBytes);
+    emitAppend(leadership, peer, nextIndex - 1, batch);
     long bytes = batch.stream().mapToLong(Log::entryBytes).sum();
     progress.onBatchSent(batch.getLast().index(), bytes);
     if (server.config().batching().savesMessages()) {
-      progress.heartbeatSent(server.nowNanos());
+      progress.onHeartbeatSent(server.nowNanos());
     }
   }
 
   /**
-   * Sends every follower a heartbeat that names the last entry sent to it: a follower that lacks
-   * this entry rejects the heartbeat.
+   * Sends every follower a heartbeat with prevLogIndex = nextIndex - 1, so a follower that lacks
+   * the last sent entry rejects it.
    */
   void sendHeartbeats(LeaderState leadership) {
     sendHeartbeats(leadership, follower -> true);
@@ -100,7 +98,7 @@ final class LogReplication {
 
   private void sendHeartbeats(LeaderState leadership, Predicate<FollowerProgress> isRecipient) {
     long now = server.nowNanos();
-    if (leadership.progress().stream().anyMatch(isRecipient)) {
+    if (leadership.allProgress().stream().anyMatch(isRecipient)) {
       beginLeaseRound(leadership);
     }
     long oldestHeartbeatNanos = now;
@@ -108,7 +106,7 @@ final class LogReplication {
       FollowerProgress progress = follower.getValue();
       if (isRecipient.test(progress)) {
         emitAppend(leadership, follower.getKey(), progress.nextIndex() - 1, List.of());
-        progress.heartbeatSent(now);
+        progress.onHeartbeatSent(now);
       }
       oldestHeartbeatNanos = Math.min(oldestHeartbeatNanos, progress.lastHeartbeatNanos());
     }
@@ -118,7 +116,7 @@ final class LogReplication {
   private void beginLeaseRound(LeaderState leadership) {
     if (leadership.lease().isEnabled()) {
       leadership.reads().beginEmptyRound();
-      leadership.lease().onRoundSent(leadership.reads().round(), server.nowNanos());
+      leadership.lease().onRoundSent(leadership.reads().newestRound(), server.nowNanos());
     }
   }
 
@@ -130,11 +128,10 @@ final class LogReplication {
   }
 
   /**
-   * Sends the newest read round to every follower, in a message that names the last entry that both
-   * logs are known to share.
+   * Sends the newest read round to every follower, in a heartbeat with prevLogIndex = matchIndex.
    */
   void announceRound(LeaderState leadership) {
-    leadership.lease().onRoundSent(leadership.reads().round(), server.nowNanos());
+    leadership.lease().onRoundSent(leadership.reads().newestRound(), server.nowNanos());
     leadership
         .followers()
         .forEach(
@@ -145,7 +142,7 @@ final class LogReplication {
    * Stops replicating to servers that are not members. They get the commit index once more, so that
    * they learn of their removal.
    */
-  void stopReplicating(LeaderState leadership, Set<NodeId> members) {
+  void dropNonMembers(LeaderState leadership, Set<NodeId> members) {
     if (leadership.followers().size() < members.size()) {
       return; // usually nobody has left
     }
@@ -161,28 +158,31 @@ final class LogReplication {
   /**
    * Sends AppendEntries to a follower.
    *
-   * @param previous the index of the entry before {@code entries}; if that entry is no longer in
-   *     the log, the log's base is used, and the reply shows whether the follower needs a snapshot
+   * @param prevLogIndex the index of the entry before {@code entries}; if that entry is no longer
+   *     in the log, the log's base is used, and the reply shows whether the follower needs a
+   *     snapshot
    */
-  private void emitAppend(LeaderState leadership, NodeId peer, long previous, List<Entry> entries) {
+  private void emitAppend(
+      LeaderState leadership, NodeId peer, long prevLogIndex, List<Entry> entries) {
     server.writeAppended();
     Message.AppendRequest request =
         new Message.AppendRequest(
             leadership.term(),
-            server.log().idAt(Math.max(previous, server.log().base().index())),
+            server.log().idAt(Math.max(prevLogIndex, server.log().base().index())),
             entries,
             server.commitIndex(),
-            leadership.reads().round());
-    long logWrite = server.writes().pendingForLog(server.log().lastIndex());
+            leadership.reads().newestRound());
+    long logWrite = server.writes().pendingLogWrite(server.log().lastIndex());
     server.emit(new Effect.Send(peer, request, rules.appendLeavesAfter(logWrite)));
   }
 
   /** Sends entries in the new term after this leader was deposed; only flawed rules allow it. */
   void sendInNewTerm(LeaderState oldLeadership) {
     for (Map.Entry<NodeId, FollowerProgress> follower : oldLeadership.followers().entrySet()) {
-      long agreed = Math.min(follower.getValue().matchIndex(), server.log().lastIndex());
-      List<Entry> entries = server.log().from(agreed + 1, server.config().batching().maxBytes());
-      EntryId previous = server.log().idAt(agreed);
+      long matchIndex = Math.min(follower.getValue().matchIndex(), server.log().lastIndex());
+      List<Entry> entries =
+          server.log().entriesFrom(matchIndex + 1, server.config().batching().maxBytes());
+      EntryId previous = server.log().idAt(matchIndex);
       Message request =
           new Message.AppendRequest(server.term(), previous, entries, server.commitIndex(), 0);
       server.emit(new Effect.Send(follower.getKey(), request, 0));
@@ -190,12 +190,12 @@ final class LogReplication {
   }
 
   void onTick(LeaderState leadership) {
-    if (server.nowNanos() >= quorumDeadline && mustStepDown(leadership)) {
+    if (server.nowNanos() >= quorumDeadline && checkQuorumLost(leadership)) {
       server.becomeFollower(server.term(), Optional.empty());
       return;
     }
     if (server.nowNanos() >= heartbeatDeadline) {
-      for (FollowerProgress progress : leadership.progress()) {
+      for (FollowerProgress progress : leadership.allProgress()) {
         if (server.nowNanos() - progress.lastHeardNanos() >= server.minElectionTimeoutNanos()
             && rules.retries()) {
           progress.onUnresponsive(server.log().base().index());
@@ -206,16 +206,16 @@ final class LogReplication {
   }
 
   /**
-   * Whether no majority has answered for an election timeout, so that this leader must step down.
-   * Sets the next deadline, too.
+   * Schedules the next quorum check; returns true if no majority has replied for an election
+   * timeout, so the leader must step down.
    */
-  private boolean mustStepDown(LeaderState leadership) {
+  private boolean checkQuorumLost(LeaderState leadership) {
     long now = server.nowNanos();
     long timeoutNanos = server.maxElectionTimeoutNanos();
     long quorumContactNanos =
         server
             .quorum()
-            .highestReached(
+            .majorityValue(
                 1,
                 id -> leadership.progressOf(id).map(FollowerProgress::lastHeardNanos).orElse(now));
     quorumDeadline =
@@ -230,11 +230,13 @@ final class LogReplication {
     }
     if (rules.stopsOnViolation()) {
       Assertion.atMost(
-          reply.round(), leadership.reads().round(), "a reply must not name a future read round");
+          reply.round(),
+          leadership.reads().newestRound(),
+          "a reply must not name a future read round");
     }
     FollowerProgress progress = leadership.progressOf(follower).orElseThrow();
     progress.onReply(
-        server.nowNanos(), rules.roundConfirmed(reply.round(), leadership.reads().round()));
+        server.nowNanos(), rules.roundConfirmed(reply.round(), leadership.reads().newestRound()));
     if (rules.isAcknowledged(reply.matched())) {
       Assertion.atMost(
           reply.index(),
@@ -243,7 +245,7 @@ final class LogReplication {
       progress.onAcknowledged(
           reply.index(),
           rules.matchAfter(progress.matchIndex(), reply.index()),
-          leadership.reads().round());
+          leadership.reads().newestRound());
     } else if (rules.retries()) {
       if (reply.index() < progress.matchIndex()) {
         onAcknowledgedEntryRejected(leadership, progress, reply);
@@ -271,7 +273,7 @@ final class LogReplication {
       LeaderState leadership, FollowerProgress progress, Message.AppendReply reply) {
     if (progress.isAfterLastMatch(reply.round())) {
       progress.onEntriesLost(reply.index());
-    } else if (!progress.isAfterLastMatch(leadership.reads().round())) {
+    } else if (!progress.isAfterLastMatch(leadership.reads().newestRound())) {
       leadership.reads().beginEmptyRound();
     }
   }

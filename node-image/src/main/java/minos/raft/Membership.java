@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The members of the cluster (§6). During a change, decisions need two majorities: one of the new
- * voters and one of the old ones.
+ * The members of the cluster (§6). During a change, decisions need separate majorities of the new
+ * and the old voters.
  *
  * @param voters servers whose majority elects leaders and commits entries
  * @param outgoing the old voters while a change is in progress (C-old,new of §6); otherwise empty
  * @param learners non-voting members (dissertation §4.2.1)
- * @param members all of these, with their addresses and incarnations
+ * @param members all of the above, with their addresses and incarnations
  */
 public record Membership(
     SortedSet<NodeId> voters,
@@ -49,13 +49,13 @@ public record Membership(
     this(voters, outgoing, learners, placeholderMembers(voters, outgoing, learners));
   }
 
-  /** Creates a membership that is not changing, without addresses and incarnations. */
+  /** Creates a non-joint membership without addresses and incarnations. */
   public static Membership of(Collection<NodeId> voters) {
     return new Membership(
         sorted(voters), Collections.emptySortedSet(), Collections.emptySortedSet());
   }
 
-  /** Creates a membership that is not changing and has only voters. */
+  /** Creates a non-joint membership without learners. */
   public static Membership of(Map<NodeId, Member> voters) {
     return new Membership(
         sorted(voters.keySet()),
@@ -105,23 +105,23 @@ public record Membership(
       SortedSet<NodeId> newOutgoing,
       SortedSet<NodeId> newLearners,
       SortedMap<NodeId, String> addresses) {
-    SortedMap<NodeId, Member> known = placeholderMembers(newVoters, newOutgoing, newLearners);
-    known.replaceAll((id, placeholder) -> {
+    SortedMap<NodeId, Member> newMembers = placeholderMembers(newVoters, newOutgoing, newLearners);
+    newMembers.replaceAll((id, placeholder) -> {
       Member member = members.getOrDefault(id, placeholder);
       String address = addresses.getOrDefault(id, member.address());
       return new Member(address, member.incarnation());
     });
-    return new Membership(newVoters, newOutgoing, newLearners, known);
+    return new Membership(newVoters, newOutgoing, newLearners, newMembers);
   }
 
   /** A copy with these incarnations for members that had none. */
   Membership withIncarnations(SortedMap<NodeId, Long> incarnations) {
-    SortedMap<NodeId, Member> known = new TreeMap<>(members);
-    known.replaceAll((id, member) ->
+    SortedMap<NodeId, Member> newMembers = new TreeMap<>(members);
+    newMembers.replaceAll((id, member) ->
         member.incarnation() == Member.UNKNOWN
             ? new Member(member.address(), incarnations.getOrDefault(id, Member.UNKNOWN))
             : member);
-    return new Membership(voters, outgoing, learners, known);
+    return new Membership(voters, outgoing, learners, newMembers);
   }
 
   /**
@@ -129,17 +129,17 @@ public record Membership(
    */
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder("voters").append(spaced(voters));
+    StringBuilder text = new StringBuilder("voters").append(joinIds(voters));
     if (isJoint()) {
-      text.append(", before").append(spaced(outgoing));
+      text.append(", before").append(joinIds(outgoing));
     }
     if (!learners.isEmpty()) {
-      text.append(", learners").append(spaced(learners));
+      text.append(", learners").append(joinIds(learners));
     }
     return text.toString();
   }
 
-  private static String spaced(SortedSet<NodeId> ids) {
+  private static String joinIds(SortedSet<NodeId> ids) {
     return ids.stream().map(id -> " " + id).collect(Collectors.joining());
   }
 

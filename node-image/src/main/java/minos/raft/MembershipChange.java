@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A membership change that an operator requests. Requesting it twice has the same result as once.
+ * An idempotent membership change that an operator requests.
  *
  * @param voters servers to add as voters, with their addresses; for an existing member, its new
  *     address
@@ -74,7 +74,7 @@ public record MembershipChange(
   }
 
   /** The membership after this change has ended. */
-  Membership goal(Membership current) {
+  Membership applyTo(Membership current) {
     SortedSet<NodeId> goalVoters = new TreeSet<>(current.voters());
     goalVoters.addAll(voters.keySet());
     goalVoters.removeAll(leaving);

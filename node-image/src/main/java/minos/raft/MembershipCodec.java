@@ -29,11 +29,11 @@ public final class MembershipCodec {
     return new Payload(CODEC.toBytes(membership));
   }
 
-  private static void write(Encoder to, Membership membership) {
-    to.varint(membership.members().size());
+  private static void write(Encoder encoder, Membership membership) {
+    encoder.varint(membership.members().size());
     for (var member : membership.members().entrySet()) {
-      to.string(member.getKey().name()).octet(roleBitsOf(member.getKey(), membership));
-      to.string(member.getValue().address()).varint(member.getValue().incarnation());
+      encoder.string(member.getKey().name()).octet(roleBitsOf(member.getKey(), membership));
+      encoder.string(member.getValue().address()).varint(member.getValue().incarnation());
     }
   }
 
@@ -48,29 +48,29 @@ public final class MembershipCodec {
     return CODEC.fromBytes(payload.bytes());
   }
 
-  private static Membership read(Decoder from) throws MalformedBytesException {
-    int count = from.count();
+  private static Membership read(Decoder decoder) throws MalformedBytesException {
+    int count = decoder.count();
     SortedMap<NodeId, Member> members = new TreeMap<>();
     SortedMap<NodeId, Integer> roleBits = new TreeMap<>();
     for (int i = 0; i < count; i++) {
-      NodeId id = new NodeId(from.string());
-      roleBits.put(id, roleBits(from));
-      if (members.put(id, new Member(from.string(), from.varint())) != null) {
-        throw from.malformed("server " + id + " appears twice");
+      NodeId id = new NodeId(decoder.string());
+      roleBits.put(id, readRoleBits(decoder));
+      if (members.put(id, new Member(decoder.string(), decoder.varint())) != null) {
+        throw decoder.malformed("server " + id + " appears twice");
       }
     }
     SortedSet<NodeId> voters = serversWithRole(roleBits, VOTER);
     if (voters.isEmpty() && count > 0) {
-      throw from.malformed("no voters");
+      throw decoder.malformed("no voters");
     }
     return new Membership(
         voters, serversWithRole(roleBits, OUTGOING), serversWithRole(roleBits, LEARNER), members);
   }
 
-  private static int roleBits(Decoder from) throws MalformedBytesException {
-    int roleBits = from.octet();
+  private static int readRoleBits(Decoder decoder) throws MalformedBytesException {
+    int roleBits = decoder.octet();
     if (roleBits == 0 || roleBits > LEARNER + OUTGOING || roleBits == LEARNER + VOTER) {
-      throw from.malformed("unknown role of a member: " + roleBits);
+      throw decoder.malformed("unknown role of a member: " + roleBits);
     }
     return roleBits;
   }

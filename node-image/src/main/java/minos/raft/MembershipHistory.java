@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import minos.bytes.MalformedBytesException;
 
 /**
- * The memberships in the log, in log order. The first is the one that the log begins with: the
- * initial one at index 0, or a snapshot's.
+ * The memberships in the log, in log order. The first is the initial membership (index 0) or the
+ * membership of a snapshot.
  */
 final class MembershipHistory {
   private record IndexedMembership(long index, Membership membership) {}
@@ -46,8 +46,7 @@ final class MembershipHistory {
   }
 
   /**
-   * Removes the memberships from this index on, so that the server uses the one before them again
-   * (§6).
+   * Removes the memberships from this index on, so the server falls back to the previous one (§6).
    */
   void truncateFrom(long index) {
     while (lastIndex() >= index) {
@@ -84,23 +83,23 @@ final class MembershipHistory {
     return memberships.get(last).membership();
   }
 
-  /** The membership that applies at this index, for a snapshot up to there. */
+  /** The membership in effect at this index, as a snapshot records it. */
   Membership at(long index) {
-    IndexedMembership found = memberships.getFirst();
+    IndexedMembership latest = memberships.getFirst();
     for (IndexedMembership next : memberships) {
-      found = next.index() <= index ? next : found;
+      latest = next.index() <= index ? next : latest;
     }
-    return found.membership();
+    return latest.membership();
   }
 
   /** All members of the latest committed membership and of later ones. */
   SortedSet<NodeId> membersSince(long commitIndex) {
-    SortedSet<NodeId> everybody = new TreeSet<>(at(commitIndex).all());
+    SortedSet<NodeId> members = new TreeSet<>(at(commitIndex).all());
     for (IndexedMembership next : memberships) {
       if (next.index() > commitIndex) {
-        everybody.addAll(next.membership().all());
+        members.addAll(next.membership().all());
       }
     }
-    return everybody;
+    return members;
   }
 }

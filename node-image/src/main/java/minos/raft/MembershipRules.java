@@ -10,7 +10,7 @@ import java.util.SortedSet;
 public interface MembershipRules {
 
   /**
-   * The groups of voters that must each agree with a majority: "Agreement (for elections and entry
+   * The voter groups that each need their own majority: "Agreement (for elections and entry
    * commitment) requires separate majorities from both the old and new configurations" (§6).
    *
    * @param outgoing the old configuration's voters; empty if no change is in progress
@@ -29,8 +29,8 @@ public interface MembershipRules {
   }
 
   /** Whether a server may start an election. A non-voting member may not (§6). */
-  default boolean mayCampaign(boolean learner) {
-    return !learner;
+  default boolean mayCampaign(boolean isLearner) {
+    return !isLearner;
   }
 
   /**
@@ -56,8 +56,8 @@ public interface MembershipRules {
    * Whether a leader may begin a membership change. It first waits "until previous configuration in
    * log is committed" (dissertation, figure 4.1).
    */
-  default boolean mayBeginChange(boolean anotherUnderWay) {
-    return !anotherUnderWay;
+  default boolean mayBeginChange(boolean isChangePending) {
+    return !isChangePending;
   }
 
   /**
@@ -72,15 +72,15 @@ public interface MembershipRules {
   }
 
   /**
-   * Whether a message comes from the server that the membership names. Raft relies on persistent
-   * state, so a server whose disk was wiped counts as a different one until it has been removed and
-   * added again.
+   * Whether the sender's incarnation matches the membership. Raft relies on persistent state, so a
+   * server whose disk was wiped counts as a different server until it has been removed and added
+   * again.
    *
-   * @param named the incarnation in the membership, or {@link Member#UNKNOWN}
+   * @param recorded the incarnation in the membership, or {@link Member#UNKNOWN}
    * @param claimed the sender's incarnation
    */
-  default boolean isSameServer(long named, long claimed) {
-    return named == Member.UNKNOWN || named == claimed;
+  default boolean isSameServer(long recorded, long claimed) {
+    return recorded == Member.UNKNOWN || recorded == claimed;
   }
 
   /**
@@ -88,19 +88,18 @@ public interface MembershipRules {
    * with an empty log needs the votes of all members: a majority may have lost their disks, and
    * would start a new log although the others still have the old one.
    *
-   * @param remembers whether the candidate's log holds any entry
+   * @param hasLogEntries whether the candidate's log holds any entry
    */
-  default boolean isMajorityEnough(boolean remembers) {
-    return remembers;
+  default boolean isMajorityEnough(boolean hasLogEntries) {
+    return hasLogEntries;
   }
 
   /**
-   * Whether a server starts an election because another asked it to with TimeoutNow: only if that
-   * is the leader of its own term (dissertation §3.10). The request of an earlier leader may arrive
-   * late, and would depose the current one.
+   * Whether a server starts an election on TimeoutNow: only if the sender leads the current term
+   * (dissertation §3.10). A late request from an earlier leader would depose the current leader.
    *
-   * @param requestTerm term of the server that asks
-   * @param fromLeader whether that server leads the current term, as far as is known
+   * @param requestTerm the sender's term
+   * @param fromLeader whether the sender is the known leader of the current term
    */
   default boolean campaignsWhenAsked(long requestTerm, long currentTerm, boolean fromLeader) {
     return requestTerm == currentTerm && fromLeader;

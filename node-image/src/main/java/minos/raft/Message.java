@@ -53,8 +53,8 @@ public sealed interface Message {
   record AppendReply(long term, boolean matched, long index, long round) implements Response {}
 
   /**
-   * InstallSnapshot (figure 13): one chunk of a snapshot, for a follower that needs entries which
-   * the leader's log no longer has.
+   * InstallSnapshot (figure 13): one chunk of a snapshot, for a follower that needs entries that
+   * the leader has compacted.
    *
    * @param round as in {@link AppendRequest}
    */
@@ -75,8 +75,7 @@ public sealed interface Message {
   /**
    * A follower asks the leader for a read index, to answer reads itself (dissertation §6.4).
    *
-   * @param id the sender's number for the request; unique over all its restarts, but repeated while
-   *     there is no answer
+   * @param id the request id; unique across the sender's restarts, but reused for retries
    */
   record ReadIndexRequest(long term, long id) implements Message {}
 

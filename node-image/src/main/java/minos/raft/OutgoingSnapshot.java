@@ -32,10 +32,9 @@ final class OutgoingSnapshot {
 
   /**
    * Records that the follower requests the chunk at this offset. A request for an earlier chunk may
-   * be late: it counts only after the time in which the current chunk should have been
-   * acknowledged.
+   * be stale, so it is ignored until the current chunk's acknowledgement times out.
    */
-  void chunkRequested(long nextOffset, long nowNanos, long ackTimeoutNanos, SnapshotRules rules) {
+  void onChunkRequest(long nextOffset, long nowNanos, long ackTimeoutNanos, SnapshotRules rules) {
     if (nextOffset > offset || (nowNanos - sentNanos >= ackTimeoutNanos && rules.retriesChunks())) {
       offset = nextOffset;
       awaitsAck = false;

@@ -10,31 +10,31 @@ import java.util.function.LongConsumer;
  * request that waits for the result.
  */
 final class PendingProposals {
-  private record Waiting(EntryId entry, long request) {}
+  private record Proposal(EntryId entry, long request) {}
 
-  private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private final Deque<Proposal> proposals = new ArrayDeque<>();
 
   void add(EntryId entry, long request) {
     Assertion.that(
-        waiting.isEmpty() || waiting.getLast().entry().index() < entry.index(),
+        proposals.isEmpty() || proposals.getLast().entry().index() < entry.index(),
         "proposals must be in log order");
-    waiting.addLast(new Waiting(entry, request));
+    proposals.addLast(new Proposal(entry, request));
   }
 
   /** Removes and returns the request that created this entry (same term and index), if any. */
   OptionalLong removeRequestFor(EntryId applied) {
-    if (waiting.isEmpty() || !waiting.getFirst().entry().equals(applied)) {
+    if (proposals.isEmpty() || !proposals.getFirst().entry().equals(applied)) {
       Assertion.that(
-          waiting.isEmpty() || waiting.getFirst().entry().index() > applied.index(),
+          proposals.isEmpty() || proposals.getFirst().entry().index() > applied.index(),
           "a proposal must be applied at its own index");
       return OptionalLong.empty();
     }
-    return OptionalLong.of(waiting.removeFirst().request());
+    return OptionalLong.of(proposals.removeFirst().request());
   }
 
-  void giveUpAll(LongConsumer giveUp) {
-    while (!waiting.isEmpty()) {
-      giveUp.accept(waiting.removeFirst().request());
+  void abandonAll(LongConsumer abandon) {
+    while (!proposals.isEmpty()) {
+      abandon.accept(proposals.removeFirst().request());
     }
   }
 }

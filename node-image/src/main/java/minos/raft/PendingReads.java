@@ -16,16 +16,16 @@ final class PendingReads {
     record Own(long request) implements Reader {}
 
     /**
-     * Another server, for its own clients.
+     * A peer, on behalf of its clients.
      *
-     * @param id its number for the request
+     * @param id the peer's request id
      */
     record Other(NodeId server, long id) implements Reader {}
   }
 
   private final Deque<Reader> queued = new ArrayDeque<>();
-  private List<Reader> inActiveRound = List.of();
-  private long round;
+  private List<Reader> activeReads = List.of();
+  private long newestRound;
   private long activeRound;
   private long readIndex;
 
@@ -33,17 +33,17 @@ final class PendingReads {
     queued.addLast(reader);
   }
 
-  /** Whether any reads belong to no round yet. */
-  boolean isAnyWaiting() {
+  /** Whether any reads are queued for a round. */
+  boolean hasQueued() {
     return !queued.isEmpty();
   }
 
   boolean mayBeginRound() {
-    return inActiveRound.isEmpty() && !queued.isEmpty();
+    return activeReads.isEmpty() && !queued.isEmpty();
   }
 
   boolean hasActiveRound() {
-    return !inActiveRound.isEmpty();
+    return !activeReads.isEmpty();
   }
 
   /**
@@ -53,19 +53,19 @@ final class PendingReads {
    */
   void beginRound(long commitIndex) {
     Assertion.that(mayBeginRound(), "only one round of heartbeats for reads may be in progress");
-    activeRound = ++round;
+    activeRound = ++newestRound;
     readIndex = commitIndex;
-    inActiveRound = drainQueued();
+    activeReads = drainQueued();
   }
 
   /** Begins a round without reads, for the lease or for detecting lost logs. */
   void beginEmptyRound() {
-    round++;
+    newestRound++;
   }
 
   /** The number of the newest round, unique within the leader's term; 0 before the first. */
-  long round() {
-    return round;
+  long newestRound() {
+    return newestRound;
   }
 
   /** The number of the round that must be confirmed before reads can be answered. */
@@ -81,22 +81,22 @@ final class PendingReads {
   /** Ends the current round, which a majority has confirmed. */
   List<Reader> endRound() {
     Assertion.that(hasActiveRound(), "a confirmed read round must be in progress");
-    List<Reader> confirmed = inActiveRound;
-    inActiveRound = List.of();
+    List<Reader> confirmed = activeReads;
+    activeReads = List.of();
     return confirmed;
   }
 
-  /** Removes and returns the reads that belong to no round yet. */
+  /** Removes and returns the reads queued for the next round. */
   List<Reader> drainQueued() {
-    List<Reader> gathered = List.copyOf(queued);
+    List<Reader> drained = List.copyOf(queued);
     queued.clear();
-    return gathered;
+    return drained;
   }
 
   void rejectAll(Consumer<Reader> reject) {
-    inActiveRound.forEach(reject);
+    activeReads.forEach(reject);
     queued.forEach(reject);
-    inActiveRound = List.of();
+    activeReads = List.of();
     queued.clear();
   }
 }

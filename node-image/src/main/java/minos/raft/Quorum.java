@@ -10,8 +10,8 @@ import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * Decides whether a majority of the voters agrees. During a membership change this needs a majority
- * of the old and one of the new voters (§6).
+ * Decides whether a majority of the voters agrees. A membership change needs separate majorities of
+ * the old and the new voters (§6).
  */
 final class Quorum {
   private final List<NodeId[]> electionGroups = new ArrayList<>();
@@ -23,18 +23,18 @@ final class Quorum {
 
   private final RaftRules rules;
   private final NodeId self;
-  private final Predicate<NodeId> reachable;
+  private final Predicate<NodeId> isReachable;
 
   /**
    * Creates the quorum rule for a membership.
    *
-   * @param reachable whether the leader has heard from a server recently; always true on
+   * @param isReachable whether the leader has heard from a server recently; always true on
    *     non-leaders
    */
-  Quorum(Membership membership, RaftRules rules, NodeId self, Predicate<NodeId> reachable) {
+  Quorum(Membership membership, RaftRules rules, NodeId self, Predicate<NodeId> isReachable) {
     this.rules = rules;
     this.self = self;
-    this.reachable = reachable;
+    this.isReachable = isReachable;
     for (SortedSet<NodeId> group : rules.voterGroups(membership.voters(), membership.outgoing())) {
       electionGroups.add(group.toArray(NodeId[]::new));
       SortedSet<NodeId> commitGroup = new TreeSet<>(group);
@@ -48,7 +48,7 @@ final class Quorum {
   /**
    * Whether these votes win an election.
    *
-   * @param votes how many votes of a server count
+   * @param votes maps each server to its vote count
    */
   boolean winsElection(ToIntFunction<NodeId> votes) {
     for (NodeId[] group : electionGroups) {
@@ -64,9 +64,9 @@ final class Quorum {
   }
 
   /** Whether these servers' answers prove that this server still leads. */
-  boolean confirmsLeadership(Predicate<NodeId> confirming) {
+  boolean confirmsLeadership(Predicate<NodeId> hasConfirmed) {
     for (NodeId[] group : commitGroups) {
-      if (!rules.isConfirmedLeader(count(group, confirming), quorumSize(group))) {
+      if (!rules.isConfirmedLeader(count(group, hasConfirmed), quorumSize(group))) {
         return false;
       }
     }
@@ -76,23 +76,23 @@ final class Quorum {
   /**
    * The highest value that a majority has reached.
    *
-   * @param selfWeight how often this server itself counts if it is a voter
+   * @param selfWeight this server's weight, if it is a voter
    */
-  long highestReached(int selfWeight, ToLongFunction<NodeId> value) {
+  long majorityValue(int selfWeight, ToLongFunction<NodeId> value) {
     long highest = Long.MAX_VALUE;
     for (NodeId[] group : commitGroups) {
-      highest = Math.min(highest, highestReached(group, selfWeight, value));
+      highest = Math.min(highest, majorityValue(group, selfWeight, value));
     }
     return highest;
   }
 
-  private long highestReached(NodeId[] group, int selfWeight, ToLongFunction<NodeId> value) {
+  private long majorityValue(NodeId[] group, int selfWeight, ToLongFunction<NodeId> value) {
     long[] values = new long[group.length + selfWeight];
     int count = 0;
     for (NodeId voter : group) {
-      int times = voter.equals(self) ? selfWeight : 1;
-      Arrays.fill(values, count, count + times, value.applyAsLong(voter));
-      count += times;
+      int weight = voter.equals(self) ? selfWeight : 1;
+      Arrays.fill(values, count, count + weight, value.applyAsLong(voter));
+      count += weight;
     }
     int quorumSize = quorumSize(group);
     Assertion.atMost(quorumSize, count, "a quorum must not be larger than the cluster");
@@ -101,7 +101,7 @@ final class Quorum {
   }
 
   private int quorumSize(NodeId[] group) {
-    return rules.quorum(group.length, count(group, reachable));
+    return rules.quorum(group.length, count(group, isReachable));
   }
 
   private static int count(NodeId[] group, Predicate<NodeId> isIncluded) {

@@ -28,8 +28,8 @@ public record RaftConfig(
     CompactionSettings compaction) {
 
   /**
-   * The default limit for unacknowledged entries of one follower: enough for a fast network, and
-   * not too much for a slow one.
+   * The default limit of unacknowledged bytes per follower: enough for a fast network, and not too
+   * much for a slow one.
    */
   private static final int DEFAULT_WINDOW_BYTES = 1 << 20;
 
@@ -80,7 +80,7 @@ public record RaftConfig(
     this(self, Member.UNKNOWN, Membership.of(servers), timeouts, maxBatchBytes, seed);
   }
 
-  /** Creates settings with the usual timeouts. */
+  /** Creates settings with default timeouts. */
   public static RaftConfig of(NodeId self, List<NodeId> servers, long seed) {
     return new RaftConfig(self, servers, RaftTimeouts.DEFAULT, 1 << 20, seed);
   }
@@ -96,23 +96,25 @@ public record RaftConfig(
   }
 
   /** A copy with other compaction settings. */
-  public RaftConfig with(CompactionSettings other) {
-    return with(batching, leaseDrift, other);
+  public RaftConfig with(CompactionSettings newCompaction) {
+    return with(batching, leaseDrift, newCompaction);
   }
 
-  /** A copy with another limit for the unacknowledged entries of one follower. */
+  /** A copy with a new limit of unacknowledged bytes per follower. */
   public RaftConfig withWindow(int bytes) {
     return with(
         new Batching(batching.maxBytes(), bytes, batching.savesMessages()), leaseDrift, compaction);
   }
 
-  /** A copy that sends fewer messages, for networks where each message has a price. */
+  /** A copy that sends fewer messages, for networks where messages are costly. */
   public RaftConfig withFewerMessages() {
     return with(
         new Batching(batching.maxBytes(), batching.windowBytes(), true), leaseDrift, compaction);
   }
 
-  private RaftConfig with(Batching batches, OptionalDouble drift, CompactionSettings other) {
-    return new RaftConfig(self, incarnation, initial, timeouts, batches, seed, drift, other);
+  private RaftConfig with(
+      Batching newBatching, OptionalDouble drift, CompactionSettings newCompaction) {
+    return new RaftConfig(
+        self, incarnation, initial, timeouts, newBatching, seed, drift, newCompaction);
   }
 }

@@ -23,21 +23,21 @@ public final class RaftCore {
   private final LinearizableReads reads;
   private final LogCompaction compaction;
   private final SnapshotTransfer snapshots;
-  private final RequestsAwaitingLeader awaitingLeader;
+  private final RequestsAwaitingLeader heldRequests;
   private final Reconfiguration reconfiguration;
   private final LeadershipTransfer transfers;
 
   private final FullDiskHandling fullDisk;
-  private final NonMemberFilter nonMembers;
+  private final NonMemberFilter nonMemberFilter;
 
   /**
    * Creates a server from its recovered state.
    *
-   * @param durable the state on disk
+   * @param recovered the state on disk
    * @param nowNanos the current time of the monotonic clock; the first election timeout starts here
    */
-  public RaftCore(RaftConfig config, RecoveredState durable, RaftRules rules, long nowNanos) {
-    server = new ServerState(config, durable, rules, nowNanos);
+  public RaftCore(RaftConfig config, RecoveredState recovered, RaftRules rules, long nowNanos) {
+    server = new ServerState(config, recovered, rules, nowNanos);
     election = new LeaderElection(server);
     replication = new LogReplication(server);
     appendEntries = new AppendEntriesHandler(server, rules);
@@ -45,19 +45,19 @@ public final class RaftCore {
     reads = new LinearizableReads(server, rules, replication);
     compaction = new LogCompaction(server);
     snapshots = new SnapshotTransfer(server, compaction);
-    awaitingLeader = new RequestsAwaitingLeader(server);
+    heldRequests = new RequestsAwaitingLeader(server);
     transfers = new LeadershipTransfer(server);
     fullDisk = new FullDiskHandling(server, transfers);
-    nonMembers = new NonMemberFilter(server, rules);
+    nonMemberFilter = new NonMemberFilter(server, rules);
     reconfiguration = new Reconfiguration(server, rules, replication, transfers);
   }
 
   /**
-   * Handles one event. Emits effects in the order in which they must be carried out.
+   * Handles one event, and emits effects in execution order.
    *
    * @param effects must not call this server
-   * @throws InvariantViolationException if this server or another one violated the protocol; its
-   *     state in memory can no longer be trusted, so stop it and restart it from its disk
+   * @throws InvariantViolationException if this server or a peer violated the protocol; the
+   *     in-memory state can no longer be trusted, so restart this server from its disk
    */
   public void step(Event event, Consumer<Effect> effects) {
     step(List.of(event), effects);
@@ -68,26 +68,26 @@ public final class RaftCore {
    * the last event.
    */
   public void step(List<Event> events, Consumer<Effect> effects) {
-    server.emitTo(effects);
+    server.setEffectSink(effects);
     for (Event event : events) {
-      handlingStepDown(() -> dispatch(event));
+      runCheckingStepDown(() -> dispatch(event));
       if (election.isWon()) {
         becomeLeader();
       }
     }
-    awaitingLeader.resumeAll(replication, transfers.isInProgress());
-    handlingStepDown(() -> server.leaderState().ifPresent(this::lead));
+    heldRequests.resumeReady(replication, transfers.isInProgress());
+    runCheckingStepDown(() -> server.leaderState().ifPresent(this::doLeaderWork));
     server.writeAppended();
     transfers.answerOperator();
     compaction.advance();
   }
 
   /** Runs an action, and handles the step-down if the action ends this server's leadership. */
-  private void handlingStepDown(Runnable action) {
-    Optional<LeaderState> before = server.leaderState();
+  private void runCheckingStepDown(Runnable action) {
+    Optional<LeaderState> oldLeadership = server.leaderState();
     action.run();
-    if (before.isPresent() && server.leaderState().isEmpty()) {
-      onStepDown(before.get());
+    if (oldLeadership.isPresent() && server.leaderState().isEmpty()) {
+      onStepDown(oldLeadership.get());
     }
   }
 
@@ -115,7 +115,7 @@ public final class RaftCore {
     switch (event) {
       case Event.Tick(long nowNanos) -> {
         server.advanceTimeTo(nowNanos);
-        awaitingLeader.onTick();
+        heldRequests.onTick();
         server.leaderState().ifPresentOrElse(replication::onTick, election::onTick);
       }
       case Event.Received(NodeId from, long incarnation, Message message) ->
@@ -124,12 +124,13 @@ public final class RaftCore {
       case Event.SnapshotTaken(SnapshotMetadata metadata, long bytes) ->
           compaction.onTaken(metadata, bytes);
       case Event.SnapshotGivenUp(SnapshotMetadata metadata, String why) ->
-          compaction.onGivenUp(metadata);
-      case Event.ChunksLost(EntryId snapshot, String why) -> snapshots.onLost(snapshot);
-      case Event.ChunkStored(EntryId snapshot, long next) -> snapshots.onStored(snapshot, next);
+          compaction.onFailed(metadata);
+      case Event.ChunksLost(EntryId snapshot, String why) -> snapshots.onChunksLost(snapshot);
+      case Event.ChunkStored(EntryId snapshot, long nextOffset) ->
+          snapshots.onChunkStored(snapshot, nextOffset);
       case Event.SnapshotReceived(SnapshotMetadata metadata, long bytes) ->
           snapshots.onReceived(metadata, bytes);
-      case Event.SpaceChanged(DiskSpace space) -> fullDisk.onChange(space);
+      case Event.SpaceChanged(DiskSpace space) -> fullDisk.onSpaceChange(space);
       case Event.Proposed(long request, Payload command) -> propose(request, command);
       case Event.ReadRequested(long request, boolean anywhere) -> read(request, anywhere);
       case Event.MembershipProposed(long request, MembershipChange change) ->
@@ -143,14 +144,14 @@ public final class RaftCore {
     leaderStateUnlessTransferring()
         .ifPresentOrElse(
             leadership -> replication.propose(leadership, request, command),
-            () -> awaitingLeader.propose(request, command));
+            () -> heldRequests.propose(request, command));
   }
 
-  private void read(long request, boolean anywhere) {
+  private void read(long request, boolean followerRead) {
     if (server.leaderState().isPresent()) {
       server.leaderState().get().reads().add(new PendingReads.Reader.Own(request));
     } else if (server.rules().asksLeaderBeforeItReads(server.role())) {
-      awaitingLeader.read(request, anywhere);
+      heldRequests.read(request, followerRead);
     } else {
       reads.serveLocally(request);
     }
@@ -170,7 +171,7 @@ public final class RaftCore {
             leadership -> transfers.request(leadership, request, target), () -> reject(request));
   }
 
-  /** During a transfer, a leader takes no request that needs a log entry (dissertation §3.10). */
+  /** During a transfer, a leader appends no entries for new requests (dissertation §3.10). */
   private Optional<LeaderState> leaderStateUnlessTransferring() {
     return server.leaderState().filter(leadership -> !transfers.isInProgress());
   }
@@ -179,11 +180,8 @@ public final class RaftCore {
     server.emit(new Effect.Reject(request, server.leader()));
   }
 
-  /**
-   * Does the work of a leader that is possible now, such as sending entries, committing them and
-   * answering reads.
-   */
-  private void lead(LeaderState leadership) {
+  /** Does all pending leader work, such as sending entries, committing them and answering reads. */
+  private void doLeaderWork(LeaderState leadership) {
     snapshots.sendChunks(leadership);
     replication.sendNewEntries(leadership);
     commitIndex.advanceOnLeader(leadership);
@@ -198,14 +196,14 @@ public final class RaftCore {
   }
 
   /**
-   * Handles a message. Replies count only from members, and only from the incarnation that the
-   * membership names.
+   * Handles a message. Replies count only from members, and only with the incarnation recorded in
+   * the membership.
    */
   private void receive(NodeId from, long incarnation, Message message) {
     boolean isResponse = message instanceof Message.Response;
     if (election.ignores(from, message)
-        || nonMembers.ignores(from, message)
-        || (isResponse && !nonMembers.acceptsReply(from, incarnation))) {
+        || nonMemberFilter.ignores(from, message)
+        || (isResponse && !nonMemberFilter.acceptsReply(from, incarnation))) {
       return;
     }
     if (isResponse) {
@@ -235,26 +233,26 @@ public final class RaftCore {
       case Message.InstallReply reply ->
           server.leaderState().ifPresent(leadership -> snapshots.onReply(leadership, from, reply));
       case Message.ReadIndexRequest request -> reads.onRequest(from, request);
-      case Message.ReadIndexReply reply -> awaitingLeader.onReply(reply);
+      case Message.ReadIndexReply reply -> heldRequests.onReply(reply);
       case Message.TimeoutNow request -> election.onTimeoutNow(from, request);
     }
   }
 
   private static Optional<NodeId> impliedLeader(NodeId from, Message message) {
-    boolean leads =
+    boolean isFromLeader =
         message instanceof Message.AppendRequest || message instanceof Message.InstallRequest;
-    return leads ? Optional.of(from) : Optional.empty();
+    return isFromLeader ? Optional.of(from) : Optional.empty();
   }
 
   private void onAppendRequest(NodeId from, Message.AppendRequest request) {
     if (!tryAcceptLeader(from, request) || !fullDisk.accepts(request)) {
-      return; // a leader of this term sends it again
+      return; // the current leader will retry
     }
     long matchIndex = appendEntries.onRequest(from, request);
     if (matchIndex >= 0) {
       commitIndex.onLeaderCommit(request.commitIndex(), matchIndex);
     } else {
-      snapshots.onGap(from);
+      snapshots.onLogGap(from);
     }
   }
 
@@ -275,22 +273,22 @@ public final class RaftCore {
   public long nextDeadlineNanos() {
     long roleDeadline =
         server.role() == Role.LEADER ? replication.deadline() : election.electionDeadline();
-    return Math.min(roleDeadline, awaitingLeader.deadline());
+    return Math.min(roleDeadline, heldRequests.deadline());
   }
 
-  /** Index of the first entry in the log; one after the last index if the log is empty. */
+  /** Index of the first entry in the log; last index + 1 if the log is empty. */
   public long firstIndex() {
     return server.log().base().index() + 1;
   }
 
   /**
-   * Entries of the log, committed or not.
+   * Log entries, committed or not.
    *
-   * @param from not before {@link #firstIndex}
-   * @param maxBytes limit of their total size, but at least one entry is returned if there is one
+   * @param from at least {@link #firstIndex}
+   * @param maxBytes the total size limit; the first entry is returned even if it is larger
    */
   public List<Entry> entries(long from, int maxBytes) {
-    return from > server.log().lastIndex() ? List.of() : server.log().from(from, maxBytes);
+    return from > server.log().lastIndex() ? List.of() : server.log().entriesFrom(from, maxBytes);
   }
 
   /** The time of the last tick. */

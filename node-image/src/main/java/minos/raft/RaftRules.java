@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Raft's rules, one per method, each with its sentence from the paper. The protocol calls the
- * method where the rule applies. A flaw ({@code minos.raft.flaw}) is a subclass that breaks exactly
- * one rule, to prove that Minos detects it.
+ * Raft's rules, one per method, each quoting the paper. The protocol calls the method where the
+ * rule applies. A flaw ({@code minos.raft.flaw}) is a subclass that breaks exactly one rule, to
+ * prove that Minos detects it.
  *
- * <p>All methods are pure. This class holds the rules on terms, majorities and elections; the
- * interfaces hold the others.
+ * <p>All methods are pure. This interface holds the rules on terms, majorities and elections; its
+ * superinterfaces hold the others.
  */
 public interface RaftRules
     extends ReplicationRules, MembershipRules, ClientRules, SnapshotRules, StorageRules {
@@ -19,8 +19,8 @@ public interface RaftRules
   // Terms and quorums
 
   /**
-   * How many servers are a majority: "a majority of the servers in the full cluster" (§5.2), that
-   * is more than half, however few of them are reachable.
+   * The quorum size: "a majority of the servers in the full cluster" (§5.2), regardless of how many
+   * are reachable.
    *
    * @param reachable the number of servers that a leader has heard from recently, itself included;
    *     on a non-leader, all servers
@@ -33,7 +33,7 @@ public interface RaftRules
    * "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
    * follower" (§5.1).
    */
-  default boolean stepsDown(boolean response, long messageTerm, long currentTerm) {
+  default boolean stepsDown(boolean isResponse, long messageTerm, long currentTerm) {
     return messageTerm > currentTerm;
   }
 
@@ -52,8 +52,8 @@ public interface RaftRules
   }
 
   /**
-   * The term and the vote after a server enters a term; it forgets its vote only if the term is a
-   * new one: "Each server will vote for at most one candidate in a given term" (§5.2).
+   * The term and vote after a server enters a term; only a new term clears the vote: "Each server
+   * will vote for at most one candidate in a given term" (§5.2).
    */
   default TermAndVote ballotIn(long term, TermAndVote current) {
     return term == current.term() ? current : new TermAndVote(term, Optional.empty());
@@ -141,10 +141,10 @@ public interface RaftRules
    * deposed", by "having the leader exchange heartbeat messages with a majority of the cluster"
    * (§8). Checked before reads are served, and if no majority has answered for an election timeout.
    *
-   * @param confirming servers that have answered as followers since, the leader included
+   * @param ackCount how many servers acknowledged the leader, itself included
    */
-  default boolean isConfirmedLeader(int confirming, int quorum) {
-    return confirming >= quorum;
+  default boolean isConfirmedLeader(int ackCount, int quorum) {
+    return ackCount >= quorum;
   }
 
   /**
@@ -164,14 +164,14 @@ public interface RaftRules
   }
 
   /**
-   * Whether the election timeout elapsed only because this server itself was paused, with its
-   * process or machine. Then messages of the leader may still be waiting, and "without receiving
-   * AppendEntries RPC" (figure 2) is not certain yet.
+   * Whether the election timeout elapsed only because this server's process or machine was paused.
+   * The leader's messages may then still be queued, so "without receiving AppendEntries RPC"
+   * (figure 2) is not certain yet.
    *
-   * @param lateNanos by how much this server noticed the timeout too late
+   * @param overdueNanos how overdue the timeout was when noticed
    */
-  default boolean wasPaused(long lateNanos, long timeoutMinNanos) {
-    return lateNanos >= timeoutMinNanos / 2;
+  default boolean wasPaused(long overdueNanos, long timeoutMinNanos) {
+    return overdueNanos >= timeoutMinNanos / 2;
   }
 
   /**

@@ -5,8 +5,7 @@ import java.time.Duration;
 /**
  * The election timeout and the heartbeat interval.
  *
- * @param electionMin the shortest election timeout; each timeout is random between this value and
- *     twice this value (§5.2)
+ * @param electionMin the minimum election timeout T; each timeout is random in [T, 2T) (§5.2)
  * @param heartbeat the interval of a leader's heartbeats
  */
 public record RaftTimeouts(Duration electionMin, Duration heartbeat) {

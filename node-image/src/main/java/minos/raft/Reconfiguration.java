@@ -13,9 +13,9 @@ import java.util.function.LongFunction;
  * decide alone (§6). Each step is a log entry that must be committed before the next; a new leader
  * completes a half-finished change.
  *
- * <p>A leader also records the incarnation of each server: of the first members before any other
- * entry, and of new servers before they vote. So no server with a log accepts one that returns with
- * an empty disk.
+ * <p>A leader also records incarnations: for the initial members before any other entry, and for
+ * new servers before they vote. So every server with a log rejects a peer that returns with a wiped
+ * disk.
  */
 record Reconfiguration(
     ServerState server, RaftRules rules, LogReplication replication, LeadershipTransfer transfers) {
@@ -23,41 +23,43 @@ record Reconfiguration(
   private static final int SILENT_TIMEOUTS_MAX = 10;
 
   /**
-   * Handles an operator's request for a change; the answer comes when the change is complete or has
-   * failed. A request for the change in progress gets that change's answer.
+   * Handles an operator's change request, which is answered when the change completes or fails. A
+   * duplicate of the change in progress gets the same answer.
    */
   void propose(LeaderState leadership, long request, MembershipChange requested) {
     Optional<String> error = requested.whyInvalid(server.membership());
     if (error.isPresent()) {
       server.emit(new Effect.Decline(request, error.get()));
     } else if (!rules.mayChangeMembership(server.commitIndex(), leadership.firstIndex())) {
-      server.emit(
-          new Effect.Reject(request, Optional.empty())); // possible soon: the client retries
-    } else if (isRequestFor(leadership, requested)) {
-      leadership.change().orElseThrow().requests().add(request);
+      server.emit(new Effect.Reject(request, Optional.empty())); // temporary: the client retries
+    } else if (isDuplicate(leadership, requested)) {
+      leadership.pendingChange().orElseThrow().requests().add(request);
     } else if (rules.mayBeginChange(isInProgress(leadership))) {
       leadership
-          .change()
+          .pendingChange()
           .ifPresent(
-              old -> answer(old, superseded -> new Effect.Abandon(superseded, server.leader())));
+              old -> answerAll(old, superseded -> new Effect.Abandon(superseded, server.leader())));
       leadership.beginChange(new PendingMembershipChange(request, requested, server.membership()));
-    } else if (leadership.change().isPresent()) {
+    } else if (leadership.pendingChange().isPresent()) {
       server.emit(new Effect.Decline(request, "another membership change is in progress"));
     } else {
       server.emit(new Effect.Reject(request, Optional.empty()));
     }
   }
 
-  private static boolean isRequestFor(LeaderState leadership, MembershipChange requested) {
-    return leadership.change().filter(change -> change.wanted().equals(requested)).isPresent();
+  private static boolean isDuplicate(LeaderState leadership, MembershipChange requested) {
+    return leadership
+        .pendingChange()
+        .filter(change -> change.wanted().equals(requested))
+        .isPresent();
   }
 
-  private void answer(PendingMembershipChange change, LongFunction<Effect> answer) {
+  private void answerAll(PendingMembershipChange change, LongFunction<Effect> answer) {
     change.requests().forEach(request -> server.emit(answer.apply(request)));
   }
 
   private boolean isInProgress(LeaderState leadership) {
-    return leadership.change().isPresent()
+    return leadership.pendingChange().isPresent()
         || !server.isMembershipCommitted()
         || server.membership().isJoint();
   }
@@ -65,7 +67,7 @@ record Reconfiguration(
   /** Records the incarnations of the first members, before any other entry is appended. */
   void recordFirstMembers(LeaderState leadership) {
     if (server.log().lastIndex() == 0) {
-      withMissingIncarnations(leadership)
+      withNewIncarnations(leadership)
           .ifPresent(initialMembers -> append(leadership, initialMembers));
     }
   }
@@ -79,17 +81,17 @@ record Reconfiguration(
       append(leadership, withoutOutgoing(server.membership()));
       return;
     }
-    replication.stopReplicating(leadership, server.membership().all());
+    replication.dropNonMembers(leadership, server.membership().all());
     if (!server.membership().isVoter(server.self())) {
-      leadership.change().ifPresent(change -> finish(leadership, change));
+      leadership.pendingChange().ifPresent(change -> finish(leadership, change));
       stepDown(leadership);
       return;
     }
-    Optional<Membership> updated = withMissingIncarnations(leadership);
+    Optional<Membership> updated = withNewIncarnations(leadership);
     if (updated.isPresent()) {
       append(leadership, updated.get());
     } else {
-      leadership.change().ifPresent(change -> takeNextStep(leadership, change));
+      leadership.pendingChange().ifPresent(change -> takeNextStep(leadership, change));
     }
   }
 
@@ -105,12 +107,12 @@ record Reconfiguration(
 
   private void finish(LeaderState leadership, PendingMembershipChange change) {
     leadership.endChange();
-    answer(change, Effect.Confirm::new);
+    answerAll(change, Effect.Confirm::new);
   }
 
   private void takeNextStep(LeaderState leadership, PendingMembershipChange change) {
     Membership current = server.membership();
-    Membership goal = change.wanted().goal(current);
+    Membership goal = change.wanted().applyTo(current);
     if (goal.equals(current)) {
       finish(leadership, change);
       return;
@@ -147,9 +149,9 @@ record Reconfiguration(
       LeaderState leadership, PendingMembershipChange change, SortedSet<NodeId> joining) {
     boolean allCaughtUp = true;
     for (NodeId id : joining) {
-      LearnerCatchUp catchUp = catchUp(change, id);
-      catchUp.observe(
-          follower(leadership, id).matchIndex(), server.log().lastIndex(), server.nowNanos());
+      LearnerCatchUp catchUp = catchUpOf(change, id);
+      catchUp.onProgress(
+          progressOf(leadership, id).matchIndex(), server.log().lastIndex(), server.nowNanos());
       allCaughtUp &=
           rules.isCaughtUp(
               catchUp.rounds(), catchUp.lastRoundNanos(), server.minElectionTimeoutNanos());
@@ -158,12 +160,12 @@ record Reconfiguration(
   }
 
   /** The progress of a new server; recording starts with the first call. */
-  private LearnerCatchUp catchUp(PendingMembershipChange change, NodeId id) {
-    LearnerCatchUp fresh = new LearnerCatchUp(server.log().lastIndex(), server.nowNanos());
-    return change.catchingUp().computeIfAbsent(id, unknown -> fresh);
+  private LearnerCatchUp catchUpOf(PendingMembershipChange change, NodeId id) {
+    LearnerCatchUp initial = new LearnerCatchUp(server.log().lastIndex(), server.nowNanos());
+    return change.catchingUp().computeIfAbsent(id, key -> initial);
   }
 
-  private static FollowerProgress follower(LeaderState leadership, NodeId id) {
+  private static FollowerProgress progressOf(LeaderState leadership, NodeId id) {
     return leadership.progressOf(id).orElseThrow();
   }
 
@@ -174,12 +176,12 @@ record Reconfiguration(
   private void abortIfTooSlow(
       LeaderState leadership, PendingMembershipChange change, SortedSet<NodeId> joining) {
     for (NodeId id : joining) {
-      long silentNanos = server.nowNanos() - follower(leadership, id).lastHeardNanos();
+      long silentNanos = server.nowNanos() - progressOf(leadership, id).lastHeardNanos();
       if (silentNanos >= SILENT_TIMEOUTS_MAX * server.maxElectionTimeoutNanos()) {
         abort(leadership, change, id + " does not answer");
         return;
       }
-      if (catchUp(change, id).rounds() >= LearnerCatchUp.ROUNDS_MAX) {
+      if (catchUpOf(change, id).rounds() >= LearnerCatchUp.ROUNDS_MAX) {
         abort(leadership, change, id + " is too slow to catch up");
         return;
       }
@@ -193,14 +195,14 @@ record Reconfiguration(
     leadership.endChange();
     append(
         leadership, current.with(current.voters(), current.outgoing(), learners, new TreeMap<>()));
-    answer(change, request -> new Effect.Decline(request, why));
+    answerAll(change, request -> new Effect.Decline(request, why));
   }
 
   /**
-   * Returns the membership with newly learned incarnations; empty if there are none to add, or if a
-   * required one is still unknown.
+   * Returns the membership with newly learned incarnations; empty if none is new, or if a required
+   * incarnation is still unknown.
    */
-  private Optional<Membership> withMissingIncarnations(LeaderState leadership) {
+  private Optional<Membership> withNewIncarnations(LeaderState leadership) {
     Membership current = server.membership();
     if (current.hasAllIncarnations()) {
       return Optional.empty();
@@ -217,14 +219,14 @@ record Reconfiguration(
       }
     }
     Membership updated = current.withIncarnations(observedIncarnations);
-    boolean due = allKnown || (leadership.change().isPresent() && learnersKnown);
-    return due && !updated.equals(current) ? Optional.of(updated) : Optional.empty();
+    boolean shouldRecord = allKnown || (leadership.pendingChange().isPresent() && learnersKnown);
+    return shouldRecord && !updated.equals(current) ? Optional.of(updated) : Optional.empty();
   }
 
   private long observedIncarnation(LeaderState leadership, NodeId id) {
     return id.equals(server.self())
         ? server.config().incarnation()
-        : follower(leadership, id).incarnation();
+        : progressOf(leadership, id).incarnation();
   }
 
   private void append(LeaderState leadership, Membership next) {

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Term, vote, log and snapshot that a server finds on its disk when it starts.
+ * Term, vote, log and snapshot that a server reads from its disk at startup.
  *
- * @param snapshot the newest complete one; the state machine starts from it
- * @param log contiguous; begins at index 1, or where the snapshot has replaced earlier entries
- * @param damagedIn term in which the log was last found damaged, with the loss of entries that this
- *     server may have acknowledged; 0 if never. The current term is later
+ * @param snapshot the newest complete snapshot; the state machine starts from it
+ * @param log contiguous; begins at index 1, or later if the snapshot covers the earlier entries
+ * @param damagedIn the last term in which log damage was found that may have lost acknowledged
+ *     entries; 0 if never. Precedes the current term
  */
 public record RecoveredState(
     TermAndVote ballot, Optional<SnapshotMetadata> snapshot, List<Entry> log, long damagedIn) {
@@ -21,8 +21,8 @@ public record RecoveredState(
   }
 
   /** A copy with a snapshot, and with the part of the log that follows it. */
-  public RecoveredState with(Optional<SnapshotMetadata> newest, List<Entry> rest) {
-    return new RecoveredState(ballot, newest, rest, damagedIn);
+  public RecoveredState with(Optional<SnapshotMetadata> newSnapshot, List<Entry> logSuffix) {
+    return new RecoveredState(ballot, newSnapshot, logSuffix, damagedIn);
   }
 
   /** Whether there is neither a log nor a snapshot. */
@@ -35,11 +35,12 @@ public record RecoveredState(
    * The log must be removed then.
    */
   public boolean isLogSuperseded() {
-    return snapshot.isPresent() && !log.isEmpty() && !continues(snapshot.get().last());
+    return snapshot.isPresent() && !log.isEmpty() && !logConnectsTo(snapshot.get().last());
   }
 
-  private boolean continues(EntryId last) {
-    long at = last.index() - log.getFirst().index();
-    return at == -1 || (at >= 0 && at < log.size() && log.get((int) at).id().equals(last));
+  private boolean logConnectsTo(EntryId last) {
+    long position = last.index() - log.getFirst().index();
+    return position == -1
+        || (position >= 0 && position < log.size() && log.get((int) position).id().equals(last));
   }
 }

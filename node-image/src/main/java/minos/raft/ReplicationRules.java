@@ -32,8 +32,8 @@ public interface ReplicationRules {
    * "matchIndex[]: index of highest log entry known to be replicated on server (initialized to 0,
    * increases monotonically)" (figure 2).
    */
-  default long matchAfter(long match, long acknowledged) {
-    return Math.max(match, acknowledged);
+  default long matchAfter(long matchIndex, long ackedIndex) {
+    return Math.max(matchIndex, ackedIndex);
   }
 
   /**
@@ -41,8 +41,8 @@ public interface ReplicationRules {
    * nextIndex and retries" (§5.3), but never below matchIndex, since the rejection may be an old
    * one.
    */
-  default long mayAgreeUpTo(long match, long hint) {
-    return Math.max(match, hint);
+  default long mayAgreeUpTo(long matchIndex, long hint) {
+    return Math.max(matchIndex, hint);
   }
 
   /**
@@ -57,11 +57,11 @@ public interface ReplicationRules {
    * "If the follower does not find an entry in its log with the same index and term, then it
    * refuses the new entries" (§5.3).
    *
-   * @param ownTerm the term of the follower's entry at the index of {@code previous}
+   * @param localTerm the term of the follower's entry at the index of {@code previous}
    * @param lastTerm the term of the follower's last entry, whatever its index
    */
-  default boolean isConsistent(EntryId previous, long ownTerm, long lastTerm) {
-    return previous.term() == ownTerm;
+  default boolean isConsistent(EntryId previous, long localTerm, long lastTerm) {
+    return previous.term() == localTerm;
   }
 
   /**
@@ -96,27 +96,27 @@ public interface ReplicationRules {
   // Commitment
 
   /**
-   * The index up to which a follower counts as having the log: "matchIndex[]: index of highest log
+   * The last index that counts as replicated on a follower: "matchIndex[]: index of highest log
    * entry known to be replicated on server" (figure 2).
    *
-   * @param acknowledged last index that the follower acknowledged
-   * @param sent last index that the leader sent
+   * @param ackedIndex last index that the follower acknowledged
+   * @param sentIndex last index that the leader sent
    */
-  default long replicatedUpTo(long acknowledged, long sent) {
-    return acknowledged;
+  default long replicatedUpTo(long ackedIndex, long sentIndex) {
+    return ackedIndex;
   }
 
   /**
-   * The index up to which the leader counts itself as having the log: the last index that is
-   * durable on its own disk. It writes "in parallel with replicating to the followers" and may
-   * "commit an entry before it has been written to its own disk, if a majority of followers have
-   * written it to their disks" (dissertation §10.2.1).
+   * The leader's own matchIndex: the last index that is durable on its disk. The leader writes "in
+   * parallel with replicating to the followers" and may "commit an entry before it has been written
+   * to its own disk, if a majority of followers have written it to their disks" (dissertation
+   * §10.2.1).
    */
   default long ownMatch(long durableIndex, long lastIndex) {
     return durableIndex;
   }
 
-  /** How often a leader counts in its own majority: once, as one "of the servers" (§5.3). */
+  /** The leader's weight in a majority: 1, since it is one "of the servers" (§5.3). */
   default int timesLeaderCounts() {
     return 1;
   }

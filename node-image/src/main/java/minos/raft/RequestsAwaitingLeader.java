@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * Holds client requests while this server waits for a new leader or for the leader's answer. Until
- * a leader is known they are held, within limits and for at most an election timeout, so that an
- * election does not cause a storm of retries. Then the client is sent to the leader, or, for a read
- * that any server may answer, this server asks the leader for a read index (dissertation §6.4).
+ * Holds client requests while this server waits for a new leader or for the leader's reply, so that
+ * an election causes no retry storm. Held requests are limited in number and size, and wait at most
+ * an election timeout. Once a leader is known, the client is redirected to it; for a follower read,
+ * this server asks the leader for a read index instead (dissertation §6.4).
  */
 final class RequestsAwaitingLeader {
   /** The maximum number of held requests; further ones are rejected at once. */
@@ -23,11 +23,11 @@ final class RequestsAwaitingLeader {
    * A held request.
    *
    * @param command the command to propose; empty for a read
-   * @param anywhere whether this server may answer the read itself
+   * @param followerRead whether this server may answer the read itself
    * @param deadlineNanos the time at which the request is rejected
    */
   private record HeldRequest(
-      long request, Optional<Payload> command, boolean anywhere, long deadlineNanos) {
+      long request, Optional<Payload> command, boolean followerRead, long deadlineNanos) {
     long bytes() {
       return command.map(payload -> (long) payload.size()).orElse(0L);
     }
@@ -47,15 +47,15 @@ final class RequestsAwaitingLeader {
   private long resendAtNanos;
 
   /**
-   * The last id of a read index request. Starts at a random number, so that a late answer to a
-   * request from before a restart matches none.
+   * The id of the last ReadIndex request. Starts at a random number, so that a late reply from
+   * before a restart matches no request.
    */
-  private long lastId;
+  private long lastQueryId;
 
   RequestsAwaitingLeader(ServerState server) {
     this.server = server;
     this.rules = server.rules();
-    this.lastId =
+    this.lastQueryId =
         new SplittableRandom(server.config().seed() * 31 + server.nowNanos()).nextLong() >>> 2;
   }
 
@@ -63,8 +63,8 @@ final class RequestsAwaitingLeader {
     holdOrReject(new HeldRequest(request, Optional.of(command), false, newDeadline()));
   }
 
-  void read(long request, boolean anywhere) {
-    holdOrReject(new HeldRequest(request, Optional.empty(), anywhere, newDeadline()));
+  void read(long request, boolean followerRead) {
+    holdOrReject(new HeldRequest(request, Optional.empty(), followerRead, newDeadline()));
   }
 
   private long newDeadline() {
@@ -73,7 +73,7 @@ final class RequestsAwaitingLeader {
 
   private void holdOrReject(HeldRequest request) {
     if (followsLeader()) {
-      if (request.anywhere()) {
+      if (request.followerRead()) {
         queuedReads.addLast(request);
       } else {
         reject(request);
@@ -103,11 +103,11 @@ final class RequestsAwaitingLeader {
   }
 
   /**
-   * Continues with all requests that no longer have to wait.
+   * Resumes all requests that no longer have to wait.
    *
    * @param isTransferring whether this server leads, but is transferring its leadership
    */
-  void resumeAll(LogReplication replication, boolean isTransferring) {
+  void resumeReady(LogReplication replication, boolean isTransferring) {
     List<HeldRequest> ready = new ArrayList<>();
     if (pendingQuery.isPresent()
         && !server.leader().equals(Optional.of(pendingQuery.get().leader()))) {
@@ -147,12 +147,13 @@ final class RequestsAwaitingLeader {
   private void requestReadIndex() {
     pendingQuery =
         Optional.of(
-            new ReadIndexQuery(server.leader().orElseThrow(), ++lastId, List.copyOf(queuedReads)));
+            new ReadIndexQuery(
+                server.leader().orElseThrow(), ++lastQueryId, List.copyOf(queuedReads)));
     queuedReads.clear();
-    send();
+    sendQuery();
   }
 
-  private void send() {
+  private void sendQuery() {
     resendAtNanos = server.nowNanos() + server.config().timeouts().heartbeat().toNanos();
     pendingQuery.ifPresent(query ->
         server.emit(
@@ -188,13 +189,13 @@ final class RequestsAwaitingLeader {
           pendingQuery = Optional.empty();
         });
     if (pendingQuery.isPresent() && resendAtNanos <= server.nowNanos()) {
-      send();
+      sendQuery();
     }
   }
 
   /** The time at which {@link #onTick} must be called next. */
   long deadline() {
-    long first = held.isEmpty() ? NEVER : held.getFirst().deadlineNanos();
-    return pendingQuery.isPresent() ? Math.min(first, resendAtNanos) : first;
+    long firstExpiry = held.isEmpty() ? NEVER : held.getFirst().deadlineNanos();
+    return pendingQuery.isPresent() ? Math.min(firstExpiry, resendAtNanos) : firstExpiry;
   }
 }

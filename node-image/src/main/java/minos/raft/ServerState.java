@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * change it. Each change emits its effects.
  *
  * <p>The file is long because almost every change involves several fields (term, log, commit index,
- * membership); split in two, their invariants would have no place.
+ * membership); a split would scatter their invariants.
  */
 final class ServerState {
   private final RaftConfig config;
@@ -23,7 +23,7 @@ final class ServerState {
   /** Entries of the log that are not written yet. */
   private final List<Entry> unwrittenEntries = new ArrayList<>();
 
-  private final long damagedIn;
+  private final long damagedInTerm;
   private final MembershipHistory memberships;
   private Membership membership;
   private Quorum quorum;
@@ -37,40 +37,40 @@ final class ServerState {
   private Optional<SnapshotMetadata> snapshot;
   private long nowNanos;
   private DiskSpace space = DiskSpace.ENOUGH;
-  private Consumer<? super Effect> effects = effect -> {};
+  private Consumer<? super Effect> effectSink = effect -> {};
 
-  ServerState(RaftConfig config, RecoveredState durable, RaftRules rules, long nowNanos) {
+  ServerState(RaftConfig config, RecoveredState recovered, RaftRules rules, long nowNanos) {
     this.config = config;
     this.rules = rules;
-    this.snapshot = durable.snapshot();
-    EntryId included = snapshot.map(SnapshotMetadata::last).orElse(EntryId.NONE);
-    this.log = new Log(snapshot.map(SnapshotMetadata::last), durable.log());
-    Membership first = snapshot.map(SnapshotMetadata::membership).orElse(config.initial());
-    this.memberships = new MembershipHistory(included.index(), first, rules);
-    durable.log().stream()
-        .filter(entry -> entry.index() > included.index())
+    this.snapshot = recovered.snapshot();
+    EntryId lastIncluded = snapshot.map(SnapshotMetadata::last).orElse(EntryId.NONE);
+    this.log = new Log(snapshot.map(SnapshotMetadata::last), recovered.log());
+    Membership baseMembership = snapshot.map(SnapshotMetadata::membership).orElse(config.initial());
+    this.memberships = new MembershipHistory(lastIncluded.index(), baseMembership, rules);
+    recovered.log().stream()
+        .filter(entry -> entry.index() > lastIncluded.index())
         .forEach(memberships::append);
-    this.membership = memberships.current(included.index());
+    this.membership = memberships.current(lastIncluded.index());
     this.quorum = quorumOf(membership);
     this.writes = new UnsyncedWrites(log.lastIndex(), rules);
-    this.commitIndex = included.index();
-    this.lastApplied = rules.lastAppliedAtStart(included.index(), log.base().index());
-    this.ballot = rules.ballotAfterRestart(durable.ballot(), log.last().term());
-    this.damagedIn = durable.damagedIn();
+    this.commitIndex = lastIncluded.index();
+    this.lastApplied = rules.lastAppliedAtStart(lastIncluded.index(), log.base().index());
+    this.ballot = rules.ballotAfterRestart(recovered.ballot(), log.last().term());
+    this.damagedInTerm = recovered.damagedIn();
     this.nowNanos = nowNanos;
     long lastTerm = log.last().term();
     Assertion.atMost(lastTerm, term(), "an entry must not have a newer term than the server");
   }
 
-  void emitTo(Consumer<? super Effect> consumer) {
-    effects = consumer;
+  void setEffectSink(Consumer<? super Effect> consumer) {
+    effectSink = consumer;
   }
 
-  void setSpace(DiskSpace newSpace) {
+  void setDiskSpace(DiskSpace newSpace) {
     space = newSpace;
   }
 
-  DiskSpace space() {
+  DiskSpace diskSpace() {
     return space;
   }
 
@@ -80,7 +80,7 @@ final class ServerState {
   }
 
   void emit(Effect effect) {
-    effects.accept(effect);
+    effectSink.accept(effect);
   }
 
   void advanceTimeTo(long nanos) {
@@ -129,9 +129,9 @@ final class ServerState {
     Optional<LeaderState> ended = leaderState;
     leaderState = Optional.empty();
     ended.ifPresent(old -> {
-      old.reads().rejectAll(reader -> emit(LinearizableReads.refusal(this, reader)));
-      old.proposals().giveUpAll(request -> emit(outcomeOnStepDown(request)));
-      old.change()
+      old.reads().rejectAll(reader -> emit(LinearizableReads.rejection(this, reader)));
+      old.proposals().abandonAll(request -> emit(outcomeOnStepDown(request)));
+      old.pendingChange()
           .ifPresent(change ->
               change.requests().forEach(request -> emit(new Effect.Abandon(request, leader))));
     });
@@ -150,7 +150,7 @@ final class ServerState {
    * StorageRules#mayVoteWith}.
    */
   boolean mayVote() {
-    return rules.mayVoteWith(log.last(), damagedIn);
+    return rules.mayVoteWith(log.last(), damagedInTerm);
   }
 
   void vote(NodeId candidate) {
@@ -201,7 +201,7 @@ final class ServerState {
     useLatestMembership();
   }
 
-  /** Records that a snapshot up to {@code mark} is durable. */
+  /** Records that this snapshot is durable. */
   void onSnapshotDurable(SnapshotMetadata metadata) {
     Assertion.atMost(metadata.index(), lastApplied, "a snapshot must contain only applied entries");
     Assertion.above(
@@ -220,11 +220,11 @@ final class ServerState {
   }
 
   /** Replaces log and state by a leader's snapshot. */
-  void installSnapshot(SnapshotMetadata metadata, boolean keepsRest) {
+  void installSnapshot(SnapshotMetadata metadata, boolean keepsSuffix) {
     Assertion.that(role != Role.LEADER, "a leader must not overwrite its log (§5.3)");
     Assertion.above(metadata.index(), commitIndex, "a committed entry must not be removed");
     writeAppended();
-    log.replaceBy(metadata.last(), keepsRest);
+    log.replaceBy(metadata.last(), keepsSuffix);
     if (log.lastIndex() > metadata.index()) {
       emit(new Effect.Compact(metadata.last()));
     } else {
@@ -249,14 +249,14 @@ final class ServerState {
     long end = rules.appliesUpTo(commitIndex, log.lastIndex());
     while (lastApplied < end) {
       lastApplied++;
-      apply(log.at(lastApplied));
+      apply(log.entryAt(lastApplied));
     }
   }
 
   private void apply(Entry entry) {
     OptionalLong request =
         leaderState
-            .map(t -> t.proposals().removeRequestFor(entry.id()))
+            .map(state -> state.proposals().removeRequestFor(entry.id()))
             .orElse(OptionalLong.empty());
     appliedBytes += Log.entryBytes(entry);
     emit(new Effect.Apply(entry, request));
@@ -274,8 +274,8 @@ final class ServerState {
     }
   }
 
-  private Quorum quorumOf(Membership of) {
-    return new Quorum(of, rules, self(), this::isReachable);
+  private Quorum quorumOf(Membership members) {
+    return new Quorum(members, rules, self(), this::isReachable);
   }
 
   /** "Log entries are replicated to all servers in both configurations" (§6). */
@@ -296,12 +296,12 @@ final class ServerState {
     return memberships.lastIndex() <= commitIndex;
   }
 
-  /** Returns the rule by which a majority of this membership decides. */
+  /** The quorum rule of the current membership. */
   Quorum quorum() {
     return quorum;
   }
 
-  /** Whether the membership names this incarnation of a server, or names the server without one. */
+  /** Whether the membership records this incarnation for the server, or no incarnation at all. */
   boolean isKnownIncarnation(NodeId id, long incarnation) {
     return rules.isSameServer(membership.incarnationOf(id), incarnation);
   }
@@ -320,7 +320,7 @@ final class ServerState {
     return rules;
   }
 
-  /** Whether this leader has heard from a server recently; always true on other servers. */
+  /** Whether this leader has heard from a server recently; always true on non-leaders. */
   boolean isReachable(NodeId id) {
     return leaderState
         .flatMap(leadership -> leadership.progressOf(id))

@@ -35,18 +35,18 @@ public interface SnapshotRules {
    * The last index that is removed from the log when a snapshot is durable: "the entire log up to
    * that point is discarded" (§7), and nothing after it.
    *
-   * @param covered last index that may be removed: that of the snapshot, or an earlier one if some
-   *     entries are kept for slow followers
+   * @param coveredIndex the last removable index: the snapshot's index, or less if entries are kept
+   *     for slow followers
    */
-  default long removesLogUpTo(long covered, long lastApplied) {
-    return covered;
+  default long removesLogUpTo(long coveredIndex, long lastApplied) {
+    return coveredIndex;
   }
 
   /**
    * The last applied index after a restart: the last index of the snapshot, which "replaces all log
    * entries" up to there (§7), since "lastApplied increases monotonically" (figure 2).
    *
-   * @param base the last entry that the log no longer has, at or before the snapshot's last
+   * @param base the last compacted index; at most {@code snapshotIndex}
    */
   default long lastAppliedAtStart(long snapshotIndex, long base) {
     return snapshotIndex;
@@ -72,7 +72,7 @@ public interface SnapshotRules {
    * Whether a follower stores a chunk. "Write data into snapshot file at given offset" (figure 13):
    * each chunk once, in order, and undamaged.
    *
-   * @param expected offset of the chunk that the follower lacks
+   * @param expected the next offset that the follower needs
    */
   default boolean isNextChunk(long offset, long expected, boolean intact) {
     return offset == expected && intact;
@@ -82,10 +82,10 @@ public interface SnapshotRules {
    * The membership after a snapshot was installed: a server resets its state "using snapshot
    * contents (and load snapshot's cluster configuration)" (figure 13).
    *
-   * @param known the membership before
+   * @param previous the membership before
    */
-  default Membership membershipInstalled(Membership ofSnapshot, Membership known) {
-    return ofSnapshot;
+  default Membership membershipInstalled(Membership fromSnapshot, Membership previous) {
+    return fromSnapshot;
   }
 
   /**

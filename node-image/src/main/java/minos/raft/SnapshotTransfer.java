@@ -3,8 +3,8 @@ package minos.raft;
 import java.util.Optional;
 
 /**
- * Sends snapshots to followers that lag behind, and receives them (§7, figure 13). A snapshot goes
- * in chunks; the follower requests the next one.
+ * Sends snapshots to lagging followers, and receives them (§7, figure 13). A snapshot is sent in
+ * chunks, which the follower requests in turn.
  */
 final class SnapshotTransfer {
   private final ServerState server;
@@ -12,28 +12,28 @@ final class SnapshotTransfer {
   private final LogCompaction compaction;
 
   /**
-   * How long to wait before a chunk counts as lost. Disks need some time to store it, and sending
-   * it too early again would only slow them down.
+   * How long to wait before a chunk counts as lost. Storing a chunk takes time, and an early resend
+   * would only slow the disk down.
    */
   private final long ackTimeoutNanos;
 
   private Optional<IncomingSnapshot> incoming = Optional.empty();
 
-  SnapshotTransfer(ServerState server, LogCompaction compacting) {
+  SnapshotTransfer(ServerState server, LogCompaction compaction) {
     this.server = server;
     this.rules = server.rules();
-    this.compaction = compacting;
+    this.compaction = compaction;
     this.ackTimeoutNanos = 2 * server.config().timeouts().heartbeat().toNanos();
   }
 
   // The leader
 
-  /** Sends chunks to the followers that need entries which the log no longer has. */
+  /** Sends chunks to the followers that need compacted entries. */
   void sendChunks(LeaderState leadership) {
     leadership
         .followers()
         .forEach((peer, progress) -> {
-          if (server.snapshot().isPresent() && isBehind(progress)) {
+          if (server.snapshot().isPresent() && needsSnapshot(progress)) {
             sendChunk(leadership, peer, server.snapshot().get());
           } else {
             leadership.outgoingSnapshots().remove(peer);
@@ -41,14 +41,14 @@ final class SnapshotTransfer {
         });
   }
 
-  private boolean isBehind(FollowerProgress progress) {
+  private boolean needsSnapshot(FollowerProgress progress) {
     Log log = server.log();
     return rules.needsSnapshot(progress.nextIndex(), log.base().index(), log.lastIndex());
   }
 
   /**
-   * Sends the next chunk if it is due. A follower that does not answer gets none: it would have to
-   * read them all when it returns.
+   * Sends the next chunk if it is due. Skips an unreachable follower, which would have to read the
+   * whole backlog when it returns.
    */
   private void sendChunk(LeaderState leadership, NodeId peer, SnapshotMetadata metadata) {
     long now = server.nowNanos();
@@ -66,7 +66,7 @@ final class SnapshotTransfer {
               metadata,
               outgoing.offset(),
               server.config().compaction().chunkBytes(),
-              leadership.reads().round()));
+              leadership.reads().newestRound()));
     }
   }
 
@@ -78,10 +78,11 @@ final class SnapshotTransfer {
         .progressOf(follower)
         .orElseThrow()
         .onReply(
-            server.nowNanos(), rules.roundConfirmed(reply.round(), leadership.reads().round()));
+            server.nowNanos(),
+            rules.roundConfirmed(reply.round(), leadership.reads().newestRound()));
     OutgoingSnapshot outgoing = leadership.outgoingSnapshots().get(follower);
     if (outgoing != null && outgoing.metadata().last().equals(reply.snapshot())) {
-      outgoing.chunkRequested(reply.nextOffset(), server.nowNanos(), ackTimeoutNanos, rules);
+      outgoing.onChunkRequest(reply.nextOffset(), server.nowNanos(), ackTimeoutNanos, rules);
     }
   }
 
@@ -90,7 +91,7 @@ final class SnapshotTransfer {
   /** Receives a chunk of a snapshot from the current leader. */
   void onRequest(NodeId leader, Message.InstallRequest request) {
     EntryId last = request.mark().last();
-    if (last.index() <= server.commitIndex() || server.log().holds(last)) {
+    if (last.index() <= server.commitIndex() || server.log().contains(last)) {
       server.commitUpTo(Math.max(server.commitIndex(), last.index()));
       acknowledge(leader, last.index(), request.round());
       return;
@@ -112,13 +113,13 @@ final class SnapshotTransfer {
    * Called when a heartbeat shows that entries are missing between this log and the leader's.
    * Requests the next chunk again, since it may have been lost.
    */
-  void onGap(NodeId leader) {
+  void onLogGap(NodeId leader) {
     incoming
         .filter(transfer -> !transfer.isStoring())
         .ifPresent(transfer -> requestNextChunk(leader, transfer, 0));
   }
 
-  void onStored(EntryId snapshot, long nextOffset) {
+  void onChunkStored(EntryId snapshot, long nextOffset) {
     incoming
         .filter(transfer -> transfer.endsAt(snapshot) && transfer.isStoring())
         .ifPresent(transfer -> {
@@ -128,10 +129,10 @@ final class SnapshotTransfer {
   }
 
   /**
-   * Called when chunks could not be stored. Starts again from offset 0 when the leader sends the
-   * next one.
+   * Called when chunks could not be stored. The transfer restarts at offset 0 after the leader's
+   * next chunk.
    */
-  void onLost(EntryId snapshot) {
+  void onChunksLost(EntryId snapshot) {
     incoming
         .filter(transfer -> transfer.endsAt(snapshot) && transfer.isStoring())
         .ifPresent(transfer -> transfer.onStored(0));
@@ -147,14 +148,14 @@ final class SnapshotTransfer {
     }
     incoming = Optional.empty();
     boolean hasLastEntry =
-        metadata.index() <= server.commitIndex() || server.log().holds(metadata.last());
-    boolean retains = rules.retainsRest(hasLastEntry);
+        metadata.index() <= server.commitIndex() || server.log().contains(metadata.last());
+    boolean keepsSuffix = rules.retainsRest(hasLastEntry);
     if (hasLastEntry) {
       server.commitUpTo(Math.max(server.commitIndex(), metadata.index()));
       compaction.onReceived(metadata, bytes);
     } else {
-      server.installSnapshot(metadata, retains);
-      compaction.onReplaced(bytes);
+      server.installSnapshot(metadata, keepsSuffix);
+      compaction.onInstalled(bytes);
     }
     leaderToAnswer().ifPresent(leader -> acknowledge(leader, metadata.index(), 0));
   }
@@ -165,19 +166,20 @@ final class SnapshotTransfer {
 
   private void requestNextChunk(NodeId leader, IncomingSnapshot current, long round) {
     Message reply =
-        new Message.InstallReply(server.term(), current.snapshot(), current.nextOffset(), round);
+        new Message.InstallReply(
+            server.term(), current.lastIncluded(), current.nextOffset(), round);
     server.emit(new Effect.Send(leader, reply, 0));
   }
 
   /**
-   * Acknowledges that the logs agree up to this index, once all of it is durable in the log or in a
-   * snapshot.
+   * Acknowledges that the logs match up to this index, once those entries are durable in the log or
+   * a snapshot.
    */
   private void acknowledge(NodeId leader, long index, long round) {
     UnsyncedWrites writes = server.writes();
-    long logWrite = index <= server.snapshotIndex() ? 0 : writes.pendingForLog(index);
+    long logWrite = index <= server.snapshotIndex() ? 0 : writes.pendingLogWrite(index);
     long afterWrite =
-        rules.acknowledgementLeavesAfter(Math.max(writes.pendingForBallot(), logWrite));
+        rules.acknowledgementLeavesAfter(Math.max(writes.pendingVoteWrite(), logWrite));
     Message reply = new Message.AppendReply(server.term(), true, index, round);
     server.emit(new Effect.Send(leader, reply, afterWrite));
   }

@@ -23,10 +23,10 @@ public interface StorageRules {
    * later leader was elected without this server's vote; so by leader completeness its log holds
    * every entry that was committed with this server's acknowledgement.
    *
-   * @param damagedIn term in which the damage was found; 0 if never
+   * @param damagedInTerm term in which the damage was found; 0 if never
    */
-  default boolean mayVoteWith(EntryId last, long damagedIn) {
-    return damagedIn == 0 || last.term() > damagedIn;
+  default boolean mayVoteWith(EntryId last, long damagedInTerm) {
+    return damagedInTerm == 0 || last.term() > damagedInTerm;
   }
 
   /** Whether writes are followed by an fsync. Without it they are not on stable storage. */
@@ -35,8 +35,8 @@ public interface StorageRules {
   }
 
   /**
-   * Whether a new file is followed by an fsync of its directory. Without it the file may be gone
-   * after a power failure.
+   * Whether the directory is fsynced after a file is created. Otherwise the file may be gone after
+   * a power failure.
    */
   default boolean fsyncsDirectories() {
     return true;
@@ -64,14 +64,14 @@ public interface StorageRules {
   }
 
   /**
-   * Whether a server treats a damaged record as the end of its log. An unfinished write may be
-   * removed, since it was never acknowledged; anything else may have been (Alagappan et al., FAST
+   * Whether a server treats a damaged record as the end of its log. Only a torn write may be
+   * removed, since it was never acknowledged; other records may have been (Alagappan et al., FAST
    * 2018).
    *
-   * @param promised whether the record may have been acknowledged
+   * @param maybeAcked whether the record may have been acknowledged
    */
-  default boolean endsBeforeBadRecord(boolean promised) {
-    return !promised;
+  default boolean endsBeforeBadRecord(boolean maybeAcked) {
+    return !maybeAcked;
   }
 
   /** Whether the rest of a torn write is removed before the next write. */
@@ -92,16 +92,16 @@ public interface StorageRules {
    * "delete the existing entry and all that follow it" (figure 2). The new entries count only once
    * they are on stable storage themselves.
    *
-   * @param written the last index that counted before
+   * @param writtenIndex the last index that counted before
    * @param from the index of the first replaced entry
    */
-  default long writtenAfterReplacing(long written, long from) {
-    return Math.min(written, from - 1);
+  default long writtenAfterReplacing(long writtenIndex, long from) {
+    return Math.min(writtenIndex, from - 1);
   }
 
   /**
-   * Whether a snapshot is followed by an fsync before it replaces the last one. Otherwise a power
-   * failure may leave neither, and the log up to there is gone, too.
+   * Whether a new snapshot is fsynced before it replaces the old one. Otherwise a power failure may
+   * lose both, and the compacted log is gone, too.
    */
   default boolean fsyncsSnapshots() {
     return true;

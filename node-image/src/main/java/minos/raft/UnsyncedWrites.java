@@ -11,8 +11,8 @@ import java.util.OptionalLong;
  * acknowledgements and the leader's own matchIndex count only after their write is durable.
  */
 final class UnsyncedWrites {
-  /** A pending write, and the last index of the current log that it holds. */
-  private record PendingAppend(long write, long lastIndex) {}
+  /** A pending write, and the index of its last entry still in the log. */
+  private record PendingAppend(long writeNumber, long lastIndex) {}
 
   private final StorageRules rules;
   private final Deque<PendingAppend> pendingAppends = new ArrayDeque<>();
@@ -41,24 +41,25 @@ final class UnsyncedWrites {
    *
    * @param truncateFrom first index to remove, if any
    */
-  Effect.Write issueLogWrite(OptionalLong truncateFrom, List<Entry> append) {
-    Assertion.that(!append.isEmpty(), "a write to the log must contain entries");
+  Effect.Write issueLogWrite(OptionalLong truncateFrom, List<Entry> entries) {
+    Assertion.that(!entries.isEmpty(), "a write to the log must contain entries");
     lastIssuedWrite++;
-    truncateFrom.ifPresent(this::forgetFrom);
-    pendingAppends.addLast(new PendingAppend(lastIssuedWrite, append.getLast().index()));
-    return new Effect.Write(lastIssuedWrite, Optional.empty(), truncateFrom, append);
+    truncateFrom.ifPresent(this::invalidateFrom);
+    pendingAppends.addLast(new PendingAppend(lastIssuedWrite, entries.getLast().index()));
+    return new Effect.Write(lastIssuedWrite, Optional.empty(), truncateFrom, entries);
   }
 
   /**
    * Stops counting entries from this index on as durable or pending, because they were replaced.
    */
-  private void forgetFrom(long index) {
+  private void invalidateFrom(long index) {
     durableIndex = rules.writtenAfterReplacing(durableIndex, index);
     int count = pendingAppends.size();
     for (int i = 0; i < count; i++) {
       PendingAppend next = pendingAppends.removeFirst();
       pendingAppends.addLast(
-          new PendingAppend(next.write(), rules.writtenAfterReplacing(next.lastIndex(), index)));
+          new PendingAppend(
+              next.writeNumber(), rules.writtenAfterReplacing(next.lastIndex(), index)));
     }
   }
 
@@ -74,10 +75,12 @@ final class UnsyncedWrites {
    * Records that all writes up to this number are durable; has no effect if the number is smaller
    * than before.
    */
-  void onPersisted(long write) {
-    Assertion.atMost(write, lastIssuedWrite, "the disk reported a write that was never requested");
-    lastDurableWrite = Math.max(lastDurableWrite, write);
-    while (!pendingAppends.isEmpty() && pendingAppends.getFirst().write() <= lastDurableWrite) {
+  void onPersisted(long writeNumber) {
+    Assertion.atMost(
+        writeNumber, lastIssuedWrite, "the disk reported a write that was never requested");
+    lastDurableWrite = Math.max(lastDurableWrite, writeNumber);
+    while (!pendingAppends.isEmpty()
+        && pendingAppends.getFirst().writeNumber() <= lastDurableWrite) {
       durableIndex = Math.max(durableIndex, pendingAppends.removeFirst().lastIndex());
     }
   }
@@ -88,18 +91,18 @@ final class UnsyncedWrites {
   }
 
   /** The write that contains the current term and vote; 0 if they are durable. */
-  long pendingForBallot() {
+  long pendingVoteWrite() {
     return ballotWrite > lastDurableWrite ? ballotWrite : 0;
   }
 
-  /** The write that contains the log up to this index; 0 if it is durable. */
-  long pendingForLog(long index) {
+  /** The write that makes this index durable; 0 if it is durable already. */
+  long pendingLogWrite(long index) {
     if (index <= durableIndex) {
       return 0;
     }
     for (PendingAppend appended : pendingAppends) {
       if (appended.lastIndex() >= index) {
-        return appended.write();
+        return appended.writeNumber();
       }
     }
     throw new InvariantViolationException("no pending write contains log index " + index);

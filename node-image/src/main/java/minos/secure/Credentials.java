@@ -12,20 +12,20 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
 /**
- * How a process proves its identity, and what it requires of others.
+ * How a process authenticates itself and others.
  *
- * @param tls for all connections, if present
+ * @param tls if present, secures all connections
  * @param token shared secret that clients send; empty for none. Servers send it, too, unless their
  *     certificates identify them
  */
 public record Credentials(Optional<MutualTls> tls, String token) {
   private static final int MAX_TOKEN_BYTES = 128;
 
-  /** Credentials that prove nothing and accept every other process. */
+  /** No TLS and no token: every connection is accepted. */
   public static final Credentials NONE = new Credentials(Optional.empty(), "");
 
   /**
-   * Reads a token from a file, without leading and trailing blanks.
+   * Reads a token from a file, stripping surrounding whitespace.
    *
    * @throws IOException with one line: which file, what is wrong
    */
@@ -47,25 +47,25 @@ public record Credentials(Optional<MutualTls> tls, String token) {
   /**
    * Starts TLS on an outgoing connection, if it is configured.
    *
-   * @param connected the socket
-   * @param server the server name that the other side's certificate must contain; empty for any
+   * @param socket the socket
+   * @param serverName the server name that the other side's certificate must contain; empty for any
    */
-  public Socket secureOutgoing(Socket connected, Optional<String> server) throws IOException {
-    return tls.isPresent() ? tls.get().secureOutgoing(connected, server) : connected;
+  public Socket secureOutgoing(Socket socket, Optional<String> serverName) throws IOException {
+    return tls.isPresent() ? tls.get().secureOutgoing(socket, serverName) : socket;
   }
 
   /**
    * Starts TLS on an incoming connection, if it is configured.
    *
-   * @param accepted the socket
+   * @param socket the socket
    * @throws IOException with one line if the other side is not trusted
    */
-  public Socket secureIncoming(Socket accepted) throws IOException {
+  public Socket secureIncoming(Socket socket) throws IOException {
     if (tls.isEmpty()) {
-      return accepted;
+      return socket;
     }
     try {
-      return tls.get().secureIncoming(accepted);
+      return tls.get().secureIncoming(socket);
     } catch (SSLException e) {
       throw new UntrustedPeerException("TLS: " + reason(e), e);
     }
@@ -76,16 +76,16 @@ public record Credentials(Optional<MutualTls> tls, String token) {
    * incoming connection.
    *
    * @param connection as returned by {@link #secureIncoming}
-   * @param server the name that the other side claims; empty for a client
+   * @param serverName the name that the other side claims; empty for a client
    * @throws UntrustedPeerException with the reason if the check fails
    */
-  public void authenticate(Socket connection, Optional<String> server, String presentedToken)
+  public void authenticate(Socket connection, Optional<String> serverName, String presentedToken)
       throws IOException {
-    if (server.isPresent() && connection instanceof SSLSocket secure) {
-      Set<String> names = MutualTls.peerNames(secure);
-      if (!names.contains(server.get())) {
+    if (serverName.isPresent() && connection instanceof SSLSocket tlsSocket) {
+      Set<String> names = MutualTls.peerNames(tlsSocket);
+      if (!names.contains(serverName.get())) {
         throw new UntrustedPeerException(
-            "claims to be " + server.get() + ", but its certificate names " + names);
+            "claims to be " + serverName.get() + ", but its certificate names " + names);
       }
     } else if (!token.isEmpty() && !matchesToken(presentedToken)) {
       throw new UntrustedPeerException(presentedToken.isEmpty() ? "missing token" : "wrong token");
@@ -108,7 +108,7 @@ public record Credentials(Optional<MutualTls> tls, String token) {
         : e.getMessage() + ": " + root.getMessage();
   }
 
-  /** Describes the credentials without the token, since the text may get into a log. */
+  /** Omits the token, since the string may be logged. */
   @Override
   public String toString() {
     return "Credentials[tls=" + tls.isPresent() + ", token=" + !token.isEmpty() + "]";

@@ -22,12 +22,12 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * TLS 1.2 or 1.3 where both sides need a certificate of the same authority. A server's certificate
- * holds the server's name (such as n1), as common name or DNS name, not its host.
+ * Mutual TLS 1.2 or 1.3: both sides need a certificate from the same CA. A server certificate's CN
+ * or DNS name is the server's name (such as n1), not its host name.
  */
 public final class MutualTls {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
-  private static final int DNS_NAME = 2;
+  private static final int SAN_TYPE_DNS = 2;
 
   private final SSLContext context;
 
@@ -40,25 +40,25 @@ public final class MutualTls {
    *
    * @param certificate this process's certificate, followed by any intermediate certificates
    * @param key the private key, PKCS#8
-   * @param authority the CA certificates that sign server and client certificates
+   * @param caFile the CA certificates that sign server and client certificates
    * @throws IOException with one line: which file, what is wrong, what to do
    */
-  public static MutualTls load(Path certificate, Path key, Path authority) throws IOException {
+  public static MutualTls load(Path certificate, Path key, Path caFile) throws IOException {
     List<X509Certificate> chain = PemFiles.certificates(certificate);
     try {
-      KeyStore identity = emptyKeyStore();
-      identity.setKeyEntry(
-          "own", PemFiles.key(key), new char[0], chain.toArray(new Certificate[0]));
-      KeyStore trusted = emptyKeyStore();
-      for (X509Certificate caCertificate : PemFiles.certificates(authority)) {
-        trusted.setCertificateEntry("authority" + trusted.size(), caCertificate);
+      KeyStore keyStore = emptyKeyStore();
+      keyStore.setKeyEntry(
+          "own", PemFiles.privateKey(key), new char[0], chain.toArray(new Certificate[0]));
+      KeyStore trustStore = emptyKeyStore();
+      for (X509Certificate caCertificate : PemFiles.certificates(caFile)) {
+        trustStore.setCertificateEntry("authority" + trustStore.size(), caCertificate);
       }
-      var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(identity, new char[0]);
-      var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(trusted);
+      var keyFactory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      keyFactory.init(keyStore, new char[0]);
+      var trustFactory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trustFactory.init(trustStore);
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+      context.init(keyFactory.getKeyManagers(), trustFactory.getTrustManagers(), null);
       return new MutualTls(context);
     } catch (GeneralSecurityException e) {
       throw new IOException(certificate + " and " + key + ": " + e.getMessage(), e);
@@ -74,18 +74,21 @@ public final class MutualTls {
   /**
    * Starts TLS on an outgoing connection.
    *
-   * @param server the server name that the other side's certificate must contain; empty for any
+   * @param serverName the server name that the other side's certificate must contain; empty for any
    * @throws IOException if the other side is not trusted, or is another server
    */
-  SSLSocket secureOutgoing(Socket connected, Optional<String> server) throws IOException {
-    SSLSocket secure = wrapInTls(connected);
-    secure.setUseClientMode(true);
-    secure.startHandshake();
-    if (server.isPresent() && !peerNames(secure).contains(server.get())) {
+  SSLSocket secureOutgoing(Socket socket, Optional<String> serverName) throws IOException {
+    SSLSocket tlsSocket = wrapInTls(socket);
+    tlsSocket.setUseClientMode(true);
+    tlsSocket.startHandshake();
+    if (serverName.isPresent() && !peerNames(tlsSocket).contains(serverName.get())) {
       throw new IOException(
-          "TLS: the server's certificate names " + peerNames(secure) + ", not " + server.get());
+          "TLS: the server's certificate names "
+              + peerNames(tlsSocket)
+              + ", not "
+              + serverName.get());
     }
-    return secure;
+    return tlsSocket;
   }
 
   /**
@@ -93,20 +96,20 @@ public final class MutualTls {
    *
    * @throws IOException if the other side has no certificate, or an untrusted one
    */
-  SSLSocket secureIncoming(Socket accepted) throws IOException {
-    SSLSocket secure = wrapInTls(accepted);
-    secure.setUseClientMode(false);
-    secure.setNeedClientAuth(true);
-    secure.startHandshake();
-    return secure;
+  SSLSocket secureIncoming(Socket socket) throws IOException {
+    SSLSocket tlsSocket = wrapInTls(socket);
+    tlsSocket.setUseClientMode(false);
+    tlsSocket.setNeedClientAuth(true);
+    tlsSocket.startHandshake();
+    return tlsSocket;
   }
 
   private SSLSocket wrapInTls(Socket socket) throws IOException {
     String host = socket.getInetAddress().getHostAddress();
-    SSLSocket secure =
+    SSLSocket tlsSocket =
         (SSLSocket) context.getSocketFactory().createSocket(socket, host, socket.getPort(), true);
-    secure.setEnabledProtocols(PROTOCOLS);
-    return secure;
+    tlsSocket.setEnabledProtocols(PROTOCOLS);
+    return tlsSocket;
   }
 
   /** The names in the certificate of the other side. */
@@ -115,15 +118,15 @@ public final class MutualTls {
     try {
       X509Certificate peerCertificate =
           (X509Certificate) socket.getSession().getPeerCertificates()[0];
-      for (Rdn part : new LdapName(peerCertificate.getSubjectX500Principal().getName()).getRdns()) {
-        if (part.getType().equalsIgnoreCase("CN")) {
-          names.add(part.getValue().toString());
+      for (Rdn rdn : new LdapName(peerCertificate.getSubjectX500Principal().getName()).getRdns()) {
+        if (rdn.getType().equalsIgnoreCase("CN")) {
+          names.add(rdn.getValue().toString());
         }
       }
       var alternativeNames = peerCertificate.getSubjectAlternativeNames();
       if (alternativeNames != null) {
         for (List<?> name : alternativeNames) {
-          if (name.get(0).equals(DNS_NAME)) {
+          if (name.get(0).equals(SAN_TYPE_DNS)) {
             names.add(name.get(1).toString());
           }
         }

@@ -27,18 +27,18 @@ final class PemFiles {
   private PemFiles() {}
 
   /**
-   * Reads the PKCS#8 private key in a file.
+   * Reads the X.509 certificates in a file.
    *
-   * @throws IOException with one line: which file, what is wrong, what to do
+   * @throws IOException with one line: which file, what is wrong
    */
   static List<X509Certificate> certificates(Path file) throws IOException {
     List<X509Certificate> certificates = new ArrayList<>();
-    Matcher blocks = BLOCK.matcher(text(file));
+    Matcher blocks = BLOCK.matcher(readFile(file));
     try {
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
       while (blocks.find()) {
         if (blocks.group(1).equals("CERTIFICATE")) {
-          var bytes = new ByteArrayInputStream(bytes(file, blocks.group(2)));
+          var bytes = new ByteArrayInputStream(decodeBase64(file, blocks.group(2)));
           certificates.add((X509Certificate) factory.generateCertificate(bytes));
         }
       }
@@ -52,16 +52,16 @@ final class PemFiles {
   }
 
   /**
-   * Reads the PKCS#8 private key in a file.
+   * Reads the X.509 certificates in a file.
    *
-   * @throws IOException with one line: which file, what is wrong, what to do
+   * @throws IOException with one line: which file, what is wrong
    */
-  static PrivateKey key(Path file) throws IOException {
-    Matcher blocks = BLOCK.matcher(text(file));
+  static PrivateKey privateKey(Path file) throws IOException {
+    Matcher blocks = BLOCK.matcher(readFile(file));
     while (blocks.find()) {
       String kind = blocks.group(1);
       if (kind.equals("PRIVATE KEY")) {
-        return key(file, bytes(file, blocks.group(2)));
+        return privateKey(file, decodeBase64(file, blocks.group(2)));
       }
       if (kind.endsWith("PRIVATE KEY")) {
         throw new IOException(
@@ -72,7 +72,7 @@ final class PemFiles {
     throw new IOException(file + ": contains no -----BEGIN PRIVATE KEY-----");
   }
 
-  private static PrivateKey key(Path file, byte[] pkcs8) throws IOException {
+  private static PrivateKey privateKey(Path file, byte[] pkcs8) throws IOException {
     for (String algorithm : ALGORITHMS) {
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
@@ -83,7 +83,7 @@ final class PemFiles {
     throw new IOException(file + ": the key is none of " + ALGORITHMS);
   }
 
-  private static byte[] bytes(Path file, String base64) throws IOException {
+  private static byte[] decodeBase64(Path file, String base64) throws IOException {
     try {
       return Base64.getMimeDecoder().decode(base64);
     } catch (IllegalArgumentException e) {
@@ -91,7 +91,7 @@ final class PemFiles {
     }
   }
 
-  private static String text(Path file) throws IOException {
+  private static String readFile(Path file) throws IOException {
     try {
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {

@@ -26,7 +26,7 @@ import minos.raft.MembershipCodec;
 import minos.raft.NodeId;
 import minos.raft.Role;
 
-/** The formats of operators' requests, to the cluster and to one server, and of their answers. */
+/** Codecs for admin requests (to the cluster or to one server) and their responses. */
 final class AdminCodecs {
   static final Codec<NodeId> NODE_ID = RecordLayout.of(NodeId.class, "name");
 
@@ -34,32 +34,32 @@ final class AdminCodecs {
       RecordLayout.of(
           MembershipChange.class,
           "voters learners leaving",
-          addresses(SortedMap.class, TreeMap::new),
-          names(SortedSet.class, TreeSet::new));
+          addressMap(SortedMap.class, TreeMap::new),
+          nodeIdSet(SortedSet.class, TreeSet::new));
 
   static final Codec<ClusterAdminRequest> CLUSTER_REQUEST =
       new CodecTable<>(ClusterAdminRequest.class, "cluster request", CHANGE, NODE_ID)
-          .kind(1, ClusterAdminRequest.Members.class, "")
-          .kind(2, ClusterAdminRequest.Change.class, "change")
-          .kind(3, ClusterAdminRequest.Transfer.class, "target")
-          .codec();
+          .add(1, ClusterAdminRequest.Members.class, "")
+          .add(2, ClusterAdminRequest.Change.class, "change")
+          .add(3, ClusterAdminRequest.Transfer.class, "target")
+          .build();
 
-  static final Codec<ClusterView> VIEW =
+  static final Codec<ClusterView> CLUSTER_VIEW =
       RecordLayout.of(ClusterView.class, "leader term membership", NODE_ID, MembershipCodec.CODEC);
 
-  private static final Codec<Integer> LIMIT =
+  private static final Codec<Integer> ENTRY_LIMIT =
       new Codec<>(
           int.class,
           (to, max) -> to.varint(max),
           from -> Math.clamp(from.varint(), 0, Integer.MAX_VALUE));
 
   static final Codec<ServerAdminRequest> SERVER_REQUEST =
-      new CodecTable<>(ServerAdminRequest.class, "admin request", LIMIT)
-          .kind(1, ServerAdminRequest.Status.class, "")
-          .kind(2, ServerAdminRequest.Entries.class, "from max")
-          .kind(3, ServerAdminRequest.Detach.class, "")
-          .kind(4, ServerAdminRequest.Attach.class, "")
-          .codec();
+      new CodecTable<>(ServerAdminRequest.class, "admin request", ENTRY_LIMIT)
+          .add(1, ServerAdminRequest.Status.class, "")
+          .add(2, ServerAdminRequest.Entries.class, "from max")
+          .add(3, ServerAdminRequest.Detach.class, "")
+          .add(4, ServerAdminRequest.Attach.class, "")
+          .build();
 
   static final Codec<ServerAdminResponse> SERVER_RESPONSE =
       new CodecTable<>(
@@ -67,45 +67,46 @@ final class AdminCodecs {
               "admin response",
               NODE_ID,
               MessageCodec.ENTRY,
-              new Codec<Role>(Role.class, (to, role) -> to.string(role.name()), AdminCodecs::role),
+              new Codec<Role>(
+                  Role.class, (to, role) -> to.string(role.name()), AdminCodecs::decodeRole),
               RecordLayout.of(LogIndices.class, "firstIndex commitIndex appliedIndex lastIndex"),
-              addresses(Map.class, LinkedHashMap::new),
-              names(Set.class, LinkedHashSet::new))
-          .kind(
+              addressMap(Map.class, LinkedHashMap::new),
+              nodeIdSet(Set.class, LinkedHashSet::new))
+          .add(
               1,
               ServerAdminResponse.ServerStatus.class,
               "self term role leader log detached servers learners")
-          .kind(2, ServerAdminResponse.LogEntries.class, "commitIndex entries")
-          .kind(5, ServerAdminResponse.Done.class, "")
-          .kind(6, ServerAdminResponse.Refused.class, "why")
-          .codec();
+          .add(2, ServerAdminResponse.LogEntries.class, "commitIndex entries")
+          .add(5, ServerAdminResponse.Done.class, "")
+          .add(6, ServerAdminResponse.Refused.class, "why")
+          .build();
 
   private AdminCodecs() {}
 
-  private static Codec<Map<NodeId, String>> addresses(
-      Class<?> type, Supplier<Map<NodeId, String>> empty) {
+  private static Codec<Map<NodeId, String>> addressMap(
+      Class<?> type, Supplier<Map<NodeId, String>> newMap) {
     return new Codec<>(
         type,
-        (to, all) ->
-            to.list(all.entrySet(), it -> to.string(it.getKey().name()).string(it.getValue())),
+        (to, map) ->
+            to.list(map.entrySet(), it -> to.string(it.getKey().name()).string(it.getValue())),
         from -> {
-          Map<NodeId, String> all = empty.get();
+          Map<NodeId, String> map = newMap.get();
           for (int left = from.count(); left > 0; left--) {
-            all.put(NODE_ID.decode(from), from.string());
+            map.put(NODE_ID.decode(from), from.string());
           }
-          return all;
+          return map;
         });
   }
 
-  private static Codec<Set<NodeId>> names(
-      Class<?> type, Function<List<NodeId>, Set<NodeId>> collect) {
+  private static Codec<Set<NodeId>> nodeIdSet(
+      Class<?> type, Function<List<NodeId>, Set<NodeId>> newSet) {
     return new Codec<>(
         type,
-        (to, all) -> to.list(all, id -> to.string(id.name())),
-        from -> collect.apply(from.list(NODE_ID::decode)));
+        (to, ids) -> to.list(ids, id -> to.string(id.name())),
+        from -> newSet.apply(from.list(NODE_ID::decode)));
   }
 
-  private static Role role(Decoder from) throws MalformedBytesException {
+  private static Role decodeRole(Decoder from) throws MalformedBytesException {
     String name = from.string();
     for (Role role : Role.values()) {
       if (role.name().equals(name)) {

@@ -13,9 +13,9 @@ import minos.raft.Message;
 import minos.raft.NodeId;
 
 /**
- * A message over a connection: its length in four bytes (big-endian), then its content. Whoever
- * connects sends {@link Hello} first, and a {@link Ping} now and then; the other side answers each
- * with a {@link Pong}, so that both notice a dead connection.
+ * A message on a connection: a 4-byte big-endian length, then the content. The connecting side
+ * sends {@link Hello} first, and a periodic {@link Ping}; the other side answers each ping with a
+ * {@link Pong}, so that both notice a dead connection.
  */
 public sealed interface Frame {
   /** The maximum length of a frame; a longer one closes its connection. */
@@ -30,7 +30,7 @@ public sealed interface Frame {
   /** The maximum length of a frame before the other side has identified itself. */
   int MAX_HELLO_BYTES = 512;
 
-  /** The error that closes a connection on which this frame must not arrive. */
+  /** Creates the error that closes a connection if this frame is unexpected. */
   default MalformedBytesException unexpected() {
     return new MalformedBytesException("unexpected frame: " + getClass().getSimpleName());
   }
@@ -47,7 +47,7 @@ public sealed interface Frame {
       this(server, to, "");
     }
 
-    /** Describes the frame without the token, since the text may get into a log. */
+    /** Omits the token, since the string may be logged. */
     @Override
     public String toString() {
       return "Hello[server=" + server + ", to=" + to + "]";
@@ -57,8 +57,8 @@ public sealed interface Frame {
   /**
    * The server that opened the connection.
    *
-   * @param incarnation the number that it drew when it first started on its disk
-   * @param address where it listens, {@code host:port}, for servers that do not know it yet
+   * @param incarnation its random id, drawn at its first start on its disk
+   * @param address its {@code host:port}, for servers that do not know the caller yet
    */
   record Caller(NodeId id, long incarnation, String address) {}
 

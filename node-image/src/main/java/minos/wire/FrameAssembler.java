@@ -21,22 +21,22 @@ public final class FrameAssembler {
   /** Longer frames count towards the shared memory budget. */
   private static final int UNBUDGETED_BYTES_MAX = 8 << 10;
 
-  private static final byte[] NOTHING = {};
+  private static final byte[] EMPTY = {};
 
-  private final int maxBytes;
+  private final int maxFrameBytes;
   private final FrameStream.MemoryBudget budget;
   private final TrafficCounters traffic;
-  private byte[] partialFrame = NOTHING;
-  private int size;
+  private byte[] partialFrame = EMPTY;
+  private int partialSize;
   private int reservedBytes;
 
   /**
    * Creates an assembler for one connection.
    *
-   * @param maxBytes the longest frame to accept
+   * @param maxFrameBytes the longest frame to accept
    */
-  FrameAssembler(int maxBytes, FrameStream.MemoryBudget budget, TrafficCounters traffic) {
-    this.maxBytes = maxBytes;
+  FrameAssembler(int maxFrameBytes, FrameStream.MemoryBudget budget, TrafficCounters traffic) {
+    this.maxFrameBytes = maxFrameBytes;
     this.budget = budget;
     this.traffic = traffic;
   }
@@ -57,7 +57,7 @@ public final class FrameAssembler {
    * Consumes bytes up to the end of the next frame; returns null if the frame is still incomplete.
    */
   @Nullable Frame next(ByteBuffer bytes) throws IOException {
-    if (size > 0 || !holdsFrame(bytes)) {
+    if (partialSize > 0 || !hasWholeFrame(bytes)) {
       return continuePartialFrame(bytes);
     }
     byte[] content = new byte[checkLength(bytes.getInt())];
@@ -65,21 +65,21 @@ public final class FrameAssembler {
     return decode(content);
   }
 
-  /** Whether the bytes begin with a whole frame. */
-  static boolean holdsFrame(ByteBuffer bytes) {
-    int content = bytes.remaining() - Integer.BYTES;
-    return content >= 0 && content >= bytes.getInt(bytes.position());
+  /** Whether the buffer starts with a whole frame. */
+  static boolean hasWholeFrame(ByteBuffer bytes) {
+    int available = bytes.remaining() - Integer.BYTES;
+    return available >= 0 && available >= bytes.getInt(bytes.position());
   }
 
   /** Whether the length of a frame has arrived, but not all of its content. */
   boolean isInsideFrame() {
-    return size >= Integer.BYTES;
+    return partialSize >= Integer.BYTES;
   }
 
   private int checkLength(int length) throws MalformedBytesException {
-    if (length <= 0 || length > maxBytes) {
+    if (length <= 0 || length > maxFrameBytes) {
       throw new MalformedBytesException(
-          "invalid frame length " + length + "; allowed are 1 to " + maxBytes + " bytes");
+          "invalid frame length " + length + "; allowed are 1 to " + maxFrameBytes + " bytes");
     }
     return length;
   }
@@ -96,12 +96,12 @@ public final class FrameAssembler {
       reservedBytes = length;
     }
     fill(bytes, Integer.BYTES + length);
-    if (size < Integer.BYTES + length) {
+    if (partialSize < Integer.BYTES + length) {
       return null;
     }
-    byte[] content = Arrays.copyOfRange(partialFrame, Integer.BYTES, size);
-    partialFrame = NOTHING;
-    size = 0;
+    byte[] content = Arrays.copyOfRange(partialFrame, Integer.BYTES, partialSize);
+    partialFrame = EMPTY;
+    partialSize = 0;
     budget.release(reservedBytes);
     reservedBytes = 0;
     return decode(content);
@@ -113,17 +113,18 @@ public final class FrameAssembler {
   }
 
   /**
-   * Copies received bytes to a buffer that grows only as bytes arrive, so a false length claims no
-   * memory.
+   * Copies received bytes to a buffer that grows only as bytes arrive, so a bogus length allocates
+   * no memory.
    */
   private void fill(ByteBuffer bytes, int targetSize) {
-    int more = Math.min(Math.max(0, targetSize - size), bytes.remaining());
-    if (size + more > partialFrame.length) {
+    int count = Math.min(Math.max(0, targetSize - partialSize), bytes.remaining());
+    if (partialSize + count > partialFrame.length) {
       partialFrame =
           Arrays.copyOf(
-              partialFrame, Math.min(targetSize, Math.max(2 * partialFrame.length, size + more)));
+              partialFrame,
+              Math.min(targetSize, Math.max(2 * partialFrame.length, partialSize + count)));
     }
-    bytes.get(partialFrame, size, more);
-    size += more;
+    bytes.get(partialFrame, partialSize, count);
+    partialSize += count;
   }
 }

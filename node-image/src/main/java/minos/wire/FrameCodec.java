@@ -16,11 +16,11 @@ import minos.client.ClientResponse;
 import minos.client.SubscriptionEnd;
 import minos.raft.NodeId;
 
-/** Encodes frames, without the length before them. */
+/** Encodes frames, without the length prefix. */
 public final class FrameCodec {
-  private static final int HELLO = 1;
-  private static final int READ = 6;
-  private static final int READ_ANYWHERE = 10;
+  private static final int HELLO_TAG = 1;
+  private static final int READ_TAG = 6;
+  private static final int FOLLOWER_READ_TAG = 10;
 
   /** Identifies connections of this protocol and version. */
   private static final String PROTOCOL = "minos/1";
@@ -30,35 +30,39 @@ public final class FrameCodec {
       new Codec<>(
           Optional.class,
           (to, id) -> to.string(id.map(NodeId::name).orElse("")),
-          from -> Optional.of(from.string()).filter(name -> !name.isEmpty()).map(NodeId::new));
+          decoder ->
+              Optional.of(decoder.string()).filter(name -> !name.isEmpty()).map(NodeId::new));
 
   private static final Codec<Frame.Caller> CALLER =
       RecordLayout.of(Frame.Caller.class, "id incarnation address", AdminCodecs.NODE_ID);
 
   private static final CodecTable<ClientRequest> REQUESTS =
       new CodecTable<>(ClientRequest.class, "request", COMMAND, AdminCodecs.CLUSTER_REQUEST)
-          .kind(5, ClientRequest.Propose.class, "id command")
-          .kind(12, ClientRequest.Administer.class, "id wish")
+          .add(5, ClientRequest.Propose.class, "id command")
+          .add(12, ClientRequest.Administer.class, "id wish")
           .addWriter(ClientRequest.Read.class, FrameCodec::encodeRead)
-          .addReader(READ, from -> new ClientRequest.Read(from.varint(), QUERY.decode(from), false))
           .addReader(
-              READ_ANYWHERE,
-              from -> new ClientRequest.Read(from.varint(), QUERY.decode(from), true));
+              READ_TAG,
+              decoder -> new ClientRequest.Read(decoder.varint(), QUERY.decode(decoder), false))
+          .addReader(
+              FOLLOWER_READ_TAG,
+              decoder -> new ClientRequest.Read(decoder.varint(), QUERY.decode(decoder), true));
 
   private static final CodecTable<ClientResponse> RESPONSES =
-      new CodecTable<>(ClientResponse.class, "response", REPLY, OPTIONAL_NODE_ID, AdminCodecs.VIEW)
-          .kind(7, ClientResponse.Answered.class, "id reply")
-          .kind(8, ClientResponse.Rejected.class, "id leader")
-          .kind(9, ClientResponse.Indeterminate.class, "id leader")
-          .kind(11, ClientResponse.NoSpace.class, "id")
-          .kind(13, ClientResponse.Administered.class, "id cluster")
-          .kind(14, ClientResponse.Declined.class, "id why");
+      new CodecTable<>(
+              ClientResponse.class, "response", REPLY, OPTIONAL_NODE_ID, AdminCodecs.CLUSTER_VIEW)
+          .add(7, ClientResponse.Answered.class, "id reply")
+          .add(8, ClientResponse.Rejected.class, "id leader")
+          .add(9, ClientResponse.Indeterminate.class, "id leader")
+          .add(11, ClientResponse.NoSpace.class, "id")
+          .add(13, ClientResponse.Administered.class, "id cluster")
+          .add(14, ClientResponse.Declined.class, "id why");
 
   private static final Codec<SubscriptionEnd> SUBSCRIPTION_END =
       new CodecTable<>(SubscriptionEnd.class, "subscription end")
-          .kind(1, SubscriptionEnd.Compacted.class, "first")
-          .kind(2, SubscriptionEnd.TooSlow.class, "next")
-          .codec();
+          .add(1, SubscriptionEnd.Compacted.class, "first")
+          .add(2, SubscriptionEnd.TooSlow.class, "next")
+          .build();
 
   private static final Codec<Frame> FRAME =
       new CodecTable<>(
@@ -70,18 +74,18 @@ public final class FrameCodec {
               AdminCodecs.SERVER_RESPONSE,
               SUBSCRIPTION_END)
           .addWriter(Frame.Hello.class, FrameCodec::hello)
-          .addReader(HELLO, FrameCodec::hello)
-          .kind(2, Frame.Ping.class, "")
-          .kind(3, Frame.Pong.class, "")
-          .kind(4, Frame.Peer.class, "message")
-          .wrapper(Frame.Ask.class, Frame.Ask::new, Frame.Ask::request, REQUESTS)
-          .wrapper(Frame.Answer.class, Frame.Answer::new, Frame.Answer::response, RESPONSES)
-          .kind(20, Frame.Admin.class, "request")
-          .kind(21, Frame.AdminAnswer.class, "response")
-          .kind(22, Frame.Subscribe.class, "from")
-          .kind(23, Frame.Committed.class, "entries")
-          .kind(24, Frame.SubscriptionEnded.class, "why")
-          .codec();
+          .addReader(HELLO_TAG, FrameCodec::hello)
+          .add(2, Frame.Ping.class, "")
+          .add(3, Frame.Pong.class, "")
+          .add(4, Frame.Peer.class, "message")
+          .addWrapper(Frame.Ask.class, Frame.Ask::new, Frame.Ask::request, REQUESTS)
+          .addWrapper(Frame.Answer.class, Frame.Answer::new, Frame.Answer::response, RESPONSES)
+          .add(20, Frame.Admin.class, "request")
+          .add(21, Frame.AdminAnswer.class, "response")
+          .add(22, Frame.Subscribe.class, "from")
+          .add(23, Frame.Committed.class, "entries")
+          .add(24, Frame.SubscriptionEnded.class, "why")
+          .build();
 
   private FrameCodec() {}
 
@@ -95,20 +99,21 @@ public final class FrameCodec {
   }
 
   private static void encodeRead(Encoder to, ClientRequest.Read read) {
-    QUERY.encode(read.query(), to.octet(read.anywhere() ? READ_ANYWHERE : READ).varint(read.id()));
+    QUERY.encode(
+        read.query(), to.octet(read.anywhere() ? FOLLOWER_READ_TAG : READ_TAG).varint(read.id()));
   }
 
   private static void hello(Encoder to, Frame.Hello hello) {
-    OPTIONAL_NODE_ID.encode(hello.to(), to.octet(HELLO).string(PROTOCOL));
+    OPTIONAL_NODE_ID.encode(hello.to(), to.octet(HELLO_TAG).string(PROTOCOL));
     to.optional(hello.server(), caller -> CALLER.encode(caller, to)).string(hello.token());
   }
 
-  private static Frame hello(Decoder from) throws MalformedBytesException {
-    String protocol = from.string();
+  private static Frame hello(Decoder decoder) throws MalformedBytesException {
+    String protocol = decoder.string();
     if (!protocol.equals(PROTOCOL)) {
-      throw from.malformed("unknown protocol: " + protocol);
+      throw decoder.malformed("unknown protocol: " + protocol);
     }
-    Optional<NodeId> to = OPTIONAL_NODE_ID.decode(from);
-    return new Frame.Hello(from.optional(CALLER::decode), to, from.string());
+    Optional<NodeId> to = OPTIONAL_NODE_ID.decode(decoder);
+    return new Frame.Hello(decoder.optional(CALLER::decode), to, decoder.string());
   }
 }

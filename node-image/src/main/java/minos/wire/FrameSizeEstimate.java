@@ -8,7 +8,7 @@ import minos.kv.Reply;
 import minos.raft.Entry;
 import minos.raft.Message;
 
-/** Estimates how much memory a frame uses while it waits. */
+/** Estimates how much memory a queued frame uses. */
 public final class FrameSizeEstimate {
   private static final int OVERHEAD_BYTES = 64;
 
@@ -19,20 +19,21 @@ public final class FrameSizeEstimate {
     return switch (frame) {
       case Frame.Peer(Message.InstallRequest install) ->
           OVERHEAD_BYTES + install.chunk().bytes().size();
-      case Frame.Peer(Message.AppendRequest append) -> OVERHEAD_BYTES + ofEntries(append.entries());
+      case Frame.Peer(Message.AppendRequest append) ->
+          OVERHEAD_BYTES + entriesBytes(append.entries());
       case Frame.Answer(ClientResponse.Answered(long id, Reply reply)) ->
           OVERHEAD_BYTES + bytes(reply);
       case Frame.Hello h -> OVERHEAD_BYTES;
       case Frame.Ping p -> OVERHEAD_BYTES;
       case Frame.Pong p -> OVERHEAD_BYTES;
       case Frame.Peer p -> OVERHEAD_BYTES;
-      // Mostly text, which takes two bytes in memory for each one sent.
+      // Mostly strings, which take two bytes in memory per encoded byte.
       case Frame.Ask a -> OVERHEAD_BYTES + 2L * FrameCodec.encode(a).length;
       case Frame.Answer a -> OVERHEAD_BYTES;
-      case Frame.Committed(List<Entry> entries) -> OVERHEAD_BYTES + ofEntries(entries);
+      case Frame.Committed(List<Entry> entries) -> OVERHEAD_BYTES + entriesBytes(entries);
       case Frame.AdminAnswer(
               ServerAdminResponse.LogEntries(long commitIndex, List<Entry> entries)) ->
-          OVERHEAD_BYTES + ofEntries(entries);
+          OVERHEAD_BYTES + entriesBytes(entries);
       case Frame.Admin a -> OVERHEAD_BYTES;
       case Frame.AdminAnswer a -> OVERHEAD_BYTES;
       case Frame.Subscribe s -> OVERHEAD_BYTES;
@@ -40,7 +41,7 @@ public final class FrameSizeEstimate {
     };
   }
 
-  private static long ofEntries(List<Entry> entries) {
+  private static long entriesBytes(List<Entry> entries) {
     long bytes = 0;
     for (Entry entry : entries) {
       bytes += OVERHEAD_BYTES + entry.payload().size();
@@ -71,11 +72,11 @@ public final class FrameSizeEstimate {
     };
   }
 
-  private static long bytes(List<String> texts) {
-    return OVERHEAD_BYTES + texts.stream().mapToLong(FrameSizeEstimate::bytes).sum();
+  private static long bytes(List<String> strings) {
+    return OVERHEAD_BYTES + strings.stream().mapToLong(FrameSizeEstimate::bytes).sum();
   }
 
-  private static long bytes(String text) {
-    return OVERHEAD_BYTES + 2L * text.length();
+  private static long bytes(String string) {
+    return OVERHEAD_BYTES + 2L * string.length();
   }
 }

@@ -38,7 +38,7 @@ public final class FrameStream {
       };
 
   private final Socket socket;
-  private final Socket transport;
+  private final Socket rawSocket;
   private final InputStream in;
   private final OutputStream out;
   private final TrafficCounters traffic;
@@ -51,15 +51,15 @@ public final class FrameStream {
   /**
    * Reads and writes frames on a socket, which may be a TLS socket on top of another socket.
    *
-   * @param transport the underlying socket, which can be closed while a write blocks; without TLS,
+   * @param rawSocket the underlying socket, which can be closed while a write blocks; without TLS,
    *     the same socket
    * @param bufferBytes the buffer size for each direction
    * @param traffic counts all bytes
    */
-  public FrameStream(Socket socket, Socket transport, int bufferBytes, TrafficCounters traffic)
+  public FrameStream(Socket socket, Socket rawSocket, int bufferBytes, TrafficCounters traffic)
       throws IOException {
     this.socket = socket;
-    this.transport = transport;
+    this.rawSocket = rawSocket;
 
     this.traffic = traffic;
     this.readBuffer = ByteBuffer.allocate(bufferBytes).flip();
@@ -68,8 +68,8 @@ public final class FrameStream {
   }
 
   /** Sets the memory budget for frames that are longer than the buffer. */
-  public void setMemoryBudget(MemoryBudget shared) {
-    budget = shared;
+  public void setMemoryBudget(MemoryBudget newBudget) {
+    budget = newBudget;
   }
 
   /**
@@ -80,7 +80,7 @@ public final class FrameStream {
    * @throws IOException if the connection ended or timed out
    */
   public Frame read(int maxBytes) throws IOException {
-    FrameAssembler assembler = assembler(maxBytes);
+    FrameAssembler assembler = newAssembler(maxBytes);
     Frame frame = assembler.next(readBuffer);
     while (frame == null) {
       int count = in.read(readBuffer.array());
@@ -95,7 +95,7 @@ public final class FrameStream {
 
   /** The channel, for non-blocking reads and writes; empty with TLS. */
   public Optional<SocketChannel> channel() {
-    return socket.equals(transport) ? Optional.ofNullable(socket.getChannel()) : Optional.empty();
+    return socket.equals(rawSocket) ? Optional.ofNullable(socket.getChannel()) : Optional.empty();
   }
 
   /** The bytes that were read after the last frame. */
@@ -104,11 +104,11 @@ public final class FrameStream {
   }
 
   /** Returns an assembler for frames that are read from the channel. */
-  public FrameAssembler assembler(int maxBytes) {
+  public FrameAssembler newAssembler(int maxBytes) {
     return new FrameAssembler(maxBytes, budget, traffic);
   }
 
-  /** Encodes frames, each after its length. */
+  /** Encodes frames with length prefixes. */
   public ByteBuffer encode(List<Frame> frames) throws MalformedBytesException {
     List<byte[]> encoded = new ArrayList<>(frames.size());
     int size = 0;
@@ -122,14 +122,14 @@ public final class FrameStream {
       encoded.add(bytes);
       size += Integer.BYTES + bytes.length;
     }
-    ByteBuffer all = ByteBuffer.allocate(size);
-    encoded.forEach(bytes -> all.putInt(bytes.length).put(bytes));
-    return all.flip();
+    ByteBuffer buffer = ByteBuffer.allocate(size);
+    encoded.forEach(bytes -> buffer.putInt(bytes.length).put(bytes));
+    return buffer.flip();
   }
 
   /** Whether the next {@link #read} returns without waiting. */
-  public boolean hasNext() {
-    return FrameAssembler.holdsFrame(readBuffer);
+  public boolean hasWholeFrame() {
+    return FrameAssembler.hasWholeFrame(readBuffer);
   }
 
   /** Writes a frame into the buffer; {@link #flush} sends it. */
@@ -149,7 +149,7 @@ public final class FrameStream {
   /** Closes the connection at once; blocked reads and writes fail, and unsent bytes are lost. */
   public void close() {
     try {
-      transport.close();
+      rawSocket.close();
     } catch (IOException e) {
       // The connection is closed in any case.
     }

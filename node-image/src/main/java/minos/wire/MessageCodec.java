@@ -18,16 +18,16 @@ import minos.raft.SnapshotMetadata;
 
 /** Encodes messages between servers, and the parts that they share with other formats. */
 public final class MessageCodec {
-  private static final Codec<EntryId> ID = RecordLayout.of(EntryId.class, "term index");
+  private static final Codec<EntryId> ENTRY_ID = RecordLayout.of(EntryId.class, "term index");
 
   private static final Codec<Payload> PAYLOAD =
       new Codec<>(Payload.class, (to, it) -> to.blob(it.bytes()), from -> new Payload(from.blob()));
 
   private static final Codec<Entry.Kind> KIND =
-      new Codec<>(Entry.Kind.class, (to, kind) -> to.octet(numberOf(kind)), MessageCodec::kind);
+      new Codec<>(Entry.Kind.class, (to, kind) -> to.octet(codeOf(kind)), MessageCodec::decodeKind);
 
   static final Codec<Entry> ENTRY =
-      RecordLayout.of(Entry.class, "kind id payload", KIND, ID, PAYLOAD);
+      RecordLayout.of(Entry.class, "kind id payload", KIND, ENTRY_ID, PAYLOAD);
 
   /** The metadata of a snapshot, in messages and in snapshot files. */
   public static final Codec<SnapshotMetadata> SNAPSHOT_METADATA =
@@ -40,23 +40,23 @@ public final class MessageCodec {
       RecordLayout.of(SnapshotChunk.class, "offset bytes last checksum", PAYLOAD, CHECKSUM);
 
   static final Codec<Message> MESSAGE =
-      new CodecTable<>(Message.class, "message", ID, ENTRY, SNAPSHOT_METADATA, CHUNK)
-          .kind(1, Message.PreVoteRequest.class, "term lastEntry")
-          .kind(2, Message.PreVoteReply.class, "term granted")
-          .kind(3, Message.VoteRequest.class, "term lastEntry byTransfer")
-          .kind(4, Message.VoteReply.class, "term granted")
-          .kind(5, Message.AppendRequest.class, "term previous commitIndex round entries")
-          .kind(6, Message.AppendReply.class, "term matched index round")
-          .kind(7, Message.TimeoutNow.class, "term")
-          .kind(8, Message.ReadIndexRequest.class, "term id")
-          .kind(9, Message.ReadIndexReply.class, "term id granted index")
-          .kind(20, Message.InstallRequest.class, "term mark chunk round")
-          .kind(21, Message.InstallReply.class, "term snapshot nextOffset round")
-          .codec();
+      new CodecTable<>(Message.class, "message", ENTRY_ID, ENTRY, SNAPSHOT_METADATA, CHUNK)
+          .add(1, Message.PreVoteRequest.class, "term lastEntry")
+          .add(2, Message.PreVoteReply.class, "term granted")
+          .add(3, Message.VoteRequest.class, "term lastEntry byTransfer")
+          .add(4, Message.VoteReply.class, "term granted")
+          .add(5, Message.AppendRequest.class, "term previous commitIndex round entries")
+          .add(6, Message.AppendReply.class, "term matched index round")
+          .add(7, Message.TimeoutNow.class, "term")
+          .add(8, Message.ReadIndexRequest.class, "term id")
+          .add(9, Message.ReadIndexReply.class, "term id granted index")
+          .add(20, Message.InstallRequest.class, "term mark chunk round")
+          .add(21, Message.InstallReply.class, "term snapshot nextOffset round")
+          .build();
 
   private MessageCodec() {}
 
-  /** Encodes a message as text, for networks that carry JSON. */
+  /** Encodes a message as base64, for networks that carry JSON. */
   public static String toBase64(Message message) {
     return Base64.getEncoder().encodeToString(MESSAGE.toBytes(message));
   }
@@ -66,15 +66,15 @@ public final class MessageCodec {
    *
    * @throws IllegalArgumentException with a one-line reason if the string is not a valid message
    */
-  public static Message fromBase64(String text) {
+  public static Message fromBase64(String base64) {
     try {
-      return MESSAGE.decode(new Decoder(Base64.getDecoder().decode(text)));
+      return MESSAGE.decode(new Decoder(Base64.getDecoder().decode(base64)));
     } catch (MalformedBytesException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 
-  private static int numberOf(Entry.Kind kind) {
+  private static int codeOf(Entry.Kind kind) {
     return switch (kind) {
       case NO_OP -> 0;
       case COMMAND -> 1;
@@ -82,23 +82,23 @@ public final class MessageCodec {
     };
   }
 
-  private static Entry.Kind kind(Decoder from) throws MalformedBytesException {
-    int number = from.octet();
+  private static Entry.Kind decodeKind(Decoder from) throws MalformedBytesException {
+    int code = from.octet();
     for (Entry.Kind kind : Entry.Kind.values()) {
-      if (numberOf(kind) == number) {
+      if (codeOf(kind) == code) {
         return kind;
       }
     }
-    throw from.malformed("unknown kind of entry: " + number);
+    throw from.malformed("unknown kind of entry: " + code);
   }
 
   private static void metadata(Encoder to, SnapshotMetadata metadata) {
-    ID.encode(metadata.last(), to);
+    ENTRY_ID.encode(metadata.last(), to);
     MembershipCodec.CODEC.encode(metadata.membership(), to);
   }
 
   private static SnapshotMetadata metadata(Decoder from) throws MalformedBytesException {
-    EntryId last = ID.decode(from);
+    EntryId last = ENTRY_ID.decode(from);
     Membership membership = MembershipCodec.CODEC.decode(from);
     if (last.index() < 1) {
       throw from.malformed("snapshot without a last entry");

@@ -14,8 +14,8 @@ public final class Outbox {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition notEmpty = lock.newCondition();
   private final ArrayDeque<Frame> frames = new ArrayDeque<>();
-  private long bytes;
-  private final AtomicLong dropped = new AtomicLong();
+  private long queuedBytes;
+  private final AtomicLong droppedCount = new AtomicLong();
 
   /**
    * Creates an empty queue.
@@ -51,8 +51,8 @@ public final class Outbox {
     lock.lock();
     try {
       while (isFull()) {
-        bytes -= FrameSizeEstimate.bytes(frames.removeFirst());
-        dropped.incrementAndGet();
+        queuedBytes -= FrameSizeEstimate.bytes(frames.removeFirst());
+        droppedCount.incrementAndGet();
       }
       put(frame);
     } finally {
@@ -61,20 +61,20 @@ public final class Outbox {
   }
 
   /**
-   * Removes and returns all frames; waits for the first one.
+   * Removes and returns all frames, waiting if there are none.
    *
-   * @return empty if none came in time
+   * @return empty on timeout
    */
   public List<Frame> takeAll(long timeoutNanos) throws InterruptedException {
     lock.lockInterruptibly();
     try {
-      long left = timeoutNanos;
-      while (frames.isEmpty() && left > 0) {
-        left = notEmpty.awaitNanos(left);
+      long nanosLeft = timeoutNanos;
+      while (frames.isEmpty() && nanosLeft > 0) {
+        nanosLeft = notEmpty.awaitNanos(nanosLeft);
       }
       List<Frame> all = new ArrayList<>(frames);
       frames.clear();
-      bytes = 0;
+      queuedBytes = 0;
       return all;
     } finally {
       lock.unlock();
@@ -82,31 +82,31 @@ public final class Outbox {
   }
 
   /**
-   * Removes and returns the first frames, without waiting.
+   * Removes and returns the oldest frames, without waiting.
    *
-   * @param maxWeight limit of their weight together, by {@link FrameSizeEstimate}; a single frame
-   *     may exceed it
+   * @param limitBytes the total size limit, by {@link FrameSizeEstimate}; the last frame may exceed
+   *     it
    */
-  public List<Frame> poll(long maxWeight) {
+  public List<Frame> poll(long limitBytes) {
     lock.lock();
     try {
-      List<Frame> first = new ArrayList<>();
-      long weight = 0;
-      while (!frames.isEmpty() && weight < maxWeight) {
+      List<Frame> batch = new ArrayList<>();
+      long batchBytes = 0;
+      while (!frames.isEmpty() && batchBytes < limitBytes) {
         Frame next = frames.removeFirst();
-        weight += FrameSizeEstimate.bytes(next);
-        first.add(next);
+        batchBytes += FrameSizeEstimate.bytes(next);
+        batch.add(next);
       }
-      bytes -= weight;
-      return first;
+      queuedBytes -= batchBytes;
+      return batch;
     } finally {
       lock.unlock();
     }
   }
 
   /** The number of frames that were dropped because the queue was full. */
-  public long dropped() {
-    return dropped.get();
+  public long droppedCount() {
+    return droppedCount.get();
   }
 
   public int size() {
@@ -124,12 +124,12 @@ public final class Outbox {
   }
 
   private boolean isFull() {
-    return !frames.isEmpty() && (frames.size() >= maxFrames || bytes >= maxBytes);
+    return !frames.isEmpty() && (frames.size() >= maxFrames || queuedBytes >= maxBytes);
   }
 
   private void put(Frame frame) {
     frames.addLast(frame);
-    bytes += FrameSizeEstimate.bytes(frame);
+    queuedBytes += FrameSizeEstimate.bytes(frame);
     notEmpty.signal();
   }
 }

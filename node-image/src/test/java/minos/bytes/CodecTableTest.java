@@ -27,11 +27,11 @@ public class CodecTableTest {
   }
 
   private final CodecTable<Figure> table =
-      new CodecTable<>(Figure.class, "figure").kind(1, Dot.class, "");
+      new CodecTable<>(Figure.class, "figure").add(1, Dot.class, "");
 
   @Test
   void writes_components_in_the_order_that_it_names() throws MalformedBytesException {
-    Codec<Figure> codec = table.kind(7, Line.class, "tags length label").codec();
+    Codec<Figure> codec = table.add(7, Line.class, "tags length label").build();
     Figure line = new Line(3, Optional.of("a"), List.of("b"));
 
     assertEquals("0701016203010161", HexFormat.of().formatHex(codec.toBytes(line)));
@@ -40,7 +40,7 @@ public class CodecTableTest {
 
   @Test
   void passes_on_why_a_record_refuses_a_value() {
-    Codec<Figure> codec = table.kind(7, Line.class, "tags length label").codec();
+    Codec<Figure> codec = table.add(7, Line.class, "tags length label").build();
     byte[] withoutLength = HexFormat.of().parseHex("07000000");
 
     IllegalArgumentException refusal =
@@ -51,19 +51,19 @@ public class CodecTableTest {
 
   @Test
   void needs_every_kind() {
-    assertThrows(IllegalStateException.class, table::codec);
+    assertThrows(IllegalStateException.class, table::build);
   }
 
   @Test
   void needs_every_component_once() {
-    assertThrows(IllegalArgumentException.class, () -> table.kind(2, Line.class, "length label"));
+    assertThrows(IllegalArgumentException.class, () -> table.add(2, Line.class, "length label"));
     assertThrows(
-        IllegalArgumentException.class, () -> table.kind(2, Line.class, "length label label"));
+        IllegalArgumentException.class, () -> table.add(2, Line.class, "length label label"));
   }
 
   @Test
   void gives_no_number_twice() {
     assertThrows(
-        IllegalArgumentException.class, () -> table.kind(1, Line.class, "length label tags"));
+        IllegalArgumentException.class, () -> table.add(1, Line.class, "length label tags"));
   }
 }

@@ -94,7 +94,7 @@ class SimulatedDiskTest extends DiskContract {
               throw new IllegalStateException(point.label());
             });
     Disk.File ballots = dying.open(TermAndVoteFile.FILE);
-    Disk.File log = dying.open(LogSegments.name(1));
+    Disk.File log = dying.open(LogSegments.fileName(1));
     dying.fsyncFolder();
     dying.beginSlowFsyncs();
     dying.execute("crash before-log-force");
@@ -161,11 +161,11 @@ class SimulatedDiskTest extends DiskContract {
     first.stage(new Effect.Write(1, Optional.of(vote), OptionalLong.empty(), List.of()));
     first.commit();
 
-    TermAndVote found = reopened().recovered().ballot();
+    TermAndVote found = reopened().takeRecovered().ballot();
     disk.losePower(new SplittableRandom(seed));
 
     assertEquals(vote, found);
-    assertEquals(vote, reopened().recovered().ballot());
+    assertEquals(vote, reopened().takeRecovered().ballot());
   }
 
   /** A real process would wait for the force there, and has not written anything more. */
@@ -193,7 +193,7 @@ class SimulatedDiskTest extends DiskContract {
     each.losePower(new SplittableRandom(seed));
     each.beginInstantFsyncs();
 
-    assertEquals(List.of(), DurableLog.open(each, SETTINGS, line -> {}).recovered().log());
+    assertEquals(List.of(), DurableLog.open(each, SETTINGS, line -> {}).takeRecovered().log());
   }
 
   @ParameterizedTest

@@ -52,6 +52,6 @@ class DeviationCounterTest {
   }
 
   private static DeviationCounter of(String flaw) {
-    return new DeviationCounter(Flaws.named(flaw).orElseThrow());
+    return new DeviationCounter(Flaws.byId(flaw).orElseThrow());
   }
 }

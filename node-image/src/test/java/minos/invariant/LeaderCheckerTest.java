@@ -81,7 +81,7 @@ class LeaderCheckerTest {
   }
 
   private void receive(Server leader, Message message) {
-    checker.leaderChecker().onArrived(leader, new Event.Received(N2, 0, message));
+    checker.leaderChecker().beforeReceive(leader, new Event.Received(N2, 0, message));
   }
 
   private void answer(Server leader) {

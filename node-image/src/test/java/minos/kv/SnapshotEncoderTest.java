@@ -36,7 +36,7 @@ class SnapshotEncoderTest {
 
     SnapshotEncoder copy = machine.beginSnapshot();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    for (Optional<byte[]> p = copy.next(40); p.isPresent(); p = copy.next(40)) {
+    for (Optional<byte[]> p = copy.nextPiece(40); p.isPresent(); p = copy.nextPiece(40)) {
       bytes.writeBytes(p.get());
       changeSomething(random, 3);
     }
@@ -66,7 +66,7 @@ class SnapshotEncoderTest {
     SnapshotEncoder again = restored(bytes).beginSnapshot();
 
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    for (Optional<byte[]> p = again.next(100); p.isPresent(); p = again.next(100)) {
+    for (Optional<byte[]> p = again.nextPiece(100); p.isPresent(); p = again.nextPiece(100)) {
       out.writeBytes(p.get());
     }
     assertTrue(Arrays.equals(bytes, out.toByteArray()));
@@ -96,7 +96,7 @@ class SnapshotEncoderTest {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     int pieces = 0;
     changes.forEach(this::apply);
-    for (Optional<byte[]> p = copy.next(1000); p.isPresent(); p = copy.next(1000)) {
+    for (Optional<byte[]> p = copy.nextPiece(1000); p.isPresent(); p = copy.nextPiece(1000)) {
       assertTrue(p.get().length < 1100, p.get().length + " bytes at once");
       bytes.writeBytes(p.get());
       pieces++;
@@ -124,7 +124,7 @@ class SnapshotEncoderTest {
   private byte[] whole() {
     SnapshotEncoder copy = machine.beginSnapshot();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    for (Optional<byte[]> p = copy.next(100); p.isPresent(); p = copy.next(100)) {
+    for (Optional<byte[]> p = copy.nextPiece(100); p.isPresent(); p = copy.nextPiece(100)) {
       bytes.writeBytes(p.get());
     }
     return bytes.toByteArray();
@@ -136,7 +136,7 @@ class SnapshotEncoderTest {
     for (int from = 0; from < bytes.length; from += 33) {
       restoring.add(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + 33)));
     }
-    return restoring.machine();
+    return restoring.finish();
   }
 
   private void changeSomething(SplittableRandom random, int times) {

@@ -69,13 +69,13 @@ class EventRecorderTest {
 
   @Test
   void reports_votes_for_others_only() {
-    recorder.persisting(
+    recorder.recordWrite(
         new Effect.Write(
             1, Optional.of(new TermAndVote(3, Optional.of(N1))), OptionalLong.empty(), List.of()));
-    recorder.persisting(
+    recorder.recordWrite(
         new Effect.Write(
             1, Optional.of(new TermAndVote(4, Optional.empty())), OptionalLong.empty(), List.of()));
-    recorder.persisting(
+    recorder.recordWrite(
         new Effect.Write(
             1, Optional.of(new TermAndVote(4, Optional.of(N2))), OptionalLong.empty(), List.of()));
 
@@ -104,7 +104,7 @@ class EventRecorderTest {
   @Test
   void reports_from_where_a_conflicting_log_is_removed() {
     apply(entry(1), 0);
-    recorder.persisting(new Effect.Write(1, Optional.empty(), OptionalLong.of(3), List.of()));
+    recorder.recordWrite(new Effect.Write(1, Optional.empty(), OptionalLong.of(3), List.of()));
 
     assertEquals(List.of("committed 1 1 {entryTerm=1}", "log-truncated 1 1 {from=3}"), told);
   }

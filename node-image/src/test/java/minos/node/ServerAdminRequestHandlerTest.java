@@ -166,6 +166,6 @@ class ServerAdminRequestHandlerTest {
 
   private ServerAdminResponse ask(TestCluster cluster, NodeId node, ServerAdminRequest request)
       throws IOException {
-    return admin.ask(Objects.requireNonNull(cluster.addresses.get(node)).resolve(), request);
+    return admin.send(Objects.requireNonNull(cluster.addresses.get(node)).resolve(), request);
   }
 }

@@ -145,7 +145,7 @@ final class SimulatedKvCluster {
                   .ifPresent(from -> log.subList((int) from - 1, log.size()).clear());
               log.addAll(write.append());
               replica.orElseThrow().tick(now);
-              replica.orElseThrow().persisted(write.number());
+              replica.orElseThrow().onPersisted(write.number());
             }
           });
     }
@@ -163,7 +163,7 @@ final class SimulatedKvCluster {
     Server target = server(to);
     if (target.isUp() && !detached.contains(from) && !detached.contains(to)) {
       target.replica.orElseThrow().tick(now);
-      target.replica.orElseThrow().received(from, Member.UNKNOWN, message);
+      target.replica.orElseThrow().onMessage(from, Member.UNKNOWN, message);
     }
   }
 
@@ -339,7 +339,7 @@ final class SimulatedKvCluster {
       target
           .replica
           .orElseThrow()
-          .request(
+          .onRequest(
               send.request(),
               response ->
                   schedule(

@@ -68,7 +68,7 @@ class CommitIndexUpdaterTest {
   @CsvSource({"paper, 2, 0", "paper, 3, 3", "CM01, 2, 2", "CM01, 3, 3"})
   void counts_replicas_of_its_own_term_only(String rules, long held, long commit) {
     RaftRules chosen =
-        rules.equals("paper") ? RaftRules.OF_THE_PAPER : Flaws.named(rules).orElseThrow();
+        rules.equals("paper") ? RaftRules.OF_THE_PAPER : Flaws.byId(rules).orElseThrow();
     SingleServer leader =
         new SingleServer(
             new RecoveredState(new TermAndVote(2, Optional.empty()), SingleServer.log(1, 2)),
@@ -127,12 +127,12 @@ class CommitIndexUpdaterTest {
 
     writes.onPersisted(old);
     long afterOld = writes.durableIndex();
-    long gate = writes.pendingForLog(3);
+    long gate = writes.pendingLogWrite(3);
     writes.onPersisted(fresh);
 
     assertEquals(2, afterOld);
     assertEquals(fresh, gate);
     assertEquals(3, writes.durableIndex());
-    assertEquals(0, writes.pendingForLog(3));
+    assertEquals(0, writes.pendingLogWrite(3));
   }
 }

@@ -34,7 +34,7 @@ class FlawScenarioTest {
   @ParameterizedTest
   @MethodSource("scenes")
   void breaks_its_rule(FlawScenario scene) {
-    RaftRules flaw = Flaws.named(scene.flaw()).orElseThrow();
+    RaftRules flaw = Flaws.byId(scene.flaw()).orElseThrow();
 
     assertNotEquals(scene.correct(), scene.flawed());
     assertEquals(scene.correct(), scene.observed().apply(RaftRules.OF_THE_PAPER), "of the paper");
@@ -44,7 +44,7 @@ class FlawScenarioTest {
   @ParameterizedTest
   @MethodSource("scenes")
   void is_counted_without_a_change_of_its_behaviour(FlawScenario scene) {
-    DeviationCounter counter = new DeviationCounter(Flaws.named(scene.flaw()).orElseThrow());
+    DeviationCounter counter = new DeviationCounter(Flaws.byId(scene.flaw()).orElseThrow());
 
     assertEquals(scene.flawed(), scene.observed().apply(counter.rules()));
     assertTrue(counter.deviations() > 0, "reached");

@@ -114,7 +114,7 @@ class LinearizableReadsTest {
 
   @Test
   void sends_no_heartbeat_under_flaw_RD01() {
-    SingleServer leader = settled(Flaws.named("RD01").orElseThrow());
+    SingleServer leader = settled(Flaws.byId("RD01").orElseThrow());
 
     leader.steps(new Event.ReadRequested(7));
 

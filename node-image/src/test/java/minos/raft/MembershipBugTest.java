@@ -70,7 +70,7 @@ class MembershipBugTest {
 
   @Test
   void has_two_leaders_in_one_term_and_two_histories_where_it_does_not() {
-    ScriptedCluster cluster = replacedBehindTheirBacks(Flaws.named("MB02").orElseThrow());
+    ScriptedCluster cluster = replacedBehindTheirBacks(Flaws.byId("MB02").orElseThrow());
 
     assertEquals(
         List.of("2 LEADER", "2 LEADER"), List.of(leadership(cluster, 2), leadership(cluster, 4)));
@@ -119,7 +119,7 @@ class MembershipBugTest {
   /** Joint consensus needs a majority of n1 to n4 in any case, which n2 and n3 are not. */
   @Test
   void loses_nothing_by_joint_consensus_even_before_the_no_op() {
-    ScriptedCluster cluster = twoLeadersChangeOneServerEach(Flaws.named("MB01").orElseThrow());
+    ScriptedCluster cluster = twoLeadersChangeOneServerEach(Flaws.byId("MB01").orElseThrow());
 
     assertEquals(List.of(), cluster.applied(3));
   }

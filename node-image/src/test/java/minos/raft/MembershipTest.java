@@ -98,13 +98,13 @@ class MembershipTest {
             .and(MembershipChange.remove(CARL))
             .and(MembershipChange.addLearner(new NodeId("emil"), "e:5"));
 
-    Membership goal = change.goal(now);
+    Membership goal = change.applyTo(now);
 
     assertEquals(set(ANNA, BERT, DORA), goal.voters());
     assertEquals(set(new NodeId("emil")), goal.learners());
     assertEquals(
         Optional.of("d:4"), Optional.ofNullable(goal.members().get(DORA)).map(Member::address));
-    assertEquals(goal, change.goal(goal));
+    assertEquals(goal, change.applyTo(goal));
   }
 
   @Test

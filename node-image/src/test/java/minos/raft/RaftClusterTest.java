@@ -147,7 +147,7 @@ class RaftClusterTest {
 
   @Test
   void loses_a_committed_entry_in_figure_8_under_flaw_CM01() {
-    ScriptedCluster cluster = figure8(Flaws.named("CM01").orElseThrow());
+    ScriptedCluster cluster = figure8(Flaws.byId("CM01").orElseThrow());
 
     overwritten(cluster);
 

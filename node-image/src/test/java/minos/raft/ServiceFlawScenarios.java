@@ -122,21 +122,21 @@ final class ServiceFlawScenarios {
       replica = new Replica(new RaftCore(config, RecoveredState.EMPTY, rules, 0), machine, this);
       replica.tick(replica.nextDeadlineNanos());
       for (NodeId other : others) {
-        replica.received(other, Member.UNKNOWN, new Message.PreVoteReply(0, true));
+        replica.onMessage(other, Member.UNKNOWN, new Message.PreVoteReply(0, true));
       }
       flush();
       for (NodeId other : others) {
-        replica.received(other, Member.UNKNOWN, new Message.VoteReply(1, true));
+        replica.onMessage(other, Member.UNKNOWN, new Message.VoteReply(1, true));
       }
       flush();
     }
 
     void ask(long id, Command command) {
-      replica.request(new ClientRequest.Propose(id, command), answers::add);
+      replica.onRequest(new ClientRequest.Propose(id, command), answers::add);
     }
 
     void flush() {
-      replica.persisted(written);
+      replica.onPersisted(written);
     }
 
     @Override
@@ -182,7 +182,7 @@ final class ServiceFlawScenarios {
   private static Object answerOfADeposedLeader(RaftRules rules) {
     Driven leader = new Driven(rules, ANNA, BERT);
     leader.ask(1, in(1, 1, new Change.Put("k", "v")));
-    leader.replica.received(
+    leader.replica.onMessage(
         ANNA, Member.UNKNOWN, new Message.AppendRequest(2, EntryId.NONE, List.of(), 0, 0));
     return leader.answers.getLast().getClass().getSimpleName();
   }
@@ -205,7 +205,7 @@ final class ServiceFlawScenarios {
             new StateMachine(rules),
             new NoOpReplicaIo());
     return orInvariant(() -> {
-      follower.received(
+      follower.onMessage(
           ANNA,
           Member.UNKNOWN,
           new Message.AppendRequest(1, EntryId.NONE, List.of(noOp, poison), 2, 0));

@@ -93,10 +93,10 @@ final class SnapshotFlawScenarios {
     try {
       SnapshotDecoder restoring = new SnapshotDecoder(rules);
       SnapshotEncoder copy = machine.beginSnapshot();
-      for (var piece = copy.next(100); piece.isPresent(); piece = copy.next(100)) {
+      for (var piece = copy.nextPiece(100); piece.isPresent(); piece = copy.nextPiece(100)) {
         restoring.add(piece.get());
       }
-      return restoring.machine();
+      return restoring.finish();
     } catch (MalformedBytesException e) {
       throw new AssertionError(e);
     }

@@ -114,7 +114,7 @@ final class StorageFlawScenarios {
   }
 
   private static int entries(Disk disk, int segmentBytes, RaftRules rules) throws IOException {
-    return open(disk, segmentBytes, rules).recovered().log().size();
+    return open(disk, segmentBytes, rules).takeRecovered().log().size();
   }
 
   private static Object termOfReplacedEntry(RaftRules rules) throws IOException {
@@ -122,7 +122,7 @@ final class StorageFlawScenarios {
     DurableLog log = begun(disk, ONE_FOR_ALL, rules);
     commit(log, Optional.empty(), 0, entry(1, 2, 10), entry(1, 3, 10));
     commit(log, Optional.of(new TermAndVote(2, Optional.empty())), 2, entry(2, 2, 10));
-    return open(disk, ONE_FOR_ALL, rules).recovered().log().get(1).term();
+    return open(disk, ONE_FOR_ALL, rules).takeRecovered().log().get(1).term();
   }
 
   private static Object entriesAfterPowerFailure(RaftRules rules) throws IOException {
@@ -141,7 +141,7 @@ final class StorageFlawScenarios {
     } catch (IOException e) {
       return "ended";
     }
-    TermAndVote remembered = open(disk, ONE_FOR_ALL, rules).recovered().ballot();
+    TermAndVote remembered = open(disk, ONE_FOR_ALL, rules).takeRecovered().ballot();
     return "voted, and remembers term " + remembered.term();
   }
 
@@ -178,7 +178,7 @@ final class StorageFlawScenarios {
   private static Object damageByLeftovers(RaftRules rules) throws IOException {
     Disk disk = torn(2048, rules);
     commit(open(disk, ONE_FOR_ALL, rules), Optional.empty(), 0, entry(1, 2, 10));
-    return open(disk, ONE_FOR_ALL, rules).recovered().damagedIn();
+    return open(disk, ONE_FOR_ALL, rules).takeRecovered().damagedIn();
   }
 
   private static Object knowsOfDamage(RaftRules rules) throws IOException {
@@ -187,7 +187,7 @@ final class StorageFlawScenarios {
     commit(log, Optional.empty(), 0, entry(1, 2, 100));
     commit(log, Optional.empty(), 0, entry(1, 3, 100));
     disk.flip(FIRST, 650, 1);
-    return open(disk, ONE_FOR_ALL, rules).recovered().damagedIn() > 0;
+    return open(disk, ONE_FOR_ALL, rules).takeRecovered().damagedIn() > 0;
   }
 
   private static Object entriesInTwoFiles(RaftRules rules) throws IOException {

@@ -80,6 +80,7 @@ class MutualTlsTest {
   }
 
   private static String whyNoKey(Path file) {
-    return String.valueOf(assertThrows(IOException.class, () -> PemFiles.key(file)).getMessage());
+    return String.valueOf(
+        assertThrows(IOException.class, () -> PemFiles.privateKey(file)).getMessage());
   }
 }

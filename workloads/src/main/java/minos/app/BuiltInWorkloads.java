@@ -14,7 +14,7 @@ import minos.workload.visibility.VisibilityWorkloads;
 /** Lists the workloads that come with Minos. */
 public final class BuiltInWorkloads implements WorkloadSource {
   @Override
-  public List<Workload> ownWorkloads() {
+  public List<Workload> providedWorkloads() {
     return List.of(
         ObjectWorkloads.REGISTER,
         ObjectWorkloads.CAS_REGISTER,

@@ -18,7 +18,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes JDBC drivers usable that were fetched after Minos had started. */
+/** Registers JDBC drivers that were fetched after Minos started. */
 final class FetchedJdbcDrivers {
   private FetchedJdbcDrivers() {}
 
@@ -37,7 +37,7 @@ final class FetchedJdbcDrivers {
         jars.add(jar.toUri().toURL());
       }
     }
-    // The loader stays open, since its drivers are used until Minos ends. Without our SLF4J, they
+    // The loader stays open: its drivers are used until Minos exits. Without our SLF4J, the drivers
     // would log to the terminal.
     URLClassLoader loader =
         new URLClassLoader(jars.toArray(URL[]::new), FetchedJdbcDrivers.class.getClassLoader());

@@ -17,11 +17,11 @@ import minos.yaml.MalformedYamlException;
 
 /** All stores of the gallery, which comes with Minos. */
 record Gallery(List<GalleryStore> stores) {
-  /** Any file of the gallery, to find the others. */
+  /** A known file, used to locate the gallery. */
   private static final String README = "/minos/gallery/stores/README.md";
 
   /** Reads the gallery from the class path: a folder or a jar. */
-  static Gallery installed() {
+  static Gallery bundled() {
     URL readme = Gallery.class.getResource(README);
     if (readme == null) {
       throw new IllegalStateException(README + " is missing in this build; build Minos with Maven");

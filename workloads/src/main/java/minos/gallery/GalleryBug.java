@@ -13,8 +13,8 @@ import minos.cluster.ObservedViolation;
  * @param knownBug what clients see, and where it was reported
  * @param fixedVersion the first version without the bug; empty if unknown
  * @param options the {@code minos run} options that find the bug, by name without dashes
- * @param attempts the number of runs within which the bug is found
- * @param cleanRun a control run that is valid, and so shows that only the bug makes the difference
+ * @param attempts the maximum number of runs needed to find the bug
+ * @param cleanRun a valid control run, which shows that the bug alone causes the violation
  * @param quick whether the short suite includes this bug
  */
 record GalleryBug(
@@ -36,12 +36,12 @@ record GalleryBug(
    */
   record Symptoms(List<String> expectedAnomalies, List<String> triggerFaults) {
     boolean match(ObservedViolation violation) {
-      return hasNeededFault(violation.faults())
+      return hasTriggerFault(violation.faults())
           && !violation.anomalies().isEmpty()
           && expectedAnomalies.containsAll(violation.anomalies());
     }
 
-    private boolean hasNeededFault(Set<String> injected) {
+    private boolean hasTriggerFault(Set<String> injected) {
       return triggerFaults.isEmpty()
           || injected.stream()
               .anyMatch(fault -> triggerFaults.stream().anyMatch(fault::startsWith));

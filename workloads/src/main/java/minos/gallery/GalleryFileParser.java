@@ -34,12 +34,12 @@ record GalleryFileParser(YamlFields root, Path folder) {
   private static final String RUN = "run";
   private static final String CLEAN = "clean";
   private static final String ATTEMPTS = "attempts";
-  private static final String CONTAINERS = "needs-containers";
+  private static final String NEEDS_CONTAINERS = "needs-containers";
   private static final String VARIABLES = "variables";
   private static final String MIN_NODES = "min-nodes";
 
-  private static final String ARTIFACT = "[\\w.-]+:[\\w.-]+:[\\w.-]+(@jar)?";
-  private static final String PACKAGE = "(@[\\w.-]+/)?[\\w.-]+@\\d[\\w.-]*";
+  private static final String MAVEN_ARTIFACT = "[\\w.-]+:[\\w.-]+:[\\w.-]+(@jar)?";
+  private static final String NPM_PACKAGE = "(@[\\w.-]+/)?[\\w.-]+@\\d[\\w.-]*";
   private static final String CONDA_PACKAGE = "[\\w.-]+=\\d[\\w.]*";
 
   /** Reads the gallery file in a store's folder. */
@@ -60,18 +60,19 @@ record GalleryFileParser(YamlFields root, Path folder) {
             YamlParser.read(file, text, "it needs 'description', 'promise' and 'versions'"),
             "the file",
             (key, known) -> ClosestMatch.unknownMessage("key", key, known));
-    root.requireKnownKeys(List.of(DESCRIPTION, "promise", MIN_NODES, CONTAINERS, VERSIONS, "bugs"));
-    return new GalleryFileParser(root, folder).store();
+    root.requireKnownKeys(
+        List.of(DESCRIPTION, "promise", MIN_NODES, NEEDS_CONTAINERS, VERSIONS, "bugs"));
+    return new GalleryFileParser(root, folder).parseStore();
   }
 
-  private GalleryStore store() {
+  private GalleryStore parseStore() {
     List<GalleryVersion> versions = new ArrayList<>();
     for (YamlFields section : root.sections(VERSIONS)) {
       Map<String, YamlFields> fieldsByVersion = new LinkedHashMap<>();
       section.keys().forEach(name -> fieldsByVersion.put(name, section.section(name)));
-      fieldsByVersion.forEach((name, keys) -> {
-        YamlFields original = fieldsByVersion.getOrDefault(withoutVariant(name), keys);
-        versions.add(version(name, keys, namesPackages(keys) ? keys : original));
+      fieldsByVersion.forEach((name, fields) -> {
+        YamlFields baseFields = fieldsByVersion.getOrDefault(withoutVariant(name), fields);
+        versions.add(parseVersion(name, fields, hasPackages(fields) ? fields : baseFields));
       });
     }
     if (versions.isEmpty()) {
@@ -79,84 +80,83 @@ record GalleryFileParser(YamlFields root, Path folder) {
     }
     List<String> names = versions.stream().map(GalleryVersion::name).toList();
     List<GalleryBug> bugs =
-        root.sections("bugs").stream().map(section -> bug(section, names)).toList();
+        root.sections("bugs").stream().map(section -> parseBug(section, names)).toList();
     return new GalleryStore(
         folder.getFileName().toString(),
         folder,
-        root.required("promise", "linearizable writes"),
-        count(root, MIN_NODES, 1),
-        root.flag(CONTAINERS),
+        root.requiredString("promise", "linearizable writes"),
+        parseCount(root, MIN_NODES, 1),
+        root.flag(NEEDS_CONTAINERS),
         List.copyOf(versions),
         bugs);
   }
 
-  private static boolean namesPackages(YamlFields keys) {
-    return Stream.of(DEBIAN, MAVEN, NPM, CONDA).anyMatch(keys::has);
+  private static boolean hasPackages(YamlFields fields) {
+    return Stream.of(DEBIAN, MAVEN, NPM, CONDA).anyMatch(fields::has);
   }
 
   /**
-   * @param packages the keys that name the packages; for a variant, those of the original version
+   * @param packages the fields that list the packages; a variant uses its base version's fields
    */
-  private GalleryVersion version(String name, YamlFields keys, YamlFields packages) {
-    keys.requireKnownKeys(List.of(DEBIAN, RELEASE, MAVEN, NPM, CONDA, DESCRIPTION, VARIABLES));
+  private GalleryVersion parseVersion(String name, YamlFields fields, YamlFields packages) {
+    fields.requireKnownKeys(List.of(DEBIAN, RELEASE, MAVEN, NPM, CONDA, DESCRIPTION, VARIABLES));
     List<String> debian = packages.strings(DEBIAN);
     if (!debian.isEmpty() && packages.string(RELEASE).isEmpty()) {
       throw packages.error(
           DEBIAN, "needs 'release', the Debian release that has it, such as bookworm");
     }
     String expected = "expected an exact version: ";
-    List<String> maven = packages.allMatching(MAVEN, ARTIFACT, expected + "group:name:1.0");
-    List<String> npm = packages.allMatching(NPM, PACKAGE, expected + "name@1.0.0");
-    List<String> conda = packages.allMatching(CONDA, CONDA_PACKAGE, expected + "name=1.0.0");
-    if (!namesPackages(packages) && !root.flag(CONTAINERS)) {
+    List<String> maven =
+        packages.stringsMatching(MAVEN, MAVEN_ARTIFACT, expected + "group:name:1.0");
+    List<String> npm = packages.stringsMatching(NPM, NPM_PACKAGE, expected + "name@1.0.0");
+    List<String> conda = packages.stringsMatching(CONDA, CONDA_PACKAGE, expected + "name=1.0.0");
+    if (!hasPackages(packages) && !root.flag(NEEDS_CONTAINERS)) {
       throw root.error(
           VERSIONS,
           "has nothing to fetch for '" + name + "'; add 'debian', 'maven', 'npm' or 'conda'");
     }
-    String defaultValue = root.required(DESCRIPTION, "store.yaml");
+    String defaultValue = root.requiredString(DESCRIPTION, "store.yaml");
     return new GalleryVersion(
         name,
-        requireDescriptionFile(keys, keys.string(DESCRIPTION).orElse(defaultValue)),
-        stringMap(keys, VARIABLES),
+        requireDescriptionFile(fields, fields.string(DESCRIPTION).orElse(defaultValue)),
+        stringMap(fields, VARIABLES),
         new StorePackages(
             debian, packages.string(RELEASE).orElse(""), withoutVariant(name), maven, npm, conda));
   }
 
-  /**
-   * The version of the packages: {@code 10.11} also for {@code 10.11-sync}, which sets it up
-   * differently.
-   */
+  /** Strips the suffix of a configuration variant: {@code 10.11-sync} becomes {@code 10.11}. */
   private static String withoutVariant(String version) {
     return version.replaceFirst("-.*", "");
   }
 
-  private String requireDescriptionFile(YamlFields keys, String file) {
+  private String requireDescriptionFile(YamlFields fields, String file) {
     if (!Files.isRegularFile(folder.resolve(file))) {
-      YamlFields errorLocation = keys.has(DESCRIPTION) ? keys : root;
+      YamlFields errorLocation = fields.has(DESCRIPTION) ? fields : root;
       throw errorLocation.error(DESCRIPTION, "is '" + file + "', which is not in the same folder");
     }
     return file;
   }
 
-  private GalleryBug bug(YamlFields section, List<String> versions) {
+  private GalleryBug parseBug(YamlFields section, List<String> versions) {
     section.requireKnownKeys(
         VERSION, "violation", "shows", "fixed", "report", RUN, "needs", ATTEMPTS, CLEAN, "quick");
     String version =
-        requireKnownVersion(section, section.required(VERSION, versions.getFirst()), versions);
+        requireKnownVersion(
+            section, section.requiredString(VERSION, versions.getFirst()), versions);
     Map<String, String> options = stringMap(section, RUN);
-    List<String> shows = section.strings("shows");
-    if (shows.isEmpty()) {
+    List<String> anomalies = section.strings("shows");
+    if (anomalies.isEmpty()) {
       throw section.error("shows", "is missing; add how Minos names the violation: [stale read]");
     }
     return new GalleryBug(
         version,
         new KnownBug(
-            section.required("violation", "reads return old values"),
-            section.required("report", "https://example.org/issues/1")),
-        new GalleryBug.Symptoms(shows, section.strings("needs")),
+            section.requiredString("violation", "reads return old values"),
+            section.requiredString("report", "https://example.org/issues/1")),
+        new GalleryBug.Symptoms(anomalies, section.strings("needs")),
         section.string("fixed").orElse(""),
         options,
-        count(section, ATTEMPTS, 3),
+        parseCount(section, ATTEMPTS, 3),
         parseCleanRun(section, version, options, versions),
         section.flag("quick"));
   }
@@ -186,17 +186,17 @@ record GalleryFileParser(YamlFields root, Path folder) {
 
   private static Map<String, String> stringMap(YamlFields section, String key) {
     Map<String, String> options = new LinkedHashMap<>();
-    for (YamlFields run : section.sections(key)) {
-      for (String option : run.keys()) {
-        options.put(option, String.join(",", run.strings(option)));
+    for (YamlFields mapping : section.sections(key)) {
+      for (String option : mapping.keys()) {
+        options.put(option, String.join(",", mapping.strings(option)));
       }
     }
     return options;
   }
 
-  private static int count(YamlFields section, String key, int defaultValue) {
+  private static int parseCount(YamlFields section, String key, int defaultValue) {
     return section
-        .matching(key, "[1-9]\\d?", "expected a number from 1 to 99")
+        .stringMatching(key, "[1-9]\\d?", "expected a number from 1 to 99")
         .map(Integer::parseInt)
         .orElse(defaultValue);
   }

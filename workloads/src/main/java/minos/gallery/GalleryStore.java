@@ -26,12 +26,13 @@ record GalleryStore(
     List<GalleryVersion> versions,
     List<GalleryBug> bugs) {
 
-  GalleryVersion version(String wanted) {
+  GalleryVersion version(String versionName) {
     List<String> known = versions.stream().map(GalleryVersion::name).toList();
-    if (!known.contains(wanted)) {
-      throw new IllegalArgumentException(ClosestMatch.unknownMessage("version", wanted, known));
+    if (!known.contains(versionName)) {
+      throw new IllegalArgumentException(
+          ClosestMatch.unknownMessage("version", versionName, known));
     }
-    return versions.get(known.indexOf(wanted));
+    return versions.get(known.indexOf(versionName));
   }
 
   /** The known bugs of a version. */
@@ -53,7 +54,7 @@ record GalleryStore(
                 .collect(Collectors.joining("; "));
   }
 
-  Optional<KnownBug> explain(GalleryVersion version, ObservedViolation violation) {
+  Optional<KnownBug> matchingBug(GalleryVersion version, ObservedViolation violation) {
     return bugs(version).stream()
         .filter(bug -> bug.explains(violation))
         .map(GalleryBug::knownBug)

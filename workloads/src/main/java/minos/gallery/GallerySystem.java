@@ -39,7 +39,7 @@ final class GallerySystem extends DescribedStoreSystem {
         store,
         version,
         cache,
-        read(store.folder().resolve(version.description()), version.variables()));
+        readDescription(store.folder().resolve(version.descriptionFile()), version.variables()));
   }
 
   private GallerySystem(
@@ -54,7 +54,7 @@ final class GallerySystem extends DescribedStoreSystem {
     this.storeDescription = storeDescription;
   }
 
-  private static StoreDescription read(Path file, Map<String, String> variables) {
+  private static StoreDescription readDescription(Path file, Map<String, String> variables) {
     try {
       return StoreDescriptionParser.reread(
           StoreDescriptionParser.read(file), new StoreChoices(variables, Map.of()));
@@ -123,7 +123,7 @@ final class GallerySystem extends DescribedStoreSystem {
 
   @Override
   public Optional<KnownBug> explain(ObservedViolation violation) {
-    return store.explain(version, violation);
+    return store.matchingBug(version, violation);
   }
 
   @Override
@@ -142,14 +142,16 @@ final class GallerySystem extends DescribedStoreSystem {
   public Cluster start(Setup setup, Time time) throws ClusterFailed {
     Path folder;
     try {
-      folder = cache.provide(store.name(), version.packages(), store.folder(), setup.progress());
+      folder =
+          cache.ensureFetched(store.name(), version.packages(), store.folder(), setup.progress());
       FetchedJdbcDrivers.register(folder.resolve("lib"));
     } catch (PackagesUnavailableException e) {
       throw new ClusterFailed("cannot fetch " + name() + ": " + e.getMessage(), e);
     } catch (IOException | SQLException e) {
       throw new ClusterFailed("cannot use the JDBC driver of " + name() + ": " + e.getMessage(), e);
     }
-    return new DescribedStoreSystem(read(folder.resolve(version.description()), Map.of()))
+    return new DescribedStoreSystem(
+            readDescription(folder.resolve(version.descriptionFile()), Map.of()))
         .choosing(new StoreChoices(variables(), roles().counts()))
         .start(setup, time);
   }

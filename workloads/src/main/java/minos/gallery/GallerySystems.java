@@ -12,14 +12,14 @@ public final class GallerySystems implements VersionedSystems {
   private static final String SEPARATOR = "@";
 
   /** Loads the gallery when it is first needed. */
-  private static final class Installed {
-    static final Gallery GALLERY = Gallery.installed();
+  private static final class LazyGallery {
+    static final Gallery GALLERY = Gallery.bundled();
   }
 
   @Override
   public Map<String, String> summaries() {
     Map<String, String> summaries = new LinkedHashMap<>();
-    for (GalleryStore store : Installed.GALLERY.stores()) {
+    for (GalleryStore store : LazyGallery.GALLERY.stores()) {
       for (GalleryVersion version : store.versions()) {
         summaries.put(store.systemName(version.name()), system(store, version).summary());
       }
@@ -30,9 +30,9 @@ public final class GallerySystems implements VersionedSystems {
   @Override
   public Optional<SystemUnderTest> find(String name) {
     int at = name.indexOf(SEPARATOR);
-    String wanted = at < 0 ? name : name.substring(0, at);
-    for (GalleryStore store : Installed.GALLERY.stores()) {
-      if (store.name().equals(wanted)) {
+    String storeName = at < 0 ? name : name.substring(0, at);
+    for (GalleryStore store : LazyGallery.GALLERY.stores()) {
+      if (store.name().equals(storeName)) {
         GalleryVersion version =
             at < 0 ? store.versions().getLast() : store.version(name.substring(at + 1));
         return Optional.of(system(store, version));

@@ -7,13 +7,13 @@ import minos.gallery.fetch.StorePackages;
  * A version of a store in the gallery.
  *
  * @param name such as {@code 2.9.10}
- * @param description the file name of its store description, or of the Java source of its {@link
- *     minos.sim.SimSystem}
- * @param variables the description's variables that differ from their first values
+ * @param descriptionFile the file name of its store description, or of the Java source of its
+ *     {@link minos.sim.SimSystem}
+ * @param variables overrides for the default (first) values of the description's variables
  */
 record GalleryVersion(
-    String name, String description, Map<String, String> variables, StorePackages packages) {
+    String name, String descriptionFile, Map<String, String> variables, StorePackages packages) {
   boolean isSimulated() {
-    return description.endsWith(".java");
+    return descriptionFile.endsWith(".java");
   }
 }

@@ -24,13 +24,11 @@ import minos.sim.SimSystem;
 import minos.sim.SimulatedStore;
 
 /**
- * One version of a library in the gallery that runs in the simulation. It is fetched, and its
- * adapter is compiled against it, when its first cluster starts.
+ * One version of a gallery library that runs in the simulation. The first cluster start fetches the
+ * library and compiles the adapter against it.
  */
 final class SimulatedGallerySystem extends SimulatedStore {
-  /**
-   * Loaded once, since every run would otherwise start with code that the JIT has not compiled yet.
-   */
+  /** Cached, so that later runs reuse the JIT-compiled code. */
   private static final Map<String, Class<?>> ADAPTERS = new HashMap<>();
 
   private final GalleryStore store;
@@ -50,7 +48,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
   private static StoreCache withCurrentJdk(StoreCache cache) {
     return new StoreCache(
         cache.root(),
-        Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + cache.path());
+        Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + cache.searchPath());
   }
 
   private static SimSystem<?> create(
@@ -58,7 +56,8 @@ final class SimulatedGallerySystem extends SimulatedStore {
       throws ClusterFailed {
     String name = store.systemName(version.name());
     try {
-      return (SimSystem<?>) adapter(store, version, cache, progress).getConstructor().newInstance();
+      return (SimSystem<?>)
+          loadAdapter(store, version, cache, progress).getConstructor().newInstance();
     } catch (PackagesUnavailableException e) {
       throw new ClusterFailed("cannot fetch " + name + ": " + e.getMessage(), e);
     } catch (IOException | ReflectiveOperationException e) {
@@ -66,7 +65,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
     }
   }
 
-  private static synchronized Class<?> adapter(
+  private static synchronized Class<?> loadAdapter(
       GalleryStore store, GalleryVersion version, StoreCache cache, StartProgress progress)
       throws PackagesUnavailableException, IOException, ClassNotFoundException {
     String key = cache.root() + " " + store.systemName(version.name());
@@ -74,7 +73,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
     if (adapter == null) {
       String minosClassPath = ClassPaths.of(SimSystem.class, Cluster.class, Op.class);
       Path folder =
-          cache.provide(
+          cache.ensureFetched(
               store.name(),
               version.packages(),
               store.folder(),
@@ -82,7 +81,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
               progress);
       adapter =
           new LibraryLoader(folder.resolve("lib"))
-              .loadClass(version.description().replace(".java", ""));
+              .loadClass(version.descriptionFile().replace(".java", ""));
       ADAPTERS.put(key, adapter);
     }
     return adapter;
@@ -106,7 +105,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
 
   @Override
   public Optional<KnownBug> explain(ObservedViolation violation) {
-    return store.explain(version, violation);
+    return store.matchingBug(version, violation);
   }
 
   @Override
@@ -126,7 +125,7 @@ final class SimulatedGallerySystem extends SimulatedStore {
           addURL(jar.toUri().toURL());
         }
       }
-      setDefaultAssertionStatus(false); // a seed gives the same run in a test as in the command
+      setDefaultAssertionStatus(false); // so that a seed gives the same run in tests and in the CLI
     }
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * The gallery: real stores in versions with a known bug and without it, which Minos fetches, tests
- * and recognizes. Read {@link minos.gallery.GallerySystem} first.
+ * The gallery: real stores, in versions with and without a known bug. Minos fetches and tests them,
+ * and recognizes the bugs. Read {@link minos.gallery.GallerySystem} first.
  */
 @NullMarked
 package minos.gallery;

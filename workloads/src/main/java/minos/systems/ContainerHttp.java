@@ -29,9 +29,9 @@ public record ContainerHttp(Containers containers, int port) {
    *
    * @throws FaultNotInjected if the node does not answer in time
    */
-  public Answer ask(String node, String method, String path, String body, Duration patience)
+  public Answer ask(String node, String method, String path, String body, Duration timeout)
       throws FaultNotInjected {
-    return ask(node, method, path, Map.of(), body, patience);
+    return ask(node, method, path, Map.of(), body, timeout);
   }
 
   /**
@@ -47,11 +47,11 @@ public record ContainerHttp(Containers containers, int port) {
       String path,
       Map<String, String> headers,
       String body,
-      Duration patience)
+      Duration timeout)
       throws FaultNotInjected {
     HostHttp.Response response =
         new HostHttp(containers.host(node).orElseThrow(), port)
-            .send(method, path, headers, body, patience);
+            .send(method, path, headers, body, timeout);
     return new Answer(response.status(), response.body());
   }
 }

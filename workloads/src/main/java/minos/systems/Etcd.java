@@ -22,8 +22,8 @@ import minos.text.BundledText;
 import minos.time.Time;
 
 /**
- * The store etcd in containers, installed from the Debian package. It is a store description that
- * comes with Minos, etcd.yaml, and the image that it names.
+ * Runs etcd from the Debian package in containers, using the bundled store description etcd.yaml
+ * and the image named there.
  */
 public final class Etcd implements SystemUnderTest {
   private static final MinosLog LOG = MinosLog.of(Etcd.class);

@@ -22,29 +22,31 @@ public final class LeaderLookup implements AutoCloseable {
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(400);
 
   private final NodeHttp http;
-  private final StatusRequest status;
+  private final StatusRequest statusRequest;
 
   /**
    * Creates a lookup for nodes in containers.
    *
    * @param endpoints HTTP address of each node, by its name
-   * @param within used for nodes that are partitioned from their clients
+   * @param containerHttp used for nodes that are partitioned from their clients
    */
   public LeaderLookup(
-      Map<String, InetSocketAddress> endpoints, StatusRequest status, ContainerHttp within) {
-    this(new NodeHttp(endpoints, within.containers(), within.port()), status);
+      Map<String, InetSocketAddress> endpoints,
+      StatusRequest statusRequest,
+      ContainerHttp containerHttp) {
+    this(new NodeHttp(endpoints, containerHttp.containers(), containerHttp.port()), statusRequest);
   }
 
   /** Creates a lookup that closes the given HTTP client when it is closed. */
-  LeaderLookup(NodeHttp http, StatusRequest status) {
+  LeaderLookup(NodeHttp http, StatusRequest statusRequest) {
     this.http = http;
-    this.status = status;
+    this.statusRequest = statusRequest;
   }
 
   /**
-   * The HTTP request for the status of a node, and how to find the leader in the answer.
+   * The HTTP request for a node's status, and how to interpret the response.
    *
-   * @param leaderTerm the term that the node leads; empty if it does not lead
+   * @param leaderTerm extracts the node's term; empty if the node is not the leader
    */
   public record StatusRequest(
       String method, String path, String body, Function<JsonNode, OptionalLong> leaderTerm) {
@@ -77,7 +79,7 @@ public final class LeaderLookup implements AutoCloseable {
   public List<String> claimedLeaders() {
     List<CompletableFuture<Optional<Claim>>> pendingClaims =
         http.endpoints().keySet().stream()
-            .map(node -> CompletableFuture.supplyAsync(() -> claim(node), BlockingWork::start))
+            .map(node -> CompletableFuture.supplyAsync(() -> fetchClaim(node), BlockingWork::start))
             .toList();
     return pendingClaims.stream()
         .map(CompletableFuture::join)
@@ -88,11 +90,17 @@ public final class LeaderLookup implements AutoCloseable {
   }
 
   /** Empty if the node does not lead, or does not answer. */
-  private Optional<Claim> claim(String node) {
+  private Optional<Claim> fetchClaim(String node) {
     try {
       String body =
-          http.send(node, status.method(), status.path(), status.body(), STATUS_TIMEOUT).body();
-      OptionalLong term = status.leaderTerm().apply(JSON.readTree(body));
+          http.send(
+                  node,
+                  statusRequest.method(),
+                  statusRequest.path(),
+                  statusRequest.body(),
+                  STATUS_TIMEOUT)
+              .body();
+      OptionalLong term = statusRequest.leaderTerm().apply(JSON.readTree(body));
       return term.isPresent() ? Optional.of(new Claim(node, term.getAsLong())) : Optional.empty();
     } catch (FaultNotInjected | IOException | InterruptedException | RuntimeException e) {
       return Optional.empty();

@@ -18,7 +18,7 @@ public final class OpArguments {
   }
 
   public static long number(Op op, @Nullable Object value) {
-    return OperationArguments.number(op, value);
+    return OperationArguments.requireLong(op, value);
   }
 
   public static List<Long> numbers(List<String> texts) {
@@ -28,11 +28,11 @@ public final class OpArguments {
   /**
    * Creates the exception for an unsupported operation.
    *
-   * @param object the kind of object, in the plural
-   * @param known the operations that this kind supports
+   * @param objectKind the kind of object, in the plural
+   * @param supported the operations that this kind supports
    */
-  public static IllegalArgumentException unknown(Op op, String object, String known) {
+  public static IllegalArgumentException unknown(Op op, String objectKind, String supported) {
     return new IllegalArgumentException(
-        "raft-kv %s support %s, not %s".formatted(object, known, op.f()));
+        "raft-kv %s support %s, not %s".formatted(objectKind, supported, op.f()));
   }
 }

@@ -60,7 +60,7 @@ public final class RaftKv implements SystemUnderTest {
     return true;
   }
 
-  /** Replicas hide what one node loses, so only a power loss of all nodes tests durability. */
+  /** Replication masks one node's data loss, so only a power loss of all nodes tests durability. */
   @Override
   public Map<String, String> defaultOptions() {
     return Map.of(
@@ -105,7 +105,7 @@ public final class RaftKv implements SystemUnderTest {
   @Override
   public Optional<String> unavailable(World world) {
     if (world.isRemote()) {
-      return StoreWorld.of(world).unavailable();
+      return StoreWorld.of(world).unavailableReason();
     }
     return world.runsImages() ? ContainerCluster.unavailable(RaftKvImage.NAME) : Optional.empty();
   }
@@ -117,7 +117,7 @@ public final class RaftKv implements SystemUnderTest {
     lacks.put(Capability.UPGRADE, NO_UPGRADE_REASON);
     lacks.put(Capability.SPARES, "raft-kv has no spare nodes");
     if (world.isRemote()) {
-      StoreWorld.of(world).lacks(Optional.empty()).forEach(lacks::putIfAbsent);
+      StoreWorld.of(world).unavailableFaults(Optional.empty()).forEach(lacks::putIfAbsent);
       lacks.keySet().removeAll(RaftKvWorlds.BUILT_IN_FAULTS);
       return lacks;
     }
@@ -148,14 +148,14 @@ public final class RaftKv implements SystemUnderTest {
           "raft-kv does not run in " + world.label() + "; use --in sim or --in docker");
     }
     if (world.hasVirtualTime()) {
-      return simulate(setup, time);
+      return startSimulation(setup, time);
     }
-    requireInImage(rules(setup.deployment().flaws())); // before any container starts
-    RaftKvWorlds real = new RaftKvWorlds(setup, time);
+    requireBuiltInFlaw(rules(setup.deployment().flaws())); // before any container starts
+    RaftKvWorlds realWorlds = new RaftKvWorlds(setup, time);
     if (!world.isRemote()) {
-      return real.startInContainers();
+      return realWorlds.startInContainers();
     }
-    return world.runsImages() ? real.startInPods() : real.startOnMachines();
+    return world.runsImages() ? realWorlds.startInPods() : realWorlds.startOnMachines();
   }
 
   @Override
@@ -168,14 +168,14 @@ public final class RaftKv implements SystemUnderTest {
     return true;
   }
 
-  private static void requireInImage(RaftRules rules) throws ClusterFailed {
+  private static void requireBuiltInFlaw(RaftRules rules) throws ClusterFailed {
     if (rules instanceof Flaw flaw && !Flaws.builtIn().contains(flaw)) {
       throw new ClusterFailed(
           "flaw " + flaw.card().id() + " comes from a jar, which containers lack; use --in sim");
     }
   }
 
-  private Cluster simulate(Setup setup, Time time) throws ClusterFailed {
+  private Cluster startSimulation(Setup setup, Time time) throws ClusterFailed {
     return SimCluster.start(
         new RaftKvSimulation(
             setup.nodes(),
@@ -204,18 +204,18 @@ public final class RaftKv implements SystemUnderTest {
   }
 
   /** The rules of the Raft paper, with at most one flaw. */
-  private RaftRules rules(List<String> planted) throws ClusterFailed {
-    if (planted.isEmpty()) {
+  private RaftRules rules(List<String> flawNames) throws ClusterFailed {
+    if (flawNames.isEmpty()) {
       return RaftRules.OF_THE_PAPER;
     }
-    if (planted.size() > 1) {
+    if (flawNames.size() > 1) {
       throw new ClusterFailed(
-          "raft-kv supports one flaw at a time, not " + String.join(", ", planted));
+          "raft-kv supports one flaw at a time, not " + String.join(", ", flawNames));
     }
-    return Flaws.named(planted.getFirst())
+    return Flaws.byId(flawNames.getFirst())
         .orElseThrow(() ->
             new ClusterFailed(
                 "raft-kv has no flaw %s; it has %s"
-                    .formatted(planted.getFirst(), String.join(", ", flaws().keySet()))));
+                    .formatted(flawNames.getFirst(), String.join(", ", flaws().keySet()))));
   }
 }

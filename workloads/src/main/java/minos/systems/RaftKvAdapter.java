@@ -28,7 +28,7 @@ import minos.systems.kv.SocketKvClient;
 import minos.systems.simulated.RaftKvSimulation;
 import minos.time.Time;
 
-/** Uses real servers of the reference store, in any world. */
+/** Adapts real servers of the reference store, in any world. */
 final class RaftKvAdapter implements ContainerCluster.Service {
   static final int PORT = 7000;
   static final int ADMIN_PORT = 7001;
@@ -61,7 +61,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
     this.rules =
         setup.deployment().flaws().stream()
             .findFirst()
-            .flatMap(Flaws::named)
+            .flatMap(Flaws::byId)
             .<RaftRules>map(flaw -> flaw)
             .orElse(RaftRules.OF_THE_PAPER);
     if (needsFaultCommands(setup)) {

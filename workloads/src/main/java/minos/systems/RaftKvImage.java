@@ -17,8 +17,8 @@ import minos.node.image.ImageJavaRuntime;
 /**
  * Builds the container image of the reference store.
  *
- * <p>The image gets a copy of the Java runtime of this process if that works in a container,
- * otherwise one from a public image.
+ * <p>The image gets a copy of this process's Java runtime if it works in a container, or else a
+ * public image's runtime.
  */
 record RaftKvImage(Engine engine, StartProgress progress) {
   static final String NAME = "minos-node";
@@ -27,16 +27,16 @@ record RaftKvImage(Engine engine, StartProgress progress) {
    * The base image with the JDK, which exists for x64 and arm64. Not pulled if the engine has it
    * already.
    */
-  private static final String JDK = "eclipse-temurin:21-jdk";
+  private static final String JDK_IMAGE = "eclipse-temurin:21-jdk";
 
   private static final MinosLog LOG = MinosLog.of(RaftKvImage.class);
 
   /** Returns the id of the image; builds the image first if it is missing or outdated. */
-  String ensure() throws ClusterFailed {
+  String ensureBuilt() throws ClusterFailed {
     try {
       String fingerprint = ImageBuildContext.fingerprint();
-      Optional<String> present = Images.current(engine, NAME, fingerprint);
-      return present.isPresent() ? present.get() : build(fingerprint);
+      Optional<String> existingId = Images.current(engine, NAME, fingerprint);
+      return existingId.isPresent() ? existingId.get() : build(fingerprint);
     } catch (IOException e) {
       throw new ClusterFailed("image " + NAME + ": " + e.getMessage(), e);
     }
@@ -53,7 +53,7 @@ record RaftKvImage(Engine engine, StartProgress progress) {
     try {
       return build(fingerprint, hostRuntime);
     } catch (ClusterFailed e) {
-      if (!hostRuntime.withLibraries()) {
+      if (!hostRuntime.copiesLibraries()) {
         throw e;
       }
       return buildWithPublicJdk(fingerprint, String.valueOf(e.getMessage()));
@@ -66,14 +66,14 @@ record RaftKvImage(Engine engine, StartProgress progress) {
    * @param why the reason why the runtime of this process cannot be used
    */
   private String buildWithPublicJdk(String fingerprint, String why) throws ClusterFailed {
-    LOG.info("using the Java runtime of {}: {}", JDK, why);
+    LOG.info("using the Java runtime of {}: {}", JDK_IMAGE, why);
     try {
-      ImagePuller.ensure(engine, JDK, progress);
+      ImagePuller.ensure(engine, JDK_IMAGE, progress);
     } catch (ClusterFailed e) {
       throw new ClusterFailed(
           "no Java runtime for the nodes: %s; %s".formatted(why, e.getMessage()), e);
     }
-    return build(fingerprint, new ImageJavaRuntime.OfImage(JDK));
+    return build(fingerprint, new ImageJavaRuntime.FromImage(JDK_IMAGE));
   }
 
   private String build(String fingerprint, ImageJavaRuntime runtime) throws ClusterFailed {
@@ -84,11 +84,11 @@ record RaftKvImage(Engine engine, StartProgress progress) {
   }
 
   private HostJavaRuntime.BaseImage inspectBaseImage() throws ClusterFailed {
-    String answer =
+    String probeOutput =
         OneShotContainer.run(engine, Images.BASE, HostJavaRuntime.BaseImage.PROBE_SCRIPT);
-    return HostJavaRuntime.BaseImage.read(answer)
+    return HostJavaRuntime.BaseImage.parse(probeOutput)
         .orElseThrow(() ->
             new ClusterFailed(
-                "unexpected output of a container of %s: %s".formatted(Images.BASE, answer)));
+                "unexpected output of a container of %s: %s".formatted(Images.BASE, probeOutput)));
   }
 }

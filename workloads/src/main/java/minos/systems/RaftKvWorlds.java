@@ -39,10 +39,10 @@ import minos.time.Time;
 /** Starts real servers of the reference store: in containers, on machines, or in pods. */
 record RaftKvWorlds(Setup setup, Time time) {
   private static final List<Integer> PORTS = List.of(RaftKvAdapter.PORT, RaftKvAdapter.ADMIN_PORT);
-  private static final String IMAGE_DATA = "/data";
+  private static final String IMAGE_DATA_FOLDER = "/data";
 
   /** Collected with the logs. Not in the data folder, since that disk may fail. */
-  private static final String IMAGE_EVENTS = "/opt/minos/events.jsonl";
+  private static final String IMAGE_EVENTS_FILE = "/opt/minos/events.jsonl";
 
   private static final List<String> JAVA_OPTIONS =
       List.of(
@@ -60,7 +60,7 @@ record RaftKvWorlds(Setup setup, Time time) {
       else java -version || { echo "the machine needs Java 21 or later"; exit 1; }; fi
       """;
 
-  /** The faults that remote servers support through their own code. */
+  /** The faults that remote servers inject themselves. */
   static final Set<Capability> BUILT_IN_FAULTS =
       Set.of(
           Capability.POWER_LOSS,
@@ -85,8 +85,8 @@ record RaftKvWorlds(Setup setup, Time time) {
   Cluster startInContainers() throws ClusterFailed {
     return ContainerCluster.start(
         setup.deployment().image(),
-        engine -> new RaftKvImage(engine, setup.progress()).ensure(),
-        this::containers,
+        engine -> new RaftKvImage(engine, setup.progress()).ensureBuilt(),
+        this::containerSpec,
         containers ->
             new RaftKvAdapter(
                 containers,
@@ -98,7 +98,7 @@ record RaftKvWorlds(Setup setup, Time time) {
         setup.progress());
   }
 
-  private ContainerSpec containers(String image) {
+  private ContainerSpec containerSpec(String image) {
     List<NodeSpec> nodes =
         setup.nodes().stream()
             .map(node ->
@@ -109,9 +109,9 @@ record RaftKvWorlds(Setup setup, Time time) {
                         : commandInImage(node),
                     Map.of(),
                     PORTS,
-                    IMAGE_DATA,
-                    List.of(IMAGE_EVENTS),
-                    RaftKvWorlds::isOfKind,
+                    IMAGE_DATA_FOLDER,
+                    List.of(IMAGE_EVENTS_FILE),
+                    RaftKvWorlds::matchesFileKind,
                     0))
             .toList();
     return new ContainerSpec(setup.run(), image, nodes, setup.keep());
@@ -123,10 +123,11 @@ record RaftKvWorlds(Setup setup, Time time) {
     return startCluster(
         Pods.create(
             setup.nodes().stream()
-                .map(
-                    node -> new PodSpec(node, image, PORTS, List.of(IMAGE_DATA), List.of(), "", ""))
+                .map(node ->
+                    new PodSpec(node, image, PORTS, List.of(IMAGE_DATA_FOLDER), List.of(), "", ""))
                 .toList(),
-            (node, addresses) -> launch(commandInImage(node), IMAGE_DATA, IMAGE_EVENTS),
+            (node, addresses) ->
+                launchSpec(commandInImage(node), IMAGE_DATA_FOLDER, IMAGE_EVENTS_FILE),
             time,
             setup.progress()));
   }
@@ -145,22 +146,22 @@ record RaftKvWorlds(Setup setup, Time time) {
           setup.nodes(),
           false,
           setup.progress());
-      String events = Machines.DATA + "/events.jsonl";
-      String data = Machines.DATA + "/store";
+      String eventsFile = Machines.DATA_FOLDER + "/events.jsonl";
+      String dataFolder = Machines.DATA_FOLDER + "/store";
       for (String node : setup.nodes()) {
         machines.requireFreePorts(node, PORTS);
         machines.configure(
             node,
-            launch(
+            launchSpec(
                 command(
                     List.of("java"),
                     "minos-node.jar",
                     node,
                     other -> peerAddress(machines, other),
-                    data,
-                    events),
-                data,
-                events),
+                    dataFolder,
+                    eventsFile),
+                dataFolder,
+                eventsFile),
             false);
       }
     } catch (FaultNotInjected | IOException e) {
@@ -178,12 +179,12 @@ record RaftKvWorlds(Setup setup, Time time) {
   }
 
   private Cluster startCluster(RemoteServers<?> servers) throws ClusterFailed {
-    Map<String, InetSocketAddress> clients = new TreeMap<>();
-    Map<String, InetSocketAddress> admins = new TreeMap<>();
+    Map<String, InetSocketAddress> clientAddresses = new TreeMap<>();
+    Map<String, InetSocketAddress> adminAddresses = new TreeMap<>();
     try {
       for (String node : setup.nodes()) {
-        clients.put(node, servers.address(node, RaftKvAdapter.PORT));
-        admins.put(node, servers.address(node, RaftKvAdapter.ADMIN_PORT));
+        clientAddresses.put(node, servers.address(node, RaftKvAdapter.PORT));
+        adminAddresses.put(node, servers.address(node, RaftKvAdapter.ADMIN_PORT));
       }
       servers.start(setup.nodes(), setup.progress());
     } catch (ClusterFailed e) {
@@ -192,23 +193,24 @@ record RaftKvWorlds(Setup setup, Time time) {
     }
     return new ServerCluster(
         servers,
-        () -> new RaftKvAdapter(servers, clients, admins, time, setup),
+        () -> new RaftKvAdapter(servers, clientAddresses, adminAddresses, time, setup),
         time,
         setup.progress());
   }
 
-  private static ServerLaunch launch(List<String> command, String data, String events) {
+  private static ServerLaunch launchSpec(
+      List<String> command, String dataFolder, String eventsFile) {
     return new ServerLaunch(
         "",
         command,
         Map.of(),
         List.of(),
-        Path.of(data),
-        List.of(new FileGlob(events)),
-        RaftKvWorlds::isOfKind);
+        Path.of(dataFolder),
+        List.of(new FileGlob(eventsFile)),
+        RaftKvWorlds::matchesFileKind);
   }
 
-  private static boolean isOfKind(StoredFiles.Kind kind, String file) {
+  private static boolean matchesFileKind(StoredFiles.Kind kind, String file) {
     return switch (kind) {
       case LOG -> file.startsWith("log-");
       case SNAPSHOT -> file.equals("raft.snapshot");
@@ -224,8 +226,8 @@ record RaftKvWorlds(Setup setup, Time time) {
         "/opt/minos/minos-node.jar",
         node,
         other -> other + ":" + RaftKvAdapter.PORT,
-        IMAGE_DATA,
-        IMAGE_EVENTS);
+        IMAGE_DATA_FOLDER,
+        IMAGE_EVENTS_FILE);
   }
 
   private List<String> command(
@@ -233,8 +235,8 @@ record RaftKvWorlds(Setup setup, Time time) {
       String jar,
       String node,
       UnaryOperator<String> address,
-      String data,
-      String events) {
+      String dataFolder,
+      String eventsFile) {
     String peers =
         setup.nodes().stream()
             .map(each -> each + "=" + address.apply(each))
@@ -250,11 +252,11 @@ record RaftKvWorlds(Setup setup, Time time) {
             "--peers",
             peers,
             "--data",
-            data,
+            dataFolder,
             "--admin",
             "0.0.0.0:" + RaftKvAdapter.ADMIN_PORT,
             "--events",
-            events,
+            eventsFile,
             "--seed",
             String.valueOf(setup.seed())));
     setup.deployment().flaws().forEach(flaw -> arguments.addAll(List.of("--flaw", flaw)));

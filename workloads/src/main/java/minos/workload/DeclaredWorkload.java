@@ -12,16 +12,16 @@ import minos.generate.Generators;
 import minos.generate.Seed;
 import minos.run.Workload;
 
-/** A built-in workload that is put together from its generators and its checker. */
+/** A built-in workload composed of generators and a checker. */
 public record DeclaredWorkload(
     String name,
     String summary,
     Function<Options, Generator> operations,
     Function<Options, Generator> finalReads,
-    Function<Options, Checker> check,
+    Function<Options, Checker> checkerFactory,
     Map<String, String> settings,
     Duration pauseBeforeFinalReads,
-    Predicate<Isolation> applies)
+    Predicate<Isolation> isolationFilter)
     implements Workload {
   /** Creates a workload that applies to all stores, without settings and without a pause. */
   public DeclaredWorkload(
@@ -29,34 +29,56 @@ public record DeclaredWorkload(
       String summary,
       Function<Options, Generator> operations,
       Function<Options, Generator> finalReads,
-      Function<Options, Checker> check) {
-    this(name, summary, operations, finalReads, check, Map.of(), Duration.ZERO, promised -> true);
+      Function<Options, Checker> checkerFactory) {
+    this(
+        name,
+        summary,
+        operations,
+        finalReads,
+        checkerFactory,
+        Map.of(),
+        Duration.ZERO,
+        promised -> true);
   }
 
-  /** Returns the operations that this function draws, from the seed of the run. */
+  /** Returns a generator factory that draws operations from the run's seed. */
   public static Function<Options, Generator> randomOperations(Generators.Draw draw) {
     return options -> Generators.draw(new Seed(options.seed()), draw);
   }
 
   /** Returns the check with this name in {@link AggregateChecks}. */
-  public static Function<Options, Checker> aggregate(String check) {
+  public static Function<Options, Checker> aggregateCheck(String check) {
     return options -> AggregateChecks.named(check).orElseThrow();
   }
 
   public DeclaredWorkload withSettings(Map<String, String> descriptions) {
     return new DeclaredWorkload(
-        name, summary, operations, finalReads, check, descriptions, pauseBeforeFinalReads, applies);
+        name,
+        summary,
+        operations,
+        finalReads,
+        checkerFactory,
+        descriptions,
+        pauseBeforeFinalReads,
+        isolationFilter);
   }
 
   public DeclaredWorkload withPause(Duration pause) {
     return new DeclaredWorkload(
-        name, summary, operations, finalReads, check, settings, pause, applies);
+        name, summary, operations, finalReads, checkerFactory, settings, pause, isolationFilter);
   }
 
   /** A copy that applies only to stores whose promised isolation matches the predicate. */
-  public DeclaredWorkload onlyFor(Predicate<Isolation> promise) {
+  public DeclaredWorkload onlyFor(Predicate<Isolation> filter) {
     return new DeclaredWorkload(
-        name, summary, operations, finalReads, check, settings, pauseBeforeFinalReads, promise);
+        name,
+        summary,
+        operations,
+        finalReads,
+        checkerFactory,
+        settings,
+        pauseBeforeFinalReads,
+        filter);
   }
 
   @Override
@@ -71,11 +93,11 @@ public record DeclaredWorkload(
 
   @Override
   public Checker checker(Options options) {
-    return check.apply(options);
+    return checkerFactory.apply(options);
   }
 
   @Override
   public boolean appliesTo(Isolation promised) {
-    return applies.test(promised);
+    return isolationFilter.test(promised);
   }
 }

@@ -11,17 +11,18 @@ import minos.generate.Seed;
 import minos.run.Workload;
 
 /**
- * Lets each client acquire and release locks alternately. One release in four is for a random lock,
- * since a client may not know whether its last release took effect.
+ * Lets each client alternately acquire and release locks. One release in four targets a random
+ * lock, since a client may not know whether its last release took effect.
  *
- * <p>The owner of a lock is the client, not the process. So the successor of a process can release
- * a lock whose acquire had an unknown outcome.
+ * <p>Locks are owned by clients, not processes, so a crashed process's successor can release a lock
+ * after an indeterminate acquire.
  *
  * @param readFraction the fraction of operations that are reads
- * @param lockByClient for each client, the lock that it has tried to acquire but not yet to release
+ * @param lockByClient the lock that each client last tried to acquire; empty after a release
+ *     attempt
  */
 record LockOperationGenerator(
-    Seed seed, int keys, double readFraction, List<Optional<Long>> lockByClient)
+    Seed seed, int keyCount, double readFraction, List<Optional<Long>> lockByClient)
     implements Generator {
   private static final int RANDOM_RELEASE_ONE_IN = 4;
 
@@ -40,7 +41,7 @@ record LockOperationGenerator(
   @Override
   public Next next(Context context) {
     int client = context.process() % lockByClient.size();
-    long randomKey = seed.child("key").below(keys);
+    long randomKey = seed.child("key").below(keyCount);
     if (seed.child("read").uniform() < readFraction) {
       return new Next.Invoke(read(randomKey), withClientLock(client, lockByClient.get(client)));
     }
@@ -58,7 +59,7 @@ record LockOperationGenerator(
   private Generator withClientLock(int client, Optional<Long> lock) {
     List<Optional<Long>> next = new ArrayList<>(lockByClient);
     next.set(client, lock);
-    return new LockOperationGenerator(seed.next(), keys, readFraction, List.copyOf(next));
+    return new LockOperationGenerator(seed.next(), keyCount, readFraction, List.copyOf(next));
   }
 
   static Invocation change(String f, long key, String owner) {

@@ -51,27 +51,27 @@ public final class MixedWorkload {
 
   private static Generator generator(Options options) {
     List<Generator> generators =
-        ofEachKind(options, Workload::generator, RenumberingGenerator::new);
+        createPerKind(options, Workload::generator, RenumberingGenerator::new);
     return new RandomKindGenerator(
         new Seed(options.seed()).child("kind"), options.concurrency(), generators);
   }
 
   private static Generator finalGenerator(Options options) {
     List<Generator> generators =
-        ofEachKind(options, Workload::finalGenerator, RenumberingGenerator::new);
+        createPerKind(options, Workload::finalGenerator, RenumberingGenerator::new);
     return Generators.sequence(generators.toArray(Generator[]::new));
   }
 
   private static Checker checker(Options options) {
     return new ComposedChecker(
-        "linearizable", ofEachKind(options, Workload::checker, SingleKindChecker::new));
+        "linearizable", createPerKind(options, Workload::checker, SingleKindChecker::new));
   }
 
   /**
    * Gets a generator or checker from each kind's workload, and restricts it to the objects of that
    * kind.
    */
-  private static <T> List<T> ofEachKind(
+  private static <T> List<T> createPerKind(
       Options options,
       BiFunction<Workload, Options, T> factory,
       BiFunction<Integer, T, T> restrictToKind) {
@@ -91,14 +91,14 @@ public final class MixedWorkload {
         options.settings());
   }
 
-  /** The kind of the object with this number. */
+  /** The kind of the object with this key. */
   private static int kindOf(@Nullable Object key) {
     return key instanceof Long number ? (int) (number % KINDS.size()) : 0;
   }
 
   /**
    * Takes each operation from the endless generator of a random kind. A read-only client gets only
-   * kinds that it will not change, so that it stays with its server.
+   * kinds for which it never writes, so that it does not switch servers.
    */
   private record RandomKindGenerator(Seed seed, int concurrency, List<Generator> generators)
       implements Generator {
@@ -111,14 +111,16 @@ public final class MixedWorkload {
       return switch (generators.get(kind).next(context)) {
         case Next.Invoke(Invocation invocation, Generator rest) ->
             new Next.Invoke(
-                invocation, new RandomKindGenerator(seed.next(), concurrency, with(kind, rest)));
+                invocation,
+                new RandomKindGenerator(seed.next(), concurrency, withGenerator(kind, rest)));
         case Next.Wait(long until, Generator rest) ->
-            new Next.Wait(until, new RandomKindGenerator(seed, concurrency, with(kind, rest)));
+            new Next.Wait(
+                until, new RandomKindGenerator(seed, concurrency, withGenerator(kind, rest)));
         case Next.Done done -> done;
       };
     }
 
-    private List<Generator> with(int kind, Generator rest) {
+    private List<Generator> withGenerator(int kind, Generator rest) {
       List<Generator> changed = new ArrayList<>(generators);
       changed.set(kind, rest);
       return List.copyOf(changed);
@@ -132,11 +134,13 @@ public final class MixedWorkload {
     @Override
     public Generator surge(int factor) {
       return new RandomKindGenerator(
-          seed, concurrency, generators.stream().map(part -> part.surge(factor)).toList());
+          seed,
+          concurrency,
+          generators.stream().map(generator -> generator.surge(factor)).toList());
     }
   }
 
-  /** Gives the objects of one kind numbers that no other kind uses. */
+  /** Maps keys to {@code key * kinds + kind}, so that kinds share no key. */
   private record RenumberingGenerator(int kind, Generator generator) implements Generator {
     @Override
     public Next next(Context context) {

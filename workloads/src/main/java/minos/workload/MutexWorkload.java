@@ -11,10 +11,7 @@ import minos.run.Workload;
 
 /** Clients acquire and release a few locks; checks that a lock has at most one holder. */
 public final class MutexWorkload implements Workload {
-  /**
-   * Added to the number of a lock to get one that was never used; greater than the number of locks
-   * in any run.
-   */
+  /** Added to a lock's key to get an unused key; exceeds the lock count of any run. */
   private static final long UNUSED_LOCK_OFFSET = 1_000_000;
 
   @Override
@@ -37,17 +34,17 @@ public final class MutexWorkload implements Workload {
   public Generator finalGenerator(Options options) {
     return Generators.each(
         LongStream.range(options.keys(), 2L * options.keys())
-            .mapToObj(MutexWorkload::lastAcquire)
+            .mapToObj(MutexWorkload::finalAcquire)
             .toList());
   }
 
   /** Acquires another unused lock: the first attempt may have succeeded without an answer. */
   @Override
   public Invocation nextAttempt(Invocation finalRead) {
-    return lastAcquire(UNUSED_LOCK_OFFSET + Long.parseLong(String.valueOf(finalRead.key())));
+    return finalAcquire(UNUSED_LOCK_OFFSET + Long.parseLong(String.valueOf(finalRead.key())));
   }
 
-  private static Invocation lastAcquire(long key) {
+  private static Invocation finalAcquire(long key) {
     return LockOperationGenerator.change("acquire", key, "last");
   }
 

@@ -23,7 +23,7 @@ import minos.run.WorkloadSettings;
 record ObjectOperationGenerator(
     ObjectWorkload workload,
     Seed seed,
-    Shape shape,
+    Parameters parameters,
     long nextValue,
     List<ActiveObject> objects,
     boolean isSurging)
@@ -32,12 +32,12 @@ record ObjectOperationGenerator(
   private static final double READ_HALVING_CHANGES = 50;
 
   /**
-   * The number of changes after which a new object replaces a growing one, since reads of large
-   * objects would take most of the run. Runs of a few minutes never get there.
+   * A growing object is replaced after this many changes, since reads of large objects would
+   * dominate the run. Runs of a few minutes never reach this limit.
    */
   static final long CHANGES_MAX = 2_000;
 
-  /** Limits how far back reads go among the objects that an active object has replaced. */
+  /** Limits how many generations of replaced objects a read goes back. */
   private static final int MAX_READ_LOOKBACK = 12;
 
   /**
@@ -47,21 +47,21 @@ record ObjectOperationGenerator(
    *     by this much
    * @param changesPerKey see {@link WorkloadSettings#CHANGES_PER_KEY}; 0 if there is no such limit
    */
-  record Shape(int concurrency, int changesPerKey) {}
+  record Parameters(int concurrency, int changesPerKey) {}
 
   /**
    * The changes that clients have requested for one object, whatever their outcome.
    *
    * @param latestValue value of the last change; 0 if there is none
    */
-  record ActiveObject(long key, long changes, long latestValue) {}
+  record ActiveObject(long key, long changeCount, long latestValue) {}
 
   /** Creates an endless generator of operations. */
   static Generator of(Workload.Options options, ObjectWorkload workload) {
     return new ObjectOperationGenerator(
         workload,
         new Seed(options.seed()),
-        new Shape(
+        new Parameters(
             options.concurrency(), options.settings().count(WorkloadSettings.CHANGES_PER_KEY, 0)),
         1,
         LongStream.range(0, options.keys()).mapToObj(key -> new ActiveObject(key, 0, 0)).toList(),
@@ -69,40 +69,41 @@ record ObjectOperationGenerator(
   }
 
   /**
-   * Creates a read of every object by one client or, with {@link ReadsAfterWrites}, by several; the
-   * runner repeats a read until it succeeds.
+   * Reads every object once, or several times with {@link ReadsAfterWrites}; the runner retries a
+   * read until it succeeds.
    */
   static Generator finalReads(Workload.Options options, ObjectWorkload workload) {
     int readers = 1 + options.settings().count(ReadsAfterWrites.SETTING, 0);
     return Generators.each(
         LongStream.range(0, options.keys())
             .boxed()
-            .flatMap(key -> Collections.nCopies(readers, workload.reads().apply(key)).stream())
+            .flatMap(
+                key -> Collections.nCopies(readers, workload.readFactory().apply(key)).stream())
             .toList());
   }
 
   @Override
   public Next next(Context context) {
     int slot = isSurging ? 0 : seed.child("key").below(objects.size());
-    return isNextRead(context, objects.get(slot).changes) ? read(slot) : change(slot);
+    return shouldRead(context, objects.get(slot).changeCount) ? read(slot) : change(slot);
   }
 
   @Override
   public Generator surge(int factor) {
-    return new ObjectOperationGenerator(workload, seed, shape, nextValue, objects, factor > 1);
+    return new ObjectOperationGenerator(workload, seed, parameters, nextValue, objects, factor > 1);
   }
 
   /**
-   * Whether the next operation is a read: half of them are.
+   * Whether the next operation is a read, by default with probability 1/2.
    *
-   * <p>Growing objects are read more and more rarely, so that the size of the history stays linear.
-   * For other objects, one process in three only reads: a client that also writes leaves a
-   * partitioned leader at its first write, and would never see its stale reads.
+   * <p>Growing objects are read ever more rarely, so that the history's size stays linear. For
+   * other objects, one process in three only reads: a client that also writes leaves a partitioned
+   * leader at its first write, and would never see that leader's stale reads.
    */
-  private boolean isNextRead(Context context, long changes) {
-    return workload.grows()
-        ? seed.child("reads").uniform() < 0.5 / (1 + changes / READ_HALVING_CHANGES)
-        : isReadOnlyClient(context, shape.concurrency) || seed.child("reads").flip();
+  private boolean shouldRead(Context context, long changeCount) {
+    return workload.objectsGrow()
+        ? seed.child("reads").uniform() < 0.5 / (1 + changeCount / READ_HALVING_CHANGES)
+        : isReadOnlyClient(context, parameters.concurrency) || seed.child("reads").flip();
   }
 
   /**
@@ -115,34 +116,35 @@ record ObjectOperationGenerator(
 
   private Next read(int slot) {
     return new Next.Invoke(
-        workload.reads().apply(keyToRead(objects.get(slot).key)),
-        new ObjectOperationGenerator(workload, seed.next(), shape, nextValue, objects, isSurging));
+        workload.readFactory().apply(keyToRead(objects.get(slot).key)),
+        new ObjectOperationGenerator(
+            workload, seed.next(), parameters, nextValue, objects, isSurging));
   }
 
-  /** Half of the reads are of replaced objects, mostly of the latest ones. */
-  private long keyToRead(long inUse) {
-    if (shape.changesPerKey == 0 || seed.child("replaced").flip()) {
-      return inUse;
+  /** Half of the reads target replaced objects, mostly recent ones. */
+  private long keyToRead(long activeKey) {
+    if (parameters.changesPerKey == 0 || seed.child("replaced").flip()) {
+      return activeKey;
     }
     long generationsBack = (long) Math.pow(MAX_READ_LOOKBACK, seed.child("back").uniform());
-    return inUse - Math.min(generationsBack, inUse / objects.size()) * objects.size();
+    return activeKey - Math.min(generationsBack, activeKey / objects.size()) * objects.size();
   }
 
   private Next change(int slot) {
     ActiveObject before = objects.get(slot);
     boolean shouldReplace =
-        shape.changesPerKey > 0
-            ? seed.child("last").below(shape.changesPerKey) == 0
-            : workload.grows() && before.changes + 1 == CHANGES_MAX;
+        parameters.changesPerKey > 0
+            ? seed.child("last").below(parameters.changesPerKey) == 0
+            : workload.objectsGrow() && before.changeCount + 1 == CHANGES_MAX;
     List<ActiveObject> after = new ArrayList<>(objects);
     after.set(
         slot,
         shouldReplace
             ? new ActiveObject(before.key + objects.size(), 0, 0)
-            : new ActiveObject(before.key, before.changes + 1, nextValue));
+            : new ActiveObject(before.key, before.changeCount + 1, nextValue));
     return new Next.Invoke(
-        workload.changes().draw(before.key, nextValue, before.latestValue, seed),
+        workload.changeFactory().draw(before.key, nextValue, before.latestValue, seed),
         new ObjectOperationGenerator(
-            workload, seed.next(), shape, nextValue + 1, after, isSurging));
+            workload, seed.next(), parameters, nextValue + 1, after, isSurging));
   }
 }

@@ -19,24 +19,28 @@ import minos.run.WorkloadSettings;
  * A workload on a few objects of one kind: see {@link ObjectOperationGenerator}.
  *
  * @param model the model against which each object must be linearizable
- * @param reads creates the read of an object
+ * @param readFactory creates the read of an object
  */
 record ObjectWorkload(
-    String name, String summary, Model<?> model, LongFunction<Invocation> reads, Changes changes)
+    String name,
+    String summary,
+    Model<?> model,
+    LongFunction<Invocation> readFactory,
+    ChangeFactory changeFactory)
     implements Workload {
   /** Draws the changes of objects. */
-  interface Changes {
+  interface ChangeFactory {
     /**
      * Draws the next change of an object.
      *
-     * @param fresh an unused value
-     * @param latest value of the last requested change; 0 if there is none
+     * @param newValue an unused value
+     * @param lastValue value of the last requested change; 0 if there is none
      */
-    Invocation draw(long key, long fresh, long latest, Seed seed);
+    Invocation draw(long key, long newValue, long lastValue, Seed seed);
   }
 
   /** Whether the object keeps every value, so that reads take longer and longer. */
-  boolean grows() {
+  boolean objectsGrow() {
     return model instanceof GrowOnlySet || model instanceof ListAppend;
   }
 
@@ -57,7 +61,7 @@ record ObjectWorkload(
                 SharedSettings.PIPELINE_HELP,
                 WorkloadSettings.SURGE,
                 SharedSettings.SURGE_HELP));
-    if (!grows()) {
+    if (!objectsGrow()) {
       settings.put(
           WorkloadSettings.CHANGES_PER_KEY,
           "average number of changes after which an object is only read, and a new one takes its"
@@ -70,10 +74,10 @@ record ObjectWorkload(
   @Override
   public Generator generator(Options options) {
     Generator operations = ObjectOperationGenerator.of(options, this);
-    boolean unusedChoice = options.settings().readsFromAll(); // rejects other values
+    boolean unusedChoice = options.settings().readsFromAll(); // validates the setting
     OptionalInt unusedReads = options.settings().readsPerNode();
-    int reads = options.settings().count(ReadsAfterWrites.SETTING, 0);
-    return reads == 0 ? operations : new ReadsAfterWrites(this, reads, operations);
+    int readsPerWrite = options.settings().count(ReadsAfterWrites.SETTING, 0);
+    return readsPerWrite == 0 ? operations : new ReadsAfterWrites(this, readsPerWrite, operations);
   }
 
   @Override

@@ -29,10 +29,10 @@ public final class ObjectWorkloads {
    * Clients read, write and compare-and-set a few registers; half of the updates are
    * compare-and-sets.
    */
-  public static final Workload REGISTER = register("register", "");
+  public static final Workload REGISTER = registerWorkload("register", "");
 
   /** Maelstrom's workload lin-kv, which is the same as {@link #REGISTER}. */
-  public static final Workload LIN_KV = register("lin-kv", " (Maelstrom)");
+  public static final Workload LIN_KV = registerWorkload("lin-kv", " (Maelstrom)");
 
   /**
    * Clients read a few registers, and change them mostly by compare-and-set.
@@ -47,10 +47,10 @@ public final class ObjectWorkloads {
           "reads and compare-and-sets of a few registers, each based on the last value",
           new CasRegister(),
           ObjectWorkloads::read,
-          (key, fresh, latest, seed) ->
-              latest == 0 || seed.child("write").below(WRITES_ONE_IN) == 0
-                  ? new Invocation("write", key, fresh)
-                  : new Invocation("cas", key, List.of(latest, fresh)));
+          (key, newValue, lastValue, seed) ->
+              lastValue == 0 || seed.child("write").below(WRITES_ONE_IN) == 0
+                  ? new Invocation("write", key, newValue)
+                  : new Invocation("cas", key, List.of(lastValue, newValue)));
 
   /** Clients read and write a few registers; for stores without compare-and-set. */
   public static final Workload READ_WRITE =
@@ -59,7 +59,7 @@ public final class ObjectWorkloads {
           "reads and writes of a few registers, without compare-and-set",
           new Register(),
           ObjectWorkloads::read,
-          (key, fresh, latest, seed) -> new Invocation("write", key, fresh));
+          (key, newValue, lastValue, seed) -> new Invocation("write", key, newValue));
 
   /**
    * Clients get, put, delete and compare-and-set several keys; finds deleted keys that reappear.
@@ -70,7 +70,7 @@ public final class ObjectWorkloads {
           "gets, puts, deletes and compare-and-sets of several keys",
           new KeyValue(),
           ObjectWorkloads::get,
-          ObjectWorkloads::changeOfKeyValue);
+          ObjectWorkloads::keyValueChange);
 
   /** Clients get, put and delete several keys; for stores without compare-and-set. */
   public static final Workload READ_WRITE_DELETE =
@@ -79,10 +79,10 @@ public final class ObjectWorkloads {
           "gets, puts and deletes of several keys, without compare-and-set",
           new KeyValue(),
           ObjectWorkloads::get,
-          (key, fresh, latest, seed) ->
-              latest != 0 && seed.child("delete").below(DELETES_ONE_IN) == 0
+          (key, newValue, lastValue, seed) ->
+              lastValue != 0 && seed.child("delete").below(DELETES_ONE_IN) == 0
                   ? new Invocation("delete", key, null)
-                  : new Invocation("put", key, fresh));
+                  : new Invocation("put", key, newValue));
 
   /** Clients increment and read a few counters; finds lost and duplicate increments. */
   public static final Workload COUNTER =
@@ -91,7 +91,7 @@ public final class ObjectWorkloads {
           "increments and reads of a few counters",
           new Counter(),
           key -> objectOperation("counter", "read", key, null),
-          (key, fresh, latest, seed) -> objectOperation("counter", "add", key, 1L));
+          (key, newValue, lastValue, seed) -> objectOperation("counter", "add", key, 1L));
 
   /**
    * Clients add unique elements to a few sets, and read whole sets. Every later read shows a lost
@@ -103,7 +103,7 @@ public final class ObjectWorkloads {
           "adds to a few sets, and reads of whole sets",
           new GrowOnlySet(),
           key -> objectOperation("set", "read", key, null),
-          (key, fresh, latest, seed) -> objectOperation("set", "add", key, fresh));
+          (key, newValue, lastValue, seed) -> objectOperation("set", "add", key, newValue));
 
   /**
    * Clients append unique values to a few lists, and read whole lists. Every later read shows a
@@ -115,7 +115,7 @@ public final class ObjectWorkloads {
           "appends to a few lists, and reads of whole lists",
           new ListAppend(),
           key -> objectOperation("list", "read", key, null),
-          (key, fresh, latest, seed) -> objectOperation("list", "append", key, fresh));
+          (key, newValue, lastValue, seed) -> objectOperation("list", "append", key, newValue));
 
   /**
    * Clients acquire, release and read a few locks; checks that a lock has at most one holder and
@@ -135,26 +135,26 @@ public final class ObjectWorkloads {
 
   private ObjectWorkloads() {}
 
-  private static Workload register(String name, String remark) {
+  private static Workload registerWorkload(String name, String summarySuffix) {
     return new ObjectWorkload(
         name,
-        "reads, writes and compare-and-sets of a few registers" + remark,
+        "reads, writes and compare-and-sets of a few registers" + summarySuffix,
         new CasRegister(),
         ObjectWorkloads::read,
-        (key, fresh, latest, seed) ->
-            seed.child("cas").flip() && latest != 0
-                ? new Invocation("cas", key, List.of(latest, fresh))
-                : new Invocation("write", key, fresh));
+        (key, newValue, lastValue, seed) ->
+            seed.child("cas").flip() && lastValue != 0
+                ? new Invocation("cas", key, List.of(lastValue, newValue))
+                : new Invocation("write", key, newValue));
   }
 
   /** Draws a change: half are puts, a quarter deletes and a quarter compare-and-sets. */
-  private static Invocation changeOfKeyValue(long key, long fresh, long latest, Seed seed) {
-    if (latest == 0 || seed.child("put").flip()) {
-      return new Invocation("put", key, fresh);
+  private static Invocation keyValueChange(long key, long newValue, long lastValue, Seed seed) {
+    if (lastValue == 0 || seed.child("put").flip()) {
+      return new Invocation("put", key, newValue);
     }
     return seed.child("delete").flip()
         ? new Invocation("delete", key, null)
-        : new Invocation("cas", key, List.of(latest, fresh));
+        : new Invocation("cas", key, List.of(lastValue, newValue));
   }
 
   private static Invocation read(long key) {

@@ -24,23 +24,19 @@ import minos.run.WorkloadSettings;
  * sometimes long and sometimes empty. At the end, all queues are drained.
  */
 public final class QueueWorkload {
-  private static final Map<String, Object> QUEUE = Map.of("object", "queue");
+  private static final Map<String, Object> QUEUE_FIELDS = Map.of("object", "queue");
 
   /** Number of operations in one phase. */
   private static final int OPERATIONS_PER_PHASE = 100;
 
-  private static final double ENQUEUES_WHILE_FILLING = 0.7;
-  private static final double ENQUEUES_WHILE_DRAINING = 0.25;
+  private static final double FILL_ENQUEUE_FRACTION = 0.7;
+  private static final double DRAIN_ENQUEUE_FRACTION = 0.25;
 
-  /**
-   * The number of dequeues from each queue at the end, which is more than the elements that it is
-   * likely to have.
-   */
+  /** The number of final dequeues per queue; more than a queue's likely length. */
   private static final int FINAL_DEQUEUES = 60;
 
   /**
-   * A queue that promises less than linearizability may show an element late, so it is drained
-   * again after this time.
+   * A non-linearizable queue may deliver an element late, so it is drained again after this delay.
    */
   private static final Duration REDELIVERY_DELAY = Duration.ofSeconds(5);
 
@@ -48,7 +44,7 @@ public final class QueueWorkload {
       new DeclaredWorkload(
               "queue",
               "enqueues and dequeues of a few FIFO queues",
-              options -> new Operations(new Seed(options.seed()), options.keys(), 0, false),
+              options -> new PhasedGenerator(new Seed(options.seed()), options.keys(), 0, false),
               QueueWorkload::finalGenerator,
               options -> new Linearizability(new FifoQueue()))
           .withSettings(
@@ -66,39 +62,39 @@ public final class QueueWorkload {
             .mapToObj(QueueWorkload::dequeue)
             .flatMap(dequeue -> Collections.nCopies(FINAL_DEQUEUES, dequeue).stream())
             .toList();
-    Generator once = Generators.each(drain);
+    Generator drainOnce = Generators.each(drain);
     return options.settings().text(RunChecker.SETTING).isEmpty()
-        ? once
-        : Generators.sequence(once, Generators.delay(REDELIVERY_DELAY.toNanos(), once));
+        ? drainOnce
+        : Generators.sequence(drainOnce, Generators.delay(REDELIVERY_DELAY.toNanos(), drainOnce));
   }
 
   private static Invocation dequeue(long key) {
-    return new Invocation("dequeue", key, null, QUEUE);
+    return new Invocation("dequeue", key, null, QUEUE_FIELDS);
   }
 
   /**
    * Generates enqueues and dequeues in phases.
    *
-   * @param number the number of earlier operations
+   * @param opIndex the number of earlier operations
    * @param isSurging whether all operations use the first queue
    */
-  private record Operations(Seed seed, int keys, long number, boolean isSurging)
+  private record PhasedGenerator(Seed seed, int keyCount, long opIndex, boolean isSurging)
       implements Generator {
     @Override
     public Next next(Context context) {
-      long key = isSurging ? 0 : seed.child("key").below(keys);
-      boolean filling = number / OPERATIONS_PER_PHASE % 2 == 0;
-      double share = filling ? ENQUEUES_WHILE_FILLING : ENQUEUES_WHILE_DRAINING;
+      long key = isSurging ? 0 : seed.child("key").below(keyCount);
+      boolean filling = opIndex / OPERATIONS_PER_PHASE % 2 == 0;
+      double enqueueFraction = filling ? FILL_ENQUEUE_FRACTION : DRAIN_ENQUEUE_FRACTION;
       return new Next.Invoke(
-          seed.child("enqueue").uniform() < share
-              ? new Invocation("enqueue", key, number + 1, QUEUE)
+          seed.child("enqueue").uniform() < enqueueFraction
+              ? new Invocation("enqueue", key, opIndex + 1, QUEUE_FIELDS)
               : dequeue(key),
-          new Operations(seed.next(), keys, number + 1, isSurging));
+          new PhasedGenerator(seed.next(), keyCount, opIndex + 1, isSurging));
     }
 
     @Override
     public Generator surge(int factor) {
-      return new Operations(seed, keys, number, factor > 1);
+      return new PhasedGenerator(seed, keyCount, opIndex, factor > 1);
     }
   }
 }

@@ -8,10 +8,10 @@ import minos.generate.Generator;
  * After each change, lets other clients read the changed object: a server that has not yet received
  * the change returns a stale value.
  *
- * @param reads number of reads after each change
+ * @param readsPerWrite number of reads after each change
  * @param operations the operations without these reads
  */
-record ReadsAfterWrites(ObjectWorkload workload, int reads, Generator operations)
+record ReadsAfterWrites(ObjectWorkload workload, int readsPerWrite, Generator operations)
     implements Generator {
   /** The name of the setting for the number of reads. */
   static final String SETTING = "reads-after-write";
@@ -20,9 +20,9 @@ record ReadsAfterWrites(ObjectWorkload workload, int reads, Generator operations
   public Next next(Context context) {
     return switch (operations.next(context)) {
       case Next.Invoke(Invocation invocation, Generator rest) ->
-          new Next.Invoke(invocation, new ReadsAfterWrites(workload, reads, rest));
+          new Next.Invoke(invocation, new ReadsAfterWrites(workload, readsPerWrite, rest));
       case Next.Wait(long until, Generator rest) ->
-          new Next.Wait(until, new ReadsAfterWrites(workload, reads, rest));
+          new Next.Wait(until, new ReadsAfterWrites(workload, readsPerWrite, rest));
       case Next.Done done -> done;
     };
   }
@@ -32,12 +32,12 @@ record ReadsAfterWrites(ObjectWorkload workload, int reads, Generator operations
     if (!(succeeded.key() instanceof Long key)) {
       return List.of();
     }
-    Invocation read = workload.reads().apply(key);
-    return succeeded.f().equals(read.f()) ? List.of() : Collections.nCopies(reads, read);
+    Invocation read = workload.readFactory().apply(key);
+    return succeeded.f().equals(read.f()) ? List.of() : Collections.nCopies(readsPerWrite, read);
   }
 
   @Override
   public Generator surge(int factor) {
-    return new ReadsAfterWrites(workload, reads, operations.surge(factor));
+    return new ReadsAfterWrites(workload, readsPerWrite, operations.surge(factor));
   }
 }

@@ -1,6 +1,6 @@
 package minos.workload;
 
-/** The descriptions of settings that workloads of different kinds have. */
+/** Help texts of settings that several workloads share. */
 final class SharedSettings {
   static final String PIPELINE_HELP =
       "number of clients that share a connection, without waiting for the responses to each"

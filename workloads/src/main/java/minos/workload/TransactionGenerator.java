@@ -40,8 +40,8 @@ public record TransactionGenerator(
   /** The name of the steps that append to a list. */
   static final String APPEND = "append";
 
-  private static final int STEPS_MAX = 4;
-  private static final int WRITES_MAX = 16;
+  private static final int DEFAULT_MAX_STEPS = 4;
+  private static final int DEFAULT_MAX_WRITES = 16;
 
   /**
    * How large transactions and objects get.
@@ -52,7 +52,7 @@ public record TransactionGenerator(
   public record Sizes(int stepsMax, int writesMax) {}
 
   static Generator of(Workload.Options options, String writeFunction) {
-    return of(options, writeFunction, options.settings().count(STEPS_SETTING, STEPS_MAX));
+    return of(options, writeFunction, options.settings().count(STEPS_SETTING, DEFAULT_MAX_STEPS));
   }
 
   public static TransactionGenerator of(
@@ -63,10 +63,10 @@ public record TransactionGenerator(
         LongStream.range(0, options.keys()).boxed().toList(),
         Collections.nCopies(options.keys(), 0L),
         options.keys(),
-        new Sizes(stepsMax, options.settings().count(WRITES_SETTING, WRITES_MAX)));
+        new Sizes(stepsMax, options.settings().count(WRITES_SETTING, DEFAULT_MAX_WRITES)));
   }
 
-  /** Creates a transaction that reads the first objects. */
+  /** Creates a transaction that reads the initial keys. */
   static Generator finalRead(Workload.Options options, String writeFunction) {
     List<Object> reads =
         LongStream.range(0, options.keys()).<Object>mapToObj(TransactionGenerator::read).toList();
@@ -74,8 +74,7 @@ public record TransactionGenerator(
   }
 
   /**
-   * Creates a transaction that names the kind of its objects, which a transaction of reads alone
-   * would not show.
+   * Creates a transaction tagged with its object kind, which cannot be inferred from reads alone.
    */
   private static Invocation transaction(String writeFunction, List<Object> steps) {
     String object = writeFunction.equals(APPEND) ? "list" : "register";
@@ -95,17 +94,17 @@ public record TransactionGenerator(
     int size = 1 + seed.child("size").below(sizes.stepsMax());
     for (int step = 0; step < size; step++) {
       Seed stepSeed = seed.child("step " + step);
-      int at = stepSeed.child("list").below(nextKeys.size());
+      int slot = stepSeed.child("list").below(nextKeys.size());
       if (stepSeed.child("read").flip()) {
-        steps.add(read(nextKeys.get(at)));
+        steps.add(read(nextKeys.get(slot)));
         continue;
       }
-      long value = counts.get(at) + 1;
-      steps.add(List.of(writeFunction, nextKeys.get(at), value));
-      counts.set(at, value);
+      long value = counts.get(slot) + 1;
+      steps.add(List.of(writeFunction, nextKeys.get(slot), value));
+      counts.set(slot, value);
       if (value == sizes.writesMax()) {
-        nextKeys.set(at, unusedKey++);
-        counts.set(at, 0L);
+        nextKeys.set(slot, unusedKey++);
+        counts.set(slot, 0L);
       }
     }
     return new Next.Invoke(

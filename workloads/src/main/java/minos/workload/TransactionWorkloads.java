@@ -29,14 +29,14 @@ public final class TransactionWorkloads {
   /**
    * Creates a transaction workload.
    *
-   * @param write the name of the steps that write, such as {@code append}
+   * @param writeFunction the name of the steps that write, such as {@code append}
    */
-  private static Workload of(String name, String summary, String write) {
+  private static Workload of(String name, String summary, String writeFunction) {
     return new DeclaredWorkload(
             name,
             summary,
-            options -> TransactionGenerator.of(options, write),
-            options -> TransactionGenerator.finalRead(options, write),
+            options -> TransactionGenerator.of(options, writeFunction),
+            options -> TransactionGenerator.finalRead(options, writeFunction),
             TransactionWorkloads::checker)
         .withSettings(
             Map.of(

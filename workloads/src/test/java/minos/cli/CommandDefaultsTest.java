@@ -35,7 +35,7 @@ class CommandDefaultsTest {
     List<String> words = new ArrayList<>(List.of("run", "--system=twice", "--results=" + results));
     words.addAll(List.of(options));
     EmbeddedCommandLine.Result result =
-        EmbeddedCommandLine.execute(words, InstalledExtensions.withOnly(new RunTwice()));
+        EmbeddedCommandLine.execute(words, InstalledExtensions.withOnlySystem(new RunTwice()));
     assertEquals(ExitCode.VALID, result.exitCode(), result::text);
     return result.text().lines().findFirst().orElseThrow();
   }

@@ -194,7 +194,7 @@ class FaultTableTest {
             Containers.limitObstacle(),
             VolumeAccessCheck.obstacle(),
             VdsoClock.obstacle(),
-            SupervisorProbe.here().filesObstacle(),
+            SupervisorProbe.local().filesObstacle(),
             RelayedServers.whyUnsupported());
     return Stream.concat(
             obstacles.flatMap(Optional::stream), Stream.of("the kernel of the Docker host"))

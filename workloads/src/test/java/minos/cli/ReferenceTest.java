@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import minos.check.aggregate.AggregateChecks;
@@ -65,12 +66,15 @@ class ReferenceTest {
     table(
         page,
         "Faults (`--faults`; `all` stands for a random one of each family, `none` for no faults)",
-        NamedFaults.types());
-    table(page, "Shapes of partitions between nodes (default: a random one)", NamedFaults.shapes());
+        NamedFaults.typeSummaries());
+    table(
+        page,
+        "Shapes of partitions between nodes (default: a random one)",
+        NamedFaults.shapeSummaries());
     table(
         page,
         "Targets of other faults, with `kill` as an example (default: random ones)",
-        NamedFaults.targets());
+        NamedFaults.targetSummaries());
     table(
         page,
         "Fault schedules (`--fault-schedule`)",
@@ -84,7 +88,7 @@ class ReferenceTest {
         page,
         "Consistency models (`check --consistency`)",
         InstalledExtensions.consistencyModels());
-    table(page, "Aggregate checks (`check --checks`)", AggregateChecks.all());
+    table(page, "Aggregate checks (`check --checks`)", AggregateChecks.summaries());
 
     assertUpToDate("catalogue.md", page.toString());
   }
@@ -92,7 +96,7 @@ class ReferenceTest {
   @Test
   void has_words_for_everything() {
     Models.summaries().forEach((name, words) -> assertTrue(!words.isEmpty(), name));
-    NamedFaults.types().forEach((name, words) -> assertTrue(!words.isEmpty(), name));
+    NamedFaults.typeSummaries().forEach((name, words) -> assertTrue(!words.isEmpty(), name));
   }
 
   @Test

@@ -188,7 +188,7 @@ class StoredResultsTest {
       for (Path file : files.filter(each -> each.toString().endsWith(".json")).toList()) {
         StoredJsonFormat kind =
             Arrays.stream(StoredJsonFormat.values())
-                .filter(each -> file.endsWith(each.file()))
+                .filter(each -> file.endsWith(each.fileName()))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(file + " is not in StoredJsonFormat"));
         JsonNode root = kind.read(file.toString(), Files.readString(file));

@@ -43,7 +43,7 @@ record FoundBug(String contradiction) {
   }
 
   static String text(Map<String, FoundBug> found) {
-    ObjectNode root = JsonTrees.object();
+    ObjectNode root = JsonTrees.newObject();
     new TreeMap<>(found)
         .forEach((id, bug) -> {
           var lines = root.putObject(id).putArray(CONTRADICTION);

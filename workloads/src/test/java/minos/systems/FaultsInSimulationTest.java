@@ -116,7 +116,7 @@ class FaultsInSimulationTest {
                 fault -> fault.injection().evidence().toString().contains("not applicable to")),
         faults.toString());
     faults.forEach(
-        fault -> assertTrue(fault.proven() || fault.hitNobody(), () -> "doubtful: " + fault));
+        fault -> assertTrue(fault.proven() || fault.hitNoNode(), () -> "doubtful: " + fault));
     assertEquals(Validity.VALID, run.verdict().validity());
   }
 
@@ -157,7 +157,7 @@ class FaultsInSimulationTest {
             3,
             new FaultTiming(SchedulePattern.KNOWN_SEQUENCES, Optional.empty()));
 
-    Verdict trust = RunTrustCheck.of(run.result()).verdictOnRun();
+    Verdict trust = RunTrustCheck.of(run.result()).runVerdict();
     assertEquals(Validity.UNKNOWN, trust.validity());
     assertTrue(
         trust.reasons().toString().contains("disk-full was requested, but no known sequence"),

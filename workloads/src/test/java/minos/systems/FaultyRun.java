@@ -82,7 +82,7 @@ record FaultyRun(RunResult result, Verdict verdict) {
       assertEquals(true, fault.proven() && fault.healed(), fault.toString());
       assertFalse(fault.healing().evidence().isEmpty(), fault.toString());
     }
-    assertEquals(List.of(), result.servers().deaths());
+    assertEquals(List.of(), result.servers().exitMessages());
     assertEquals(List.of(), result.recovery().reads().missing());
   }
 }

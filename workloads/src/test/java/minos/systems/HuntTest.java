@@ -44,7 +44,7 @@ class HuntTest {
 
     assertEquals(2, flawed.caught(), flawed::toString);
     assertTrue(flawed.byDetector().getOrDefault(BugDetector.HISTORY, 0L) > 0, flawed::toString);
-    assertEquals("counter", flawed.example().orElseThrow().conditions().workload());
+    assertEquals("counter", flawed.firstExample().orElseThrow().conditions().workload());
     assertTrue(flawed.median().orElseThrow().virtualNanos() > 10_000_000_000L, flawed::toString);
   }
 
@@ -98,7 +98,7 @@ class HuntTest {
     List<FlawResult> together = hunt(flaws, 1, PLENTY).run(2, row -> {});
 
     assertEquals(alone.getFirst().conditions(), together.getFirst().conditions());
-    assertEquals(alone.getLast().example(), together.getLast().example());
+    assertEquals(alone.getLast().firstExample(), together.getLast().firstExample());
   }
 
   @Test
@@ -115,7 +115,7 @@ class HuntTest {
     FlawResult flawed =
         swarm("ST01", EnumSet.allOf(BugDetector.class)).run(1, row -> {}).getFirst();
 
-    FlawResult.Example example = flawed.example().orElseThrow();
+    FlawResult.Example example = flawed.firstExample().orElseThrow();
     assertEquals(BugDetector.INVARIANT, example.firstDetector(), flawed::toString);
     assertTrue(
         example.what().startsWith("Entries must be durable before they are acknowledged: "),

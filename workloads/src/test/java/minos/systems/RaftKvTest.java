@@ -91,11 +91,11 @@ class RaftKvTest {
   void keeps_what_it_acknowledged_when_every_machine_loses_its_power() throws Exception {
     SimSettings slowDisks =
         new SimSettings(
-            SimSettings.RELIABLE.network(),
+            SimSettings.RELIABLE.networkDelay(),
             SimSettings.RELIABLE.tcp(),
-            SimSettings.RELIABLE.loss(),
-            SimSettings.RELIABLE.resets(),
-            SimSettings.RELIABLE.duplication(),
+            SimSettings.RELIABLE.lossRate(),
+            SimSettings.RELIABLE.resetRate(),
+            SimSettings.RELIABLE.duplicationRate(),
             new DelayDistribution(50_000_000, 99_000_000, 0, 99_000_000),
             1,
             SimSettings.RELIABLE.extraDelay());

@@ -87,7 +87,7 @@ class ScriptedFaultsTest {
           .forEach(op -> requireLinks(op, script));
       assertEquals(List.of(), wrong, "seed " + seed + " " + script);
       assertEquals(
-          Verdict.valid("faults"), RunTrustCheck.of(result).verdictOnRun().parts().getFirst());
+          Verdict.valid("faults"), RunTrustCheck.of(result).runVerdict().parts().getFirst());
       overlaps += overlapsOfOneFamily(script);
     }
     assertTrue(overlaps >= 3 * SCRIPTS, overlaps + " overlaps are too few to show anything");
@@ -114,8 +114,7 @@ class ScriptedFaultsTest {
     RunResult result = run(script, new ArrayList<>());
 
     assertFalse(wrong.contains("at " + (healed + MOMENT) + " n2 is RUNNING"), wrong::toString);
-    assertEquals(
-        Verdict.valid("faults"), RunTrustCheck.of(result).verdictOnRun().parts().getFirst());
+    assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).runVerdict().parts().getFirst());
   }
 
   @Test
@@ -132,8 +131,7 @@ class ScriptedFaultsTest {
     RunResult result = run(script, new ArrayList<>());
 
     assertFalse(wrong.contains("at " + (healed + MOMENT) + " n3 is RUNNING"), wrong::toString);
-    assertEquals(
-        Verdict.valid("faults"), RunTrustCheck.of(result).verdictOnRun().parts().getFirst());
+    assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).runVerdict().parts().getFirst());
   }
 
   private RunResult run(List<Entry> script, List<Op> history) throws ClusterFailed {
@@ -156,7 +154,7 @@ class ScriptedFaultsTest {
           RunPlan.of(test, ObjectWorkloads.REGISTER, new FaultSupport(5, Map.of()), new RaftKv());
       Runner runner = new Runner(plan, cluster, time, history::add, status -> {});
       script.stream()
-          .flatMap(entry -> Stream.of(entry.begin(), entry.end().orElseThrow()))
+          .flatMap(entry -> Stream.of(entry.startNanos(), entry.endNanos().orElseThrow()))
           .forEach(change ->
               time.after(change + MOMENT, () -> requireStates(cluster, change + MOMENT, script)));
       return runner.run();
@@ -165,8 +163,8 @@ class ScriptedFaultsTest {
 
   private static void requireTimes(Entry asked, FaultRecord fault) {
     assertEquals(asked.fault(), fault.fault());
-    long late = fault.requestedNanos() - asked.begin();
-    long longer = fault.activeNanos() - (asked.end().orElseThrow() - asked.begin());
+    long late = fault.requestedNanos() - asked.startNanos();
+    long longer = fault.activeNanos() - (asked.endNanos().orElseThrow() - asked.startNanos());
     assertTrue(0 <= late && late < MOMENT, fault.toString());
     assertTrue(Math.abs(longer) < MOMENT, fault.toString());
     assertTrue(fault.proven() && fault.healed(), fault.toString());
@@ -229,8 +227,8 @@ class ScriptedFaultsTest {
   private static List<Object> open(List<Entry> script, Family family, long now) {
     return script.stream()
         .filter(entry -> entry.fault().family() == family)
-        .filter(entry -> entry.begin() <= now && now < entry.end().orElseThrow())
-        .map(entry -> ((Fault.Resolved) entry.fault()).value().stored())
+        .filter(entry -> entry.startNanos() <= now && now < entry.endNanos().orElseThrow())
+        .map(entry -> ((Fault.Resolved) entry.fault()).value().storedForm())
         .toList();
   }
 
@@ -250,7 +248,8 @@ class ScriptedFaultsTest {
                 script.stream()
                     .filter(other -> other.fault().family() == one.fault().family())
                     .filter(other ->
-                        one.begin() < other.begin() && other.begin() < one.end().orElseThrow()))
+                        one.startNanos() < other.startNanos()
+                            && other.startNanos() < one.endNanos().orElseThrow()))
             .count();
   }
 
@@ -283,7 +282,7 @@ class ScriptedFaultsTest {
     return script.stream()
         .noneMatch(entry ->
             Arrays.stream(moments)
-                .anyMatch(it -> it == entry.begin() || it == entry.end().orElseThrow()));
+                .anyMatch(it -> it == entry.startNanos() || it == entry.endNanos().orElseThrow()));
   }
 
   private static Fault fault(Seed seed) {

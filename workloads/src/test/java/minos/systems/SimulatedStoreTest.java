@@ -287,6 +287,6 @@ class SimulatedStoreTest {
   private Result minos(SimulatedStore store, String command) {
     List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
     words.addAll(List.of("--results", results.toString()));
-    return EmbeddedCommandLine.execute(words, InstalledExtensions.withOnly(store));
+    return EmbeddedCommandLine.execute(words, InstalledExtensions.withOnlySystem(store));
   }
 }

@@ -55,7 +55,7 @@ class TraceTest {
     SimulatedRun run = SimulatedRun.of(RUN, ObjectWorkloads.REGISTER, new RaftKv());
     List<Traced> events =
         new SimulationTracer(run.history(), TraceWindow.WHOLE, nanos -> {})
-            .events(RUN, ObjectWorkloads.REGISTER, new RaftKv())
+            .recordEvents(RUN, ObjectWorkloads.REGISTER, new RaftKv())
             .orElseThrow();
     timeline =
         new RunTrace(RUN.nodeNames(), new History(run.history()), run.result().faults(), events);
@@ -64,7 +64,7 @@ class TraceTest {
   @Test
   void changes_nothing_of_what_happens() throws Exception {
     assertEquals(
-        SimulatedRun.of(RUN, ObjectWorkloads.REGISTER, new RaftKv()).history(), timeline.history());
+        SimulatedRun.of(RUN, ObjectWorkloads.REGISTER, new RaftKv()).history(), timeline.ops());
   }
 
   @Test
@@ -137,7 +137,7 @@ class TraceTest {
       assertTrue(line.path("time").asLong() >= last, line::toString);
       last = line.path("time").asLong();
     }
-    assertEquals(timeline.history().size() + timeline.events().size(), lines.size());
+    assertEquals(timeline.ops().size() + timeline.events().size(), lines.size());
     assertTrue(
         lines.stream()
             .anyMatch(line ->

@@ -314,6 +314,6 @@ class ContainerStoreTest {
             List.of(
                 "run", "--system", store.name(), "--seed", "1", "--results", results.toString()));
     arguments.addAll(List.of(options));
-    return EmbeddedCommandLine.execute(arguments, InstalledExtensions.withOnly(store));
+    return EmbeddedCommandLine.execute(arguments, InstalledExtensions.withOnlySystem(store));
   }
 }

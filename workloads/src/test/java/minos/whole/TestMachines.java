@@ -82,7 +82,7 @@ record TestMachines(Path folder, String prefix, int count) implements AutoClosea
   /** Runs a program that must succeed; returns its output. */
   static String run(String... words) {
     CommandResult result = LocalProgram.of(words).run(Duration.ofMinutes(5));
-    assertTrue(result.succeeded(), () -> List.of(words) + " " + result.failure());
+    assertTrue(result.succeeded(), () -> List.of(words) + " " + result.failureMessage());
     return result.output().strip();
   }
 

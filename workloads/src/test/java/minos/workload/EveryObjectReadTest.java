@@ -93,7 +93,7 @@ class EveryObjectReadTest {
             read
                 ? OperationEffect.of(op.f(), op.value()).reads()
                 : OperationEffect.of(op.f(), op.value()).changes())
-        .flatMap(op -> OperationEffect.objects(op, read).stream())
+        .flatMap(op -> OperationEffect.accessedKeys(op, read).stream())
         .collect(Collectors.toCollection(HashSet::new));
   }
 

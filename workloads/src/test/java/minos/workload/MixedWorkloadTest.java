@@ -71,7 +71,7 @@ class MixedWorkloadTest {
     WorkloadSettings settings = new WorkloadSettings(Map.of("reads-after-write", "2"));
     Generator surging =
         MixedWorkload.MIXED
-            .generator(new ClientPlan("mixed", 10, 100, 12).with(settings).options(1))
+            .generator(new ClientPlan("mixed", 10, 100, 12).with(settings).workloadOptions(1))
             .surge(10);
 
     assertEquals(Set.of(0L, 1L, 2L, 3L), keys(surging));

@@ -68,11 +68,11 @@ class WorkloadsTest {
 
       assertEquals(
           Verdict.valid("run"),
-          withoutParts(RunTrustCheck.of(run.result).verdictOnRun()),
+          withoutParts(RunTrustCheck.of(run.result).runVerdict()),
           "seed " + seed);
       assertEquals(List.of(), run.verdict.reasons(), "seed " + seed);
       assertEquals(Validity.VALID, run.verdict.validity(), "seed " + seed);
-      assertTrue(run.result.total().ok() > 300, () -> run.result.total().toString());
+      assertTrue(run.result.totalCounts().ok() > 300, () -> run.result.totalCounts().toString());
       Coverage.ReadBack read = run.result.operations().coverage().readBack();
       // The state of a lock without tokens cannot be read.
       assertEquals(name.equals("mutex") ? 0 : read.changed(), read.anywhere(), "seed " + seed);

@@ -22,7 +22,7 @@ public record Budget(Limits limits, LongSupplier nanoClock) {
     return limits.time();
   }
 
-  /** Returns a test of whether the time limit has passed since this call. */
+  /** Starts a timer; the result returns true once the time limit has elapsed. */
   public BooleanSupplier startTimer() {
     long startNanos = nanoClock.getAsLong();
     return () -> nanoClock.getAsLong() - startNanos >= time().toNanos();

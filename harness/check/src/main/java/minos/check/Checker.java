@@ -3,7 +3,9 @@ package minos.check;
 import minos.history.Columns;
 import minos.history.History;
 
-/** Checks whether a history is valid. Pure: same history and budget of steps, same answer. */
+/**
+ * Checks whether a history is valid. Pure: the same history and step budget give the same verdict.
+ */
 public interface Checker {
   String name();
 

@@ -22,13 +22,13 @@ public record ComposedChecker(String name, List<Checker> checkers) implements Ch
   /**
    * Returns the verdict, or unknown if the checker throws an exception.
    *
-   * @param checker the checker's name
+   * @param checkerName the checker's name
    */
-  public static Verdict verdictOrUnknown(String checker, Supplier<Verdict> answer) {
+  public static Verdict verdictOrUnknown(String checkerName, Supplier<Verdict> check) {
     try {
-      return answer.get();
+      return check.get();
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-      return Verdict.unknown(checker, "The checker failed: " + e + ".");
+      return Verdict.unknown(checkerName, "The checker failed: " + e + ".");
     }
   }
 }

@@ -14,11 +14,11 @@ import minos.model.Model;
 /**
  * Operations on one object that contradict each other, with an explanation.
  *
- * @param refused the first operation to return that no order explains
- * @param possible descriptions of the states that the object could have been in when that operation
- *     returned. States left by an operation of unknown outcome that explains nothing are omitted,
- *     and a very long list is cut off; empty if the states are not known
- * @param certificate the contradiction, by a named rule
+ * @param refused the earliest-completing operation that fits no legal order
+ * @param possible describes the object's possible states when that operation returned; empty if
+ *     unknown. Omits states left by indeterminate operations that no result depends on, and is
+ *     truncated if very long
+ * @param certificate the contradiction, as an instance of a named rule
  * @param explanation the contradiction step by step, in sentences; computed on demand
  * @param order a longest legal order of the counterexample's operations; empty if none is known
  */
@@ -43,18 +43,18 @@ public record Counterexample(
    * A copy with a detailed explanation, computed from the model and all operations on the object.
    */
   public Counterexample explained(Model<?> model, Supplier<List<Operation>> history) {
-    Certificate named = ViolationExplainer.refine(certificate, history);
+    Certificate refined = ViolationExplainer.refine(certificate, history);
     return new Counterexample(
         refused,
         possible,
-        named,
-        () -> Reasons.of(ViolationExplainer.explainInFull(model, named, refused, history.get())),
-        () -> ViolationExplainer.longestLegalPrefix(model, named, refused));
+        refined,
+        () -> Reasons.of(ViolationExplainer.explainInFull(model, refined, refused, history.get())),
+        () -> ViolationExplainer.longestLegalPrefix(model, refined, refused));
   }
 
   /**
-   * The few operations that contradict each other, in the order of their invocation; {@code
-   * refused} is one of them. Nothing else in the history can explain them.
+   * The few contradicting operations, including {@code refused}, in invocation order. No other
+   * operation in the history resolves the contradiction.
    */
   public List<Operation> core() {
     return Stream.concat(certificate.operations().stream(), Stream.of(refused))

@@ -4,8 +4,8 @@ import java.util.List;
 import minos.history.Columns;
 
 /**
- * Runs several checkers for the same question, one after another, until one of them decides. If
- * none does, the first one's reasons are returned.
+ * Tries equivalent checkers in turn until a verdict is not unknown; otherwise returns the first
+ * checker's verdict.
  *
  * @param checkers the fastest first; they never contradict each other
  */

@@ -10,13 +10,12 @@ import minos.history.Columns;
 import minos.history.Op;
 
 /**
- * Counts the operations that succeeded, and decides whether they are enough for a meaningful
- * verdict.
+ * Counts successful operations, and decides whether they suffice for a meaningful verdict.
  *
- * @param counts by operation name
- * @param errors the first error by operation name, if any
+ * @param counts the outcome counts by operation name
+ * @param firstErrors the first error by operation name, if any
  */
-public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors) {
+public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstErrors) {
   /**
    * The number of successful operations that a meaningful test needs, unless only few operations
    * were started.
@@ -25,12 +24,12 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
 
   private static final int ATTEMPTS_PER_SUCCESS = 10;
 
-  /** An operation that was tried less often than this may fail each time by coincidence. */
+  /** With fewer attempts, all attempts of an operation may fail by coincidence. */
   public static final int MIN_ATTEMPTS = 30;
 
   /**
-   * An operation that never succeeded is reported only if at least this many successes were to be
-   * expected, judging by all other operations.
+   * An operation that never succeeded is reported only if the other operations' success rate
+   * predicts at least this many successes.
    */
   private static final int MIN_EXPECTED_SUCCESSES = 10;
 
@@ -82,9 +81,9 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
   }
 
   /**
-   * Why the history has too few successful operations for a meaningful verdict, in one sentence;
-   * empty if it has enough. A few operations that all failed are accepted, since people write such
-   * examples, and Knossos has some.
+   * Explains in one sentence why too few operations succeeded; empty if enough did. A tiny history
+   * with only failures is accepted, since hand-written examples, including some in Knossos, look
+   * like that.
    */
   public Optional<String> tooFewReason() {
     Counts total = total();
@@ -105,16 +104,16 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
       return Optional.of("No client started an operation.");
     }
     long ok = total.ok() - ignoredSuccesses;
-    String begun = total.begun() == 1 ? "1 operation" : total.begun() + " operations";
+    String totalText = total.begun() == 1 ? "1 operation" : total.begun() + " operations";
     if (ok == 0) {
       return Optional.of(
           "None of %s succeeded%s%s."
-              .formatted(begun, phase, errorSuffix(errors.values().stream().findFirst())));
+              .formatted(totalText, phase, errorSuffix(firstErrors.values().stream().findFirst())));
     }
     return total.begun() >= ATTEMPTS_PER_SUCCESS * MIN_SUCCESSES && ok < MIN_SUCCESSES
         ? Optional.of(
             "Only %d of %s succeeded%s: at least %d are needed for a meaningful test."
-                .formatted(ok, begun, phase, MIN_SUCCESSES))
+                .formatted(ok, totalText, phase, MIN_SUCCESSES))
         : Optional.empty();
   }
 
@@ -122,12 +121,12 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
    * One sentence for each operation that was tried often but never succeeded, so that it was not
    * tested.
    */
-  public Stream<String> neverSucceeded() {
-    return neverSucceeded(
+  public Stream<String> noSuccessReasons() {
+    return noSuccessReasons(
         it -> it.begun() >= MIN_ATTEMPTS && expectedSuccesses(it) >= MIN_EXPECTED_SUCCESSES);
   }
 
-  public Stream<String> neverSucceeded(Predicate<Counts> wasTriedEnough) {
+  public Stream<String> noSuccessReasons(Predicate<Counts> wasTriedEnough) {
     return counts.entrySet().stream()
         .filter(each -> each.getValue().ok() == 0 && wasTriedEnough.test(each.getValue()))
         .map(each ->
@@ -135,18 +134,18 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> errors
                 .formatted(
                     each.getValue().begun(),
                     each.getKey(),
-                    errorSuffix(Optional.ofNullable(errors.get(each.getKey())))));
+                    errorSuffix(Optional.ofNullable(firstErrors.get(each.getKey())))));
   }
 
   /**
-   * The number of successes if these operations were as successful as all others. The success rate
-   * of the others is squared: a compare-and-set fails if either it or the write of its expected
-   * value reached a node that is not the leader.
+   * Estimates the successes as {@code attempts * rate^2}, where rate is the other operations'
+   * success rate. It is squared because a compare-and-set fails if either it or the write of its
+   * expected value reached a non-leader.
    */
   private double expectedSuccesses(Counts failed) {
     Counts total = total();
-    double share = (double) total.ok() / Math.max(1, total.begun() - failed.begun());
-    return failed.begun() * share * share;
+    double otherRate = (double) total.ok() / Math.max(1, total.begun() - failed.begun());
+    return failed.begun() * otherRate * otherRate;
   }
 
   private static String errorSuffix(Optional<String> error) {

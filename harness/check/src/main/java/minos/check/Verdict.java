@@ -8,14 +8,13 @@ import minos.check.proof.Reasons;
 import minos.check.proof.ViolationExplainer;
 
 /**
- * The result of a check, with the reasons for it.
+ * The result of a check, with its reasons.
  *
  * @param checker the name of the checker
- * @param reasons whole sentences; at least one unless the verdict is valid, in which case they are
- *     notes. Combine them through {@link Reasons}, so that reports can name their operations by
- *     time
- * @param parts verdicts that this one combines, such as one for each key; may be empty
- * @param counterexample what cannot be explained, if this verdict itself (not a part) found one
+ * @param reasons whole sentences: notes if the verdict is valid, otherwise at least one reason.
+ *     Combine them through {@link Reasons}, so that reports can identify operations by time
+ * @param parts sub-verdicts, such as one for each key; may be empty
+ * @param counterexample the counterexample of this verdict itself, not of its parts
  */
 public record Verdict(
     Validity validity,
@@ -51,8 +50,8 @@ public record Verdict(
   }
 
   /**
-   * Combines verdicts: invalid outranks unknown, which outranks valid. The reasons are those of the
-   * parts, in their order. Unknown if there are no parts.
+   * Combines verdicts: invalid outranks unknown, which outranks valid. The parts' reasons are
+   * concatenated. Unknown if there are no parts.
    */
   public static Verdict of(String checker, List<Verdict> parts) {
     if (parts.isEmpty()) {

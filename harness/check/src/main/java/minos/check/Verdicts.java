@@ -21,7 +21,7 @@ public final class Verdicts {
     return new Verdict(Validity.UNKNOWN, checker, Reasons.of(reason), List.of());
   }
 
-  /** Returns the verdict, or unknown if it rests on an {@link ExternalModel} that has failed. */
+  /** Returns the verdict, or unknown if the model is a failed {@link ExternalModel}. */
   public static Verdict unknownIfModelFailed(Model<?> model, Verdict verdict) {
     return ExternalModel.failureOf(model)
         .map(why -> Verdict.unknown(verdict.checker(), "Not checked: " + why + "."))

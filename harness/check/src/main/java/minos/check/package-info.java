@@ -1,10 +1,10 @@
 /**
- * Checks whether a history is explained by a model. Checkers are pure functions from a history to a
+ * Checks whether a history conforms to a model. Checkers are pure functions from a history to a
  * verdict, within a budget. Imports {@code model}, {@code history} and {@code local}. Read {@link
- * minos.check.Checker} and {@link minos.check.Verdict} first, then the checker that does most:
- * {@link minos.check.linear.Linearizability}.
+ * minos.check.Checker} and {@link minos.check.Verdict} first, then the main checker: {@link
+ * minos.check.linear.Linearizability}.
  *
- * <p>The packages below it build on each other in this order: {@code proof}, {@code calls}, {@code
+ * <p>The subpackages build on each other in this order: {@code proof}, {@code calls}, {@code
  * search}, {@code refute}, {@code special}, {@code linear}, {@code online} (checks while operations
  * still arrive), {@code weaker}.
  */

@@ -27,12 +27,12 @@ public final class Columns {
   /** The outcome of an operation without a completion. */
   public static final byte OPEN = 3;
 
-  /** The number that stands for a missing completion. */
+  /** The sentinel for a missing completion. */
   public static final int NEVER = -1;
 
   private final ColumnsBuilder builder;
 
-  /** The events in their order, as the numbers that {@link #event} returns. */
+  /** The events in order, encoded as in {@link #event}. */
   private final int[] events;
 
   Columns(ColumnsBuilder builder) {
@@ -76,10 +76,7 @@ public final class Columns {
     return builder.eventCount;
   }
 
-  /**
-   * Returns which event is at this position: twice the number of its operation, plus one if the
-   * event is the completion.
-   */
+  /** The event at this position: {@code 2 * operation + (isCompletion ? 1 : 0)}. */
   public int event(int event) {
     return events[event];
   }
@@ -109,7 +106,7 @@ public final class Columns {
 
   /** The number of different operation names. */
   public int fs() {
-    return builder.fs.size();
+    return builder.operationNames.size();
   }
 
   public int f(int operation) {
@@ -118,7 +115,7 @@ public final class Columns {
 
   /** The operation name with this number, such as {@code read}. */
   public String fAt(int f) {
-    return String.valueOf(builder.values.get((int) builder.fs.key(f)));
+    return String.valueOf(builder.values.get((int) builder.operationNames.key(f)));
   }
 
   public int process(int operation) {
@@ -185,23 +182,23 @@ public final class Columns {
   }
 
   /** Passes every op to a function, including those of the nemesis, in the order of the history. */
-  public <E extends Exception> void forEachOp(Taker<E> taker) throws E {
+  public <E extends Exception> void forEachOp(Taker<E> consumer) throws E {
     int nextNemesisOp = 0;
     for (int event = 0; event < events(); event++) {
-      for (; nextNemesisOp < builder.nemesis.size(); nextNemesisOp++) {
-        Op op = builder.nemesis.get(nextNemesisOp);
+      for (; nextNemesisOp < builder.nemesisOps.size(); nextNemesisOp++) {
+        Op op = builder.nemesisOps.get(nextNemesisOp);
         if (op.index() > builder.index(event)) {
           break;
         }
-        taker.take(op);
+        consumer.take(op);
       }
       int operation = event(event) >> 1;
       Operation recorded = operation(operation);
-      taker.take(
+      consumer.take(
           (event(event) & 1) == 0 ? recorded.invocation() : recorded.completion().orElseThrow());
     }
-    for (Op op : builder.nemesis.subList(nextNemesisOp, builder.nemesis.size())) {
-      taker.take(op);
+    for (Op op : builder.nemesisOps.subList(nextNemesisOp, builder.nemesisOps.size())) {
+      consumer.take(op);
     }
   }
 
@@ -212,7 +209,7 @@ public final class Columns {
 
   /** Converts the columns to ops. */
   public History history() {
-    List<Op> ops = new ArrayList<>(events() + builder.nemesis.size());
+    List<Op> ops = new ArrayList<>(events() + builder.nemesisOps.size());
     this.<RuntimeException>forEachOp(ops::add);
     return new History(ops);
   }
@@ -278,15 +275,15 @@ public final class Columns {
     return new Columns(builder, order);
   }
 
-  /** Like {@link #withBeginsAt}, with operations that all begin this much earlier. */
+  /** Like {@link #withBeginsAt}, but moves each invocation {@code nanos} earlier. */
   public Columns withEarlierBegins(IntPredicate moved, long nanos) {
     return withBeginsAt(moved, operation -> time(invoked(operation)) - nanos);
   }
 
   /**
-   * The events of each object, one object after another, each in real-time order.
+   * The events grouped by object, each group in real-time order.
    *
-   * @param starts index of each object's first event, and the number of events at the end
+   * @param starts each object's first index, followed by the total number of events
    */
   @SuppressWarnings("ArrayRecordComponent") // columns, never compared
   public record ByKey(int[] starts, int[] events) {}

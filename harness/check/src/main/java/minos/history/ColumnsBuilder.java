@@ -14,7 +14,7 @@ public final class ColumnsBuilder {
 
   final Values values = new Values();
   DenseNumbering keys = new DenseNumbering();
-  final DenseNumbering fs = new DenseNumbering();
+  final DenseNumbering operationNames = new DenseNumbering();
   final DenseNumbering processes = new DenseNumbering();
   int size;
   int[] process;
@@ -39,7 +39,7 @@ public final class ColumnsBuilder {
   private int[] processStates;
 
   /** The operations of the nemesis; their indices give their positions in the history. */
-  final List<Op> nemesis = new ArrayList<>();
+  final List<Op> nemesisOps = new ArrayList<>();
 
   private long lastIndex = -1;
   private long lastTime = -1;
@@ -118,17 +118,17 @@ public final class ColumnsBuilder {
    * @throws IllegalArgumentException with the violated rule, if it is not
    */
   public void addOrThrow(Op op) {
-    Optional<String> objection = add(op);
-    if (objection.isPresent()) {
-      throw new IllegalArgumentException(objection.get());
+    Optional<String> error = add(op);
+    if (error.isPresent()) {
+      throw new IllegalArgumentException(error.get());
     }
   }
 
   private Optional<String> addNemesisOp(Op op) {
     if (op.index() <= lastIndex || op.time() < lastTime) {
-      return Optional.of(objection(op));
+      return Optional.of(describeError(op));
     }
-    nemesis.add(op);
+    nemesisOps.add(op);
     lastIndex = op.index();
     lastTime = op.time();
     return Optional.empty();
@@ -144,24 +144,24 @@ public final class ColumnsBuilder {
       int object,
       int value,
       int extra) {
-    int number = indexOfProcess(processId);
-    int processState = processStates[number];
+    int processIndex = indexOfProcess(processId);
+    int processState = processStates[processIndex];
     boolean wellFormed =
         index > lastIndex
             && time >= lastTime
             && (type == Op.Type.INVOKE
                 ? processState == IDLE
-                : completes(processState, name, object));
+                : matchesOpenOp(processState, name, object));
     if (!wellFormed) {
-      String named = String.valueOf(values.get(name));
+      String nameText = String.valueOf(values.get(name));
       return Optional.of(
-          objection(
+          describeError(
               new Op(
                   index,
                   time,
                   processId,
                   type,
-                  named,
+                  nameText,
                   values.get(object),
                   values.get(value),
                   Map.of())));
@@ -169,35 +169,35 @@ public final class ColumnsBuilder {
     lastIndex = index;
     lastTime = time;
     if (type == Op.Type.INVOKE) {
-      invoke(number, name, object, value);
+      invoke(processIndex, name, object, value);
     } else {
-      complete(number, processState, type, value);
+      complete(processIndex, processState, type, value);
     }
     storeMetadata(index, time, extra);
     return Optional.empty();
   }
 
   /** Whether a process has an operation without a completion. */
-  public boolean isBusy(int processId) {
-    int number = indexOfProcess(processId);
-    return processStates[number] > IDLE;
+  public boolean hasOpenOperation(int processId) {
+    int processIndex = indexOfProcess(processId);
+    return processStates[processIndex] > IDLE;
   }
 
-  /** Whether an op has the name and the key of the operation that its process has begun. */
+  /** Whether an op matches the name and key of its process's open operation. */
   public boolean mayComplete(Op op) {
-    int number = indexOfProcess(op.process());
-    return completes(processStates[number], values.of(op.f()), values.of(op.key()));
+    int processIndex = indexOfProcess(op.process());
+    return matchesOpenOp(processStates[processIndex], values.of(op.f()), values.of(op.key()));
   }
 
   /** Whether an operation has this name. */
   public boolean hasOperation(String name) {
-    return fs.find(values.find(name)) >= 0;
+    return operationNames.find(values.find(name)) >= 0;
   }
 
   /** Reserves a process number for later events; returns false if it is in use. */
   public boolean reserveProcess(int processId) {
-    int known = processes.size();
-    return indexOfProcess(processId) == known;
+    int countBefore = processes.size();
+    return indexOfProcess(processId) == countBefore;
   }
 
   /** The invocation or completion with this index. */
@@ -228,16 +228,16 @@ public final class ColumnsBuilder {
   }
 
   private int indexOfProcess(int processId) {
-    int number = processes.of(processId);
-    if (number >= processStates.length) {
-      processStates = Arrays.copyOf(processStates, 2 * number);
+    int processIndex = processes.intern(processId);
+    if (processIndex >= processStates.length) {
+      processStates = Arrays.copyOf(processStates, 2 * processIndex);
     }
-    return number;
+    return processIndex;
   }
 
-  private boolean completes(int processState, int name, int object) {
+  private boolean matchesOpenOp(int processState, int name, int object) {
     return processState > IDLE
-        && fs.key(f[processState - 1]) == name
+        && operationNames.key(f[processState - 1]) == name
         && keys.key(key[processState - 1]) == object;
   }
 
@@ -246,8 +246,8 @@ public final class ColumnsBuilder {
       growOperations();
     }
     process[size] = processIndex;
-    f[size] = fs.of(name);
-    key[size] = keys.of(object);
+    f[size] = operationNames.intern(name);
+    key[size] = keys.intern(object);
     argument[size] = value;
     invoked[size] = eventCount;
     completed[size] = Columns.NEVER;
@@ -316,7 +316,7 @@ public final class ColumnsBuilder {
    * Asks {@link WellFormednessCheck} for the message, after replaying the events that matter for
    * the op.
    */
-  private String objection(Op op) {
+  private String describeError(Op op) {
     WellFormednessCheck rules = new WellFormednessCheck();
     Columns columns = columns();
     // Only the last operation of a process can be open, or have ended with an info.
@@ -326,15 +326,15 @@ public final class ColumnsBuilder {
     }
     if (lastOfProcess >= 0 && isOpenOrInfo(lastOfProcess)) {
       Operation before = columns.operation(lastOfProcess);
-      rules.objection(before.invocation());
-      before.completion().ifPresent(rules::objection);
+      rules.checkNext(before.invocation());
+      before.completion().ifPresent(rules::checkNext);
     }
     if (lastIndex >= 0) {
-      rules.objection(
+      rules.checkNext(
           new Op(lastIndex, lastTime, Op.NEMESIS, Op.Type.INFO, "", null, null, Map.of()));
     }
     return rules
-        .objection(op)
+        .checkNext(op)
         .orElseThrow(() -> new IllegalStateException("no rule rejects " + op));
   }
 

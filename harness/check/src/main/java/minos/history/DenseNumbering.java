@@ -3,20 +3,19 @@ package minos.history;
 import java.util.Arrays;
 
 /**
- * Numbers arbitrary values of type long by 0, 1, 2 and so on, in the order in which they first
- * appear. Creates no objects.
+ * Assigns the numbers 0, 1, 2, ... to long keys, in order of first appearance. Creates no objects.
  */
 public final class DenseNumbering {
   private static final int CAPACITY_MIN = 16;
 
-  /** For each slot of the hash table, the number of its value plus one; 0 if the slot is free. */
+  /** For each hash slot, its key's number + 1; 0 if the slot is empty. */
   private int[] table = new int[2 * CAPACITY_MIN];
 
   private long[] keys = new long[CAPACITY_MIN];
   private int size;
 
-  /** Returns the number of a value; a new value gets the next number. */
-  public int of(long key) {
+  /** Returns a key's number; a new key gets the next number. */
+  public int intern(long key) {
     int slot = slot(key);
     if (table[slot] != 0) {
       return table[slot] - 1;
@@ -30,7 +29,7 @@ public final class DenseNumbering {
     return size - 1;
   }
 
-  /** The number of a value; -1 if it has none. */
+  /** A key's number; -1 if it has none. */
   public int find(long key) {
     return table[slot(key)] - 1;
   }

@@ -13,20 +13,20 @@ public final class EmptyInitialValueDetector {
    * returned it although nobody had written it, and no read returned nil.
    */
   public static boolean startsWithEmptyString(Columns columns) {
-    int empty = columns.values().find("");
-    if (empty == Values.NONE) {
+    int emptyStringId = columns.values().find("");
+    if (emptyStringId == Values.NONE) {
       return false;
     }
-    boolean found = false;
+    boolean sawEmptyRead = false;
     for (int operation = 0; operation < columns.size(); operation++) {
-      boolean reads = READS.contains(columns.fAt(columns.f(operation)));
-      int value = reads ? columns.result(operation) : columns.argument(operation);
-      boolean isRelevant = !reads || columns.isOk(operation);
-      if (isRelevant && (reads ? value == Values.NIL : value == empty)) {
+      boolean isRead = READS.contains(columns.fAt(columns.f(operation)));
+      int value = isRead ? columns.result(operation) : columns.argument(operation);
+      boolean isRelevant = !isRead || columns.isOk(operation);
+      if (isRelevant && (isRead ? value == Values.NIL : value == emptyStringId)) {
         return false;
       }
-      found |= isRelevant && reads && value == empty;
+      sawEmptyRead |= isRelevant && isRead && value == emptyStringId;
     }
-    return found;
+    return sawEmptyRead;
   }
 }

@@ -22,9 +22,9 @@ public record History(List<Op> ops) {
     ops = List.copyOf(ops);
     WellFormednessCheck rules = new WellFormednessCheck();
     for (Op op : ops) {
-      Optional<String> objection = rules.objection(op);
-      if (objection.isPresent()) {
-        throw new IllegalArgumentException("op " + op.index() + ": " + objection.get());
+      Optional<String> error = rules.checkNext(op);
+      if (error.isPresent()) {
+        throw new IllegalArgumentException("op " + op.index() + ": " + error.get());
       }
     }
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IndependentTuples {
   /** First elements of operations within transactions, such as {@code [:append x 1]}. */
-  private static final Set<String> STEPS =
+  private static final Set<String> STEP_NAMES =
       Set.of("r", "w", "read", "write", "append", "send", "poll");
 
   private IndependentTuples() {}
@@ -30,7 +30,7 @@ public final class IndependentTuples {
       int argument = withNestedCas(columns, operation, columns.argument[operation]);
       int result = withNestedCas(columns, operation, columns.result[operation]);
       int object = values.first(argument);
-      columns.key[operation] = keys.of(object);
+      columns.key[operation] = keys.intern(object);
       columns.argument[operation] = values.second(argument);
       if (values.first(result) == object) {
         columns.result[operation] = values.second(result);
@@ -41,7 +41,7 @@ public final class IndependentTuples {
   }
 
   /**
-   * The value of an operation, with {@code [key, old, new]} of a cas as {@code [key, [old, new]]}.
+   * Converts a cas value {@code [key, old, new]} to {@code [key, [old, new]]}; keeps other values.
    */
   private static int withNestedCas(ColumnsBuilder columns, int operation, int value) {
     Values values = columns.values;
@@ -52,7 +52,7 @@ public final class IndependentTuples {
   }
 
   private static boolean isCas(ColumnsBuilder columns, int operation) {
-    return "cas".equals(columns.values.get((int) columns.fs.key(columns.f[operation])));
+    return "cas".equals(columns.values.get((int) columns.operationNames.key(columns.f[operation])));
   }
 
   /** Whether the history has no keys, and every invocation has a value {@code [key, value]}. */
@@ -63,7 +63,7 @@ public final class IndependentTuples {
   }
 
   /** Whether the value of an invocation without a key has the form {@code [key, value]}. */
-  public static boolean isLikeTuple(Op op) {
+  public static boolean looksLikeTuple(Op op) {
     return op.type() == Op.Type.INVOKE
         && op.key() == null
         && op.value() instanceof List<?> pair
@@ -97,7 +97,7 @@ public final class IndependentTuples {
   private static boolean isStep(@Nullable Object value) {
     return value instanceof List<?> list
         && !list.isEmpty()
-        && STEPS.contains(String.valueOf(list.getFirst()));
+        && STEP_NAMES.contains(String.valueOf(list.getFirst()));
   }
 
   /**

@@ -5,23 +5,18 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-/**
- * Selects, sorts and groups the numbers that stand for calls, steps or edges, without creating
- * objects.
- */
+/** Selects, sorts and groups the indices of calls, steps or edges, without creating objects. */
 public final class Indices {
   private Indices() {}
 
   /**
-   * Indices, one group after another, each group in ascending order.
+   * Indices stored group by group, each ascending.
    *
-   * @param starts the position of each group's first member, and the number of members at the end
+   * @param starts each group's first position, followed by the total number of members
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Groups(int[] starts, int[] members) {
-    /**
-     * The position of a group's first member; its last one precedes the start of the next group.
-     */
+    /** The position of a group's first member; the group ends at {@code start(group + 1)}. */
     public int start(int group) {
       return starts[group];
     }
@@ -31,17 +26,17 @@ public final class Indices {
     }
 
     /** The members of one group. */
-    public int[] of(int group) {
+    public int[] membersOf(int group) {
       return Arrays.copyOfRange(members, starts[group], starts[group + 1]);
     }
 
     /** The members of each group. */
-    public int[][] split() {
-      return IntStream.range(0, starts.length - 1).mapToObj(this::of).toArray(int[][]::new);
+    public int[][] toArrays() {
+      return IntStream.range(0, starts.length - 1).mapToObj(this::membersOf).toArray(int[][]::new);
     }
   }
 
-  /** The indices from 0 up to a bound (exclusive) that pass a test; much faster than a stream. */
+  /** The indices in {@code [0, count)} that pass a test; much faster than a stream. */
   public static int[] where(int count, IntPredicate test) {
     int[] found = new int[count];
     int size = 0;
@@ -63,28 +58,28 @@ public final class Indices {
     return sorted;
   }
 
-  /** Sorts the indices from 0 up to a bound (exclusive) by a key. */
+  /** Sorts the indices in {@code [0, count)} by a key. */
   public static int[] sorted(int count, IntUnaryOperator key) {
     return sorted(where(count, index -> true), key);
   }
 
   /**
-   * Groups the indices from 0 up to a bound (exclusive), in linear time.
+   * Groups the indices in {@code [0, count)}, in linear time.
    *
-   * @param groupOf returns a negative number for an index that is left out
+   * @param groupOf returns a negative number to omit an index
    */
-  public static Groups grouped(int count, int groups, IntUnaryOperator groupOf) {
-    int[] starts = new int[groups + 1];
+  public static Groups grouped(int count, int groupCount, IntUnaryOperator groupOf) {
+    int[] starts = new int[groupCount + 1];
     for (int index = 0; index < count; index++) {
       int group = groupOf.applyAsInt(index);
       if (group >= 0) {
         starts[group + 1]++;
       }
     }
-    for (int group = 0; group < groups; group++) {
+    for (int group = 0; group < groupCount; group++) {
       starts[group + 1] += starts[group];
     }
-    int[] members = new int[starts[groups]];
+    int[] members = new int[starts[groupCount]];
     int[] next = starts.clone();
     for (int index = 0; index < count; index++) {
       int group = groupOf.applyAsInt(index);

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value with a record, an enum, a set or a byte array in it, in a history that was made in
- * memory. A model of the user gets the value itself; built-in ones get its form in JSON.
+ * A value of an in-memory history that contains a record, enum, set or byte array. User-defined
+ * models get the value itself; built-in models get its JSON form.
  */
 public record JavaValue(Object value) {
   /** Wraps a value, unless it is a JSON value. */
@@ -70,13 +70,13 @@ public record JavaValue(Object value) {
    */
   public static @Nullable Object toJson(@Nullable Object value) {
     return switch (value) {
-      case Record given -> {
+      case Record recordValue -> {
         Object fields =
-            RecordFields.of(given)
+            RecordFields.of(recordValue)
                 .orElseThrow(() ->
                     new IllegalArgumentException(
-                        "cannot read " + given.getClass() + "; open its package"));
-        yield toJson(Map.of(given.getClass().getName(), fields));
+                        "cannot read " + recordValue.getClass() + "; open its package"));
+        yield toJson(Map.of(recordValue.getClass().getName(), fields));
       }
       case Enum<?> constant -> constant.getDeclaringClass().getName() + "." + constant.name();
       case byte[] bytes -> "0x" + HexFormat.of().formatHex(bytes);
@@ -95,9 +95,9 @@ public record JavaValue(Object value) {
   }
 
   private static List<@Nullable Object> mapEach(
-      Collection<?> values, Function<@Nullable Object, @Nullable Object> change) {
+      Collection<?> values, Function<@Nullable Object, @Nullable Object> mapper) {
     List<@Nullable Object> changed = new ArrayList<>();
-    values.forEach(value -> changed.add(change.apply(value)));
+    values.forEach(value -> changed.add(mapper.apply(value)));
     return Collections.unmodifiableList(changed);
   }
 

@@ -26,7 +26,7 @@ public final class JsonValueNormalizer {
       case null -> null;
       case Long number -> number;
       case String text -> text;
-      case Boolean truth -> truth;
+      case Boolean bool -> bool;
       case Integer number -> (long) number;
       case Short number -> (long) number;
       case Byte number -> (long) number;

@@ -29,12 +29,12 @@ public record Operation(Op invocation, Optional<Op> completion) {
 
   /** Whether the operation certainly happened. */
   public boolean isOk() {
-    return is(Op.Type.OK);
+    return completedAs(Op.Type.OK);
   }
 
   /** Whether the operation certainly did not happen and never will. */
   public boolean isFailed() {
-    return is(Op.Type.FAIL);
+    return completedAs(Op.Type.FAIL);
   }
 
   /** Whether the outcome is unknown: the operation ended with info, or has no completion. */
@@ -42,7 +42,7 @@ public record Operation(Op invocation, Optional<Op> completion) {
     return !isOk() && !isFailed();
   }
 
-  private boolean is(Op.Type type) {
+  private boolean completedAs(Op.Type type) {
     return completion.isPresent() && completion.get().type() == type;
   }
 }

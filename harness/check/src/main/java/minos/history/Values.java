@@ -9,16 +9,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers the values of a history: equal values have equal numbers, and nil has the number {@link
- * #NIL}. Whole numbers and lists are stored without objects, since others are rare or repeated.
+ * Interns the values of a history: equal values get equal ids, and nil gets {@link #NIL}. Integers
+ * and lists are stored without objects; other values are rare or repeated.
  *
- * <p>A list is stored as its last element and the list before that. So all reads of a list that
- * grows need no more memory than the longest one.
+ * <p>A list is stored as (prefix, last element), so all reads of a growing list need no more memory
+ * than the longest read.
  */
 public final class Values {
   public static final int NIL = 0;
 
-  /** The number that stands for no value. */
+  /** The sentinel id for no value. */
   public static final int NONE = -1;
 
   private static final int CAPACITY_MIN = 64;
@@ -31,11 +31,11 @@ public final class Values {
   /** The content of the empty list. */
   private static final long EMPTY = -1;
 
-  private byte[] forms = new byte[CAPACITY_MIN];
+  private byte[] typeTags = new byte[CAPACITY_MIN];
 
   /**
-   * For each value, by its form: the integer itself; the numbers of a pair's elements; the numbers
-   * of a list's prefix and last element; or an index into {@code others}.
+   * For each value, by type: the integer itself; a pair's element ids; the ids of a list's prefix
+   * and last element; or an index into {@code others}.
    */
   private long[] contents = new long[CAPACITY_MIN];
 
@@ -51,20 +51,20 @@ public final class Values {
   private int[] recent = new int[CAPACITY_MIN];
 
   private final List<Object> others = new ArrayList<>();
-  private final Map<Object, Integer> otherNumbers = new HashMap<>();
+  private final Map<Object, Integer> otherIds = new HashMap<>();
 
   Values() {}
 
-  /** A copy that can get further values without a change to this one. */
+  /** An independent copy, to which values can be added. */
   public Values copy() {
     Values copy = new Values();
-    copy.forms = forms.clone();
+    copy.typeTags = typeTags.clone();
     copy.contents = contents.clone();
     copy.size = size;
     copy.hasNestedLists = hasNestedLists;
     copy.table = table.clone();
     copy.others.addAll(others);
-    copy.otherNumbers.putAll(otherNumbers);
+    copy.otherIds.putAll(otherIds);
     return copy;
   }
 
@@ -74,7 +74,7 @@ public final class Values {
   }
 
   public @Nullable Object get(int value) {
-    return switch (forms[value]) {
+    return switch (typeTags[value]) {
       case NUMBER -> contents[value];
       case PAIR -> Arrays.asList(get(first(value)), get(second(value)));
       case LIST -> list(value);
@@ -89,7 +89,7 @@ public final class Values {
   }
 
   public boolean isList(int value) {
-    return forms[value] == LIST || forms[value] == PAIR;
+    return typeTags[value] == LIST || typeTags[value] == PAIR;
   }
 
   /** Whether some list begins with a list, as a transaction begins with its first step. */
@@ -97,15 +97,15 @@ public final class Values {
     return hasNestedLists;
   }
 
-  /** The numbers of a list's elements. */
+  /** The ids of a list's elements. */
   public int[] elements(int list) {
     int[] elements = new int[length(list)];
     int rest = list;
-    for (int place = elements.length - 1; place >= 0 && forms[rest] == LIST; place--) {
-      elements[place] = (int) contents[rest];
+    for (int index = elements.length - 1; index >= 0 && typeTags[rest] == LIST; index--) {
+      elements[index] = (int) contents[rest];
       rest = (int) (contents[rest] >>> 32);
     }
-    if (forms[rest] == PAIR) {
+    if (typeTags[rest] == PAIR) {
       elements[0] = first(rest);
       elements[1] = second(rest);
     }
@@ -119,7 +119,7 @@ public final class Values {
 
   /** A list without its last element, if it has at least three; otherwise {@link #NONE}. */
   public int withoutLast(int list) {
-    int rest = forms[list] == LIST ? (int) (contents[list] >>> 32) : NONE;
+    int rest = typeTags[list] == LIST ? (int) (contents[list] >>> 32) : NONE;
     return rest == NONE || contents[rest] == EMPTY ? NONE : rest;
   }
 
@@ -127,9 +127,9 @@ public final class Values {
   public int[] lengths() {
     int[] lengths = new int[size];
     for (int value = 1; value < size; value++) {
-      if (forms[value] == PAIR) {
+      if (typeTags[value] == PAIR) {
         lengths[value] = 2;
-      } else if (forms[value] == LIST && contents[value] != EMPTY) {
+      } else if (typeTags[value] == LIST && contents[value] != EMPTY) {
         lengths[value] = lengths[(int) (contents[value] >>> 32)] + 1; // already computed
       }
     }
@@ -139,20 +139,20 @@ public final class Values {
   private int length(int value) {
     int length = 0;
     int rest = value;
-    for (; forms[rest] == LIST && contents[rest] != EMPTY; length++) {
+    for (; typeTags[rest] == LIST && contents[rest] != EMPTY; length++) {
       rest = (int) (contents[rest] >>> 32);
     }
-    return forms[rest] == PAIR ? length + 2 : length;
+    return typeTags[rest] == PAIR ? length + 2 : length;
   }
 
   /** The first element of a list of two; {@link #NONE} for other values. */
   public int first(int value) {
-    return forms[value] == PAIR ? (int) (contents[value] >>> 32) : NONE;
+    return typeTags[value] == PAIR ? (int) (contents[value] >>> 32) : NONE;
   }
 
   /** The second element of a list of two; {@link #NONE} for other values. */
   public int second(int value) {
-    return forms[value] == PAIR ? (int) contents[value] : NONE;
+    return typeTags[value] == PAIR ? (int) contents[value] : NONE;
   }
 
   public int ofNumber(long number) {
@@ -164,7 +164,7 @@ public final class Values {
     return of(PAIR, ((long) first << 32) | second);
   }
 
-  /** The number of the list whose elements are in a part of an array. */
+  /** The id of the list {@code elements[from, to)}. */
   public int ofList(int[] elements, int from, int to) {
     if (to - from < 2) {
       hasNestedLists |= from < to && isList(elements[from]);
@@ -179,9 +179,9 @@ public final class Values {
   }
 
   /**
-   * The number of a value, which is added if it is new.
+   * Interns a value and returns its id.
    *
-   * @param value as converted by {@link Op}
+   * @param value a value normalized by {@link Op}
    */
   public int of(@Nullable Object value) {
     return switch (value) {
@@ -201,13 +201,13 @@ public final class Values {
     return ofList(elements, 0, size);
   }
 
-  /** The number of a value; {@link #NONE} if it does not occur. */
+  /** A value's id; {@link #NONE} if it does not occur. */
   public int find(@Nullable Object value) {
     return switch (value) {
       case null -> NIL;
       case Long number -> lookup(NUMBER, number);
       case List<?> list -> findList(list);
-      default -> otherNumbers.getOrDefault(value, NONE);
+      default -> otherIds.getOrDefault(value, NONE);
     };
   }
 
@@ -234,61 +234,62 @@ public final class Values {
     return found;
   }
 
-  private int lookup(byte form, long content) {
-    int value = table[slot(form, content)];
+  private int lookup(byte typeTag, long content) {
+    int value = table[slot(typeTag, content)];
     return value == NIL ? NONE : value;
   }
 
   private int ofOther(Object value) {
-    Integer known = otherNumbers.get(value);
-    if (known != null) {
-      return known;
+    Integer cachedId = otherIds.get(value);
+    if (cachedId != null) {
+      return cachedId;
     }
     int number = append(OTHER, others.size());
     others.add(Objects.requireNonNull(value));
-    otherNumbers.put(value, number);
+    otherIds.put(value, number);
     return number;
   }
 
-  private int of(byte form, long content) {
-    int place = DenseNumbering.hash(content + form) & (recent.length - 1);
-    int known = recent[place];
-    if (contents[known] != content || forms[known] != form) {
-      known = internUncached(form, content);
-      recent[place] = known;
+  private int of(byte typeTag, long content) {
+    int index = DenseNumbering.hash(content + typeTag) & (recent.length - 1);
+    int cachedId = recent[index];
+    if (contents[cachedId] != content || typeTags[cachedId] != typeTag) {
+      cachedId = internUncached(typeTag, content);
+      recent[index] = cachedId;
     }
-    return known;
+    return cachedId;
   }
 
-  private int internUncached(byte form, long content) {
-    int slot = slot(form, content);
+  private int internUncached(byte typeTag, long content) {
+    int slot = slot(typeTag, content);
     if (table[slot] != NIL) {
       return table[slot];
     }
     if (2 * (size + 1) > table.length) {
       enlargeTable();
-      slot = slot(form, content);
+      slot = slot(typeTag, content);
     }
-    int number = append(form, content);
+    int number = append(typeTag, content);
     table[slot] = number;
     return number;
   }
 
-  private int append(byte form, long content) {
-    if (size == forms.length) {
+  private int append(byte typeTag, long content) {
+    if (size == typeTags.length) {
       int capacity = size + (size >> 1);
-      forms = Arrays.copyOf(forms, capacity);
+      typeTags = Arrays.copyOf(typeTags, capacity);
       contents = Arrays.copyOf(contents, capacity);
     }
-    forms[size] = form;
+    typeTags[size] = typeTag;
     contents[size] = content;
     return size++;
   }
 
-  private int slot(byte form, long content) {
+  private int slot(byte typeTag, long content) {
     int mask = table.length - 1;
-    int slot = DenseNumbering.hash(content + form) & mask;
-    while (table[slot] != NIL && (contents[table[slot]] != content || forms[table[slot]] != form)) {
+    int slot = DenseNumbering.hash(content + typeTag) & mask;
+    while (table[slot] != NIL
+        && (contents[table[slot]] != content || typeTags[table[slot]] != typeTag)) {
       slot = (slot + 1) & mask;
     }
     return slot;
@@ -300,8 +301,8 @@ public final class Values {
       recent = new int[2 * recent.length];
     }
     for (int value = 1; value < size; value++) {
-      if (forms[value] != OTHER) {
-        table[slot(forms[value], contents[value])] = value;
+      if (typeTags[value] != OTHER) {
+        table[slot(typeTags[value], contents[value])] = value;
       }
     }
   }

@@ -15,29 +15,33 @@ import org.jspecify.annotations.Nullable;
 public final class WellFormednessCheck {
   private final Map<Integer, Op> open = new HashMap<>();
   private final Set<Integer> crashed = new HashSet<>();
-  private @Nullable Op last;
+  private @Nullable Op previousOp;
 
   /** Returns what is wrong with the next op and what to do; empty if it follows the rules. */
-  public Optional<String> objection(Op op) {
-    Optional<String> objection = outOfOrder(op);
-    if (objection.isEmpty() && !op.isByNemesis()) {
-      objection = op.type() == Op.Type.INVOKE ? checkInvocation(op) : checkCompletion(op);
+  public Optional<String> checkNext(Op op) {
+    Optional<String> error = checkOrder(op);
+    if (error.isEmpty() && !op.isByNemesis()) {
+      error = op.type() == Op.Type.INVOKE ? checkInvocation(op) : checkCompletion(op);
     }
-    last = op;
-    return objection;
+    previousOp = op;
+    return error;
   }
 
-  private Optional<String> outOfOrder(Op op) {
-    if (last == null) {
+  private Optional<String> checkOrder(Op op) {
+    if (previousOp == null) {
       return Optional.empty();
     }
-    if (op.index() <= last.index()) {
+    if (op.index() <= previousOp.index()) {
       return Optional.of(
-          "index " + op.index() + " follows index " + last.index() + "; indices must increase");
+          "index "
+              + op.index()
+              + " follows index "
+              + previousOp.index()
+              + "; indices must increase");
     }
-    if (op.time() < last.time()) {
+    if (op.time() < previousOp.time()) {
       return Optional.of(
-          "time " + op.time() + " follows time " + last.time() + "; times must not decrease");
+          "time " + op.time() + " follows time " + previousOp.time() + "; times must not decrease");
     }
     return Optional.empty();
   }

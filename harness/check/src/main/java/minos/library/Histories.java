@@ -39,8 +39,8 @@ public final class Histories {
    *     {@link TimedCall} does not list
    */
   public static History of(List<TimedCall> calls) {
-    OperationHistoryBuilder history = new OperationHistoryBuilder();
-    history.keepProcesses();
+    OperationHistoryBuilder builder = new OperationHistoryBuilder();
+    builder.keepProcesses();
     for (TimedCall timed : calls) {
       Call call = timed.call();
       Exchange exchange =
@@ -49,10 +49,10 @@ public final class Histories {
               JavaValue.wrap(call.argument()),
               JavaValue.wrap(call.result()),
               call.known() ? Op.Type.OK : Op.Type.INFO);
-      history.add(
+      builder.add(
           timed.client(), JavaValue.toJson(timed.key()), exchange, timed.start(), timed.end());
     }
-    return history.build().builder().columns().history();
+    return builder.build().builder().columns().history();
   }
 
   /**
@@ -66,8 +66,8 @@ public final class Histories {
   }
 
   /**
-   * Reads a history for a given model. A model of your own receives refusals and whole records as
-   * they were recorded.
+   * Reads a history for a given model. A custom model receives false results and whole records
+   * unconverted.
    */
   public static History read(Path path, Model<?> model, Consumer<String> warnings)
       throws IOException {
@@ -76,7 +76,7 @@ public final class Histories {
 
   private static History read(Path path, FieldNames names, Consumer<String> warnings)
       throws IOException {
-    Path file = fileAt(path);
+    Path file = locate(path);
     LoadedHistory loaded = load(file, names);
     if (!loaded.columns().hasRealTime()) {
       throw new IOException(
@@ -87,10 +87,10 @@ public final class Histories {
   }
 
   /** The file with the history, or the folder with a file for each client. */
-  static Path fileAt(Path path) throws IOException {
+  static Path locate(Path path) throws IOException {
     return !Files.isDirectory(path) || !FilePerClientFolder.clientFiles(path).isEmpty()
         ? path
-        : JepsenRunFolder.history(path)
+        : JepsenRunFolder.historyFile(path)
             .or(() ->
                 Stream.of("history.edn", "jepsen.log")
                     .map(path::resolve)
@@ -102,7 +102,7 @@ public final class Histories {
   }
 
   static LoadedHistory load(Path file, FieldNames names) throws IOException {
-    Optional<String> problem = FilePerClientFolder.whyNotAlone(file);
+    Optional<String> problem = FilePerClientFolder.partialFileError(file);
     if (problem.isPresent()) {
       throw new IOException(problem.get());
     }
@@ -110,8 +110,8 @@ public final class Histories {
       if (!Files.isDirectory(file)) {
         return HistoryReader.load(file, false, names);
       }
-      try (InputStream parts = FilePerClientFolder.open(FilePerClientFolder.clientFiles(file))) {
-        return HistoryReader.load(parts, file.toString(), false, names);
+      try (InputStream in = FilePerClientFolder.open(FilePerClientFolder.clientFiles(file))) {
+        return HistoryReader.load(in, file.toString(), false, names);
       }
     } catch (MalformedHistoryException e) {
       throw new IOException(e.getMessage(), e);
@@ -119,17 +119,17 @@ public final class Histories {
   }
 
   /**
-   * Loads a history from memory. A user's model receives values as they were given, and decides
-   * what a result of false means.
+   * Loads a history from memory. A custom model receives values unconverted, and decides what a
+   * result of false means.
    */
-  static LoadedHistory load(History history, boolean isForOwnModel) {
-    ColumnsBuilder events = new ColumnsBuilder();
-    history.ops().forEach(op -> events.addOrThrow(isForOwnModel ? op : withJsonValue(op)));
+  static LoadedHistory load(History history, boolean isForCustomModel) {
+    ColumnsBuilder builder = new ColumnsBuilder();
+    history.ops().forEach(op -> builder.addOrThrow(isForCustomModel ? op : withJsonValue(op)));
     List<String> warnings = new ArrayList<>();
-    if (!isForOwnModel) {
-      HistoryPostProcessor.markRefusedAsFailed(events, warnings::add);
+    if (!isForCustomModel) {
+      HistoryPostProcessor.markRefusedAsFailed(builder, warnings::add);
     }
-    return new LoadedHistory(events.columns(), warnings, 0, MissingEventCounts.NONE, List.of());
+    return new LoadedHistory(builder.columns(), warnings, 0, MissingEventCounts.NONE, List.of());
   }
 
   private static Op withJsonValue(Op op) {

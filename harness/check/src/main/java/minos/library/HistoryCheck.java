@@ -31,8 +31,7 @@ import minos.report.picture.RecordedTimes;
 import minos.text.ClosestMatch;
 
 /**
- * Checks a history as {@code minos check} does: with the model that its operations fit, or for an
- * isolation level.
+ * Checks a history as {@code minos check} does: against an inferred model, or an isolation level.
  */
 public final class HistoryCheck {
   private static final String NAME = "recording";
@@ -62,7 +61,7 @@ public final class HistoryCheck {
   }
 
   public static HistoryCheck of(History history, Limits limits) {
-    return run(Histories.load(history, false), inferring(JepsenTest.NONE), limits);
+    return run(Histories.load(history, false), autoChooser(JepsenTest.NONE), limits);
   }
 
   /**
@@ -74,9 +73,9 @@ public final class HistoryCheck {
   }
 
   public static HistoryCheck of(Path path, Limits limits) throws IOException {
-    Path file = Histories.fileAt(path);
+    Path file = Histories.locate(path);
     return run(
-        Histories.load(file, FieldNames.DEFAULT), inferring(JepsenTest.readNextTo(file)), limits);
+        Histories.load(file, FieldNames.DEFAULT), autoChooser(JepsenTest.readNextTo(file)), limits);
   }
 
   /**
@@ -90,7 +89,7 @@ public final class HistoryCheck {
   }
 
   public static HistoryCheck ofIsolation(String level, History history, Limits limits) {
-    return run(Histories.load(history, false), isolation(level), limits);
+    return run(Histories.load(history, false), levelChooser(level), limits);
   }
 
   /** Checks the transactions in a file, which may have a format without real-time order. */
@@ -101,17 +100,17 @@ public final class HistoryCheck {
   public static HistoryCheck ofIsolation(String level, Path path, Limits limits)
       throws IOException {
     return run(
-        Histories.load(Histories.fileAt(path), FieldNames.DEFAULT), isolation(level), limits);
+        Histories.load(Histories.locate(path), FieldNames.DEFAULT), levelChooser(level), limits);
   }
 
-  private static Chooser inferring(JepsenTest test) {
+  private static Chooser autoChooser(JepsenTest test) {
     return history -> {
       history.requireValues();
       return CheckerChoice.byDefault().inferCheckers(history.columns(), test);
     };
   }
 
-  private static Chooser isolation(String name) {
+  private static Chooser levelChooser(String name) {
     Isolation level =
         Isolation.named(name)
             .orElseThrow(() ->
@@ -158,7 +157,7 @@ public final class HistoryCheck {
     return verdict;
   }
 
-  /** What was assumed or left unused, such as results that the model ignores. */
+  /** Warnings about assumptions and unused data, such as results that the model ignores. */
   public List<String> warnings() {
     return warnings;
   }
@@ -170,10 +169,10 @@ public final class HistoryCheck {
 
   /** The contradiction as SVG source; empty if there is no contradiction. */
   public Optional<String> picture() {
-    return smallestContradiction.map(found -> ContradictionChart.image(found, List.of()));
+    return smallestContradiction.map(found -> ContradictionChart.toSvg(found, List.of()));
   }
 
-  /** The validity and its reasons, as for the message of an assertion. */
+  /** The validity and its reasons, suitable for an assertion message. */
   @Override
   public String toString() {
     return (verdict.validity() + "\n" + String.join("\n", verdict.reasons())).strip();

@@ -63,15 +63,15 @@ public final class LinearizabilityCheck {
     return check.verdict();
   }
 
-  /** What was assumed or left unused, such as results that a built-in model ignores. */
+  /** Warnings about assumptions and unused data, such as results that a built-in model ignores. */
   public List<String> warnings() {
     return check.warnings();
   }
 
   /**
-   * Returns a linearization: an order in which the operations can have taken effect, including the
-   * operations of unknown outcome that it needs. Runs a new search, and replays the order against
-   * the model. Empty unless the history is valid and the limits suffice.
+   * Returns a linearization, including the operations of unknown outcome that it needs. Runs a new
+   * search, and replays the order against the model. Empty unless the history is valid and the
+   * search ends within the limits.
    */
   public Optional<List<Operation>> order() {
     return verdict().validity() == Validity.VALID
@@ -91,7 +91,7 @@ public final class LinearizabilityCheck {
     return check.picture();
   }
 
-  /** The validity and its reasons, as for the message of an assertion. */
+  /** The validity and its reasons, suitable for an assertion message. */
   @Override
   public String toString() {
     return check.toString();

@@ -4,12 +4,12 @@ import minos.model.Call;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call with the times at which it began and ended, in nanoseconds of one clock. Values are those
- * of JSON: null, booleans, numbers, strings, lists and maps; and records, enums, sets and byte
- * arrays. Models get whole numbers as {@code Long}. Leave out a call that certainly had no effect.
+ * A call with its start and end time, in nanoseconds of one clock. Values may be JSON types (null,
+ * booleans, numbers, strings, lists, maps), records, enums, sets and byte arrays. Models receive
+ * integers as {@code Long}. Leave out a call that certainly had no effect.
  *
  * @param key the object, or null if there is only one; each object is checked separately
- * @param end not after the start if the outcome is unknown, since such a call has no end
+ * @param end at most {@code start} if the outcome is unknown, since such a call has no end
  */
 public record TimedCall(int client, @Nullable Object key, Call call, long start, long end) {
   public TimedCall {
@@ -42,7 +42,7 @@ public record TimedCall(int client, @Nullable Object key, Call call, long start,
     return new TimedCall(client, null, new Call(f, argument, false, null), start, start);
   }
 
-  /** The same call on one of several objects. */
+  /** Returns a copy of this call with the given key. */
   public TimedCall onKey(Object object) {
     return new TimedCall(client, object, call, start, end);
   }

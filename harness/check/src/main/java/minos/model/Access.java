@@ -3,11 +3,11 @@ package minos.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value that a call on a register must find there, and the value that it leaves. Checkers are
- * much faster if they know this.
+ * The value that a call on a register expects, and the value that it writes. This information makes
+ * checkers much faster.
  *
- * @param finds whether the call is legal only if the value equals {@code found}
- * @param leaves whether the value is {@code left} afterwards; otherwise it does not change
+ * @param finds whether the call is legal only if the register holds {@code found}
+ * @param leaves whether the call writes {@code left}; otherwise the value does not change
  */
 public record Access(boolean finds, @Nullable Object found, boolean leaves, @Nullable Object left) {
 

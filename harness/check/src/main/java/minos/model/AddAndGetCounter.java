@@ -8,7 +8,7 @@ import java.util.Optional;
  * @param initial the count before the first addition
  */
 public record AddAndGetCounter(Long initial) implements Model<Long> {
-  private static final Counter PLAIN = new Counter();
+  private static final Counter COUNTER = new Counter();
 
   @Override
   public String name() {
@@ -17,7 +17,7 @@ public record AddAndGetCounter(Long initial) implements Model<Long> {
 
   @Override
   public Optional<Long> step(Long count, Call call) {
-    Optional<Long> after = PLAIN.step(count, call);
+    Optional<Long> after = COUNTER.step(count, call);
     if (!call.known() || onlyReads(call)) {
       return after;
     }
@@ -29,6 +29,6 @@ public record AddAndGetCounter(Long initial) implements Model<Long> {
 
   @Override
   public boolean onlyReads(Call call) {
-    return PLAIN.onlyReads(call);
+    return COUNTER.onlyReads(call);
   }
 }

@@ -34,7 +34,10 @@ public record Call(String f, @Nullable Object argument, boolean known, @Nullable
     return of(operation).forModel(model, operation.invocation());
   }
 
-  /** Adds the process of its invocation, if the model {@linkplain Model#needsProcess needs} it. */
+  /**
+   * Adds the invoking process to the argument, if the model {@linkplain Model#needsProcess needs}
+   * it.
+   */
   public Call forModel(Model<?> model, Op invocation) {
     return model.needsProcess()
         ? new Call(f, new ByProcess(RecordedProcess.of(invocation), argument), known, result)

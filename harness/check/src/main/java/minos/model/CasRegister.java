@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A register with {@code read}, {@code write}, and {@code cas} of {@code [old, new]}. A read that
- * returns null found nil, the value before the first write. A successful cas found old and wrote
- * new; a failed cas implies nothing, not even that the value differed.
+ * returns null saw nil, the initial value. A successful cas replaced {@code old} with {@code new};
+ * a failed cas implies nothing, not even that the value differed.
  */
 public final class CasRegister extends OneValue {
   public CasRegister() {

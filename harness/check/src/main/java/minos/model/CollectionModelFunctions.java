@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Common functions of models of collections, such as queues and sets. */
+/** Helpers for collection models, such as queues and sets. */
 final class CollectionModelFunctions {
   private CollectionModelFunctions() {}
 
@@ -24,7 +24,7 @@ final class CollectionModelFunctions {
     return Optional.of(List.copyOf(longer));
   }
 
-  /** Removes the element at a position; empty if the call cannot have returned it. */
+  /** Removes the element at an index; empty if the call returned a different value. */
   static Optional<List<Object>> removeAt(List<Object> elements, int at, Call call) {
     if (elements.isEmpty()) {
       return call.known() && call.result() != null ? Optional.empty() : Optional.of(elements);
@@ -32,9 +32,9 @@ final class CollectionModelFunctions {
     if (call.known() && !elements.get(at).equals(call.result())) {
       return Optional.empty();
     }
-    List<Object> fewer = new ArrayList<>(elements);
-    fewer.remove(at);
-    return Optional.of(List.copyOf(fewer));
+    List<Object> remaining = new ArrayList<>(elements);
+    remaining.remove(at);
+    return Optional.of(List.copyOf(remaining));
   }
 
   /** Whether the call certainly found the object empty. */

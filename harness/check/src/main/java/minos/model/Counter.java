@@ -4,11 +4,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A counter with {@code add} of a whole number, which may be negative, and {@code read}. {@code
- * increment} (or {@code inc}) and {@code decrement} add or subtract 1, or their argument. A read
- * that returns null matches every count.
+ * A counter with {@code add} of an integer, which may be negative, and {@code read}. {@code
+ * increment} (or {@code inc}) and {@code decrement} add or subtract their argument, by default 1. A
+ * read that returns null matches every count.
  *
- * @param initialCount before the first addition
+ * @param initialCount the count before the first addition
  */
 public record Counter(long initialCount) implements Model<Long> {
 
@@ -47,9 +47,9 @@ public record Counter(long initialCount) implements Model<Long> {
   }
 
   /**
-   * Returns the number that an operation adds; empty if it does not add.
+   * Returns the operation's delta; empty if it does not add.
    *
-   * @throws IllegalArgumentException if the argument is no whole number
+   * @throws IllegalArgumentException if the argument is not an integer
    */
   public static Optional<Long> added(String f, @Nullable Object argument) {
     return switch (f) {

@@ -43,8 +43,10 @@ public record Elements() implements Model<Set<Object>> {
   }
 
   private static Optional<Set<Object>> stateIfConsistent(
-      Optional<Boolean> reported, boolean truth, Set<Object> after) {
-    return reported.isPresent() && reported.get() != truth ? Optional.empty() : Optional.of(after);
+      Optional<Boolean> reported, boolean expected, Set<Object> after) {
+    return reported.isPresent() && reported.get() != expected
+        ? Optional.empty()
+        : Optional.of(after);
   }
 
   /**
@@ -56,11 +58,11 @@ public record Elements() implements Model<Set<Object>> {
     if (result instanceof List<?> pair
         && pair.size() == 2
         && element.equals(pair.get(0))
-        && pair.get(1) instanceof Boolean truth) {
-      return Optional.of(truth);
+        && pair.get(1) instanceof Boolean flag) {
+      return Optional.of(flag);
     }
-    if (result instanceof Boolean truth && !(element instanceof Boolean)) {
-      return Optional.of(truth);
+    if (result instanceof Boolean flag && !(element instanceof Boolean)) {
+      return Optional.of(flag);
     }
     if (f.equals("contains")) {
       throw new IllegalArgumentException(
@@ -70,8 +72,8 @@ public record Elements() implements Model<Set<Object>> {
   }
 
   /**
-   * Checks the result of a {@code read}: returns the unchanged set, or nothing if the call cannot
-   * have returned this result.
+   * Applies a {@code read}: returns the unchanged set, or empty if the result does not match the
+   * set.
    */
   static Optional<Set<Object>> read(Set<Object> set, Call call) {
     if (!call.known() || call.result() == null) {

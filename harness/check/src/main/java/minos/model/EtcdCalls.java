@@ -63,7 +63,7 @@ public final class EtcdCalls {
   }
 
   /** The keys and values that a transaction may put, in either branch. */
-  public static List<Map.Entry<String, Object>> puts(Call call) {
+  public static List<Map.Entry<String, Object>> possiblePuts(Call call) {
     return possibleSteps(call, "put")
         .map(step ->
             Map.<String, Object>entry(
@@ -72,7 +72,7 @@ public final class EtcdCalls {
   }
 
   /** The keys that a transaction may delete, in either branch. */
-  public static List<String> deletes(Call call) {
+  public static List<String> possibleDeletes(Call call) {
     return possibleSteps(call, "delete").map(step -> string(elementAt(step, 1))).toList();
   }
 
@@ -84,7 +84,7 @@ public final class EtcdCalls {
   }
 
   /** The values that a call has certainly written, by key; null for a key that it has deleted. */
-  public static Map<String, @Nullable Object> changes(Call call) {
+  public static Map<String, @Nullable Object> knownChanges(Call call) {
     Map<String, @Nullable Object> changes = new TreeMap<>();
     List<?> steps = executedSteps(call);
     for (int i = 0; i < steps.size(); i++) {
@@ -101,8 +101,7 @@ public final class EtcdCalls {
   }
 
   /**
-   * The keys that a call has read with their revisions, except those that it may have changed
-   * itself.
+   * The keys and revisions that a call has read, except keys that the call itself may have changed.
    */
   public static List<Found> observedKeys(Call call) {
     Long revision = revision(call).orElse(null);
@@ -117,7 +116,7 @@ public final class EtcdCalls {
             reported instanceof Map<?, ?> range
                 ? observedKeys(range, revision - 1)
                 : Stream.empty())
-        .filter(found -> found.revision() < revision)
+        .filter(observed -> observed.revision() < revision)
         .toList();
   }
 
@@ -172,8 +171,8 @@ public final class EtcdCalls {
     throw unexpected("a whole number", value);
   }
 
-  private static IllegalArgumentException unexpected(String expected, @Nullable Object found) {
-    return new IllegalArgumentException("etcd expects " + expected + ", not " + found);
+  private static IllegalArgumentException unexpected(String expected, @Nullable Object observed) {
+    return new IllegalArgumentException("etcd expects " + expected + ", not " + observed);
   }
 
   /** Returns the element at an index; null if the list is shorter. */

@@ -67,8 +67,8 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   @Override
   public Optional<State> step(State state, Call call) {
     return switch (call.f()) {
-      case "range" -> range(state, call);
-      case "txn" -> transaction(state, call);
+      case "range" -> stepRange(state, call);
+      case "txn" -> stepTxn(state, call);
       case "grant" -> {
         Set<Long> leases = new TreeSet<>(state.leases());
         leases.add(number(call.argument()));
@@ -76,7 +76,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
             new State(state.revision(), state.entries(), leases), call, call.result());
       }
       case "revoke" ->
-          stateIfRevisionMatches(revoked(state, number(call.argument())), call, call.result());
+          stateIfRevisionMatches(revokeLease(state, number(call.argument())), call, call.result());
       default -> throw new UnknownOperationException(this, "range, txn, grant and revoke", call);
     };
   }
@@ -136,16 +136,16 @@ public final class EtcdStore implements Model<EtcdStore.State> {
         : Optional.empty();
   }
 
-  private static Optional<State> range(State state, Call call) {
+  private static Optional<State> stepRange(State state, Call call) {
     Map<?, ?> range = map(call.argument());
     Map<?, ?> result = result(call);
     long at = range.get("at") == null ? state.revision() : number(range.get("at"));
-    boolean fits =
+    boolean isLegal =
         !call.known()
             || (at <= state.revision()
                 && matchesIfReported(result.get("revision"), state.revision())
                 && (at < state.revision() || rangeMatches(state.entries(), range, result)));
-    return fits ? Optional.of(state) : Optional.empty();
+    return isLegal ? Optional.of(state) : Optional.empty();
   }
 
   /** Whether a read of the range in these entries would return this result. */
@@ -155,7 +155,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     List<Map.Entry<String, Entry>> entriesInRange = new ArrayList<>();
     for (Map.Entry<String, Entry> entry : entries.entrySet()) {
       boolean isInside =
-          key == null ? isBetween(entry.getKey(), range) : entry.getKey().equals(key);
+          key == null ? isInRange(entry.getKey(), range) : entry.getKey().equals(key);
       if (isInside) {
         entriesInRange.add(entry);
       }
@@ -173,7 +173,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
             .allMatch(i -> entryMatches(list(found.get(i)), entriesInRange.get(i)));
   }
 
-  private static boolean isBetween(String key, Map<?, ?> range) {
+  private static boolean isInRange(String key, Map<?, ?> range) {
     return (range.get("from") == null || key.compareTo(string(range.get("from"))) >= 0)
         && (range.get("to") == null || key.compareTo(string(range.get("to"))) < 0);
   }
@@ -187,7 +187,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
         && matchesIfReported(elementAt(reported, 3), entry.version());
   }
 
-  private static Optional<State> transaction(State state, Call call) {
+  private static Optional<State> stepTxn(State state, Call call) {
     Map<?, ?> transaction = map(call.argument());
     boolean succeeds =
         list(transaction.get("if")).stream().allMatch(condition -> holds(state, list(condition)));
@@ -242,7 +242,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   }
 
   /**
-   * Whether a condition such as {@code ["x", "revision", 3]} holds; keys that are missing have 0.
+   * Whether a condition such as {@code ["x", "revision", 3]} holds; a missing key compares as 0.
    */
   private static boolean holds(State state, List<?> condition) {
     Entry entry = state.entries().get(string(condition.get(0)));
@@ -256,7 +256,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   }
 
   /** Ends a lease and removes its keys. */
-  private static State revoked(State state, long lease) {
+  private static State revokeLease(State state, long lease) {
     if (!state.leases().contains(lease)) {
       return state;
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A model whose steps are computed externally, and which learns only afterwards whether each
- * response belonged to its request. A checker calls {@link #failure} before it gives a verdict.
+ * A model whose steps are computed externally. Mismatched responses are detected only later, so a
+ * checker calls {@link #failure} before it gives a verdict.
  */
 public interface ExternalModel<S> extends Model<S> {
   /**

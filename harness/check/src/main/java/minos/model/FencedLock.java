@@ -3,10 +3,10 @@ package minos.model;
 import java.util.Optional;
 
 /**
- * A lock with fencing tokens: {@code acquire} returns a greater number than all before, if the lock
- * is free; {@code release} frees the lock, whoever holds it, and may name its token; {@code read}
- * returns the token, or null if the lock is free. The token of an acquire of unknown outcome is
- * unknown until it is released or read.
+ * A lock with fencing tokens. {@code acquire} of a free lock returns a token greater than all
+ * earlier tokens. {@code release} frees the lock, whoever holds it, and may name the token. {@code
+ * read} returns the token, or null if the lock is free. After an acquire of unknown outcome, the
+ * token is unknown until a release or read.
  */
 public record FencedLock() implements Model<FencedLock.State> {
 
@@ -59,8 +59,10 @@ public record FencedLock() implements Model<FencedLock.State> {
     if (!(call.argument() instanceof Long token)) {
       throw new IllegalArgumentException("release takes a whole number, not " + call.argument());
     }
-    boolean fits = state.known() ? token == state.last() : token > state.last();
-    return state.held() && fits ? Optional.of(new State(false, false, token)) : Optional.empty();
+    boolean tokenMatches = state.known() ? token == state.last() : token > state.last();
+    return state.held() && tokenMatches
+        ? Optional.of(new State(false, false, token))
+        : Optional.empty();
   }
 
   private static Optional<State> read(State state, Call call) {
@@ -73,13 +75,15 @@ public record FencedLock() implements Model<FencedLock.State> {
     if (!(call.result() instanceof Long token)) {
       throw new IllegalArgumentException("read returns a whole number, not " + call.result());
     }
-    boolean fits = state.known() ? token == state.last() : token > state.last();
-    return state.held() && fits ? Optional.of(new State(true, true, token)) : Optional.empty();
+    boolean tokenMatches = state.known() ? token == state.last() : token > state.last();
+    return state.held() && tokenMatches
+        ? Optional.of(new State(true, true, token))
+        : Optional.empty();
   }
 
   @Override
   public String describe(State state) {
-    String with = state.known() ? " with " + state.last() : "";
-    return state.held() ? "held" + with : "free";
+    String suffix = state.known() ? " with " + state.last() : "";
+    return state.held() ? "held" + suffix : "free";
   }
 }

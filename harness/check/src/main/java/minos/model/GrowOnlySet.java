@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A set from which nothing is removed: {@code add} of an element, and {@code read} of all in any
- * order, each once. A read that returns null matches every state.
+ * A set without removal: {@code add} adds an element, and {@code read} returns each element once,
+ * in any order. A read that returns null matches every state.
  */
 public record GrowOnlySet() implements Model<Set<Object>> {
 

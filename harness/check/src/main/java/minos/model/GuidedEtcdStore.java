@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link EtcdStore} for one history: a call of unknown outcome may take effect only where no result
- * of that history rules it out. The verdict is the same, but a search need not try all orders of
- * such calls. If a read has found {@code x=a} of revision 5 at revision 9, the put of {@code a} is
- * revision 5, and nothing changes {@code x} from 6 to 9.
+ * An {@link EtcdStore} pruned for one history: a call of unknown outcome may take effect only where
+ * the history's results allow it. The verdict is the same, but the search tries fewer orders. If a
+ * read at revision 9 sees {@code x=a} with mod revision 5, the put of {@code a} created revision 5,
+ * and nothing changes {@code x} from 6 to 9.
  */
 public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   private final EtcdStore store = new EtcdStore();
@@ -34,7 +34,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
    */
   private final Map<String, NavigableMap<Long, Long>> unchangedUntil = new HashMap<>();
 
-  /** The revisions at which each key and value was found. */
+  /** The observed mod revision of each (key, value) pair. */
   private final Map<Map.Entry<String, Object>, Long> observedPutRevisions = new HashMap<>();
 
   private final Map<Map.Entry<String, Object>, Integer> putCounts = new HashMap<>();
@@ -47,9 +47,9 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   public GuidedEtcdStore(List<Call> calls) {
     for (Call call : calls) {
       if (call.f().equals("txn")) {
-        EtcdCalls.puts(call).forEach(put -> putCounts.merge(put, 1, Integer::sum));
+        EtcdCalls.possiblePuts(call).forEach(put -> putCounts.merge(put, 1, Integer::sum));
       }
-      if (!EtcdCalls.changes(call).isEmpty()) {
+      if (!EtcdCalls.knownChanges(call).isEmpty()) {
         EtcdCalls.revision(call).ifPresent(acknowledgedRevisions::add);
       }
       // The model does not check the results of reads at earlier revisions, so these results must

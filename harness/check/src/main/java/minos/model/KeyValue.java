@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A register that holds the value of one key in a key-value store: {@code get}, {@code put}, {@code
  * delete}, {@code cas} of {@code [old, new]}, and {@code append} of a string; {@code read} and
- * {@code write} are other names for get and put. A get that returns null found the key absent, as
- * it is at first and after a delete. A delete is ok even if the key is absent. Appending to an
- * absent key is appending to the empty string. A cas that failed says nothing.
+ * {@code write} are aliases of get and put. A get returns null if the key is absent: initially and
+ * after a delete. A delete is ok even if the key is absent. An append treats an absent key as the
+ * empty string. A failed cas implies nothing.
  */
 public final class KeyValue extends OneValue {
   public KeyValue() {

@@ -68,12 +68,13 @@ public interface Model<S> {
   S initial();
 
   /**
-   * Returns the state after the call, or empty if the call cannot return its result in this state.
+   * Returns the state after the call, or empty if the call and its result are illegal in this
+   * state.
    *
    * @param call a successful call with its result; or a call of unknown outcome, which may have any
    *     result
-   * @throws IllegalArgumentException if the model has no such operation, or if it cannot take such
-   *     a value in any state
+   * @throws IllegalArgumentException if the model has no such operation, or the value is invalid in
+   *     every state
    */
   Optional<S> step(S state, Call call);
 
@@ -98,8 +99,8 @@ public interface Model<S> {
   }
 
   /**
-   * Returns the value that the call must find and the value that it leaves, if the object holds one
-   * value; must agree with {@link #step}. Empty for a call that does more than that.
+   * For a single-valued object, returns the value that the call expects and the value that it
+   * writes; must agree with {@link #step}. Empty if the call does more.
    *
    * @throws IllegalArgumentException as {@link #step}
    */
@@ -108,8 +109,8 @@ public interface Model<S> {
   }
 
   /**
-   * Whether the call never changes the state, like a read. A write of the current value does not
-   * count, since it changes other states. False is always correct, but slower.
+   * Whether the call is read-only in every state. A write is not, even if it writes the current
+   * value. Returning false is always correct, but slower.
    */
   default boolean onlyReads(Call call) {
     return access(call).map(access -> !access.leaves()).orElse(false);

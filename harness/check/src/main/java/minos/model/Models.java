@@ -109,7 +109,7 @@ public final class Models {
   /** Whether objects of this model can have this initial value. */
   public static boolean begins(Model<?> model, @Nullable Object initial) {
     return switch (model) {
-      case OneValue one -> true;
+      case OneValue register -> true;
       case OldValueStore store -> true;
       case MultiRegister registers -> true;
       case Counter counter -> initial == null || initial instanceof Long;

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Named registers that transactions read and write together: {@code txn} of {@code [["read", "x",
  * null], ["write", "y", 2]]}, which returns the same list with the values that were read; {@code r}
- * and {@code w} are other names. A read sees earlier writes of its own transaction. The operation
- * may have any name, since some histories call transactions that only read {@code read}.
+ * and {@code w} are aliases. A read sees earlier writes of its own transaction. The operation may
+ * have any name, since some histories name read-only transactions {@code read}.
  */
 public final class MultiRegister implements Model<Map<String, Object>> {
   private final Optional<Object> initial;
@@ -58,7 +58,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
     return Map.of();
   }
 
-  private record Step(boolean reads, String register, @Nullable Object value) {}
+  private record Step(boolean isRead, String register, @Nullable Object value) {}
 
   @Override
   @SuppressWarnings("NullAway") // a register may hold nil
@@ -68,7 +68,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
       Object startValue = atFirst(initial.orElse(null), step.register());
       Object currentValue =
           after.containsKey(step.register()) ? after.get(step.register()) : startValue;
-      if (!step.reads()) {
+      if (!step.isRead()) {
         after.put(step.register(), step.value());
         if (Objects.equals(step.value(), startValue)) {
           after.remove(step.register());
@@ -91,7 +91,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
 
   @Override
   public boolean onlyReads(Call call) {
-    return steps(call).stream().allMatch(Step::reads);
+    return steps(call).stream().allMatch(Step::isRead);
   }
 
   private static List<Step> steps(Call call) {

@@ -6,10 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The result of a model's step: the possible states after a call, or why the call is impossible.
+ * The result of a model's step: the possible states after a call, or why the call is illegal.
  *
- * @param states empty if the call cannot have its result
- * @param reason why the call is impossible, quoted in the explanation of a violation; may be empty
+ * @param states empty if the call or its result is illegal
+ * @param reason why the call is illegal, quoted in the explanation of a violation; may be empty
  */
 public record Next<S>(Set<S> states, String reason) {
   public static <S> Next<S> state(S state) {

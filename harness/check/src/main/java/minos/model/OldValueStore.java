@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)
     implements Model<Optional<Object>> {
-  private static final KeyValue PLAIN = new KeyValue();
+  private static final KeyValue KEY_VALUE = new KeyValue();
 
   @Override
   public String name() {
@@ -26,18 +26,19 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)
 
   @Override
   public Optional<Optional<Object>> step(Optional<Object> state, Call call) {
-    OneValue.Deed deed =
-        PLAIN
+    OneValue.Deed kind =
+        KEY_VALUE
             .deed(call.f())
-            .orElseThrow(() -> new UnknownOperationException(this, PLAIN.operationNames(), call));
+            .orElseThrow(
+                () -> new UnknownOperationException(this, KEY_VALUE.operationNames(), call));
     Optional<Optional<Object>> after =
-        deed == OneValue.Deed.READ
+        kind == OneValue.Deed.READ
             ? Optional.of(state)
-            : PLAIN
+            : KEY_VALUE
                 .step(state, call)
                 .flatMap(value -> Optional.of(emptyStringAsNil(value.orElse(null))));
-    boolean observesValue = call.known() && (deed == OneValue.Deed.READ || deed == returning);
-    return observesValue && !emptyStringAsNil(call.result()).equals(state)
+    boolean returnsValue = call.known() && (kind == OneValue.Deed.READ || kind == returning);
+    return returnsValue && !emptyStringAsNil(call.result()).equals(state)
         ? Optional.empty()
         : after;
   }
@@ -48,11 +49,11 @@ public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)
 
   @Override
   public boolean onlyReads(Call call) {
-    return PLAIN.onlyReads(call);
+    return KEY_VALUE.onlyReads(call);
   }
 
   @Override
   public String describe(Optional<Object> state) {
-    return PLAIN.describe(state);
+    return KEY_VALUE.describe(state);
   }
 }

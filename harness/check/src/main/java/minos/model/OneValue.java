@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public abstract sealed class OneValue implements Model<Optional<Object>>
     permits Register, CasRegister, KeyValue {
 
-  /** What an operation does, according to its name. */
+  /** The kind of an operation, derived from its name. */
   public enum Deed {
     /** Returns the value. */
     READ,
@@ -40,13 +40,13 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
     return nilReads;
   }
 
-  /** Returns what operations with this name do; empty if the model has none. */
+  /** Returns the kind of the named operation; empty if it is unsupported. */
   public abstract Optional<Deed> deed(String f);
 
   /** The names of all operations for messages: {@code read and write}. */
   abstract String operationNames();
 
-  /** Whether a read that returned null found nil; otherwise it matches every value. */
+  /** Whether a read of null means that the value was nil; otherwise it matches any value. */
   public final boolean nilIsFound() {
     return nilReads == NilReads.ABSENT;
   }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A priority queue of whole numbers: {@code enqueue} adds one, {@code dequeue} removes and returns
- * the smallest, or returns null if the queue is empty. A dequeue of unknown outcome removes the
- * smallest, if any.
+ * A priority queue of integers: {@code enqueue} adds an integer, {@code dequeue} removes and
+ * returns the smallest, or returns null if the queue is empty. A dequeue of unknown outcome removes
+ * the smallest, if any.
  */
 public record PriorityQueue() implements Model<List<Object>> {
 

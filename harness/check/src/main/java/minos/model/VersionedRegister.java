@@ -47,7 +47,7 @@ public record VersionedRegister() implements Model<VersionedRegister.State> {
         : Optional.empty();
   }
 
-  /** The state after a change, unless the store returned another version for it. */
+  /** The state after a write; empty if the store returned a different version. */
   private static Optional<State> afterWrite(State state, Call call, @Nullable Object value) {
     long next = state.version() + 1;
     Object version = call.known() ? version(call) : null;

@@ -12,18 +12,18 @@ import minos.recorded.infer.AggregateCheckInference;
 import minos.recorded.infer.IgnoredResults;
 
 /**
- * Checks a history with each model that its operations fit, so that a guess never turns a violation
- * into a pass. If Minos chose the model or check, the history is valid only if all fitting models
- * agree, the history has evidence for the choice, and no result is ignored. It is invalid only if
- * all models agree. Otherwise it is unknown, and the reason names the option that selects a model.
+ * Checks a history with each model that fits its operations, so that a wrong guess never hides a
+ * violation. With an inferred model or check, a valid or invalid verdict requires that all fitting
+ * models agree. A valid verdict also requires evidence for the choice, and that no result is
+ * ignored. Otherwise the verdict is unknown, and its reason names the option that selects a model.
  */
 public final class AmbiguousModelCheck {
   private AmbiguousModelCheck() {}
 
   /**
-   * The verdict, and the checker and model that it comes from.
+   * The verdict, with its checker and model.
    *
-   * @param isDecided whether the verdict is that of a single model
+   * @param isDecided false if the verdict is unknown because the model is in doubt
    */
   public record Result(ChosenChecker choice, Verdict verdict, boolean isDecided) {}
 
@@ -59,7 +59,7 @@ public final class AmbiguousModelCheck {
         : undecided(results, choices);
   }
 
-  /** The result, or unknown if it rests on a guess that all the choices share. */
+  /** Returns the result, or unknown if it rests on a guess made by every choice. */
   private static Result unknownIfGuessed(
       Result result, Columns columns, List<ChosenChecker> choices) {
     AssumedModel model = result.choice().model();
@@ -67,21 +67,21 @@ public final class AmbiguousModelCheck {
     boolean isValid = validity(result) == Validity.VALID;
     Optional<String> doubt =
         !isValid
-            ? doubtOfViolation(result, ignored)
+            ? violationDoubt(result, ignored)
             : switch (model.source()) {
               case ASKED, JEPSEN, RUN -> Optional.empty();
               case WORKLOAD ->
                   ignored
-                      .ofCheck(model.name())
+                      .byCheck(model.name())
                       .or(() -> AggregateCheckInference.missingEvidence(columns, model.name()));
               case OPERATIONS ->
                   ignored
-                      .ofModel(model.name())
+                      .byModel(model.name())
                       .filter(first ->
                           choices.stream()
                               .skip(1)
                               .allMatch(
-                                  other -> ignored.ofModel(other.model().name()).isPresent()));
+                                  other -> ignored.byModel(other.model().name()).isPresent()));
             };
     if (doubt.isEmpty()) {
       return result;
@@ -92,15 +92,15 @@ public final class AmbiguousModelCheck {
     return new Result(result.choice(), Verdict.unknown(result.verdict().checker(), reason), false);
   }
 
-  private static Optional<String> doubtOfViolation(Result result, IgnoredResults ignored) {
+  private static Optional<String> violationDoubt(Result result, IgnoredResults ignored) {
     AssumedModel model = result.choice().model();
     return validity(result) == Validity.INVALID && model.source() == AssumedModel.Source.OPERATIONS
-        ? ignored.findRefusedCas().filter(what -> ignored.ofModel(model.name()).isPresent())
+        ? ignored.findRefusedCas().filter(what -> ignored.byModel(model.name()).isPresent())
         : Optional.empty();
   }
 
-  private static Validity validity(Result decision) {
-    return decision.verdict().validity();
+  private static Validity validity(Result result) {
+    return result.verdict().validity();
   }
 
   private static Result undecided(List<Result> results, List<ChosenChecker> choices) {

@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The model or aggregate check that the objects are checked with, and the source of its name.
+ * The model or aggregate check for a history, and how it was chosen.
  *
  * @param initial the initial value
  */
@@ -12,7 +12,7 @@ public record AssumedModel(String name, @Nullable Object initial, Source source)
   /** The name of the model of transactions. */
   public static final String TRANSACTIONS = "transactions";
 
-  /** Where the name comes from. */
+  /** How the model was chosen. */
   public enum Source {
     ASKED,
     /** The operations fit the model. */

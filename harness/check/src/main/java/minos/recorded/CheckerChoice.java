@@ -23,20 +23,17 @@ import minos.text.ClosestMatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the models and checkers for a recorded history that the user has not specified.
+ * Chooses models and checkers for a recorded history when the user has named none.
  *
  * @param initial the initial value of each object, as given to {@code --initial}; null for the
  *     model's default
- * @param threads how many objects are checked at the same time
+ * @param threads how many objects are checked in parallel
  */
 public record CheckerChoice(
     @Nullable String initial, NilReads nilReads, Algorithm algorithm, int threads) {
   private static final String MULTI_REGISTER = new MultiRegister().name();
 
-  /**
-   * The largest number of transactions on registers for which the search is fast; for more,
-   * dependency graphs are faster.
-   */
+  /** Above this many register transactions, dependency graphs are faster than the search. */
   private static final int SEARCH_TRANSACTIONS_MAX = 500;
 
   /** Initial values by name, such as x=0,y=1. */
@@ -67,20 +64,20 @@ public record CheckerChoice(
     }
     Optional<Isolation> level = ModelInference.isolation(columns, test);
     if (level.isPresent()) {
-      Checker checker = new IsolationChecker(level.get(), initialOfTransactions(columns), nilReads);
+      Checker checker = new IsolationChecker(level.get(), txnInitialValue(columns), nilReads);
       return List.of(ChosenChecker.ofTransactions(checker, level.equals(test.isolation())));
     }
     List<ChosenChecker> choices = new ArrayList<>();
     for (AssumedModel assumed : inferredModels(columns)) {
-      Checker checker = fastest(Linearizability.ofRecorded(builtIn(assumed)), columns);
+      Checker checker = fastest(Linearizability.ofRecorded(resolveModel(assumed)), columns);
       choices.add(new ChosenChecker(checker, assumed, checker.name()));
     }
     return choices;
   }
 
   /**
-   * Returns the models that fit the history. If some of them accept the given initial value,
-   * returns only those.
+   * Returns the models that fit the history, narrowed to those that accept the initial value, if
+   * any do.
    */
   public List<AssumedModel> inferredModels(Columns columns) throws UncheckableHistoryException {
     List<Model<?>> fitting = ModelInference.of(columns);
@@ -88,23 +85,20 @@ public record CheckerChoice(
       throw new UncheckableHistoryException(ModelInference.whyNoModelFits(columns));
     }
     List<Model<?>> acceptingInitial =
-        fitting.stream().filter(each -> Models.begins(each, initialOf(each.name()))).toList();
+        fitting.stream().filter(each -> Models.begins(each, initialValue(each.name()))).toList();
     return (acceptingInitial.isEmpty() ? fitting : acceptingInitial)
         .stream()
             .map(each -> assumedModel(each.name(), columns, AssumedModel.Source.OPERATIONS))
             .toList();
   }
 
-  /**
-   * A built-in model with the user's initial value, or with the empty string if the history implies
-   * that.
-   */
+  /** Pairs a built-in model with its initial value: the user's, or "" if the history implies it. */
   public AssumedModel assumedModel(String model, Columns columns, AssumedModel.Source source) {
-    boolean isEmpty = initial == null && ModelInference.startsWithEmptyString(model, columns);
-    return new AssumedModel(model, isEmpty ? "" : initialOf(model), source);
+    boolean startsEmpty = initial == null && ModelInference.startsWithEmptyString(model, columns);
+    return new AssumedModel(model, startsEmpty ? "" : initialValue(model), source);
   }
 
-  public Model<?> builtIn(AssumedModel assumed) throws UncheckableHistoryException {
+  public Model<?> resolveModel(AssumedModel assumed) throws UncheckableHistoryException {
     Model<?> model =
         Models.named(assumed.name(), assumed.initial(), nilReads)
             .orElseThrow(() ->
@@ -122,16 +116,16 @@ public record CheckerChoice(
   }
 
   /** Returns an equivalent checker that uses the configured threads and algorithm. */
-  public Checker fastest(Linearizability plain, Columns columns) {
-    Linearizability parallel = plain.onThreads(threads);
+  public Checker fastest(Linearizability base, Columns columns) {
+    Linearizability parallel = base.onThreads(threads);
     if (algorithm == Algorithm.AUTO
         && columns.size() > SEARCH_TRANSACTIONS_MAX
-        && plain.model() instanceof MultiRegister registers) {
+        && base.model() instanceof MultiRegister registers) {
       // Takes linear time if each value was written once.
       Checker asTransactions =
           new IsolationChecker(
               Isolation.STRICT_SERIALIZABLE, registers.initialValue(), registers.nilReads());
-      return new FallbackChecker(plain.name(), List.of(asTransactions, parallel));
+      return new FallbackChecker(base.name(), List.of(asTransactions, parallel));
     }
     return algorithm == Algorithm.SEARCH ? parallel.onlySearching() : parallel;
   }
@@ -140,12 +134,12 @@ public record CheckerChoice(
    * Returns the initial value for checks of transactions. The readers of formats without real time
    * have already turned an initial 0 into nil.
    */
-  public @Nullable Object initialOfTransactions(Columns columns) {
+  public @Nullable Object txnInitialValue(Columns columns) {
     boolean isAlreadyNil = !columns.hasRealTime() && "0".equals(initial);
-    return isAlreadyNil ? null : initialOf(AssumedModel.TRANSACTIONS);
+    return isAlreadyNil ? null : initialValue(AssumedModel.TRANSACTIONS);
   }
 
-  public @Nullable Object initialOf(String model) {
+  public @Nullable Object initialValue(String model) {
     boolean hasNamedRegisters =
         model.equals(MULTI_REGISTER) || model.equals(AssumedModel.TRANSACTIONS);
     return initial == null ? null : parseInitial(initial, hasNamedRegisters);
@@ -157,14 +151,14 @@ public record CheckerChoice(
       Map<String, @Nullable Object> byName = new TreeMap<>();
       for (String assignment : initial.split(",", -1)) {
         String[] nameAndValue = assignment.split("=", 2);
-        byName.put(nameAndValue[0].strip(), value(nameAndValue[1].strip()));
+        byName.put(nameAndValue[0].strip(), parseValue(nameAndValue[1].strip()));
       }
       return byName;
     }
-    return value(initial);
+    return parseValue(initial);
   }
 
-  private static @Nullable Object value(String text) {
+  private static @Nullable Object parseValue(String text) {
     if (text.toLowerCase(Locale.ROOT).equals("nil")) {
       return null;
     }

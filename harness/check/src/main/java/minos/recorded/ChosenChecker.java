@@ -9,9 +9,9 @@ import minos.model.Models;
 import minos.recorded.infer.JepsenTest;
 
 /**
- * A checker, and the model that it checks against.
+ * A checker and its model.
  *
- * @param property the property of a valid history
+ * @param property the adjective for a valid history, as in "linearizable"
  */
 public record ChosenChecker(Checker checker, AssumedModel model, String property) {
 

@@ -15,7 +15,7 @@ import minos.history.read.event.MissingEventCounts;
  * lines may change the verdict.
  */
 public final class HistoryTrustCheck {
-  private static final String RECORDING = "recording";
+  private static final String CHECKER_NAME = "recording";
 
   private HistoryTrustCheck() {}
 
@@ -32,8 +32,7 @@ public final class HistoryTrustCheck {
   /**
    * Returns the verdict, or unknown if the skipped lines may change it.
    *
-   * @param needsCompletions whether the checker may report an operation because its completion is
-   *     missing
+   * @param needsCompletions whether a missing completion can make the checker report a violation
    */
   public static Verdict checkSkippedLines(
       MissingEventCounts omissions, Verdict verdict, boolean needsCompletions) {
@@ -41,8 +40,8 @@ public final class HistoryTrustCheck {
     boolean toleratesMissingCompletions = isInvalid && !needsCompletions;
     boolean uncertain =
         toleratesMissingCompletions
-            ? omissions.mayHideExplanation()
-            : omissions.mayHideContradiction();
+            ? omissions.mayExplainViolation()
+            : omissions.mayHideViolation();
     if (!uncertain) {
       return verdict;
     }
@@ -53,9 +52,7 @@ public final class HistoryTrustCheck {
     return withDoubt(verdict, Reason.of(why).formatted(omissions.describe()));
   }
 
-  /**
-   * Returns the verdict, or unknown if it is valid although the store did not answer every step.
-   */
+  /** Turns a valid verdict into unknown if the store did not answer every transaction step. */
   static Verdict checkTransactionSteps(Verdict verdict, TransactionSteps steps) {
     return verdict.validity() != Validity.VALID
         ? verdict
@@ -63,7 +60,7 @@ public final class HistoryTrustCheck {
   }
 
   private static Verdict withDoubt(Verdict verdict, Reason why) {
-    Verdict doubt = Verdicts.unknown(RECORDING, why);
+    Verdict doubt = Verdicts.unknown(CHECKER_NAME, why);
     List<String> reasons =
         verdict.validity() == Validity.INVALID
             ? Reasons.concat(verdict.reasons(), doubt.reasons())

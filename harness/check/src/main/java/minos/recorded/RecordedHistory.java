@@ -54,7 +54,7 @@ public record RecordedHistory(Columns columns, MissingEventCounts omissions) {
 
   /** Returns warnings about input that the check did not use. */
   public List<String> warnings(List<ChosenChecker> choices, AmbiguousModelCheck.Result result) {
-    List<String> warnings = new ArrayList<>(SuccessRate.of(columns).neverSucceeded().toList());
+    List<String> warnings = new ArrayList<>(SuccessRate.of(columns).noSuccessReasons().toList());
     if (result.choice().hasUserModel()) {
       return warnings;
     }
@@ -62,7 +62,7 @@ public record RecordedHistory(Columns columns, MissingEventCounts omissions) {
     UnusedInput.missingValuesWarning(columns, model).ifPresent(warnings::add);
     if (result.isDecided() && choices.size() == 1) {
       new IgnoredResults(columns)
-          .ofModel(model)
+          .byModel(model)
           .ifPresent(what ->
               warnings.add(
                   "the model %s %s; if that is an old value, a version or an error, choose a model for it (see minos list), or record the operation as fail or info"

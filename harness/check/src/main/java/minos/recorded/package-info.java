@@ -1,5 +1,6 @@
 /**
- * From a recorded history to its verdict: the one pipeline of {@code minos check} and the library.
+ * The pipeline from a recorded history to its verdict, shared by {@code minos check} and the
+ * library.
  */
 @NullMarked
 package minos.recorded;

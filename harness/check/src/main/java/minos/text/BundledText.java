@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Reads scripts and other texts that come with Minos. */
+/** Reads scripts and other text resources of Minos. */
 public final class BundledText {
   private BundledText() {}
 
-  /** The text of a file in the package of a class. */
+  /** Reads a resource in the package of a class. */
   public static String of(Class<?> owner, String name) {
     try (InputStream in = owner.getResourceAsStream(name)) {
       if (in == null) {

@@ -16,9 +16,9 @@ public final class ClosestMatch {
    * The message about an unknown word: with the closest known word, if any, and the list of known
    * words.
    */
-  public static String unknownMessage(String what, String word, Collection<String> known) {
+  public static String unknownMessage(String kind, String word, Collection<String> known) {
     String guess = of(word, known).map(match -> "; did you mean '" + match + "'?").orElse("");
-    return "unknown " + what + " '" + word + "'" + guess + " (" + list(known) + ")";
+    return "unknown " + kind + " '" + word + "'" + guess + " (" + list(known) + ")";
   }
 
   private static String list(Collection<String> known) {
@@ -34,13 +34,14 @@ public final class ClosestMatch {
   public static Optional<String> of(String word, Collection<String> known) {
     String lower = word.toLowerCase(Locale.ROOT);
     return known.stream()
-        .filter(candidate -> distance(lower, candidate.toLowerCase(Locale.ROOT)) <= tolerance(word))
+        .filter(
+            candidate -> distance(lower, candidate.toLowerCase(Locale.ROOT)) <= maxDistance(word))
         .min(
             Comparator.comparingInt(
                 candidate -> distance(lower, candidate.toLowerCase(Locale.ROOT))));
   }
 
-  private static int tolerance(String word) {
+  private static int maxDistance(String word) {
     return Math.max(1, word.length() / 3);
   }
 

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds in the output of a program why it ended. */
+/** Finds the reason for a program's exit in its output. */
 public final class CrashReasonFinder {
-  private static final int LAST_LINES = 3;
+  private static final int TAIL_LINES = 3;
   private static final int LINE_CHARS_MAX = 300;
 
   /** A server that prints more than this after a stack trace has survived that error. */
@@ -26,10 +26,10 @@ public final class CrashReasonFinder {
           .asPredicate();
 
   /**
-   * Reports of crashes, with the reason in group 1, as the runtimes of languages print them. All
-   * repetitions have a limit, since a matcher needs stack for each.
+   * The crash reports of language runtimes, with the reason in group 1. All repetitions are
+   * bounded, since each one uses the matcher's stack.
    */
-  private static final List<Pattern> CRASHES =
+  private static final List<Pattern> CRASH_PATTERNS =
       List.of(
           // Python: the line after the indented ones
           Pattern.compile(
@@ -73,7 +73,7 @@ public final class CrashReasonFinder {
    * Lines that give no new reason, such as ZooKeeper's {@code ERROR Exiting JVM with code 1} after
    * each crash.
    */
-  private static final Predicate<String> AFTERMATH =
+  private static final Predicate<String> NOISE_LINE =
       Pattern.compile("\\b(DEBUG|INFO|WARN|(?i:exiting|shutting down|exit (status|code)))\\b")
           .asPredicate();
 
@@ -90,16 +90,15 @@ public final class CrashReasonFinder {
   public record Crash(String reason, String report, String rest) {}
 
   /**
-   * Finds the reason of a crash in the output; otherwise returns its last lines, and the first line
-   * before them that reports an error. Lines are separated by {@code |}; empty if there is no
-   * output.
+   * Returns the reason for a crash in the output. Without a crash, returns the first earlier error
+   * line and the last lines, joined by {@code |}; empty if there is no output.
    */
   public static String reasonIn(String output) {
     return lastCrash(output).map(Crash::reason).orElseGet(() -> lastLines(sanitize(output)));
   }
 
-  /** The report of a crash with which the output ends. */
-  public static Optional<Crash> atEnd(String output) {
+  /** The crash report at the end of the output, if any. */
+  public static Optional<Crash> finalCrash(String output) {
     return lastCrash(output).filter(crash -> crash.rest().lines().count() <= LINES_AFTER_CRASH_MAX);
   }
 
@@ -107,24 +106,24 @@ public final class CrashReasonFinder {
   public static Optional<String> lastMessage(String output) {
     List<String> last =
         sanitize(output).lines().filter(HAS_ALPHANUMERIC).toList().reversed().stream()
-            .limit(LAST_LINES)
+            .limit(TAIL_LINES)
             .toList();
     return Stream.concat(last.stream().filter(ERROR_LINE), last.stream())
         .findFirst()
-        .map(CrashReasonFinder::shortened);
+        .map(CrashReasonFinder::truncate);
   }
 
   private static Optional<Crash> lastCrash(String output) {
     String text = sanitize(output);
-    return CRASHES.stream()
-        .flatMap(kind -> kind.matcher(text).results())
+    return CRASH_PATTERNS.stream()
+        .flatMap(pattern -> pattern.matcher(text).results())
         .reduce((one, other) -> other.end() >= one.end() ? other : one)
-        .map(found ->
+        .map(match ->
             new Crash(
-                shortened(reason(found.group(), found.group(1))),
-                found.group(),
-                text.substring(found.end())))
-        .filter(crash -> crash.rest().lines().noneMatch(ERROR_LINE.and(AFTERMATH.negate())));
+                truncate(reason(match.group(), match.group(1))),
+                match.group(),
+                text.substring(match.end())))
+        .filter(crash -> crash.rest().lines().noneMatch(ERROR_LINE.and(NOISE_LINE.negate())));
   }
 
   /**
@@ -137,32 +136,32 @@ public final class CrashReasonFinder {
         .replaceAll("(?m)^(.{500}).+", "$1");
   }
 
-  /** Adds the last cause, which Java prints below the stack trace. */
-  private static String reason(String report, String first) {
+  /** Appends the root cause: Java's last "Caused by" line. */
+  private static String reason(String report, String message) {
     Matcher cause = CAUSE.matcher(report);
-    String last = "";
+    String rootCause = "";
     while (cause.find()) {
-      last = " | caused by " + cause.group(1);
+      rootCause = " | caused by " + cause.group(1);
     }
-    return first.replace("\n", " ") + last;
+    return message.replace("\n", " ") + rootCause;
   }
 
   private static String lastLines(String text) {
     List<String> lines = text.lines().filter(HAS_ALPHANUMERIC).toList();
-    int rest = Math.max(0, lines.size() - LAST_LINES);
+    int tailStart = Math.max(0, lines.size() - TAIL_LINES);
     // A server that fails at each restart repeats its last line.
-    List<String> last = lines.reversed().stream().limit(LAST_LINES).distinct().toList().reversed();
+    List<String> last = lines.reversed().stream().limit(TAIL_LINES).distinct().toList().reversed();
     Stream<String> reason =
         last.stream().anyMatch(ERROR_LINE)
             ? Stream.empty()
-            : lines.subList(0, rest).stream().filter(ERROR_LINE).limit(1);
+            : lines.subList(0, tailStart).stream().filter(ERROR_LINE).limit(1);
     return Stream.concat(reason, last.stream())
         .map(String::strip)
-        .map(CrashReasonFinder::shortened)
+        .map(CrashReasonFinder::truncate)
         .collect(Collectors.joining(" | "));
   }
 
-  private static String shortened(String line) {
+  private static String truncate(String line) {
     return line.length() > LINE_CHARS_MAX ? line.substring(0, LINE_CHARS_MAX) + " ..." : line;
   }
 }

@@ -18,9 +18,9 @@ public final class KeywordFilter implements Predicate<String> {
   private static final Pattern CHARACTER_CLASS = Pattern.compile("\\[[^\\[\\]]+]");
   private static final Pattern GROUP = Pattern.compile("\\([^()]*\\)");
   private static final Pattern OPTIONAL = Pattern.compile("[^|](?:[?*]|\\{[^}]*})+");
-  private static final Pattern NO_LITERAL = Pattern.compile("[^\\w :=-]");
+  private static final Pattern NON_LITERAL = Pattern.compile("[^\\w :=-]");
 
-  /** What is left of nested character classes, and flags that change the meaning of literals. */
+  /** Matches leftover brackets of nested character classes, and flags that affect literals. */
   private static final Pattern UNSUPPORTED_SYNTAX = Pattern.compile("[\\[\\]]|\\(\\?[\\w-]*[xuU]");
 
   /** The bits of an ASCII letter that are the same in both cases. */
@@ -49,8 +49,8 @@ public final class KeywordFilter implements Predicate<String> {
   }
 
   /**
-   * Returns a filter that passes at least the lines in which one of the patterns is found; all
-   * lines, if a pattern needs no literal text.
+   * Returns a filter that accepts every line that a pattern could match. It accepts all lines if
+   * some pattern requires no literal.
    */
   public static Predicate<String> prefilterFor(List<Pattern> patterns) {
     List<String> words = patterns.stream().flatMap(it -> keywords(it).stream()).toList();
@@ -61,8 +61,8 @@ public final class KeywordFilter implements Predicate<String> {
   }
 
   /**
-   * Returns the longest literal that each alternative requires outside its groups; an empty string
-   * means unknown.
+   * For each regex alternative, returns its longest required literal outside groups; an empty
+   * string means unknown.
    */
   private static List<String> keywords(Pattern pattern) {
     String rest = ESCAPE.matcher(pattern.pattern()).replaceAll(".");
@@ -79,7 +79,7 @@ public final class KeywordFilter implements Predicate<String> {
     List<String> words = new ArrayList<>();
     for (String alternative : OPTIONAL.matcher(rest).replaceAll(".").split("\\|", -1)) {
       words.add(
-          NO_LITERAL
+          NON_LITERAL
               .splitAsStream(alternative.contains("{") ? "" : alternative)
               .max(Comparator.comparingInt(String::length))
               .orElse(""));

@@ -4,10 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/**
- * Splits bytes that arrive in pieces into lines. The end of a very long line is left out. Not
- * thread-safe.
- */
+/** Splits chunks of bytes into lines. Truncates very long lines. Not thread-safe. */
 public final class LineSplitter {
   private static final int LINE_BYTES_MAX = 1 << 14;
 

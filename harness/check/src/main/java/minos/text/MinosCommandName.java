@@ -5,7 +5,7 @@ import java.io.File;
 /** The command that starts Minos, for commands in messages and reports that users can copy. */
 public final class MinosCommandName {
   /** The command in a clone of the repository, which is also the default. */
-  private static final String IN_A_CLONE = "./minos";
+  private static final String DEFAULT_NAME = "./minos";
 
   private static final String NAME =
       of(System.getProperty("minos.command", ""), System.getProperty("java.class.path", ""));
@@ -29,6 +29,6 @@ public final class MinosCommandName {
     boolean isSingleJar =
         !classPath.contains(File.pathSeparator)
             && new File(classPath).getName().matches("minos-\\d.*\\.jar");
-    return isSingleJar ? "java -jar " + classPath : IN_A_CLONE;
+    return isSingleJar ? "java -jar " + classPath : DEFAULT_NAME;
   }
 }

@@ -22,7 +22,8 @@ public final class TextFiles {
   /**
    * Reads UTF-8 or UTF-16, without the byte-order mark.
    *
-   * @throws EncodingException for a code page, since a wrong guess would change commands and names
+   * @throws EncodingException for other encodings, since a wrong guess would change commands and
+   *     names
    */
   public static String read(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);

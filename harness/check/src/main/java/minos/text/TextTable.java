@@ -21,24 +21,23 @@ public final class TextTable {
   }
 
   /**
-   * Formats a whole table: columns are as wide as their widest cell, and those without any value
-   * are left out.
+   * Formats a whole table. Each column is as wide as its widest cell; empty columns are omitted.
    *
-   * @param rows of equal length, the headings first
+   * @param rows rows of equal length, the header first
    */
   public static List<String> lines(List<List<String>> rows) {
-    int[] used =
+    int[] keptColumns =
         IntStream.range(0, rows.getFirst().size())
             .filter(column -> rows.stream().skip(1).anyMatch(row -> !row.get(column).isEmpty()))
             .toArray();
     TextTable table =
         new TextTable(
-            IntStream.of(used)
+            IntStream.of(keptColumns)
                 .map(column ->
                     rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0))
                 .toArray());
     return rows.stream()
-        .map(row -> table.line(IntStream.of(used).mapToObj(row::get).toArray()))
+        .map(row -> table.line(IntStream.of(keptColumns).mapToObj(row::get).toArray()))
         .toList();
   }
 

@@ -14,8 +14,8 @@ public final class UrlPath {
     StringBuilder encoded = new StringBuilder();
     for (byte each : path.getBytes(StandardCharsets.UTF_8)) {
       char c = (char) (each & 0xff);
-      boolean plain = c < 128 && (Character.isLetterOrDigit(c) || "/._-".indexOf(c) >= 0);
-      encoded.append(plain ? String.valueOf(c) : String.format("%%%02X", (int) c));
+      boolean isSafe = c < 128 && (Character.isLetterOrDigit(c) || "/._-".indexOf(c) >= 0);
+      encoded.append(isSafe ? String.valueOf(c) : String.format("%%%02X", (int) c));
     }
     return encoded.toString();
   }

@@ -34,14 +34,14 @@ public final class AnswerBuffer implements AutoCloseable {
   /** Adds {@code count} bytes from a stream; returns false if the stream ends early. */
   public boolean addFrom(InputStream in, int count) throws IOException {
     byte[] chunk = new byte[Math.min(count, CHUNK_BYTES)];
-    int left = count;
-    while (left > 0) {
-      int length = in.read(chunk, 0, Math.min(left, chunk.length));
+    int remaining = count;
+    while (remaining > 0) {
+      int length = in.read(chunk, 0, Math.min(remaining, chunk.length));
       if (length < 0) {
         return false;
       }
       add(chunk, 0, length);
-      left -= length;
+      remaining -= length;
     }
     return true;
   }

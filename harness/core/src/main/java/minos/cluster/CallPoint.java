@@ -9,13 +9,14 @@ import java.util.stream.Stream;
 /**
  * A fault at a system call that a server makes on its files.
  *
- * @param kind the call, the pattern of its file, and the call before it on such a file: {@code
- *     fsync wal/*.log after write}; or {@link #ANY} with a seed, for the server to choose one
- * @param isAfter whether the call takes place first
- * @param holdMillis how long its thread is held while the others go on
+ * @param kind the call, its file pattern, and the previous call on such a file: {@code fsync
+ *     wal/*.log after write}; or {@link #ANY_KIND_PREFIX} plus a seed, if the kind is chosen later
+ * @param isAfter whether the fault follows the call
+ * @param holdMillis how long the calling thread is held while other threads run
  */
-public record CallPoint(String kind, boolean isAfter, long holdMillis, Then then, When when) {
-  public static final String ANY = "any call by ";
+public record CallPoint(
+    String kind, boolean isAfter, long holdMillis, Action action, Timing timing) {
+  public static final String ANY_KIND_PREFIX = "any call by ";
 
   private static final Pattern LABEL_PATTERN =
       Pattern.compile(
@@ -23,7 +24,7 @@ public record CallPoint(String kind, boolean isAfter, long holdMillis, Then then
               + " on|fail)");
 
   /** What happens after the hold. */
-  public enum Then {
+  public enum Action {
     KILL,
     POWER_LOSS,
     GO_ON,
@@ -40,26 +41,26 @@ public record CallPoint(String kind, boolean isAfter, long holdMillis, Then then
   }
 
   /** When the fault waits for its call. */
-  public enum When {
-    /** At once, for a few seconds; later faults wait for it. */
+  public enum Timing {
+    /** Immediately, for a few seconds; later faults are delayed. */
     NOW(""),
     /** After a restart of the server, so that the call may be part of its recovery. */
     AFTER_RESTART("restart; "),
-    /** Until the fault is healed. Later faults go on meanwhile, and may cause the call. */
+    /** Until the fault is healed. Later faults proceed, and may trigger the call. */
     ARMED("armed; ");
 
     private final String prefix;
 
-    When(String prefix) {
+    Timing(String prefix) {
       this.prefix = prefix;
     }
 
-    private static When withPrefix(String prefix) {
+    private static Timing withPrefix(String prefix) {
       return Stream.of(values()).filter(it -> it.prefix.equals(prefix)).findFirst().orElseThrow();
     }
   }
 
-  /** Reads a {@link #label}. */
+  /** Parses a {@link #label}. */
   public static Optional<CallPoint> parse(String text) {
     return Optional.of(LABEL_PATTERN.matcher(text))
         .filter(Matcher::matches)
@@ -68,21 +69,21 @@ public record CallPoint(String kind, boolean isAfter, long holdMillis, Then then
                 parts.group(3),
                 parts.group(2).equals("after"),
                 Long.parseLong(parts.group(4)),
-                Then.valueOf(parts.group(5).toUpperCase(Locale.ROOT).replace(' ', '_')),
-                When.withPrefix(parts.group(1))));
+                Action.valueOf(parts.group(5).toUpperCase(Locale.ROOT).replace(' ', '_')),
+                Timing.withPrefix(parts.group(1))));
   }
 
   /** Formats {@code before 'rename *.snap after fsync'; hold 40 ms; kill}. */
   public String label() {
     return "%s%s '%s'; hold %d ms; %s"
-        .formatted(when.prefix, isAfter ? "after" : "before", kind, holdMillis, then.label());
+        .formatted(timing.prefix, isAfter ? "after" : "before", kind, holdMillis, action.label());
   }
 
   public CallPoint withKind(String chosen) {
-    return new CallPoint(chosen, isAfter, holdMillis, then, when);
+    return new CallPoint(chosen, isAfter, holdMillis, action, timing);
   }
 
-  public CallPoint with(When other) {
-    return new CallPoint(kind, isAfter, holdMillis, then, other);
+  public CallPoint with(Timing other) {
+    return new CallPoint(kind, isAfter, holdMillis, action, other);
   }
 }

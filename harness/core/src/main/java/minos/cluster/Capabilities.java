@@ -64,13 +64,13 @@ public final class Capabilities {
    */
   public static Map<Capability, String> allMissingExcept(
       List<Set<Capability>> available, String why) {
-    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+    Map<Capability, String> missing = new EnumMap<>(Capability.class);
     for (Capability capability : Capability.values()) {
       if (available.stream().noneMatch(group -> group.contains(capability))) {
-        lacks.put(capability, why);
+        missing.put(capability, why);
       }
     }
-    return lacks;
+    return missing;
   }
 
   /** The capabilities that a system lacks unless it implements them itself. */

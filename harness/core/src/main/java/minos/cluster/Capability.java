@@ -3,8 +3,8 @@ package minos.cluster;
 import java.util.Locale;
 
 /**
- * A capability that a system needs for some types of faults; {@link SystemUnderTest#lacks} names
- * those that it lacks.
+ * A capability that some fault types require; {@link SystemUnderTest#lacks} lists a system's
+ * missing capabilities.
  */
 public enum Capability {
   /** Packets between nodes are dropped silently. */
@@ -26,7 +26,7 @@ public enum Capability {
   PACKETS_NETEM,
   /** Connections between nodes stay open, but carry data in one direction only. */
   PACKETS_HALF_OPEN,
-  /** The data of single connections is held back, and then delivered or discarded. */
+  /** Data on individual connections is held back, then delivered or discarded. */
   HELD_DATA,
   /** Links between nodes have a low bandwidth. */
   PACKETS_RATE,
@@ -70,9 +70,9 @@ public enum Capability {
   MEMBERSHIP,
   /** Members lose and regain their votes, and transfer leadership. */
   MEMBER_ROLES,
-  /** Members can be added without a vote. */
+  /** Non-voting members can be added. */
   LEARNERS,
-  /** The leader can be told to hand over to another member. */
+  /** Leadership can be transferred to another member. */
   TRANSFER,
   /** Spare nodes are started, and join. */
   SPARES,
@@ -87,10 +87,7 @@ public enum Capability {
   /** A process is held or killed at a system call on its files. */
   SYSTEM_CALLS;
 
-  /**
-   * Whether the system itself must support the capability, not only the operating system that it
-   * runs on.
-   */
+  /** Whether the capability needs support from the store, not just from its operating system. */
   public boolean needsHelp() {
     // The file, learner and transfer capabilities can be missing only where DISK_ROT or
     // MEMBER_ROLES is available.

@@ -25,21 +25,20 @@ public interface Client extends AutoCloseable {
   String STATE = "minos-state";
 
   /**
-   * Starts an operation, one at a time, and returns at once.
+   * Starts an operation and returns at once; only one is pending at a time.
    *
-   * @param done called exactly once, on the loop
-   * @throws IllegalArgumentException if it does not support this operation or argument: an error in
-   *     the workload, which ends the run. After any other exception the outcome of the operation is
-   *     unknown
+   * @param done called exactly once, on the event loop
+   * @throws IllegalArgumentException if the operation or argument is unsupported: a workload bug,
+   *     which ends the run. After any other exception the operation's outcome is unknown
    */
   void invoke(Op invocation, Consumer<Completion> done);
 
   /**
-   * Gets ready for the first operation, before the clock of the run starts. For clients that take
-   * seconds to start; others are ready at once.
+   * Warms up a client that takes seconds to start, before the run's clock starts. Other clients are
+   * ready at once.
    *
-   * @param read an operation that changes nothing as long as the store is empty
-   * @param ready called once, on the loop
+   * @param read an operation that has no effect on an empty store
+   * @param ready called once, on the event loop
    */
   default void prepare(Op read, Runnable ready) {
     ready.run();

@@ -72,8 +72,7 @@ public interface Cluster
   }
 
   /**
-   * Called when all faults are healed; also ends disturbances that the simulated network has
-   * without faults.
+   * Called when all faults are healed; also ends the simulated network's background disturbances.
    */
   default void clearUp() {}
 
@@ -99,8 +98,8 @@ public interface Cluster
   }
 
   /**
-   * Why the nodes do not reach a stable state although there are no faults and no requests: no
-   * leader, different data, or pending requests. Empty if they have settled, or if that is unknown.
+   * Why the idle, fault-free cluster has not settled: no leader, diverged data, or pending
+   * requests. Empty if it has settled, or if unknown.
    */
   default Optional<String> unrest() {
     return Optional.empty();
@@ -129,7 +128,7 @@ public interface Cluster
   /** Copies the logs of all nodes, also of those that are down, to {@code folder/<node>/...}. */
   void collectLogs(Path folder) throws IOException;
 
-  /** Describes how to inspect and how to remove a kept cluster. */
+  /** Describes how to inspect and remove a cluster left running. */
   default List<String> howToReach() {
     return List.of();
   }

@@ -16,7 +16,7 @@ public enum CrashPoint {
   IN_SNAPSHOT,
   /** A snapshot is written, but not yet renamed into place. */
   BEFORE_SNAPSHOT_NAMED,
-  /** A snapshot is renamed into place, but that is not yet fsynced. */
+  /** A snapshot is renamed into place, but the rename is not yet fsynced. */
   AFTER_SNAPSHOT_NAMED;
 
   /** The name of the crash point for users and nodes: {@code before-log-force}. */

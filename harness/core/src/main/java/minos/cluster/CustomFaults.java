@@ -6,7 +6,7 @@ public interface CustomFaults {
    * Injects a fault.
    *
    * @return evidence that it took effect
-   * @throws FaultNotInjected with the last output of what failed
+   * @throws FaultNotInjected with the failed command's last output
    */
   Evidence inject(String fault, Node node) throws FaultNotInjected;
 

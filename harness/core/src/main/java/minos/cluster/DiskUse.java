@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a server has written to the folders that disk faults affect, and what the latest power loss
- * did to them.
+ * What a server has written to the folders under disk faults, and what the latest power loss did to
+ * them.
  *
  * @param folders the folder names, for messages
- * @param written bytes in these folders that have changed since the clients started
- * @param lost how many of these bytes the power loss discarded; empty if they were not counted
- * @param torn bytes at the ends of files that survived although they were not fsynced
- * @param unsynced files that have lost bytes, if they are known
+ * @param written bytes changed in these folders since the clients started
+ * @param lost how many of these bytes the power loss discarded; empty if not counted
+ * @param torn unsynced bytes that survived at the ends of files
+ * @param unsynced files that lost bytes, if known
  * @param undone files whose creation, renaming or removal the power loss undid
- * @param blindness the data that the power loss had to spare, since Minos could not see whether it
- *     was synced
- * @param isOnlyPosix whether the power loss left a state that POSIX allows, but neither ext4 nor
+ * @param blindness describes data that was preserved because Minos could not tell whether it was
+ *     synced
+ * @param isOnlyPosix whether the resulting state is allowed by POSIX, but impossible on ext4 and
  *     XFS
  */
 public record DiskUse(
@@ -71,21 +71,21 @@ public record DiskUse(
         + (lost.isPresent() && torn > 0
             ? String.format(Locale.ROOT, "; it kept %,d of a torn write", torn)
             : "")
-        + listed(UNSYNCED, unsynced)
-        + listed(UNDONE, undone)
+        + formatFiles(UNSYNCED, unsynced)
+        + formatFiles(UNDONE, undone)
         + (isOnlyPosix ? "; only POSIX allows this loss, neither ext4 nor XFS" : "")
         + spared;
   }
 
-  /** Whether a stored line of evidence names files that have lost something. */
+  /** Whether a stored evidence line lists files that lost changes. */
   public static boolean namesFiles(String evidence) {
     return evidence.contains(UNSYNCED) || evidence.contains(UNDONE);
   }
 
-  private static String listed(String lead, List<String> files) {
+  private static String formatFiles(String prefix, List<String> files) {
     return files.isEmpty()
         ? ""
-        : lead
+        : prefix
             + String.join(", ", files.stream().limit(8).toList())
             + (files.size() > 8 ? " and more" : "");
   }

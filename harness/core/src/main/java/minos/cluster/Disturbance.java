@@ -24,8 +24,8 @@ public record Disturbance(Trouble trouble, Map<String, Long> amounts) {
   }
 
   /**
-   * The amount for packets from one node to another: the larger of the two nodes' amounts, or the
-   * receiver's amount if only one direction is disturbed; 0 for none.
+   * The fault's strength on a link: the larger amount of its two nodes, or the receiver's amount
+   * for a one-way fault; 0 if undisturbed.
    */
   public long on(String source, String target) {
     return trouble.isOneWay()

@@ -1,8 +1,8 @@
 package minos.cluster;
 
 /**
- * Thrown if healing a fault reveals that the fault did not have its effect. Unlike other failures
- * to heal, a later successful attempt does not cancel this failure.
+ * Thrown if healing reveals that a fault never took effect. Unlike other healing failures, it is
+ * not cleared by a successful retry.
  */
 public final class FaultDisproven extends FaultNotInjected {
 

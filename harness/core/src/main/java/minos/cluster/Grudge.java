@@ -8,13 +8,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A partition of the network: for each node, the nodes whose packets it drops ("grudge" is Jepsen's
- * word). A partition in one direction is a grudge that is not mutual.
+ * A network partition, or "grudge" in Jepsen: for each node, the nodes whose packets it drops. An
+ * asymmetric grudge is a one-way partition.
  *
- * @param drops by node, or {@link #CLIENTS}: the nodes, or clients, whose packets it drops
+ * @param drops maps each receiver to the senders whose packets it drops; either may be {@link
+ *     #CLIENTS}
  */
 public record Grudge(Map<String, Set<String>> drops, Manner manner) {
-  /** The name that stands for all clients of this harness. */
+  /** The pseudo node name for all Minos clients. */
   public static final String CLIENTS = "clients";
 
   /** How long a flapping partition is active, and how long it is then healed. */
@@ -58,7 +59,7 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
     return new Grudge(drops, other);
   }
 
-  /** Merges two partitions; packets are dropped in the manner of this one. */
+  /** Merges two partitions, keeping this grudge's {@link Manner}. */
   public Grudge and(Grudge other) {
     Map<String, Set<String>> both = new TreeMap<>();
     drops.forEach((node, sources) -> both.put(node, new TreeSet<>(sources)));

@@ -3,8 +3,8 @@ package minos.cluster;
 /**
  * A publicly known bug of a store.
  *
- * @param violation what clients see, in words
- * @param report address of the public report
+ * @param violation the symptom that clients see
+ * @param report URL of the bug report
  */
 public record KnownBug(String violation, String report) {
   @Override

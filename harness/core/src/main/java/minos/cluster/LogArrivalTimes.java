@@ -12,31 +12,28 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * When each part of a log arrived, by the clock of this machine: the log's own timestamps may be
- * missing, or come from a clock that a fault has changed. Stored beside the log, a line for each
- * time at which it grew: {@code <microseconds since 1970> <bytes so far>}.
+ * When each part of a log arrived, by this machine's clock: the log's own timestamps may be
+ * missing, or skewed by a clock fault. Stored next to the log, one line per append: {@code <epoch
+ * microseconds> <bytes so far>}.
  */
 public final class LogArrivalTimes {
   private static final String SUFFIX = ".times";
 
-  /**
-   * The time at which the log reached each size; times are microseconds since 1970, sizes are
-   * bytes.
-   */
+  /** Maps each log size in bytes to when it was reached, in epoch microseconds. */
   private final NavigableMap<Long, Long> microsBySize = new TreeMap<>();
 
   private LogArrivalTimes() {}
 
   /** The file with the arrival times of a log. */
-  public static Path file(Path log) {
+  public static Path timesFile(Path log) {
     return log.resolveSibling(log.getFileName() + SUFFIX);
   }
 
   /** Reads the arrival times of a log; empty if they were not recorded. */
   public static LogArrivalTimes of(Path log) throws IOException {
     LogArrivalTimes times = new LogArrivalTimes();
-    if (Files.exists(file(log))) {
-      for (String line : Files.readAllLines(file(log), StandardCharsets.US_ASCII)) {
+    if (Files.exists(timesFile(log))) {
+      for (String line : Files.readAllLines(timesFile(log), StandardCharsets.US_ASCII)) {
         String[] fields = line.split(" ", 2);
         try {
           times.microsBySize.put(Long.parseLong(fields[1]), Long.parseLong(fields[0]));
@@ -49,13 +46,13 @@ public final class LogArrivalTimes {
   }
 
   /**
-   * When the log had reached this size, in microseconds since 1970.
+   * When the log reached this size, in epoch microseconds.
    *
    * @param size the byte offset of the end of a line
    */
   public OptionalLong microsAt(long size) {
-    var arrived = microsBySize.ceilingEntry(size);
-    return arrived == null ? OptionalLong.empty() : OptionalLong.of(arrived.getValue());
+    var entry = microsBySize.ceilingEntry(size);
+    return entry == null ? OptionalLong.empty() : OptionalLong.of(entry.getValue());
   }
 
   /** Writes the arrival times of a log that grows. */
@@ -70,7 +67,7 @@ public final class LogArrivalTimes {
      * @param log the log file, which need not exist
      */
     public Recorder(Path log) throws IOException {
-      out = Files.newBufferedWriter(file(log), StandardCharsets.US_ASCII);
+      out = Files.newBufferedWriter(timesFile(log), StandardCharsets.US_ASCII);
     }
 
     /** Records that the log has reached this size; does nothing if it has not grown. */
@@ -83,7 +80,7 @@ public final class LogArrivalTimes {
       }
     }
 
-    /** Makes everything so far readable. */
+    /** Flushes the times to the file. */
     public void flush() throws IOException {
       out.flush();
     }

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.json.JsonTrees;
 
-/** Reads the term, role and commit index that a line of a server's log states. */
+/** Parses the term, role and commit index from a server log line. */
 public final class LogLineState {
   private LogLineState() {}
 
@@ -57,7 +57,7 @@ public final class LogLineState {
 
   private static void addFields(ServerLogFormat format, String json, Map<String, String> state) {
     // Some log lines are not JSON, including the last line of a killed server.
-    JsonNode root = JsonTrees.tryParse(json).orElseGet(JsonTrees::object);
+    JsonNode root = JsonTrees.tryParse(json).orElseGet(JsonTrees::newObject);
     format
         .fields()
         .forEach((name, path) -> {
@@ -69,7 +69,7 @@ public final class LogLineState {
   }
 
   /** Reads a numeric field of the state. */
-  public static Optional<Long> number(Map<String, String> state, String name) {
+  public static Optional<Long> longField(Map<String, String> state, String name) {
     return Optional.ofNullable(state.get(name))
         .filter(text -> text.matches("\\d{1,18}"))
         .map(Long::valueOf);

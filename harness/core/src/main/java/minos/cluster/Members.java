@@ -5,7 +5,7 @@ import java.util.SortedSet;
 
 /** The members of a cluster, as administrators see and change them. */
 public interface Members {
-  /** The current voters according to the leader, when no change is in progress. */
+  /** The voters according to the leader, once no membership change is pending. */
   SortedSet<String> voters() throws FaultNotInjected;
 
   /**
@@ -17,8 +17,8 @@ public interface Members {
   List<String> ask(List<Wish> wishes) throws FaultNotInjected;
 
   /**
-   * Whether a node with an empty disk has to be a member before it starts, as etcd demands;
-   * otherwise it is added once it runs.
+   * Whether a node with an empty disk must be added before it starts, as in etcd, rather than
+   * after.
    */
   default boolean mustJoinBeforeStart() {
     return false;

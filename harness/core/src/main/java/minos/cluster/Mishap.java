@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * A message between nodes that was lost, duplicated or late, in a network that Minos provides.
  *
  * @param number the message's sequence number on this link, starting at 1
- * @param lateMicros additional delay of each copy; empty if the message is lost
+ * @param lateMicros extra delay of each delivered copy; empty if the message is lost
  */
 public record Mishap(String source, String target, long number, List<Long> lateMicros) {
   private static final Pattern LABEL_PATTERN =
@@ -36,14 +36,14 @@ public record Mishap(String source, String target, long number, List<Long> lateM
               + text
               + "' is not a lost, duplicated or late message; use the form 'n1 to n2, 17: lost'");
     }
-    String what = parts.group(4);
-    List<Long> late =
-        what.equals(LOST)
+    String effect = parts.group(4);
+    List<Long> delays =
+        effect.equals(LOST)
             ? List.of()
-            : Arrays.stream(what.split(AND, -1))
+            : Arrays.stream(effect.split(AND, -1))
                 .map(each -> Long.valueOf(each.substring(0, each.length() - UNIT.length())))
                 .toList();
-    return new Mishap(parts.group(1), parts.group(2), Long.parseLong(parts.group(3)), late);
+    return new Mishap(parts.group(1), parts.group(2), Long.parseLong(parts.group(3)), delays);
   }
 
   /**
@@ -51,10 +51,10 @@ public record Mishap(String source, String target, long number, List<Long> lateM
    * us and 5200 us}.
    */
   public String label() {
-    String what =
+    String effect =
         lateMicros.isEmpty()
             ? LOST
             : lateMicros.stream().map(each -> each + UNIT).collect(Collectors.joining(AND));
-    return "%s to %s, %d: %s".formatted(source, target, number, what);
+    return "%s to %s, %d: %s".formatted(source, target, number, effect);
   }
 }

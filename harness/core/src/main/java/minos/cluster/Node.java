@@ -89,8 +89,8 @@ public interface Node {
   }
 
   /**
-   * What the server has written to its faulty disk, and lost if it is down after a power loss;
-   * empty if disk faults are injected inside the process, where they cannot miss its data.
+   * What the server wrote to its faulty disk, and what it lost if it is down after a power loss.
+   * Empty for in-process disk faults, which always cover the server's data.
    */
   default Optional<DiskUse> diskUse() throws FaultNotInjected {
     return Optional.empty();
@@ -105,8 +105,8 @@ public interface Node {
   }
 
   /**
-   * Sets whether an active fault may end the process; otherwise its end is reported as an
-   * unexplained exit.
+   * Sets whether an active fault may kill the process; otherwise an exit is reported as
+   * unexplained.
    */
   default void mayEnd(boolean may) {}
 
@@ -128,7 +128,7 @@ public interface Node {
     return "";
   }
 
-  /** The last lines of its log. */
+  /** The tail of the node's log. */
   default String lastWords() {
     return "";
   }

@@ -6,8 +6,8 @@ package minos.cluster;
  */
 public interface NodeClock {
   /**
-   * Followed by a node name, the field of {@link Cluster#description} that holds how many
-   * milliseconds the node's machine was ahead of this machine at the start.
+   * Prefix of a per-node key in {@link Cluster#description}. The value is how many milliseconds the
+   * node's machine was ahead of this machine at the start.
    */
   String OFFSET_FIELD = "clock-offset-";
 

@@ -6,10 +6,10 @@ import java.util.Locale;
 /**
  * The nodes of a store that run the same program, such as its coordinators.
  *
- * @param name empty if all nodes of the store are alike
+ * @param name empty if the store has no named roles
  * @param nodes may be empty
  * @param servesClients whether clients talk to these nodes
- * @param hasLeader whether Minos can find out which of them leads
+ * @param hasLeader whether Minos can detect their leader
  */
 public record NodeRole(
     String name, List<String> nodes, Use use, boolean servesClients, boolean hasLeader) {

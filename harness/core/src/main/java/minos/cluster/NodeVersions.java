@@ -18,7 +18,7 @@ public interface NodeVersions {
         .collect(Collectors.joining(", "));
   }
 
-  /** Sets the version that a node, which must be down, starts with next; it keeps its disk. */
+  /** Sets the version for a stopped node's next start; the node keeps its disk. */
   void choose(String node, String version) throws FaultNotInjected;
 
   /**

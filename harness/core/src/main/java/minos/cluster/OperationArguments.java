@@ -20,7 +20,7 @@ public final class OperationArguments {
     if (op.extra().containsKey(Client.BALLAST)) {
       return String.valueOf(op.value());
     }
-    return Long.toString(number(op, op.value()));
+    return Long.toString(requireLong(op, op.value()));
   }
 
   /**
@@ -28,7 +28,7 @@ public final class OperationArguments {
    *
    * @throws IllegalArgumentException if the value is not an integer
    */
-  public static long number(Op op, @Nullable Object value) {
+  public static long requireLong(Op op, @Nullable Object value) {
     if (value instanceof Long number) {
       return number;
     }
@@ -40,7 +40,7 @@ public final class OperationArguments {
    *
    * @throws IllegalArgumentException if the value is not a pair
    */
-  public static List<?> pair(Op op) {
+  public static List<?> casPair(Op op) {
     if (op.value() instanceof List<?> pair && pair.size() == 2) {
       return pair;
     }

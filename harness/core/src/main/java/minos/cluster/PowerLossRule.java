@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Which states a power loss of a plain process may leave. */
+/** Which disk states a simulated power loss of a plain process may leave. */
 public enum PowerLossRule {
   /** The states that ext4 or XFS can leave. */
   LINUX,
@@ -19,9 +19,9 @@ public enum PowerLossRule {
   }
 
   /**
-   * The rule that the settings of a run choose.
+   * The rule selected in a run's settings.
    *
-   * @throws IllegalArgumentException with one clear line if there is no such rule
+   * @throws IllegalArgumentException with a one-line message if the rule is unknown
    */
   public static PowerLossRule fromSettings(Map<String, String> settings) {
     String label = settings.getOrDefault(SETTING, LINUX.label());

@@ -28,7 +28,7 @@ public record Roles(List<NodeRole> all) {
     return all.stream().anyMatch(role -> !role.name().isEmpty());
   }
 
-  public Optional<NodeRole> named(String name) {
+  public Optional<NodeRole> findByName(String name) {
     return all.stream().filter(role -> role.name().equals(name)).findFirst();
   }
 
@@ -39,7 +39,7 @@ public record Roles(List<NodeRole> all) {
         .orElseThrow(() -> new IllegalArgumentException("no node " + node));
   }
 
-  /** A copy in which a node has left its role for another. */
+  /** A copy with a node moved to another role. */
   public Roles withNodeMoved(String node, String to) {
     return new Roles(
         all.stream()
@@ -76,8 +76,8 @@ public record Roles(List<NodeRole> all) {
         .orElseThrow();
   }
 
-  public List<String> nodes(Predicate<NodeRole> wanted) {
-    return all.stream().filter(wanted).flatMap(role -> role.nodes().stream()).toList();
+  public List<String> nodes(Predicate<NodeRole> filter) {
+    return all.stream().filter(filter).flatMap(role -> role.nodes().stream()).toList();
   }
 
   public int nodeCount() {
@@ -89,7 +89,7 @@ public record Roles(List<NodeRole> all) {
     return nodes(NodeRole::servesClients);
   }
 
-  /** The number of nodes by the name of each role; empty if the roles have no names. */
+  /** Node counts by role name; empty if the roles are unnamed. */
   public SequencedMap<String, Integer> counts() {
     SequencedMap<String, Integer> counts = new LinkedHashMap<>();
     all.stream()

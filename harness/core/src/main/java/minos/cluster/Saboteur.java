@@ -40,7 +40,7 @@ public interface Saboteur {
     return false;
   }
 
-  /** Whether the server itself answers, so that an answer shows that it has started. */
+  /** Whether replies come from the server process itself, and so prove that it has started. */
   default boolean isInsideServer() {
     return true;
   }

@@ -32,7 +32,7 @@ public final class Secrets {
 
   private final List<String> forms;
 
-  /** The forms of the secrets in UTF-8, with one character for each byte. */
+  /** The secrets' forms as UTF-8 bytes, one char per byte. */
   private final List<String> byteForms;
 
   private final Optional<Pattern> stringPattern;
@@ -82,7 +82,7 @@ public final class Secrets {
     return stringPattern.isEmpty();
   }
 
-  /** Replaces each secret in a text with {@code ***}. */
+  /** Replaces each secret in a string with {@code ***}. */
   public String mask(String text) {
     String masked =
         stringPattern.map(secret -> secret.matcher(text).replaceAll("***")).orElse(text);
@@ -92,10 +92,7 @@ public final class Secrets {
     return masked;
   }
 
-  /**
-   * Masks a prefix of a secret where a quotation is cut off: at the end of the string or of a
-   * clause.
-   */
+  /** Masks a truncated secret: a prefix followed by '.', ';' or the end of the string. */
   private static String maskTruncated(String text, String secret) {
     String prefix = secret.substring(0, PREFIX_LENGTH_MIN);
     for (int from = text.indexOf(prefix); from >= 0; from = text.indexOf(prefix, from + 1)) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param leader matches the role of a leader
  */
 public record ServerLogFormat(List<Pattern> lines, Map<String, String> fields, Pattern leader) {
-  /** The server that the line is about, if not the one that wrote it. */
+  /** The server that the line is about, if not its author. */
   public static final String NODE = "node";
 
   public static final String TERM = "term";
@@ -24,7 +24,7 @@ public record ServerLogFormat(List<Pattern> lines, Map<String, String> fields, P
   /** All names of groups and fields. */
   public static final List<String> NAMES = List.of(NODE, TERM, ROLE, COMMIT);
 
-  /** Whether lines state the role of a server, so that they show who leads. */
+  /** Whether log lines include the server's role, and so reveal the leader. */
   public boolean hasRoles() {
     return fields.containsKey(ROLE)
         || lines.stream().anyMatch(line -> line.namedGroups().containsKey(ROLE));

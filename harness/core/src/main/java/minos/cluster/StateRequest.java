@@ -1,6 +1,6 @@
 package minos.cluster;
 
-/** How a description lets Minos ask one node for its own state, by {@link Client#STATE}. */
+/** How Minos can query a node's local state with {@link Client#STATE}. */
 public enum StateRequest {
   NONE,
   /** One request returns a summary of the state, such as an index or a hash. */

@@ -4,9 +4,9 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Something that a store has just done, and that a fault can follow at once.
+ * An event in the store that can trigger a fault.
  *
- * @param node where it happened; empty if that is unknown
+ * @param node where it happened; empty if unknown
  */
 public record StoreEvent(Kind kind, String node) {
   /** The kinds of events. */
@@ -21,7 +21,7 @@ public record StoreEvent(Kind kind, String node) {
     RESTART,
     /** Any other fault was healed. */
     HEAL,
-    /** A node has logged a line that the store description names. */
+    /** A node has logged a line that matches a trigger pattern. */
     LOG_LINE,
     /** The ballast load has started. */
     BALLAST,

@@ -4,21 +4,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The keys of a store description that runs and checks read. It reaches them whole, through {@link
- * SystemUnderTest#profile}, so a new key needs no method in between.
+ * The store description's settings for runs and checks. {@link SystemUnderTest#profile} passes them
+ * as one object, so a new setting needs no forwarding method.
  *
- * @param logFormat where the logs of the first role that clients talk to state their term, role and
- *     commit index
- * @param logLines the lines that the logs of servers must have, and must not have
- * @param clientTimeout how long clients wait for an answer, if the user has chosen that
- * @param staleReads what the store promises of its reads; empty if they are linearizable
- * @param survivesEmptyDisk whether the store promises that a node may return without its files
+ * @param logFormat how to parse term, role and commit index from the logs of the first
+ *     client-facing role
+ * @param logLines required and forbidden server log lines
+ * @param clientTimeout how long clients wait for an answer, if the user set it
+ * @param staleReads the store's read guarantee; empty if reads are linearizable
+ * @param survivesEmptyDisk whether the store promises that a node may rejoin without its files
  */
 public record StoreProfile(
     Optional<ServerLogFormat> logFormat,
     LogLines logLines,
     Optional<Duration> clientTimeout,
-    StateRequest state,
+    StateRequest stateRequest,
     Optional<String> staleReads,
     boolean survivesEmptyDisk) {
   /** The profile of a store without a description. */

@@ -16,7 +16,7 @@ public interface StoredFiles {
     }
   }
 
-  /** The length of a file without the zeros at its end: stores allocate their logs in advance. */
+  /** A file's length without trailing zeros, since stores preallocate their logs. */
   static int written(byte[] bytes) {
     int end = bytes.length;
     while (end > 0 && bytes[end - 1] == 0) {

@@ -59,7 +59,7 @@ public interface SystemCalls {
   /**
    * How many kinds of calls were seen and hit, in the whole cluster.
    *
-   * @param spared the kinds of data in these calls that a power loss spares
+   * @param spared the kinds of data seen that survive a simulated power loss
    */
   record Kinds(int seen, int hit, Set<Spared> spared) {
     public static final Kinds NONE = new Kinds(0, 0, Set.of());
@@ -75,33 +75,33 @@ public interface SystemCalls {
   }
 
   /**
-   * Waits until a thread of the node is held at such a call.
+   * Waits until a thread of the node is held at a matching call.
    *
-   * @param isDisarmed ends the wait
-   * @return empty if no such call came in time
+   * @param isDisarmed cancels the wait
+   * @return empty if no call matched in time
    */
-  Optional<Hit> await(CallPoint wanted, BooleanSupplier isDisarmed) throws FaultNotInjected;
+  Optional<Hit> awaitCall(CallPoint wanted, BooleanSupplier isDisarmed) throws FaultNotInjected;
 
   /**
-   * Does what the fault says at the call that {@link #await} has returned: kills the node, fails
-   * the call, or keeps holding it.
+   * Applies the fault at the call that {@link #awaitCall} returned: kills the node, fails the call,
+   * or keeps holding it.
    */
-  void injectAt() throws FaultNotInjected;
+  void injectAtCall() throws FaultNotInjected;
 
   /**
-   * Sets whether the node leads a cluster that serves clients. Its calls are then routine, and not
-   * those of an election, a catch-up or a recovery.
+   * Sets whether the node leads a cluster that serves clients. Its calls are then routine, not part
+   * of an election, catch-up or recovery.
    */
-  void setSteady(boolean isSteady);
+  void setSteadyLeader(boolean isSteady);
 
-  /** The kinds of calls that the node made while the last {@link #await} waited, sorted. */
+  /** The kinds of calls that the node made while the last {@link #awaitCall} waited, sorted. */
   List<String> seenKinds();
 
-  /** Lets a held thread go on. */
+  /** Resumes a held thread. */
   void release();
 
   Kinds kindCounts();
 
-  /** Counts hits in a map that other runs use, too. */
+  /** Counts hits in a map shared with other runs. */
   default void countHitsIn(Map<String, Integer> shared) {}
 }

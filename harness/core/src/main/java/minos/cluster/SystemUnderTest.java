@@ -24,7 +24,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
 
   Set<World> worlds();
 
-  /** Whether its servers run before and after a run, which only connects to them. */
+  /** Whether a run only connects to existing servers, which outlive it. */
   default boolean isAttached() {
     return false;
   }
@@ -46,9 +46,9 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * The capabilities that it currently lacks in a world, each with the reason in one line, such as
-   * a missing kernel module or permission. Faults that need them are refused before anything is
-   * started. Called only if the system is available; takes at most seconds.
+   * The capabilities currently missing in a world, each with a one-line reason, such as a missing
+   * kernel module or permission. Faults that need them are rejected before anything starts. Called
+   * only if the system is available; takes at most seconds.
    */
   default Map<Capability, String> lacks(World world) {
     return Capabilities.missingByDefault(name());
@@ -68,7 +68,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Removes what killed runs left behind; recognizes it by its labels and removes nothing else.
+   * Removes the leftovers of killed runs, identified by their labels, and nothing else.
    *
    * @param broken abandoned runs with active faults; their kept clusters are healed
    * @return the actions taken, one line each
@@ -87,8 +87,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Whether the store is known to need a majority of its nodes, so that an even number of them
-   * tolerates no more failures than one node fewer.
+   * Whether the store is known to need a majority quorum, so that 2n nodes tolerate no more
+   * failures than 2n - 1.
    */
   default boolean needsMajority() {
     return false;
@@ -104,7 +104,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
     return 1;
   }
 
-  /** The number of nodes if the program of the user defines them; empty if any number works. */
+  /** The node count, if the user's program fixes it; empty if any count works. */
   default OptionalInt definedNodes() {
     return OptionalInt.empty();
   }
@@ -287,7 +287,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
       this(run, deployment, seed, "", Set.of(), false, false, Optional.empty());
     }
 
-    /** Names of the nodes, at least one. */
+    /** The node names; never empty. */
     public List<String> nodes() {
       return deployment.nodeNames();
     }

@@ -51,7 +51,7 @@ public enum Trouble {
     return unit;
   }
 
-  /** Whether only packets to a node are disturbed, not those from it. */
+  /** Whether only a node's incoming packets are disturbed. */
   public boolean isOneWay() {
     return this == HALF_OPEN || this == HOLD;
   }

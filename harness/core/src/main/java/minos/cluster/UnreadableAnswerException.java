@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Thrown if a server has answered, but the answer is too large or shows no result. It may hide a
- * violation, so it must not count as an ordinary failure.
+ * Thrown if a server's answer is too large or contains no result. It may hide a violation, so it
+ * must not count as an ordinary failure.
  */
 public final class UnreadableAnswerException extends IOException {
   /** The field that marks the completion of an operation with such an answer. */

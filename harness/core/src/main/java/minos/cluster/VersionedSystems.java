@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stores that can be tested in several versions, each as a system of the name {@code
- * store@version}. Found by {@link java.util.ServiceLoader}.
+ * Stores that can be tested in several versions, each a system named {@code store@version}. Found
+ * by {@link java.util.ServiceLoader}.
  */
 public interface VersionedSystems {
   /** All systems by name, with one sentence each; the newest version of each store comes last. */

@@ -18,7 +18,7 @@ public enum World {
   ATTACH("servers that are running", Property.OUTLIVES_MINOS),
   /** Nodes run on machines that Minos reaches by ssh. */
   SSH("machines", Property.OUTLIVES_MINOS, Property.REMOTE, Property.NAMED_HOSTS),
-  /** Nodes run in pods of the cluster that kubectl names. */
+  /** Nodes run in pods of kubectl's current cluster. */
   KUBERNETES("pods", Property.IMAGES, Property.OUTLIVES_MINOS, Property.REMOTE);
 
   private enum Property {
@@ -51,7 +51,7 @@ public enum World {
     return summary;
   }
 
-  /** Whether time passes only as Minos simulates it, so that a seed always gives the same run. */
+  /** Whether time is simulated, so that a seed always gives the same run. */
   public boolean hasVirtualTime() {
     return properties.contains(Property.VIRTUAL_TIME);
   }

@@ -19,8 +19,7 @@ import minos.results.logs.NodeLogs;
 import minos.untested.NotTested;
 
 /**
- * Evaluates the assertions that the SDKs of Antithesis write as lines of JSON, over all nodes and
- * restarts.
+ * Evaluates the assertions that Antithesis SDKs log as JSON lines, across all nodes and restarts.
  */
 final class AntithesisAssertions {
   private static final String FIELD = "antithesis_assert";
@@ -28,7 +27,7 @@ final class AntithesisAssertions {
   private final Predicate<NodeLogs.Line> isExcused;
 
   /** The failed assertions by message, which identifies an assertion. */
-  private final Map<String, Finding> failed = new TreeMap<>();
+  private final Map<String, Finding> failures = new TreeMap<>();
 
   private final Set<String> mustHoldOnce = new TreeSet<>();
   private final Set<String> heldOnce = new HashSet<>();
@@ -64,7 +63,7 @@ final class AntithesisAssertions {
       heldOnce.add(message);
     } else if (!type.equals("sometimes") && !isExcused.test(line)) {
       String sentence = "An assertion has failed at %s: %s.".formatted(line.node(), message);
-      failed.putIfAbsent(
+      failures.putIfAbsent(
           message,
           Finding.of(RunCheck.LOG_REPORTS, true, List.of(sentence))
               .with(
@@ -78,12 +77,12 @@ final class AntithesisAssertions {
   }
 
   List<Finding> findings() {
-    return List.copyOf(failed.values());
+    return List.copyOf(failures.values());
   }
 
   Stream<NotTested> notTested() {
     return mustHoldOnce.stream()
-        .filter(message -> !heldOnce.contains(message) && !failed.containsKey(message))
+        .filter(message -> !heldOnce.contains(message) && !failures.containsKey(message))
         .map(message ->
             new NotTested(
                 NotTested.Kind.OPERATIONS,

@@ -40,7 +40,7 @@ final class CheckPhase {
 
   private final RunRequest request;
   private final RunListener listener;
-  private final TimedCheck check;
+  private final TimedCheck timedCheck;
   private volatile boolean checking;
   private volatile boolean stopRequested;
 
@@ -49,28 +49,28 @@ final class CheckPhase {
   CheckPhase(RunRequest request, RunListener listener) {
     this.request = request;
     this.listener = listener;
-    this.check = new TimedCheck(request.limits());
+    this.timedCheck = new TimedCheck(request.limits());
   }
 
   /** Cancels the check if it has started. Thread-safe. */
   void stop() {
     stopRequested = true;
     if (checking) {
-      check.cancel();
+      timedCheck.cancel();
     }
   }
 
   /** Cancels the check, or prevents it from starting. Thread-safe. */
   void cancel() {
-    check.cancel();
+    timedCheck.cancel();
   }
 
   FinishedRun checkAndStore(RunFolder folder, LoadPhase.Result loadResult)
       throws FileAccessException {
     folder.write("faults.json", FaultsJson.of(loadResult.faults()));
-    listener.phase("checking the history");
+    listener.onPhase("checking the history");
     checking = true;
-    CheckedHistory checked = checkHistory(folder, loadResult.live());
+    CheckedHistory checked = checkHistory(folder, loadResult.liveChecker());
     NodeLogs logs = NodeLogs.of(folder, loadResult.info(), checked.history());
     LogLineCheck logLineCheck =
         new LogLineCheck(request.system().profile().logLines(), loadResult.faults());
@@ -89,7 +89,7 @@ final class CheckPhase {
     }
     outcome =
         outcome
-            .mapTexts(request.system().secrets()::mask)
+            .mapStrings(request.system().secrets()::mask)
             .withHistory(checked.verdict(), checked.history().operations());
     Coverage coverage =
         loadResult
@@ -102,9 +102,9 @@ final class CheckPhase {
         "verdict.json", VerdictJson.of(outcome, checked.nanos(), coverage, loadResult.faults()));
     Verdict verdict = outcome.verdict();
     LOG.info("{} {}", verdict.validity(), verdict.reasons());
-    Optional<KnownBug> known = knownBug(outcome, loadResult.faults());
-    RunInfo info = known.map(loadResult.info()::withKnownBug).orElse(loadResult.info());
-    if (known.isPresent()) {
+    Optional<KnownBug> matchedBug = knownBug(outcome, loadResult.faults());
+    RunInfo info = matchedBug.map(loadResult.info()::withKnownBug).orElse(loadResult.info());
+    if (matchedBug.isPresent()) {
       info.writeTo(folder);
     }
     return new FinishedRun(
@@ -134,10 +134,10 @@ final class CheckPhase {
     if (!request.runsTwice()
         || stopRequested
         || history.ops().isEmpty()
-        || outcome.isDoubtedBy(RunCheck.REPEATABILITY)) {
+        || outcome.hasDoubtFrom(RunCheck.REPEATABILITY)) {
       return outcome;
     }
-    listener.phase("running the seed again");
+    listener.onPhase("running the seed again");
     LOG.info("running the seed again");
     return outcome.with(
         RunCheck.REPEATABILITY, new RepeatabilityCheck(request.run()).check(history));
@@ -152,10 +152,10 @@ final class CheckPhase {
     Checker checker = SecondOpinionChecker.of(workloadChecker, request.knossos());
     try {
       History history =
-          read(
+          readHistory(
               folder,
               FieldNames.DEFAULT.forCustomModel(RunChecker.hasCustomModel(workloadChecker)));
-      TimedCheck.TimedVerdict timed = check.check(history, checker);
+      TimedCheck.TimedVerdict timed = timedCheck.check(history, checker);
       Verdict verdict =
           live.map(liveChecker -> liveChecker.combinedWith(timed.verdict()))
               .orElse(timed.verdict());
@@ -163,21 +163,21 @@ final class CheckPhase {
     } catch (HistoryTooLongException e) {
       String why = "No operations are shown: " + e.getMessage() + ".";
       Verdict verdict =
-          live.map(liveChecker -> liveChecker.withoutRecheck(List.of(why)))
+          live.map(liveChecker -> liveChecker.fallbackVerdict(List.of(why)))
               .orElseGet(
                   () -> Verdict.unknown(checker.name(), "The history was not checked. " + why));
       return new CheckedHistory(new History(List.of()), verdict, 0);
     }
   }
 
-  private static History read(RunFolder folder, FieldNames names)
+  private static History readHistory(RunFolder folder, FieldNames names)
       throws FileAccessException, HistoryTooLongException {
     try {
-      return HistoryReader.read(folder.history(), names);
+      return HistoryReader.read(folder.historyFile(), names);
     } catch (HistoryTooLongException e) {
       throw e;
     } catch (IOException e) {
-      throw FileAccessException.reading(folder.history(), e);
+      throw FileAccessException.reading(folder.historyFile(), e);
     } catch (MalformedHistoryException e) {
       throw new FileAccessException(
           "Minos wrote an invalid history, which is a bug: " + e.getMessage());

@@ -16,7 +16,7 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
 
   HistorySink(RunFolder folder) throws FileAccessException {
     this.folder = folder;
-    this.writer = FileAccessException.writeOrThrow(folder.history(), HistoryWriter::new);
+    this.writer = FileAccessException.writeOrThrow(folder.historyFile(), HistoryWriter::new);
   }
 
   /**
@@ -29,7 +29,7 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
     try {
       writer.append(op);
     } catch (IOException e) {
-      failure = failure == null ? FileAccessException.writing(folder.history(), e) : failure;
+      failure = failure == null ? FileAccessException.writing(folder.historyFile(), e) : failure;
       throw new IllegalStateException(failure.getMessage(), e);
     }
   }
@@ -46,7 +46,7 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
     try {
       writer.close();
     } catch (IOException e) {
-      throw FileAccessException.writing(folder.history(), e);
+      throw FileAccessException.writing(folder.historyFile(), e);
     }
   }
 }

@@ -123,7 +123,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
     }
     try {
       if (thread.isPresent()) {
-        await(thread.get());
+        awaitThread(thread.get());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -136,7 +136,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
   }
 
   /** Waits for the thread to finish, and stops it when time is up. */
-  private void await(Thread checkerThread) throws InterruptedException {
+  private void awaitThread(Thread checkerThread) throws InterruptedException {
     if (!queue.offer(Optional.empty()) || !checkerThread.join(drainTimeout)) {
       abort(
           "The live check did not finish within %d s after the run."
@@ -146,7 +146,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
     }
   }
 
-  /** Keeps the first reason: a thread that is stopped for being late reports an interrupt, too. */
+  /** Keeps the first reason, since a thread stopped after a timeout also reports an interrupt. */
   private synchronized void abort(String why) {
     abortReason = abortReason.or(() -> Optional.of(why));
   }
@@ -171,7 +171,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
    *
    * @param why the reasons, as whole sentences
    */
-  Verdict withoutRecheck(List<String> why) {
+  Verdict fallbackVerdict(List<String> why) {
     return withReasons(
         verdict(),
         Stream.concat(
@@ -187,8 +187,8 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
   }
 
   /**
-   * Combines the verdict on the recorded history with the live verdict. If the former is unknown, a
-   * violation found live counts, whereas a valid live verdict is only mentioned.
+   * Combines the recorded history's verdict with the live verdict. If the recorded verdict is
+   * unknown, a live violation overrides it; a valid live verdict is only mentioned.
    */
   Verdict combinedWith(Verdict recorded) {
     boolean isRefuted = violation.isPresent();
@@ -196,7 +196,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
       case INVALID -> recorded;
       case UNKNOWN ->
           switch (verdict().validity()) {
-            case INVALID -> withoutRecheck(recorded.reasons());
+            case INVALID -> fallbackVerdict(recorded.reasons());
             case VALID ->
                 withReasons(recorded, Stream.of("The live check found no contradiction."));
             case UNKNOWN -> recorded;

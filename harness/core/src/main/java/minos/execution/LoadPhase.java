@@ -53,7 +53,7 @@ final class LoadPhase {
 
   private final RunRequest request;
   private final RunListener listener;
-  private final SecretMasker secrets;
+  private final SecretMasker masker;
   private final StoreMemory memory;
   private volatile Optional<Runner> runner = Optional.empty();
   private volatile boolean stopRequested;
@@ -69,9 +69,9 @@ final class LoadPhase {
       Outcome outcome,
       List<FaultRecord> faults,
       Coverage coverage,
-      Optional<LiveChecker> live) {
+      Optional<LiveChecker> liveChecker) {
     Result with(Outcome other) {
-      return new Result(info, other, faults, coverage, live);
+      return new Result(info, other, faults, coverage, liveChecker);
     }
   }
 
@@ -79,7 +79,7 @@ final class LoadPhase {
     this.memory = memory;
     this.request = request;
     this.listener = listener;
-    this.secrets = new SecretMasker(request.system().secrets());
+    this.masker = new SecretMasker(request.system().secrets());
   }
 
   /** Ends the load soon, or as soon as it begins. Thread-safe. */
@@ -101,20 +101,20 @@ final class LoadPhase {
 
   /** Finds out which ballast the store accepts, unless an earlier run has done so. */
   BallastProbe.Result probeBallast(Cluster cluster, Time time) {
-    BallastLimits wanted =
+    BallastLimits requested =
         request.system() instanceof DescribedStore store
-            ? store.ballast(request.test())
+            ? store.ballastLimits(request.test())
             : BallastLimits.OFF;
     Deployment deployment = request.test().deployment();
-    var setup = new StoreMemory.ProbedSetup(wanted, deployment.world(), deployment.variables());
-    Optional<BallastLimits> known =
-        wanted.valueBytes().isEmpty() ? Optional.of(wanted) : memory.ballastLimits(setup);
-    if (known.isPresent()) {
-      return new BallastProbe.Result(known.get(), false);
+    var setup = new StoreMemory.ProbedSetup(requested, deployment.world(), deployment.variables());
+    Optional<BallastLimits> cached =
+        requested.valueBytes().isEmpty() ? Optional.of(requested) : memory.ballastLimits(setup);
+    if (cached.isPresent()) {
+      return new BallastProbe.Result(cached.get(), false);
     }
     BallastProbe.Result probed =
         BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopRequested);
-    // A store that took no write at all may only have been slow to start.
+    // A store that accepted no write may just have been slow to start.
     if (probed.limits().valueBytes().isPresent() && !stopRequested) {
       memory.addBallastLimits(setup, probed.limits());
     }
@@ -129,32 +129,32 @@ final class LoadPhase {
       RunInfo info,
       HistorySink sink,
       ActiveFaultJournal journal) {
-    Optional<LiveChecker> live = startLiveChecker();
+    Optional<LiveChecker> liveChecker = startLiveChecker();
     try {
       FaultSupport support = request.run().faultSupport(cluster.lacks());
       warnOfUnknownLeader(request.test().faults().scheduled(support));
       RunPlan plan = request.run().plan(cluster).with(ballast, memory);
       NotTestedFinder finder = new NotTestedFinder(request.run(), support, plan);
       NotTestedText.sentences(finder.requiredButImpossible())
-          .forEach(why -> listener.warning(secrets.mask("this run cannot pass. " + why)));
-      Runner activeRunner = createRunner(plan, cluster, time, sink, journal, live);
+          .forEach(why -> listener.warning(masker.mask("this run cannot pass. " + why)));
+      Runner activeRunner = createRunner(plan, cluster, time, sink, journal, liveChecker);
       RunInfo startedInfo = withStartTime(info, activeRunner);
       runner = Optional.of(activeRunner);
       if (stopRequested) {
         activeRunner.stop();
       }
-      listener.phase("running");
-      RunObservations observed = activeRunner.run(request.run(), finalCheck());
-      RunResult result = observed.result();
-      live.ifPresent(LiveChecker::close);
+      listener.onPhase("running");
+      RunObservations observations = activeRunner.run(request.run(), finalCheck());
+      RunResult result = observations.result();
+      liveChecker.ifPresent(LiveChecker::close);
       List<NotTested> notTested =
           finder.findAfterRun(result).stream()
-              .map(entry -> entry.mapStrings(secrets::mask))
+              .map(entry -> entry.mapStrings(masker::mask))
               .toList();
       Outcome outcome =
-          observed
+          observations
               .outcome(request.checksInvariants())
-              .mapFindings(RunCheck.BALLAST, secrets::maskCounterexample)
+              .mapFindings(RunCheck.BALLAST, masker::maskCounterexample)
               .withDoubts(RunTrustCheck.coverageDoubts(notTested, result.stopped()))
               .withDoubts(
                   cluster
@@ -163,15 +163,15 @@ final class LoadPhase {
                       .orElse(List.of()));
       return new Result(
           startedInfo
-              .withMessages(cluster.messages())
+              .withMessageCount(cluster.messages())
               .withFlawDeviations(cluster.flawDeviations())
               .withLoadDuration(result.phases().getFirst().endNanos()),
-          withStopReason(outcome, live),
-          result.faults().stream().map(secrets::mask).toList(),
+          withStopReason(outcome, liveChecker),
+          result.faults().stream().map(masker::mask).toList(),
           result.operations().coverage().with(notTested),
-          live);
+          liveChecker);
     } catch (UnexpectedReplyException e) {
-      live.ifPresent(LiveChecker::close);
+      liveChecker.ifPresent(LiveChecker::close);
       Finding unexpectedReply =
           Finding.of(RunCheck.RUN, true, List.of("A client received " + e.getMessage() + "."));
       return new Result(
@@ -179,12 +179,12 @@ final class LoadPhase {
           Outcome.EMPTY.withFindings(List.of(unexpectedReply)),
           List.of(),
           Coverage.NONE,
-          live);
+          liveChecker);
     } catch (RuntimeException e) {
       LOG.error("the run was aborted", e);
-      live.ifPresent(LiveChecker::close);
+      liveChecker.ifPresent(LiveChecker::close);
       Outcome aborted = Outcome.aborted("The run was aborted: " + e.getMessage() + ".");
-      return new Result(info, aborted, List.of(), Coverage.NONE, live);
+      return new Result(info, aborted, List.of(), Coverage.NONE, liveChecker);
     } finally {
       runner = Optional.empty();
     }
@@ -206,17 +206,17 @@ final class LoadPhase {
       Time time,
       HistorySink sink,
       ActiveFaultJournal journal,
-      Optional<LiveChecker> live) {
-    Consumer<Op> opConsumer = live.<Consumer<Op>>map(sink::andThen).orElse(sink);
+      Optional<LiveChecker> liveChecker) {
+    Consumer<Op> opConsumer = liveChecker.<Consumer<Op>>map(sink::andThen).orElse(sink);
     return new Runner(
         plan,
         cluster,
         time,
-        op -> opConsumer.accept(secrets.mask(op)),
+        op -> opConsumer.accept(masker.mask(op)),
         journal,
         status -> {
-          live.ifPresent(checker -> listener.checkProgress(checker.progress()));
-          listener.status(status);
+          liveChecker.ifPresent(checker -> listener.onCheckProgress(checker.progress()));
+          listener.onStatus(status);
           stopIfAllNodesExited(cluster);
           runner.filter(run -> request.failFast() && run.hasWrongBallast()).ifPresent(Runner::stop);
         });
@@ -260,8 +260,8 @@ final class LoadPhase {
   }
 
   /**
-   * A simulated run that searches for node bugs, or reproduces one, ends like a trial of a hunt.
-   * Other runs do not take nodes down at the end: a user's store need not tolerate that.
+   * A simulated run that searches for or reproduces node bugs ends with a liveness check, as in a
+   * hunt. Other runs skip it: it takes nodes down, which a user's store need not tolerate.
    */
   private FinalCheck finalCheck() {
     boolean searchesBugs =
@@ -275,8 +275,9 @@ final class LoadPhase {
   }
 
   /** Adds the violation at which {@code --fail-fast} stopped the run, if any. */
-  private Outcome withStopReason(Outcome outcome, Optional<LiveChecker> live) {
-    return live.flatMap(LiveChecker::violation)
+  private Outcome withStopReason(Outcome outcome, Optional<LiveChecker> liveChecker) {
+    return liveChecker
+        .flatMap(LiveChecker::violation)
         .filter(violation -> request.failFast())
         .map(violation ->
             RunTrustCheck.withStopReason(outcome, violation.detectionTime(), violation.reason()))
@@ -284,8 +285,8 @@ final class LoadPhase {
   }
 
   /**
-   * Adds the start time, unless the run is simulated; with it, timestamps of the nodes are
-   * converted to times in the run.
+   * Adds the wall-clock start time, unless the run is simulated; it is used to convert node
+   * timestamps to run time.
    */
   private RunInfo withStartTime(RunInfo info, Runner activeRunner) {
     Instant startTime = WallClock.now().minusNanos(activeRunner.nanos());

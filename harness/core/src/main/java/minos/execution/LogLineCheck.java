@@ -45,12 +45,14 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
     if (patterns.isEmpty()) {
       return outcome;
     }
-    var wanted = new NodeLogs.Selection(KeywordFilter.prefilterFor(patterns), decisiveLines());
-    List<NodeLogs.Line> lines = logs.verbatimLogs(wanted).stream().flatMap(List::stream).toList();
+    var selection =
+        new NodeLogs.Selection(KeywordFilter.prefilterFor(patterns), relevantLineFilter());
+    List<NodeLogs.Line> lines =
+        logs.verbatimLogs(selection).stream().flatMap(List::stream).toList();
     List<Finding> findings = findings(lines);
     return findings.isEmpty()
         ? outcome.with(RunCheck.LOG_LINES, check(lines))
-        : outcome.checkedBy(RunCheck.LOG_LINES).withFindings(findings);
+        : outcome.withChecks(RunCheck.LOG_LINES).withFindings(findings);
   }
 
   /**
@@ -79,7 +81,7 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   }
 
   /** Keeps only the lines that may change the verdict, since millions may match. */
-  private Predicate<NodeLogs.Line> decisiveLines() {
+  private Predicate<NodeLogs.Line> relevantLineFilter() {
     List<Pattern> missing = new ArrayList<>(rules.required());
     AtomicLong earliest = new AtomicLong(Long.MAX_VALUE);
     Set<Signature> seen = new HashSet<>();
@@ -90,12 +92,12 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
       if (isEarliest) {
         earliest.set(line.nanos());
       }
-      boolean isDifferent =
+      boolean isNewSignature =
           seen.size() < FINDINGS_MAX
               && compared.incrementAndGet() <= COMPARED_LINES_MAX
               && isForbidden(line)
               && seen.add(signature(line));
-      return isRequired || isEarliest || isDifferent;
+      return isRequired || isEarliest || isNewSignature;
     };
   }
 
@@ -115,7 +117,7 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
     if (forbidden.isPresent()) {
       return Verdict.invalid(
           NAME,
-          "'logs-must-not' forbids this line: " + ServerLogCheck.quoted(forbidden.get()) + ".");
+          "'logs-must-not' forbids this line: " + ServerLogCheck.quoteLine(forbidden.get()) + ".");
     }
     List<String> missing =
         rules.required().stream()
@@ -133,7 +135,7 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
     return pattern.matcher(line.text()).find();
   }
 
-  /** A server is right to panic once its files were damaged, or its disk has failed. */
+  /** A server may legitimately panic after file corruption or a disk failure. */
   boolean isExcused(NodeLogs.Line line) {
     return faults.stream()
         .filter(fault ->

@@ -29,7 +29,7 @@ import minos.results.RunFolder;
 /**
  * Saves evidence of a failure from the cluster to the run's folder: stacks, data and core dumps.
  */
-record PostMortem(RunFolder folder, SecretMasker secrets) {
+record PostMortem(RunFolder folder, SecretMasker masker) {
   private static final MinosLog LOG = MinosLog.of(PostMortem.class);
   private static final long KEPT_BYTES_MAX = 256L << 20;
 
@@ -41,15 +41,15 @@ record PostMortem(RunFolder folder, SecretMasker secrets) {
   /** Adds the servers' stacks to the finding of a hang. Dumping the stacks may end the servers. */
   Outcome collectStacks(Outcome outcome, Cluster cluster) throws FileAccessException {
     boolean isStuck =
-        !outcome.foundBy(RunCheck.RECOVERY).isEmpty()
-            || !outcome.foundBy(RunCheck.REPLICAS).isEmpty()
-            || outcome.isDoubtedBy(RunCheck.REPLICAS);
+        !outcome.findingsOf(RunCheck.RECOVERY).isEmpty()
+            || !outcome.findingsOf(RunCheck.REPLICAS).isEmpty()
+            || outcome.hasDoubtFrom(RunCheck.REPLICAS);
     if (!isStuck) {
       return outcome;
     }
     SortedMap<String, String> dumps = new TreeMap<>();
     for (Node node : cluster.nodes()) {
-      String stacks = secrets.mask(dumpStacks(node));
+      String stacks = masker.mask(dumpStacks(node));
       if (!stacks.isBlank()) {
         dumps.put(node.name(), stacks);
         folder.write("stacks-" + node.name() + ".txt", stacks);
@@ -69,22 +69,25 @@ record PostMortem(RunFolder folder, SecretMasker secrets) {
     }
   }
 
-  /** Copies the smallest files first, and lists those that do not fit. */
+  /** Copies the smallest files first; lists the files that exceed the budget. */
   void saveData(Cluster cluster) throws IOException, FileAccessException {
     List<Map.Entry<Path, Path>> copies = new ArrayList<>();
     Map<Path, Long> sizes = new HashMap<>();
-    for (Map.Entry<String, Path> each : cluster.remains().entrySet()) {
-      for (Path file : Folders.files(each.getValue())) {
+    for (Map.Entry<String, Path> source : cluster.remains().entrySet()) {
+      for (Path file : Folders.files(source.getValue())) {
         copies.add(
             Map.entry(
                 file,
-                folder.data().resolve(each.getKey()).resolve(each.getValue().relativize(file))));
+                folder
+                    .dataFolder()
+                    .resolve(source.getKey())
+                    .resolve(source.getValue().relativize(file))));
         sizes.put(file, file.toFile().length());
       }
     }
     copies.removeIf(copy -> !Files.isRegularFile(copy.getKey(), LinkOption.NOFOLLOW_LINKS));
     copies.sort(Comparator.comparingLong(copy -> sizes.getOrDefault(copy.getKey(), 0L)));
-    List<String> leftOut = new ArrayList<>();
+    List<String> skippedFiles = new ArrayList<>();
     long remainingBytes = KEPT_BYTES_MAX;
     for (Map.Entry<Path, Path> copy : copies) {
       remainingBytes =
@@ -93,13 +96,14 @@ record PostMortem(RunFolder folder, SecretMasker secrets) {
               : copySparse(copy.getKey(), copy.getValue(), remainingBytes);
       if (remainingBytes < 0) {
         Files.deleteIfExists(copy.getValue());
-        leftOut.add(folder.data().relativize(copy.getValue()).toString());
+        skippedFiles.add(folder.dataFolder().relativize(copy.getValue()).toString());
       }
     }
-    if (!leftOut.isEmpty()) {
-      Files.write(Files.createDirectories(folder.data()).resolve("too-large.txt"), leftOut);
+    if (!skippedFiles.isEmpty()) {
+      Files.write(
+          Files.createDirectories(folder.dataFolder()).resolve("too-large.txt"), skippedFiles);
     }
-    secrets.maskLogs(folder.data());
+    masker.maskLogs(folder.dataFolder());
   }
 
   /**
@@ -112,14 +116,14 @@ record PostMortem(RunFolder folder, SecretMasker secrets) {
     byte[] zeros = new byte[BLOCK_BYTES];
     try (InputStream source = Files.newInputStream(from);
         RandomAccessFile target = new RandomAccessFile(to.toFile(), "rw")) {
-      for (int read = source.read(block);
-          read > 0 && remainingBytes >= 0;
-          read = source.read(block)) {
-        if (Arrays.equals(block, 0, read, zeros, 0, read)) {
-          target.seek(target.getFilePointer() + read);
+      for (int bytesRead = source.read(block);
+          bytesRead > 0 && remainingBytes >= 0;
+          bytesRead = source.read(block)) {
+        if (Arrays.equals(block, 0, bytesRead, zeros, 0, bytesRead)) {
+          target.seek(target.getFilePointer() + bytesRead);
         } else {
-          target.write(block, 0, read);
-          remainingBytes -= read;
+          target.write(block, 0, bytesRead);
+          remainingBytes -= bytesRead;
         }
       }
       target.setLength(target.getFilePointer());

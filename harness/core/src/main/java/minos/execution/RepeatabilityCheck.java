@@ -14,8 +14,8 @@ import minos.run.RunnableTest;
 import minos.run.loop.SimulatedRun;
 
 /**
- * Runs the seed of a simulated run again, and checks that the history is the same. If it is not,
- * finds the first difference in two more runs, by their messages.
+ * Reruns a simulation's seed and checks that the history is the same. If not, compares the messages
+ * of two more runs to find the first difference.
  */
 record RepeatabilityCheck(RunnableTest run) {
   private static final String NAME = "repeatability";
@@ -23,16 +23,14 @@ record RepeatabilityCheck(RunnableTest run) {
       "This seed cannot be replayed or shrunk; take timers, clocks and random numbers only from"
           + " SimProgramEnvironment.";
 
-  /**
-   * The doubt about a run in which code of the store has used the simulation from another thread.
-   */
-  static List<Doubt> foreignThreadDoubts(String what) {
+  /** The doubt raised when the store's code has called the simulation from another thread. */
+  static List<Doubt> foreignThreadDoubts(String foreignCall) {
     return Doubt.of(
         RunCheck.REPEATABILITY,
         Doubt.Rank.CAUSE,
         List.of(
             "The store is not deterministic: %s. Likely cause: a thread. %s"
-                .formatted(what, ADVICE)));
+                .formatted(foreignCall, ADVICE)));
   }
 
   Verdict check(History recorded) {
@@ -51,13 +49,14 @@ record RepeatabilityCheck(RunnableTest run) {
     threadDetector.set(true);
     try {
       List<Op> repeatedOps = new ArrayList<>();
-      perform(repeatedOps::add, event -> {});
+      rerun(repeatedOps::add, event -> {});
       if (repeatedOps.equals(recorded.ops())) {
         return Verdict.valid(NAME);
       }
       RunDifference difference =
-          RunDifference.first(events(), events())
-              .or(() -> RunDifference.first(events(recorded.ops()), events(repeatedOps)))
+          RunDifference.findFirst(collectSteps(), collectSteps())
+              .or(() ->
+                  RunDifference.findFirst(collectSteps(recorded.ops()), collectSteps(repeatedOps)))
               .orElseThrow();
       String cause =
           threadCreators.isEmpty()
@@ -82,13 +81,13 @@ record RepeatabilityCheck(RunnableTest run) {
                 .orElse("the JDK"));
   }
 
-  private static List<RunDifference.Step> events(List<Op> history) {
+  private static List<RunDifference.Step> collectSteps(List<Op> history) {
     return history.stream().map(RunDifference.Step::of).toList();
   }
 
-  private List<RunDifference.Step> events() {
+  private List<RunDifference.Step> collectSteps() {
     List<RunDifference.Step> steps = new ArrayList<>();
-    perform(
+    rerun(
         op -> steps.add(RunDifference.Step.of(op)),
         event -> {
           if (event instanceof Traced.Sent sent) {
@@ -98,7 +97,7 @@ record RepeatabilityCheck(RunnableTest run) {
     return steps;
   }
 
-  private void perform(Consumer<Op> history, Consumer<Traced> traceListener) {
+  private void rerun(Consumer<Op> history, Consumer<Traced> traceListener) {
     try {
       SimulatedRun.perform(run, history, traceListener);
     } catch (ClusterFailed | RuntimeException e) {

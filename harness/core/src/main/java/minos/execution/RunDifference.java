@@ -19,7 +19,7 @@ import minos.time.WallClock;
  *
  * @param isReordered whether both runs take the same steps at that instant, in another order
  */
-record RunDifference(Step one, Step other, boolean isReordered) {
+record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered) {
   private static final int EXCERPT_CHARS_MAX = 160;
   private static final Pattern IDENTITY_HASH = Pattern.compile("(?<=\\w)@\\p{XDigit}{4,8}\\b");
   private static final Pattern NUMBER = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\d+");
@@ -50,17 +50,17 @@ record RunDifference(Step one, Step other, boolean isReordered) {
     }
   }
 
-  static Optional<RunDifference> first(List<Step> one, List<Step> other) {
-    for (int at = 0; at < Math.max(one.size(), other.size()); at++) {
-      Step left = stepAt(one, at);
-      Step right = stepAt(other, at);
+  static Optional<RunDifference> findFirst(List<Step> firstRun, List<Step> secondRun) {
+    for (int at = 0; at < Math.max(firstRun.size(), secondRun.size()); at++) {
+      Step left = stepAt(firstRun, at);
+      Step right = stepAt(secondRun, at);
       if (!left.equals(right)) {
         return Optional.of(
             new RunDifference(
                 left,
                 right,
                 left.nanos == right.nanos
-                    && sortedWordsAt(one, at).equals(sortedWordsAt(other, at))));
+                    && sortedWordsAt(firstRun, at).equals(sortedWordsAt(secondRun, at))));
       }
     }
     return Optional.empty();
@@ -87,17 +87,20 @@ record RunDifference(Step one, Step other, boolean isReordered) {
   }
 
   String describe() {
-    String when = String.format(Locale.ROOT, "at %.6f s", one.nanos / 1e9);
+    String when = String.format(Locale.ROOT, "at %.6f s", firstRunStep.nanos / 1e9);
     String otherWhen =
-        one.nanos == other.nanos ? "" : String.format(Locale.ROOT, " at %.6f s", other.nanos / 1e9);
+        firstRunStep.nanos == secondRunStep.nanos
+            ? ""
+            : String.format(Locale.ROOT, " at %.6f s", secondRunStep.nanos / 1e9);
     return "%s: in one %s, in the other%s %s"
-        .formatted(when, excerpt(one), otherWhen, excerpt(other));
+        .formatted(when, excerpt(firstRunStep), otherWhen, excerpt(secondRunStep));
   }
 
   /** Shortens a long step to the part in which it differs. */
   private String excerpt(Step step) {
     int mismatchIndex =
-        Math.max(0, Arrays.mismatch(one.text.toCharArray(), other.text.toCharArray()));
+        Math.max(
+            0, Arrays.mismatch(firstRunStep.text.toCharArray(), secondRunStep.text.toCharArray()));
     int from = Math.max(0, mismatchIndex - EXCERPT_CHARS_MAX / 2);
     int to = Math.min(step.text.length(), from + EXCERPT_CHARS_MAX);
     return (from > 0 ? "..." : "")
@@ -111,20 +114,20 @@ record RunDifference(Step one, Step other, boolean isReordered) {
           + " hashCode";
     }
     if (NUMBER
-        .matcher(one.text)
+        .matcher(firstRunStep.text)
         .results()
         .map(MatchResult::group)
-        .filter(it -> !other.text.contains(it))
-        .anyMatch(RunDifference::isRealTime)) {
+        .filter(it -> !secondRunStep.text.contains(it))
+        .anyMatch(RunDifference::isRealTimestamp)) {
       return "a real clock, such as System.currentTimeMillis or System.nanoTime";
     }
-    return one.nanos == other.nanos
+    return firstRunStep.nanos == secondRunStep.nanos
         ? "random numbers without a seed, an identity hash, or a static variable"
         : "a real clock or random numbers without a seed, in the delay of a timer";
   }
 
-  /** Whether a number is within an hour of a real clock of this machine. */
-  private static boolean isRealTime(String number) {
+  /** Whether a number is within an hour of this machine's wall or monotonic clock. */
+  private static boolean isRealTimestamp(String number) {
     Instant now = WallClock.now();
     if (number.contains("T")) {
       return number.startsWith(now.toString().substring(0, 4));

@@ -43,9 +43,9 @@ public final class RunExecution {
 
   private final RunRequest request;
   private final RunListener listener;
-  private final LoadPhase load;
-  private final CheckPhase check;
-  private final SecretMasker secrets;
+  private final LoadPhase loadPhase;
+  private final CheckPhase checkPhase;
+  private final SecretMasker masker;
   private final StoreMemory memory;
   private volatile Optional<Cluster> runningCluster = Optional.empty();
   private volatile Optional<Time> eventLoop = Optional.empty();
@@ -57,16 +57,16 @@ public final class RunExecution {
   }
 
   /**
-   * Creates one of several runs that share a memory. A simulated run ignores it, since it must
+   * Creates a run that shares a {@link StoreMemory} with others. A simulated run ignores it, to
    * depend on its seed alone.
    */
   public RunExecution(RunRequest request, RunListener listener, StoreMemory shared) {
     this.memory = request.test().isSimulated() ? new StoreMemory() : shared;
     this.request = request;
     this.listener = listener;
-    this.load = new LoadPhase(request, listener, memory);
-    this.check = new CheckPhase(request, listener);
-    this.secrets = new SecretMasker(request.system().secrets());
+    this.loadPhase = new LoadPhase(request, listener, memory);
+    this.checkPhase = new CheckPhase(request, listener);
+    this.masker = new SecretMasker(request.system().secrets());
   }
 
   /**
@@ -89,29 +89,29 @@ public final class RunExecution {
             Map.of(),
             Optional.empty());
     info.writeTo(folder);
-    try (RunLog log = FileAccessException.writeOrThrow(folder.log(), RunLog::open)) {
+    try (RunLog log = FileAccessException.writeOrThrow(folder.logFile(), RunLog::open)) {
       log.note(info.repeatCommand(folder.path().toString()));
       try (HistorySink sink = new HistorySink(folder)) {
-        LoadPhase.Result loadResult = run(folder, info, sink);
-        secrets.maskLogs(folder.nodes());
-        FinishedRun finished = check.checkAndStore(folder, loadResult);
-        // After a failure the suite is red anyway, and later runs should look elsewhere.
+        LoadPhase.Result loadResult = runLoadPhase(folder, info, sink);
+        masker.maskLogs(folder.nodesFolder());
+        FinishedRun finished = checkPhase.checkAndStore(folder, loadResult);
+        // Even after a failure: the suite fails anyway, and later runs should try other faults.
         memory.addTested(finished.faults(), runningCluster.orElseThrow().takeover().toNanos());
         memory.addFatalCalls(finished.faults());
-        if (finished.outcome().findings().isEmpty() && Files.exists(folder.data())) {
-          Folders.deleteTemporary(folder.data());
+        if (finished.outcome().findings().isEmpty() && Files.exists(folder.dataFolder())) {
+          Folders.deleteTemporary(folder.dataFolder());
         }
         return finished;
       }
     } catch (ClusterFailed e) {
-      secrets.maskLogs(folder.nodes());
-      String why = secrets.mask(String.valueOf(e.getMessage()));
+      masker.maskLogs(folder.nodesFolder());
+      String why = masker.mask(String.valueOf(e.getMessage()));
       Verdict verdict =
           Verdict.unknown(RunCheck.RUN.label(), "The cluster did not start: " + why + ".");
       folder.write("verdict.json", VerdictJson.of(verdict, 0));
-      throw new ClusterFailed(e.isLogged() ? why + "; details are in " + folder.log() : why, e);
+      throw new ClusterFailed(e.isLogged() ? why + "; details are in " + folder.logFile() : why, e);
     } finally {
-      secrets.maskLogs(folder.log());
+      masker.maskLogs(folder.logFile());
     }
   }
 
@@ -120,8 +120,8 @@ public final class RunExecution {
    * ends the check. Thread-safe.
    */
   public void stop() {
-    load.stop();
-    check.stop();
+    loadPhase.stop();
+    checkPhase.stop();
   }
 
   /**
@@ -132,7 +132,7 @@ public final class RunExecution {
     if (!aborted) {
       aborted = true;
       eventLoop.ifPresent(this::abortEventLoop);
-      check.cancel();
+      checkPhase.cancel();
     }
   }
 
@@ -141,8 +141,8 @@ public final class RunExecution {
   }
 
   /**
-   * Ends the run by an exception on its event loop; heals only faults that outlive Minos, since
-   * only these can leave changes behind.
+   * Ends the run by throwing on its event loop. Heals faults only if they outlive Minos; other
+   * faults leave nothing behind.
    */
   private void abortEventLoop(Time time) {
     boolean mustHeal = request.test().deployment().world().outlivesMinos();
@@ -161,7 +161,7 @@ public final class RunExecution {
     runningCluster.ifPresent(Cluster::close);
   }
 
-  private LoadPhase.Result run(RunFolder folder, RunInfo info, HistorySink sink)
+  private LoadPhase.Result runLoadPhase(RunFolder folder, RunInfo info, HistorySink sink)
       throws ClusterFailed, FileAccessException {
     Time time = request.run().newTime();
     eventLoop = Optional.of(time);
@@ -173,11 +173,11 @@ public final class RunExecution {
       Cluster cluster = probed.cluster();
       memory.shareCallHits(cluster.nodes());
       RunInfo fullInfo =
-          info.withCluster(secrets.mask(cluster.description()))
+          info.withCluster(masker.mask(cluster.description()))
               .withStoreName(request.system().storeName());
       fullInfo.writeTo(folder);
       LoadPhase.Result loadResult =
-          load.run(cluster, probed.ballast(), time, fullInfo, sink, journal);
+          loadPhase.run(cluster, probed.ballast(), time, fullInfo, sink, journal);
       if (request.keepsCluster()) {
         cluster.howToReach().forEach(listener::notice);
       }
@@ -190,7 +190,7 @@ public final class RunExecution {
       if (!request.keepsCluster() && !request.system().isAttached() && !aborted) {
         loadResult = loadResult.with(runPostMortem(cluster, folder, loadResult.outcome()));
       }
-      listener.phase(
+      listener.onPhase(
           request.keepsCluster() || request.system().isAttached()
               ? "leaving the cluster running"
               : "removing the cluster");
@@ -207,15 +207,15 @@ public final class RunExecution {
   }
 
   /**
-   * Starts and probes the cluster. A store must not fail the run over a value that it was never
-   * built for, so a cluster that the probe may have harmed is replaced.
+   * Starts and probes the cluster. Replaces a cluster that the probe may have harmed, so that an
+   * unsupported probe value cannot fail the run.
    */
   private ProbedCluster startAndProbe(RunFolder folder, Time time) throws ClusterFailed {
     Cluster first = startCluster(folder, time);
     BallastProbe.Result probeResult;
     try {
-      load.requireFaults(first.lacks());
-      probeResult = load.probeBallast(first, time);
+      loadPhase.requireFaults(first.lacks());
+      probeResult = loadPhase.probeBallast(first, time);
     } catch (ClusterFailed | RuntimeException e) {
       first.close();
       throw e;
@@ -231,24 +231,24 @@ public final class RunExecution {
   private Cluster startCluster(RunFolder folder, Time time) throws ClusterFailed {
     Test test = request.test();
     cleanUpKilledRuns(test.deployment().world());
-    int nodes = test.deployment().nodes();
-    String starting =
+    int nodeCount = test.deployment().nodes();
+    String phaseLabel =
         "%s %d %s of %s"
             .formatted(
                 request.system().isAttached() ? "connecting to" : "starting",
-                nodes,
-                nodes == 1 ? "node" : "nodes",
+                nodeCount,
+                nodeCount == 1 ? "node" : "nodes",
                 request.system().storeName());
     if (test.isSimulated()) {
-      listener.phase(starting);
+      listener.onPhase(phaseLabel);
     } else {
-      listener.at(starting, "");
+      listener.at(phaseLabel, "");
     }
     SystemUnderTest.Setup setup =
         request
             .run()
-            .setup(name(folder), request.keepsCluster(), request.checksInvariants())
-            .leavingLogsIn(folder.nodes())
+            .setup(runName(folder), request.keepsCluster(), request.checksInvariants())
+            .leavingLogsIn(folder.nodesFolder())
             .telling(listener);
     Cluster cluster = request.system().start(setup, time);
     runningCluster = Optional.of(cluster);
@@ -258,15 +258,15 @@ public final class RunExecution {
   /** Starts a fault journal if faults outlive a killed process. */
   private ActiveFaultJournal openJournal(RunFolder folder) throws FileAccessException {
     return request.test().deployment().world().keepsJournal()
-        ? ActiveFaultJournalFile.begin(folder, name(folder), request.keepsCluster())
+        ? ActiveFaultJournalFile.begin(folder, runName(folder), request.keepsCluster())
         : ActiveFaultJournal.NONE;
   }
 
-  private String name(RunFolder folder) {
+  private String runName(RunFolder folder) {
     return request.test().name() + "-" + folder.path().getFileName();
   }
 
-  /** Heals and removes what killed runs left, or warns about what remains. */
+  /** Heals and removes the leftovers of killed runs; warns on failure. */
   private void cleanUpKilledRuns(World world) {
     if (world.hasVirtualTime()) {
       return;
@@ -282,20 +282,20 @@ public final class RunExecution {
 
   private void collectLogs(Cluster cluster, RunFolder folder) {
     try {
-      Files.createDirectories(folder.nodes());
-      cluster.collectLogs(folder.nodes());
+      Files.createDirectories(folder.nodesFolder());
+      cluster.collectLogs(folder.nodesFolder());
     } catch (IOException | RuntimeException e) {
       warn("could not collect the nodes' logs: " + e.getMessage());
     }
   }
 
   /**
-   * Always copies the data: whether it is needed is known only from the checks, which run after the
-   * cluster is removed.
+   * Always copies the data, since the checks that decide whether it is needed run after the cluster
+   * is removed.
    */
   private Outcome runPostMortem(Cluster cluster, RunFolder folder, Outcome outcome)
       throws FileAccessException {
-    PostMortem postMortem = new PostMortem(folder, secrets);
+    PostMortem postMortem = new PostMortem(folder, masker);
     Outcome withStacks = postMortem.collectStacks(outcome, cluster);
     try {
       postMortem.saveData(cluster);

@@ -10,24 +10,24 @@ public interface RunListener extends StartProgress {
   RunListener NONE = new RunListener() {};
 
   /** Called when a phase begins, with its description: {@code starting 5 nodes}. */
-  default void phase(String what) {}
+  default void onPhase(String description) {}
 
   /** Called with the progress of a step that may take long; often, and from any thread. */
   @Override
   default void at(String step, String share) {
-    phase(step);
+    onPhase(step);
   }
 
-  /** Called about once a second of the run's own time. */
-  default void status(RunStatus status) {}
+  /** Called about once per second on the run's clock. */
+  default void onStatus(RunStatus status) {}
 
   /** How much of the run has been checked; called before each status. */
-  default void checkProgress(Progress progress) {}
+  default void onCheckProgress(Progress progress) {}
 
   /** Called with information that the user asked for, in one line. */
   @Override
   default void notice(String what) {}
 
   /** Called with a warning in one line; the run continues. */
-  default void warning(String what) {}
+  default void warning(String message) {}
 }

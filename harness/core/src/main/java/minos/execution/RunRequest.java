@@ -21,7 +21,7 @@ import minos.run.Workload;
  */
 public record RunRequest(
     RunnableTest run, Path results, Limits limits, Set<Mode> modes, Optional<Knossos> knossos) {
-  /** Ways in which a run differs from the usual one. */
+  /** Optional behaviours of a run. */
   public enum Mode {
     /** The cluster is left running. */
     KEEP_CLUSTER,
@@ -35,7 +35,7 @@ public record RunRequest(
     ONLY_ONCE
   }
 
-  /** A usual run, with the default limits. */
+  /** A request with default modes and limits. */
   public static RunRequest of(Test test, Workload workload, SystemUnderTest system, Path results) {
     return new RunRequest(
         new RunnableTest(test, workload, system),
@@ -53,10 +53,10 @@ public record RunRequest(
     return new RunRequest(run, results, other, modes, knossos);
   }
 
-  /** A copy with this mode added, if {@code wanted} is true. */
-  public RunRequest with(Mode mode, boolean wanted) {
+  /** A copy with this mode added, if the flag is true. */
+  public RunRequest with(Mode mode, boolean isEnabled) {
     Set<Mode> all =
-        Stream.concat(modes.stream(), Stream.of(mode).filter(it -> wanted))
+        Stream.concat(modes.stream(), Stream.of(mode).filter(it -> isEnabled))
             .collect(Collectors.toSet());
     return new RunRequest(run, results, limits, all, knossos);
   }

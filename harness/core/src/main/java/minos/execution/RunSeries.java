@@ -14,13 +14,13 @@ import minos.run.StoreMemory;
 
 /** A series of runs with their files, which the user can stop. */
 public final class RunSeries {
-  private final Set<RunExecution> active = ConcurrentHashMap.newKeySet();
+  private final Set<RunExecution> activeRuns = ConcurrentHashMap.newKeySet();
   private final Map<String, StoreMemory> memories = new ConcurrentHashMap<>();
   private volatile boolean stopped;
 
   /**
-   * Performs all tasks, except those that have not begun when {@link #stop} is called; see {@link
-   * ParallelRuns#inOrder}.
+   * Runs all tasks; after {@link #stop}, skips tasks that have not started. See {@link
+   * ParallelRuns#runInOrder}.
    */
   public <A, R> void runAll(
       List<A> tasks, int parallelism, ParallelRuns.Work<A, R> work, Consumer<R> listener)
@@ -28,7 +28,7 @@ public final class RunSeries {
     ParallelRuns.Work<A, Optional<R>> unlessStopped =
         task -> stopped ? Optional.empty() : Optional.of(work.perform(task));
     try {
-      ParallelRuns.inOrder(
+      ParallelRuns.runInOrder(
           tasks,
           parallelism,
           unlessStopped,
@@ -46,25 +46,25 @@ public final class RunSeries {
     StoreMemory memory =
         memories.computeIfAbsent(request.system().storeName(), any -> new StoreMemory());
     RunExecution run = new RunExecution(request, listener, memory);
-    active.add(run);
+    activeRuns.add(run);
     try {
       if (stopped) {
         run.stop();
       }
       return run.execute();
     } finally {
-      active.remove(run);
+      activeRuns.remove(run);
     }
   }
 
-  /** Starts no further run, and ends the load of active ones. Thread-safe. */
+  /** Starts no more runs, and ends the load of active runs. Thread-safe. */
   public void stop() {
     stopped = true;
-    active.forEach(RunExecution::stop);
+    activeRuns.forEach(RunExecution::stop);
   }
 
   /** Removes all clusters immediately, because the program is about to end. Thread-safe. */
   public void removeClusters() {
-    active.forEach(RunExecution::removeCluster);
+    activeRuns.forEach(RunExecution::removeCluster);
   }
 }

@@ -79,8 +79,8 @@ record SecretMasker(Secrets secrets) {
   }
 
   /**
-   * Masks a log, or all logs in a folder. Their sizes stay the same, since the times at which lines
-   * arrived refer to positions in them.
+   * Masks a log, or all logs in a folder. Keeps file sizes, since the recorded arrival times refer
+   * to byte offsets.
    */
   void maskLogs(Path path) throws FileAccessException {
     if (secrets.isEmpty() || !Files.exists(path)) {
@@ -127,14 +127,14 @@ record SecretMasker(Secrets secrets) {
     if (!(counterexample.certificate() instanceof Certificate.Told told)) {
       return counterexample;
     }
-    UnaryOperator<Operation> masked =
+    UnaryOperator<Operation> maskOperation =
         it -> new Operation(it.invocation(), it.completion().map(this::maskWithValue));
-    List<Operation> core = told.operations().stream().map(masked).toList();
+    List<Operation> maskedOps = told.operations().stream().map(maskOperation).toList();
     Certificate proof =
         new Certificate.Told(
-            told.rule(), core, told.evidence().mapStrings(secrets::mask), told.isTitled());
+            told.rule(), maskedOps, told.evidence().mapStrings(secrets::mask), told.isTitled());
     return new Counterexample(
-        masked.apply(counterexample.refused()),
+        maskOperation.apply(counterexample.refused()),
         counterexample.possible(),
         proof,
         counterexample.explanation(),

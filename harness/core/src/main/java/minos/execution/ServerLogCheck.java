@@ -57,7 +57,7 @@ final class ServerLogCheck {
       throws FileAccessException {
     Roles roles = logs.info().test().deployment().roles();
     // Each role counts its own terms.
-    Predicate<String> isOfClientRole =
+    Predicate<String> hasClientRole =
         node ->
             !roles.areNamed()
                 || roles.all().stream()
@@ -71,15 +71,14 @@ final class ServerLogCheck {
             format,
             faults,
             outcome.findings().stream()
-                .anyMatch(it -> StoreFailure.foundBy(it.check()).isPresent()));
-    NodeLogs.Selection wanted =
+                .anyMatch(it -> StoreFailure.forCheck(it.check()).isPresent()));
+    NodeLogs.Selection selection =
         new NodeLogs.Selection(
             KeywordFilter.prefilterFor(format.lines())
                 .or(text -> LogLineState.mayHaveField(format, text)),
             line ->
-                isOfClientRole.test(line.node())
-                    && !LogLineState.of(format, line.text()).isEmpty());
-    return outcome.with(RunCheck.SERVER_LOGS, check.check(logs.verbatimLogs(wanted)));
+                hasClientRole.test(line.node()) && !LogLineState.of(format, line.text()).isEmpty());
+    return outcome.with(RunCheck.SERVER_LOGS, check.check(logs.verbatimLogs(selection)));
   }
 
   /**
@@ -89,12 +88,12 @@ final class ServerLogCheck {
    *     written
    */
   Verdict check(List<List<NodeLogs.Line>> logs) {
-    boolean isEmpty = true;
+    boolean noLineMatched = true;
     for (List<NodeLogs.Line> log : logs) {
       commitByNode.clear(); // another log of the same server may begin earlier
       for (NodeLogs.Line line : log) {
         Map<String, String> state = LogLineState.of(format, line.text());
-        isEmpty &= state.isEmpty();
+        noLineMatched &= state.isEmpty();
         Optional<String> violation =
             checkSingleLeader(line, state).or(() -> checkCommitIndex(line, state));
         if (violation.isPresent()) {
@@ -102,44 +101,49 @@ final class ServerLogCheck {
         }
       }
     }
-    return isEmpty
+    return noLineMatched
         ? Verdict.unknown(NAME, "No line of the servers' logs matches 'events'.")
         : Verdict.valid(NAME);
   }
 
   private Optional<String> checkSingleLeader(NodeLogs.Line line, Map<String, String> state) {
-    Optional<Long> term = LogLineState.number(state, ServerLogFormat.TERM);
+    Optional<Long> term = LogLineState.longField(state, ServerLogFormat.TERM);
     String role = state.getOrDefault(ServerLogFormat.ROLE, "");
     if (term.isEmpty() || !format.leader().matcher(role).find()) {
       return Optional.empty();
     }
-    NodeLogs.Line claim = new NodeLogs.Line(line.nanos(), node(line, state), line.text());
+    NodeLogs.Line claim = new NodeLogs.Line(line.nanos(), subjectNode(line, state), line.text());
     NodeLogs.Line earlierClaim = leaderByTerm.putIfAbsent(term.get(), claim);
     return earlierClaim == null || earlierClaim.node().equals(claim.node())
         ? Optional.empty()
         : Optional.of(
             "Two servers led in term %d: %s, and %s."
-                .formatted(term.get(), quoted(earlierClaim), quoted(claim)));
+                .formatted(term.get(), quoteLine(earlierClaim), quoteLine(claim)));
   }
 
   private Optional<String> checkCommitIndex(NodeLogs.Line line, Map<String, String> state) {
-    Optional<Long> index = LogLineState.number(state, ServerLogFormat.COMMIT);
+    Optional<Long> index = LogLineState.longField(state, ServerLogFormat.COMMIT);
     if (index.isEmpty()) {
       return Optional.empty();
     }
-    String node = node(line, state);
-    Commit before = commitByNode.put(node, new Commit(index.get(), line));
-    return before == null
-            || before.index() <= index.get()
+    String node = subjectNode(line, state);
+    Commit previous = commitByNode.put(node, new Commit(index.get(), line));
+    return previous == null
+            || previous.index() <= index.get()
             || mayRestart
-            || faultMayHaveRestarted(node, before.line().nanos(), line.nanos())
+            || faultMayHaveRestarted(node, previous.line().nanos(), line.nanos())
         ? Optional.empty()
         : Optional.of(
             "The commit index of %s decreased from %d to %d: %s, and then %s."
-                .formatted(node, before.index(), index.get(), quoted(before.line()), quoted(line)));
+                .formatted(
+                    node,
+                    previous.index(),
+                    index.get(),
+                    quoteLine(previous.line()),
+                    quoteLine(line)));
   }
 
-  private static String node(NodeLogs.Line line, Map<String, String> state) {
+  private static String subjectNode(NodeLogs.Line line, Map<String, String> state) {
     return state.getOrDefault(ServerLogFormat.NODE, line.node());
   }
 
@@ -155,7 +159,7 @@ final class ServerLogCheck {
         });
   }
 
-  static String quoted(NodeLogs.Line line) {
+  static String quoteLine(NodeLogs.Line line) {
     String text = line.text().strip();
     boolean hasTime = line.nanos() > -Duration.ofDays(1).toNanos();
     return "%s logged \"%s\""

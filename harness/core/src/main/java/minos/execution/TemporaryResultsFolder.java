@@ -33,12 +33,12 @@ public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
       throws FileAccessException {
     RunInfo info = finished.info().shrunk(shrinkNote);
     RunFolder from = finished.folder();
-    RunFolder to = RunFolder.create(results, info.test().name(), info.started());
+    RunFolder to = RunFolder.create(results, info.test().name(), info.startTime());
     move(from, to);
     info.writeTo(to);
-    String log = to.log().getFileName().toString();
+    String log = to.logFile().getFileName().toString();
     to.write(log, to.read(log).replace(from.path().toString(), to.path().toString()));
-    Outcome outcome = finished.outcome().withoutDoubtsOfEarlyEnd();
+    Outcome outcome = finished.outcome().withoutEarlyStopDoubts();
     to.write(
         "verdict.json",
         VerdictJson.of(outcome, finished.checkNanos(), finished.coverage(), finished.faults()));
@@ -67,7 +67,7 @@ public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
     }
   }
 
-  /** Deletes the files of a run that nobody needs. */
+  /** Deletes the files of an unneeded run. */
   public static void delete(RunFolder run) {
     Folders.deleteTemporary(run.path());
   }

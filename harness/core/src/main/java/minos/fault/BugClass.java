@@ -51,7 +51,7 @@ public enum BugClass {
   public FaultTopic topic() {
     List<FaultType> types =
         Stream.<FaultType>of(BuiltInFaultType.values())
-            .filter(type -> type.definition().provokes.contains(this))
+            .filter(type -> type.definition().provokedBugs.contains(this))
             .toList();
     return new FaultTopic(title, importance, remedy, types);
   }

@@ -81,7 +81,7 @@ public enum BuiltInFaultType implements FaultType {
               Capability.KILL_FOR_GOOD,
               "kill -9, never restarted; a majority stays up")
           .hitsMinorityOnly()
-          .dense(DenseUse.ALONE)),
+          .denseUse(DenseUse.ALONE)),
   PAUSE(
       define(Family.PAUSE, Capability.PAUSE, "SIGSTOP, later SIGCONT")
           .withAction(Node::pause)
@@ -120,7 +120,7 @@ public enum BuiltInFaultType implements FaultType {
               "kill -9 that also deletes the disk, and a restart under the old name, as of a"
                   + " container without a volume; readmitted as a new member later")
           .notSelectedWithFamily()
-          .dense(DenseUse.DAMAGE)),
+          .denseUse(DenseUse.DAMAGE)),
   CRASH_BEFORE_LOG_FORCE(
       crash(CrashPoint.BEFORE_LOG_FORCE, "after appending log entries, before the fsync")),
   CRASH_AFTER_LOG_FORCE(
@@ -141,12 +141,12 @@ public enum BuiltInFaultType implements FaultType {
           "after renaming a snapshot into place, before the fsync")),
   CLOCK_JUMP(
       define(Family.CLOCK, Capability.CLOCK_WALL, "the wall clock jumps")
-          .withChange(NodeChanges::jump)
+          .withChange(NodeChanges::clockJump)
           .survivable()
           .provokes(BugClass.CLOCK_JUMPS)),
   CLOCK_STROBE(
       define(Family.CLOCK, Capability.CLOCK_WALL, "the wall clock jumps back and forth")
-          .withChange(NodeChanges::strobe)
+          .withChange(NodeChanges::clockStrobe)
           .survivable()
           .provokes(BugClass.CLOCK_JUMPS)),
   CLOCK_FAST(
@@ -164,10 +164,7 @@ public enum BuiltInFaultType implements FaultType {
   DISK_FLIP_SNAPSHOT(
       corruption(FileCorruption.FLIP_SNAPSHOT, "flips one bit of a snapshot while the node is down")
           .survivable()),
-  /**
-   * A correct store need not survive this: a truncated log looks like a write that a crash has
-   * torn.
-   */
+  /** A correct store need not survive this: a truncated log looks like a torn write. */
   DISK_TRUNCATE_LOG(
       corruption(FileCorruption.TRUNCATE_LOG, "truncates the log while the node is down")),
   DISK_TRUNCATE_SNAPSHOT(
@@ -223,17 +220,17 @@ public enum BuiltInFaultType implements FaultType {
               NodeChange.Plain.JOIN,
               Capability.SPARES,
               "starts a spare node, and adds it to the members for good")
-          .hitsOne()
+          .hitsOneNode()
           .survivable()
           .notSelectedWithFamily()),
   CPU_THROTTLE(
       define(Family.RESOURCES, Capability.CPU, "limits a node to about a tenth of a processor")
-          .withChange(NodeChanges::cpu)
+          .withChange(NodeChanges::cpuLimit)
           .operation("throttle-cpu")
-          .dense(DenseUse.BACKGROUND)),
+          .denseUse(DenseUse.BACKGROUND)),
   MEMORY_LIMIT(
       define(Family.RESOURCES, Capability.MEMORY, "limits memory to just above current use")
-          .withChange(NodeChanges::memory)
+          .withChange(NodeChanges::memoryLimit)
           .operation("limit-memory")),
   UPGRADE(
       define(
@@ -248,22 +245,22 @@ public enum BuiltInFaultType implements FaultType {
           .provokes(BugClass.CRASHES)),
   CRASH_AT_CALL(
       atCall(
-              CallPoint.Then.KILL,
+              CallPoint.Action.KILL,
               "kill -9 before or after a system call on a file, such as a rename")
           .denseWeight(2)),
   POWER_LOSS_AT_CALL(
-      atCall(CallPoint.Then.POWER_LOSS, "power loss before or after a system call on a file")
+      atCall(CallPoint.Action.POWER_LOSS, "power loss before or after a system call on a file")
           .denseWeight(3)),
   STALL_AT_CALL(
-      atCall(CallPoint.Then.GO_ON, "holds one thread at a system call on a file, for up to 3 s")),
+      atCall(CallPoint.Action.GO_ON, "holds one thread at a system call on a file, for up to 3 s")),
   ERROR_AT_CALL(
       atCall(
-              CallPoint.Then.FAIL,
+              CallPoint.Action.FAIL,
               "fails one write, creation or rename of a file (ENOSPC); restarted later")
           .notSelectedWithFamily()
           .denseWeight(2));
 
-  /** Cached, since a hunt looks faults up by name hundreds of times for each test that it draws. */
+  /** Cached, since a hunt looks faults up by name hundreds of times per generated test. */
   private static final Map<BuiltInFaultType, List<Fault>> FAULTS = new ConcurrentHashMap<>();
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -293,10 +290,10 @@ public enum BuiltInFaultType implements FaultType {
     return this == DISK_REVERT_LOG || this == DISK_REVERT_SNAPSHOT;
   }
 
-  /** Returns 0 for upgrades of some nodes only, because operators usually upgrade all nodes. */
+  /** Returns 0 for partial upgrades, because operators usually upgrade all nodes. */
   @Override
-  public int weight(FaultTarget scope) {
-    return this == UPGRADE && scope != AutomaticTargetNodes.ALL ? 0 : scope.weight();
+  public int weight(FaultTarget target) {
+    return this == UPGRADE && target != AutomaticTargetNodes.ALL ? 0 : target.weight();
   }
 
   @Override

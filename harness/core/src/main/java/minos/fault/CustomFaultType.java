@@ -25,14 +25,14 @@ public record CustomFaultType(String label) implements FaultType {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
   /**
-   * Why a store cannot define a fault with this name, as the end of a sentence; empty if it can.
-   * Labels such as {@code kill-leader} must have one meaning.
+   * Why this name is invalid for a custom fault, as the end of a sentence; empty if it is valid.
+   * Labels such as {@code kill-leader} must be unambiguous.
    */
   public static Optional<String> whyInvalid(String name) {
     if (!NAME.matcher(name).matches()) {
       return Optional.of("is not a name of lowercase letters, digits and dashes");
     }
-    Optional<String> target = targetOf(name);
+    Optional<String> target = targetSuffix(name);
     if (target.isPresent()) {
       return Optional.of(
           "ends with -" + target.get() + ", which names the nodes that a fault hits");
@@ -57,14 +57,14 @@ public record CustomFaultType(String label) implements FaultType {
   /** Parses the label of a fault that an earlier run recorded; its store may no longer exist. */
   static Optional<Fault> fromRecordedLabel(String label) {
     String withoutRole = label.replaceFirst("@.*", "");
-    return targetOf(withoutRole)
+    return targetSuffix(withoutRole)
         .map(target -> withoutRole.substring(0, withoutRole.length() - target.length() - 1))
         .filter(name -> whyInvalid(name).isEmpty())
         .flatMap(name -> new CustomFaultType(name).findByLabel(label));
   }
 
   /** The longest suffix of a label that names target nodes. */
-  private static Optional<String> targetOf(String label) {
+  private static Optional<String> targetSuffix(String label) {
     Collection<String> targetLabels =
         Arrays.stream(AutomaticTargetNodes.values()).map(AutomaticTargetNodes::label).toList();
     for (int dash = label.indexOf('-'); dash >= 0; dash = label.indexOf('-', dash + 1)) {
@@ -82,7 +82,7 @@ public record CustomFaultType(String label) implements FaultType {
   }
 
   /** The types with these names. */
-  public static List<FaultType> named(Collection<String> names) {
+  public static List<FaultType> fromNames(Collection<String> names) {
     return names.stream().<FaultType>map(CustomFaultType::new).toList();
   }
 }

@@ -34,7 +34,7 @@ public record ExcludedFaults(List<String> groups) {
   }
 
   public boolean contains(FaultType type) {
-    return !Collections.disjoint(groups, FaultGroups.withWeaker(FaultGroups.of(type)));
+    return !Collections.disjoint(groups, FaultGroups.selfAndWeaker(FaultGroups.of(type)));
   }
 
   /**
@@ -43,14 +43,15 @@ public record ExcludedFaults(List<String> groups) {
    * @throws IllegalArgumentException if a group is unknown, or no fault is left
    */
   List<NamedFaults> removeFrom(List<NamedFaults> kinds, FaultSupport support) {
-    List<String> known = support.types().stream().map(FaultGroups::of).distinct().toList();
+    List<String> knownGroups = support.types().stream().map(FaultGroups::of).distinct().toList();
     for (String group : groups) {
-      if (!known.contains(group)) {
+      if (!knownGroups.contains(group)) {
         throw new IllegalArgumentException(
-            "cannot leave out '%s'; name one of %s".formatted(group, String.join(", ", known)));
+            "cannot leave out '%s'; name one of %s"
+                .formatted(group, String.join(", ", knownGroups)));
       }
     }
-    List<NamedFaults> left =
+    List<NamedFaults> remaining =
         kinds.stream()
             .map(kind ->
                 new NamedFaults(
@@ -58,9 +59,9 @@ public record ExcludedFaults(List<String> groups) {
                     kind.faults().stream().filter(fault -> !contains(fault.type())).toList()))
             .filter(kind -> !kind.faults().isEmpty())
             .toList();
-    if (left.isEmpty()) {
+    if (remaining.isEmpty()) {
       throw new IllegalArgumentException("no fault is left; select more, or use --faults none");
     }
-    return left;
+    return remaining;
   }
 }

@@ -1,10 +1,10 @@
 package minos.fault;
 
-/** What schedules, injectors and checks need to know of a {@link Fault.Family}. */
+/** Properties of a {@link Fault.Family} that schedules, injectors and checks use. */
 public enum FamilyTrait {
   /**
-   * A run cannot pass without testing this family: partitions, and faults that a store has only if
-   * its description defines them.
+   * A run must test this family to pass: partitions, and faults that exist only if the store
+   * description defines them.
    */
   REQUIRED,
   /** The faults change the links between nodes, not the nodes. */

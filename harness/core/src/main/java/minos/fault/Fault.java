@@ -40,18 +40,19 @@ import minos.generate.Generator.Invocation;
 /** A fault to inject into a cluster; its target nodes are usually not chosen yet. */
 public sealed interface Fault {
   /** Partitions the network between nodes. */
-  record Partition(FaultType type, PartitionShape scope) implements Fault {
+  record Partition(FaultType type, PartitionShape target) implements Fault {
     @Override
-    public boolean affects(int nodes) {
-      return scope.canPartition(nodes);
+    public boolean appliesToSize(int nodeCount) {
+      return target.canPartition(nodeCount);
     }
   }
 
   /** Changes nodes or their links; its type says how. */
-  record OnNodes(FaultType type, TargetNodes scope) implements Fault {
+  record OnNodes(FaultType type, TargetNodes target) implements Fault {
     @Override
-    public boolean affects(int nodes) {
-      return scope.affects(nodes) && !(losesData() && scope.sizeMax(nodes) > (nodes - 1) / 2);
+    public boolean appliesToSize(int nodeCount) {
+      return target.appliesToSize(nodeCount)
+          && !(losesData() && target.sizeMax(nodeCount) > (nodeCount - 1) / 2);
     }
 
     @Override
@@ -61,16 +62,14 @@ public sealed interface Fault {
   }
 
   /** Partitions the network between the nodes of two roles. */
-  record BetweenRoles(FaultType type, RolePair scope) implements Fault {
+  record BetweenRoles(FaultType type, RolePair target) implements Fault {
     @Override
-    public boolean affects(int nodes) {
+    public boolean appliesToSize(int nodeCount) {
       return true;
     }
   }
 
-  /**
-   * A fault whose nodes, majority and leader are those of one role: {@code kill-leader@storage}.
-   */
+  /** A fault whose targets, majority and leader refer to one role: {@code kill-leader@storage}. */
   record InRole(Fault inner, String name) implements Fault {
     @Override
     public FaultType type() {
@@ -78,13 +77,13 @@ public sealed interface Fault {
     }
 
     @Override
-    public FaultTarget scope() {
-      return inner.scope();
+    public FaultTarget target() {
+      return inner.target();
     }
 
     @Override
-    public boolean affects(int nodes) {
-      return inner.affects(nodes);
+    public boolean appliesToSize(int nodeCount) {
+      return inner.appliesToSize(nodeCount);
     }
 
     @Override
@@ -104,12 +103,12 @@ public sealed interface Fault {
    * @param original the fault before that choice
    */
   record Resolved(Fault original, FaultValue value) implements Fault {
-    /** See {@link FaultValue#read}. */
+    /** See {@link FaultValue#fromStored}. */
     public static Resolved read(Fault original, Object stored) {
-      return new Resolved(original, FaultValue.read(original.family(), stored));
+      return new Resolved(original, FaultValue.fromStored(original.family(), stored));
     }
 
-    /** All nodes that it names. */
+    /** All nodes in the value. */
     @Override
     public Set<String> namedNodes() {
       return value.nodes();
@@ -121,8 +120,8 @@ public sealed interface Fault {
     }
 
     @Override
-    public FaultTarget scope() {
-      return original.scope();
+    public FaultTarget target() {
+      return original.target();
     }
 
     @Override
@@ -131,14 +130,14 @@ public sealed interface Fault {
     }
 
     @Override
-    public boolean affects(int nodes) {
+    public boolean appliesToSize(int nodeCount) {
       return true;
     }
 
     @Override
     public Invocation operation() {
       return new Invocation(
-          type().operation(), null, value.stored(), Map.of("as", original.label()));
+          type().operation(), null, value.storedForm(), Map.of("as", original.label()));
     }
   }
 
@@ -179,7 +178,7 @@ public sealed interface Fault {
     UPGRADE("", "downgrade", RUNNING, ALONE, Set.of(REQUIRED, HITS_MANY, NODE_BY_NODE)),
     CUSTOM("", "heal-custom", RUNNING, ALONE, Set.of(REQUIRED, HITS_MANY, NODE_BY_NODE));
 
-    /** The name of the operation that injects these faults; empty for the label of their type. */
+    /** The name of the operation that injects these faults; if empty, the type's label is used. */
     final String operation;
 
     // The defaults for the types of this family.
@@ -219,9 +218,7 @@ public sealed interface Fault {
     }
   }
 
-  /**
-   * All built-in faults that users can select by name, without those whose nodes the user lists.
-   */
+  /** All built-in faults that users can select by name, except faults with explicit node lists. */
   static List<Fault> all() {
     return Arrays.stream(BuiltInFaultType.values())
         .flatMap(type -> type.faults().stream())
@@ -229,7 +226,7 @@ public sealed interface Fault {
   }
 
   /** A fault that hits exactly these nodes. */
-  static Fault on(FaultType type, List<String> nodes) {
+  static Fault onNodes(FaultType type, List<String> nodes) {
     return new OnNodes(type, new ExplicitTargetNodes(nodes));
   }
 
@@ -251,10 +248,10 @@ public sealed interface Fault {
   FaultType type();
 
   /** The nodes or links that this fault hits. */
-  FaultTarget scope();
+  FaultTarget target();
 
   /** Whether this fault has an effect in a cluster of that size. */
-  boolean affects(int nodes);
+  boolean appliesToSize(int nodeCount);
 
   /** Whether this fault can make nodes lose acknowledged data; see {@link FaultType#losesData}. */
   default boolean losesData() {
@@ -263,19 +260,19 @@ public sealed interface Fault {
 
   /** The part of the label that names the targets: {@code halves}, {@code leader}. */
   default String variant() {
-    return scope().label();
+    return target().label();
   }
 
   /** How often this fault is drawn, relative to others; 0 if users must request it by name. */
   default int weight() {
-    return type().weight(scope());
+    return type().weight(target());
   }
 
   default Family family() {
     return type().family();
   }
 
-  /** The role that it is confined to; empty if it may hit any node. */
+  /** The role this fault is confined to; empty if it may hit any node. */
   default Optional<String> role() {
     return unresolved() instanceof InRole confined
         ? Optional.of(confined.name())
@@ -315,9 +312,9 @@ public sealed interface Fault {
     };
   }
 
-  /** Whether its nodes can only be chosen when the leader is known. */
+  /** Whether choosing the targets requires a known leader. */
   default boolean needsLeader() {
-    return !(this instanceof Resolved) && scope().needsLeader();
+    return !(this instanceof Resolved) && target().needsLeader();
   }
 
   /** The capability that a system needs for this fault. */
@@ -347,7 +344,7 @@ public sealed interface Fault {
     return switch (family()) {
       // Minos does not know which roles must reach one another.
       case PARTITION ->
-          type().isBetweenNodes()
+          type().isNodePartition()
               && roles.faultTargets().size() == 1
               && value.grudge().leavesMajority(roles.main().nodes());
       case KILL, PAUSE ->
@@ -361,17 +358,20 @@ public sealed interface Fault {
 
   /** The nodes that the fault names; none if they are yet to be chosen. */
   default Set<String> namedNodes() {
-    return scope() instanceof ExplicitTargetNodes(List<String> nodes)
+    return target() instanceof ExplicitTargetNodes(List<String> nodes)
         ? Set.copyOf(nodes)
         : Set.of();
   }
 
   /**
-   * Whether it waits for its system call while other faults begin and end; see {@link
-   * minos.cluster.CallPoint.When#ARMED}.
+   * Whether this fault waits for its system call while other faults proceed; see {@link
+   * minos.cluster.CallPoint.Timing#ARMED}.
    */
   default boolean isArmed() {
     return this instanceof Resolved resolved
-        && resolved.value().callPoints().anyMatch(point -> point.when() == CallPoint.When.ARMED);
+        && resolved
+            .value()
+            .callPoints()
+            .anyMatch(point -> point.timing() == CallPoint.Timing.ARMED);
   }
 }

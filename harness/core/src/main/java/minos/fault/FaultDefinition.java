@@ -16,9 +16,9 @@ import minos.fault.target.TargetChooser.RequiredState;
 import minos.generate.Seed;
 
 /**
- * Declares how a {@link FaultType} is injected, selected, scheduled and trusted. A definition
- * starts with the defaults of its family, and is mutated only while the type is declared. {@link
- * FaultType} explains the fields.
+ * Declares how a {@link FaultType} is injected, selected, scheduled and counted as tested. Starts
+ * with its family's defaults, and is mutated only in the type's declaration. {@link FaultType}
+ * explains the fields.
  */
 public final class FaultDefinition {
   private static final Set<String> MINORITY_TARGETS =
@@ -42,7 +42,7 @@ public final class FaultDefinition {
   boolean isSelectedWithFamily = true;
   DenseUse denseUse;
   int denseWeight = 1;
-  Set<BugClass> provokes = Set.of();
+  Set<BugClass> provokedBugs = Set.of();
 
   private FaultDefinition(Family family, Capability requiredCapability, String summary) {
     this.family = family;
@@ -63,7 +63,7 @@ public final class FaultDefinition {
   static FaultDefinition partition(Manner manner, Capability requiredCapability, String summary) {
     FaultDefinition partition = define(Family.PARTITION, requiredCapability, summary);
     partition.manner = Optional.of(manner);
-    return partition.dense(DenseUse.SEPARATE).provokes(BugClass.PARTITIONS);
+    return partition.denseUse(DenseUse.SEPARATE).provokes(BugClass.PARTITIONS);
   }
 
   static FaultDefinition packets(Trouble packetFault) {
@@ -85,13 +85,13 @@ public final class FaultDefinition {
         .withChange(seed -> new NodeChange.Crash(point));
   }
 
-  static FaultDefinition atCall(CallPoint.Then then, String summary) {
+  static FaultDefinition atCall(CallPoint.Action then, String summary) {
     FaultDefinition atCall = define(Family.CRASH, Capability.SYSTEM_CALLS, summary);
-    atCall.operation = Optional.empty(); // the label distinguishes the three types
+    atCall.operation = Optional.empty(); // the label distinguishes the types
     return atCall
         .withChange(seed -> NodeChanges.atCall(then, seed))
         .survivable()
-        .dense(DenseUse.AT_CALL)
+        .denseUse(DenseUse.AT_CALL)
         .provokes(BugClass.NARROW_WINDOWS);
   }
 
@@ -103,14 +103,14 @@ public final class FaultDefinition {
   }
 
   static FaultDefinition corruption(FileCorruption corruption, String summary) {
-    boolean isLog = corruption.file() == StoredFiles.Kind.LOG;
+    boolean isLog = corruption.fileKind() == StoredFiles.Kind.LOG;
     FaultDefinition damage = define(Family.DISK, Capability.DISK_ROT, summary);
     damage.losesData = true;
     damage.requiredState = RequiredState.ANY;
     return damage
         .withChange(seed -> new NodeChange.Corruption(corruption, seed.state()))
         .alsoNeeds(isLog ? Capability.LOG_FILES : Capability.SNAPSHOT_FILES)
-        .dense(DenseUse.DAMAGE)
+        .denseUse(DenseUse.DAMAGE)
         .provokes(isLog ? BugClass.DAMAGED_LOGS : BugClass.DAMAGED_SNAPSHOTS);
   }
 
@@ -120,8 +120,8 @@ public final class FaultDefinition {
         .provokes(BugClass.MEMBERSHIP);
   }
 
-  FaultDefinition alsoNeeds(Capability more) {
-    extraCapability = Optional.of(more);
+  FaultDefinition alsoNeeds(Capability capability) {
+    extraCapability = Optional.of(capability);
     return this;
   }
 
@@ -150,7 +150,7 @@ public final class FaultDefinition {
     return this;
   }
 
-  FaultDefinition hitsOne() {
+  FaultDefinition hitsOneNode() {
     targetFilter = "one"::equals;
     return this;
   }
@@ -165,7 +165,7 @@ public final class FaultDefinition {
     return this;
   }
 
-  FaultDefinition dense(DenseUse use) {
+  FaultDefinition denseUse(DenseUse use) {
     denseUse = use;
     return this;
   }
@@ -176,7 +176,7 @@ public final class FaultDefinition {
   }
 
   FaultDefinition provokes(BugClass... bugs) {
-    provokes = Set.of(bugs);
+    provokedBugs = Set.of(bugs);
     return this;
   }
 }

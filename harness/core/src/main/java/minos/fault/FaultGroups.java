@@ -14,7 +14,7 @@ public final class FaultGroups {
 
   private static final String NETWORK = "network";
 
-  /** The groups that kill a server, and do more. */
+  /** The groups whose faults include a kill. */
   private static final Set<String> STRONGER_THAN_KILL =
       Set.of(
           POWER_LOSS,
@@ -50,7 +50,7 @@ public final class FaultGroups {
   }
 
   /** Returns a group, and the weaker group whose bugs it also reveals, if any. */
-  public static List<String> withWeaker(String group) {
+  public static List<String> selfAndWeaker(String group) {
     // To its peers, a paused node looks like a partitioned node.
     if (group.equals(Fault.Family.PAUSE.label())) {
       return List.of(group, NETWORK);

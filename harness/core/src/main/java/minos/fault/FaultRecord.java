@@ -61,11 +61,11 @@ public record FaultRecord(
    * How the store served clients during a fault, and whether it had to.
    *
    * @param operations client operations that overlapped the fault; 0 until the fault is healed
-   * @param ok client operations that succeeded while the fault was active; 0 until it is healed
+   * @param ok client operations that succeeded during the fault; 0 until it is healed
    * @param leavesMajority whether the store had already served clients, and the fault left a
    *     majority undisturbed
-   * @param afterTakeover client operations that began after the store should have had a new leader,
-   *     and early enough to end during the fault; 0 until the run has ended, and not stored
+   * @param afterTakeover client operations that began after the takeover time, and early enough to
+   *     end during the fault; 0 until the run ends, and not stored
    */
   public record Service(long operations, long ok, boolean leavesMajority, long afterTakeover) {
     public static final Service NONE = new Service(0, 0, false);
@@ -83,19 +83,19 @@ public record FaultRecord(
     return healing.nanos();
   }
 
-  /** The name of what really happened: {@code kill-one} if {@code kill-leader} found no leader. */
+  /** The label of the actual fault: {@code kill-one} if {@code kill-leader} found no leader. */
   public String label() {
-    // Only one minority may lose data in a run, so one of its nodes may have replaced the requested
-    // node.
-    if (fault.losesData() && fault.scope() instanceof ExplicitTargetNodes && !nodes().isEmpty()) {
-      return Fault.on(fault.type(), nodes().stream().sorted().toList()).label();
+    // Only one fixed minority may lose data in a run, so the node hit may differ from the node
+    // requested.
+    if (fault.losesData() && fault.target() instanceof ExplicitTargetNodes && !nodes().isEmpty()) {
+      return Fault.onNodes(fault.type(), nodes().stream().sorted().toList()).label();
     }
     return (exposure.missedLeader() ? fault.withoutLeader() : fault).label();
   }
 
-  /** The value in the form in which the history and faults.json store it. */
+  /** The value as stored in the history and faults.json. */
   public @Nullable Object storedValue() {
-    return value == null ? null : value.stored();
+    return value == null ? null : value.storedForm();
   }
 
   /** Whether the fault hit its intended target: the leader, or a disk that the server wrote to. */
@@ -109,8 +109,8 @@ public record FaultRecord(
   }
 
   /**
-   * Whether the fault cut the power of all nodes that faults may hit. Replication hides a power
-   * loss of fewer nodes.
+   * Whether the fault cut the power of all targetable nodes. Replication hides a power loss of
+   * fewer nodes.
    */
   public boolean isBlackout(Roles roles) {
     return fault.type().losesPower() && nodes().containsAll(roles.nodes(NodeRole::isFaultTarget));
@@ -134,34 +134,34 @@ public record FaultRecord(
 
   /** A copy of a fault that turned out not to have taken effect. */
   public FaultRecord asDisproven(String why) {
-    List<String> all = Stream.concat(errors.stream(), Stream.of(why)).toList();
+    List<String> allErrors = Stream.concat(errors.stream(), Stream.of(why)).toList();
     return new FaultRecord(
-        fault, value, requestedNanos, injection.withdrawn(), healing, all, service, exposure);
+        fault, value, requestedNanos, injection.withdrawn(), healing, allErrors, service, exposure);
   }
 
   /**
-   * The groups of nodes that the fault treats alike: the parts of a partition, or else the nodes
-   * that it hit and the others.
+   * Groups the nodes into the sides of a partition or, for other faults, into hit and unaffected
+   * nodes.
    */
-  public Collection<List<String>> sides(List<String> all) {
+  public Collection<List<String>> sides(List<String> allNodes) {
     FaultValue hit = value;
-    Function<String, Object> side = nodes()::contains;
+    Function<String, Object> sideOf = nodes()::contains;
     if (fault.family() == Fault.Family.PARTITION && hit != null && !nodes().isEmpty()) {
       Grudge grudge = hit.grudge();
-      side =
+      sideOf =
           node ->
               Stream.concat(nodes().stream(), Stream.of(Grudge.CLIENTS))
                   .filter(other -> grudge.cuts(node, other) || grudge.cuts(other, node))
                   .toList();
     }
-    return all.stream()
-        .collect(Collectors.groupingBy(side, LinkedHashMap::new, Collectors.toList()))
+    return allNodes.stream()
+        .collect(Collectors.groupingBy(sideOf, LinkedHashMap::new, Collectors.toList()))
         .values();
   }
 
   /** Whether the fault hit no node, for example because all possible targets were already down. */
-  public boolean hitNobody() {
-    return appliedNanos() != null && FaultValue.Nodes.NOBODY.equals(value);
+  public boolean hitNoNode() {
+    return appliedNanos() != null && FaultValue.Nodes.EMPTY.equals(value);
   }
 
   /**
@@ -174,7 +174,7 @@ public record FaultRecord(
 
   /** Whether the fault is proven to have taken effect on all its targets. */
   public boolean proven() {
-    return !hitNobody() && appliedNanos() != null && !injection.evidence().isEmpty();
+    return !hitNoNode() && appliedNanos() != null && !injection.evidence().isEmpty();
   }
 
   /** How long the fault was active; 0 if its injection or its healing is not proven. */
@@ -197,14 +197,14 @@ public record FaultRecord(
    * The nodes that are down, paused, or on the smaller side of a partition while the fault is
    * active.
    */
-  public Collection<String> nodesTakenAway(List<String> all) {
+  public Collection<String> unavailableNodes(List<String> allNodes) {
     if (fault.type().denseUse() != DenseUse.SEPARATE) {
       return List.of();
     }
     if (fault.family() != Fault.Family.PARTITION) {
       return nodes();
     }
-    Collection<List<String>> sides = sides(all);
+    Collection<List<String>> sides = sides(allNodes);
     return sides.size() < 2
         ? List.of()
         : Collections.min(sides, Comparator.comparingInt(List::size));

@@ -26,27 +26,28 @@ import minos.text.ClosestMatch;
 /**
  * Which faults a cluster supports.
  *
- * @param nodes number of nodes
- * @param lacks capabilities that its system lacks, each with the reason
- * @param customFaults names of the faults that its system defines itself
- * @param unpromisedFamilies the families under which its system promises nothing
- * @param variants tells what the roles of the system lack besides
+ * @param nodeCount number of nodes
+ * @param lacks the system's missing capabilities, each with the reason
+ * @param customFaults names of the system's custom faults
+ * @param unpromisedFamilies the families under which the system guarantees nothing
+ * @param variants the roles, and further capabilities that each lacks
  * @param survivesEmptyDisk see {@link minos.cluster.StoreProfile}
  */
 public record FaultSupport(
-    int nodes,
+    int nodeCount,
     Map<Capability, String> lacks,
     Collection<String> customFaults,
     Set<Fault.Family> unpromisedFamilies,
     StoreVariants variants,
     boolean survivesEmptyDisk) {
 
-  public FaultSupport(int nodes, Map<Capability, String> lacks, Collection<String> customFaults) {
-    this(nodes, lacks, customFaults, Set.of(), new StoreVariants() {}, false);
+  public FaultSupport(
+      int nodeCount, Map<Capability, String> lacks, Collection<String> customFaults) {
+    this(nodeCount, lacks, customFaults, Set.of(), new StoreVariants() {}, false);
   }
 
-  public FaultSupport(int nodes, Map<Capability, String> lacks) {
-    this(nodes, lacks, List.of());
+  public FaultSupport(int nodeCount, Map<Capability, String> lacks) {
+    this(nodeCount, lacks, List.of());
   }
 
   /**
@@ -56,9 +57,10 @@ public record FaultSupport(
     return of(system, deployment.nodes(), system.lacks(deployment.world()));
   }
 
-  public static FaultSupport of(SystemUnderTest system, int nodes, Map<Capability, String> lacks) {
+  public static FaultSupport of(
+      SystemUnderTest system, int nodeCount, Map<Capability, String> lacks) {
     return new FaultSupport(
-        nodes,
+        nodeCount,
         lacks,
         system.customFaults().keySet(),
         Stream.of(Fault.Family.values())
@@ -69,11 +71,11 @@ public record FaultSupport(
   }
 
   /** A copy that also lacks these capabilities, each with the reason. */
-  public FaultSupport without(Map<Capability, String> more) {
+  public FaultSupport without(Map<Capability, String> alsoMissing) {
     Map<Capability, String> all = new HashMap<>(lacks);
-    all.putAll(more);
+    all.putAll(alsoMissing);
     return new FaultSupport(
-        nodes, all, customFaults, unpromisedFamilies, variants, survivesEmptyDisk);
+        nodeCount, all, customFaults, unpromisedFamilies, variants, survivesEmptyDisk);
   }
 
   /**
@@ -91,18 +93,19 @@ public record FaultSupport(
         && !isUnpromisedDiskError;
   }
 
-  /** All types of faults for this system, including those that it does not support. */
+  /** All fault types for this system, including unsupported types. */
   List<FaultType> types() {
     return Stream.concat(
-            Arrays.stream(BuiltInFaultType.values()), CustomFaultType.named(customFaults).stream())
+            Arrays.stream(BuiltInFaultType.values()),
+            CustomFaultType.fromNames(customFaults).stream())
         .toList();
   }
 
   /** Expands a fault without a role into one fault for each role to which it applies. */
-  Stream<Fault> inEachRole(Fault fault) {
+  Stream<Fault> expandByRole(Fault fault) {
     if (!variants.roles().areNamed()
         || !(fault instanceof Fault.Partition || fault instanceof Fault.OnNodes)
-        || fault.scope() instanceof ExplicitTargetNodes) {
+        || fault.target() instanceof ExplicitTargetNodes) {
       return Stream.of(fault);
     }
     Stream<Fault> confined =
@@ -110,7 +113,7 @@ public record FaultSupport(
             .filter(role -> role.hasLeader() || !fault.needsLeader())
             .map(role -> new Fault.InRole(fault, role.name()));
     boolean killsAllRoles =
-        fault.scope() == AutomaticTargetNodes.ALL
+        fault.target() == AutomaticTargetNodes.ALL
             && fault.family() == Fault.Family.KILL
             && variants.roles().faultTargets().size() > 1;
     return killsAllRoles ? Stream.concat(Stream.of(fault), confined) : confined;
@@ -119,7 +122,7 @@ public record FaultSupport(
   /** The partitions of a type between any two roles. */
   Stream<Fault> betweenRoles(FaultType type) {
     List<NodeRole> targetRoles =
-        type.isBetweenNodes() ? variants.roles().faultTargets() : List.of();
+        type.isNodePartition() ? variants.roles().faultTargets() : List.of();
     return targetRoles.stream()
         .flatMap(one ->
             targetRoles.stream()
@@ -132,25 +135,27 @@ public record FaultSupport(
   int candidateCount(Fault fault) {
     return fault
         .role()
-        .flatMap(variants.roles()::named)
+        .flatMap(variants.roles()::findByName)
         .map(role -> role.nodes().size())
-        .orElse(nodes);
+        .orElse(nodeCount);
   }
 
   boolean supports(Fault fault) {
     boolean isolatesOne =
         fault.role().isPresent()
-            && fault.scope() instanceof PartitionShape shape
+            && fault.target() instanceof PartitionShape shape
             && RolePartitions.isolatesOne(shape)
             && variants.roles().nodes(NodeRole::isFaultTarget).size() > 1;
-    return (fault.affects(candidateCount(fault)) || isolatesOne) && whyUnsupported(fault).isEmpty();
+    return (fault.appliesToSize(candidateCount(fault)) || isolatesOne)
+        && whyUnsupported(fault).isEmpty();
   }
 
   /** Why the system does not support this fault; empty if it does. */
   Optional<String> whyUnsupported(Fault fault) {
     return whyUnavailable(fault.type(), lacks)
         .or(() -> fault.role().flatMap(role -> whyUnsupportedInRole(role, fault)))
-        .or(() -> namedRoles(fault).flatMap(role -> whyNotTargeted(role).stream()).findFirst());
+        .or(() ->
+            referencedRoles(fault).flatMap(role -> whyNotTargeted(role).stream()).findFirst());
   }
 
   /** Why the system supports no fault of this type; empty if it has the capabilities. */
@@ -164,10 +169,10 @@ public record FaultSupport(
         variants.roles().faultTargets().stream()
             .mapToInt(role -> role.nodes().size())
             .max()
-            .orElse(nodes);
-    boolean isWithinRole = variants.roles().faultTargets().size() > 1 && !type.isBetweenNodes();
+            .orElse(nodeCount);
+    boolean isWithinRole = variants.roles().faultTargets().size() > 1 && !type.isNodePartition();
     return type.faults().stream()
-        .anyMatch(fault -> fault.affects(isWithinRole ? largestRoleSize : nodes));
+        .anyMatch(fault -> fault.appliesToSize(isWithinRole ? largestRoleSize : nodeCount));
   }
 
   private static Optional<String> whyUnavailable(FaultType type, Map<Capability, String> lacks) {
@@ -176,20 +181,20 @@ public record FaultSupport(
   }
 
   private Optional<String> whyUnsupportedInRole(String role, Fault fault) {
-    if (variants.roles().named(role).isEmpty()) {
+    if (variants.roles().findByName(role).isEmpty()) {
       return Optional.empty();
     }
     if (fault.type() instanceof CustomFaultType
         && !variants.customFaultsOfRole(role).contains(fault.type().label())) {
       return Optional.of("the role " + role + " does not define it");
     }
-    return fault.needsLeader() && !variants.roles().named(role).orElseThrow().hasLeader()
+    return fault.needsLeader() && !variants.roles().findByName(role).orElseThrow().hasLeader()
         ? Optional.of("the role " + role + " has no 'leads'")
         : whyUnavailable(fault.type(), variants.lacksInRole(role));
   }
 
-  private Stream<String> namedRoles(Fault fault) {
-    return switch (fault.scope()) {
+  private Stream<String> referencedRoles(Fault fault) {
+    return switch (fault.target()) {
       case RolePair(String one, String other) -> Stream.of(one, other);
       case ExplicitTargetNodes(List<String> named) ->
           variants.roles().all().stream()
@@ -200,7 +205,7 @@ public record FaultSupport(
   }
 
   private Optional<String> whyNotTargeted(String name) {
-    Optional<NodeRole> role = variants.roles().named(name);
+    Optional<NodeRole> role = variants.roles().findByName(name);
     if (role.isEmpty()) {
       return Optional.of(
           variants.roles().areNamed()

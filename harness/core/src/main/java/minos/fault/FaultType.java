@@ -61,9 +61,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().packetFault;
   }
 
-  /**
-   * Whether the name of the family and {@code all} select this type, too, not only its own name.
-   */
+  /** Whether the family name and {@code all} also select this type. */
   default boolean isSelectedWithFamily() {
     return definition().isSelectedWithFamily;
   }
@@ -80,12 +78,12 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().denseUse;
   }
 
-  /** How often the dense schedule draws it, relative to other types. */
+  /** The type's relative probability in the dense schedule. */
   default int denseWeight() {
     return definition().denseWeight;
   }
 
-  /** Draws how much packets are disturbed, in the unit of {@link #packetFault()}. */
+  /** Draws the packet fault's strength, in the unit of {@link #packetFault()}. */
   default long drawPacketFaultAmount(Seed seed) {
     return definition().packetFaultAmount.applyAsLong(seed);
   }
@@ -109,7 +107,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /** Whether this is a partition between nodes, rather than between nodes and clients. */
-  default boolean isBetweenNodes() {
+  default boolean isNodePartition() {
     return definition().manner.isPresent();
   }
 
@@ -118,14 +116,14 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().losesData;
   }
 
-  /** How often a fault of this type with this scope is drawn; see {@link Fault#weight}. */
-  default int weight(FaultTarget scope) {
-    return scope.weight();
+  /** The relative probability of this type with these targets; see {@link Fault#weight}. */
+  default int weight(FaultTarget target) {
+    return target.weight();
   }
 
   /**
-   * Returns the faults of this type that have a name; a type that rarely hits several nodes at once
-   * has names only for faults of few nodes.
+   * The named faults of this type. A type that rarely hits several nodes at once has only variants
+   * with few targets.
    */
   default List<Fault> faults() {
     return namedVariants()
@@ -137,8 +135,8 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
    * Finds the fault of this type with these targets: {@code leader}, {@code n1+n3}, {@code
    * leader@storage}.
    */
-  default Optional<Fault> variant(String variant) {
-    Optional<RolePair> pair = RolePair.parse(variant).filter(any -> isBetweenNodes());
+  default Optional<Fault> findVariant(String variant) {
+    Optional<RolePair> pair = RolePair.parse(variant).filter(any -> isNodePartition());
     if (pair.isPresent()) {
       return Optional.of(new Fault.BetweenRoles(this, pair.get()));
     }
@@ -158,21 +156,23 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   /** Finds the fault with this label; empty if it is of another type. */
   default Optional<Fault> findByLabel(String label) {
     String prefix = label() + "-";
-    return label.startsWith(prefix) ? variant(label.substring(prefix.length())) : Optional.empty();
+    return label.startsWith(prefix)
+        ? findVariant(label.substring(prefix.length()))
+        : Optional.empty();
   }
 
   private Stream<Fault> namedVariants() {
-    return isBetweenNodes()
+    return isNodePartition()
         ? Arrays.stream(NamedPartitionShape.values()).map(shape -> new Fault.Partition(this, shape))
         : Arrays.stream(AutomaticTargetNodes.values())
             .map(target -> new Fault.OnNodes(this, target));
   }
 
   private Fault onListedNodes(ExplicitTargetNodes nodes) {
-    return isBetweenNodes() ? new Fault.Partition(this, nodes) : new Fault.OnNodes(this, nodes);
+    return isNodePartition() ? new Fault.Partition(this, nodes) : new Fault.OnNodes(this, nodes);
   }
 
-  /** Whether it cuts the power of its nodes at once, without waiting for a system call. */
+  /** Whether this type cuts the power immediately, without waiting for a system call. */
   default boolean losesPower() {
     return this == BuiltInFaultType.POWER_LOSS || this == BuiltInFaultType.POWER_LOSS_TORN;
   }

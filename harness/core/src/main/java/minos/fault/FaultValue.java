@@ -12,16 +12,16 @@ import java.util.stream.Stream;
 import minos.cluster.CallPoint;
 import minos.cluster.Grudge;
 
-/** What a fault has hit, and how hard. Only the history and faults.json hold it as plain data. */
+/** The targets of a fault, and its strength. It is untyped only in the history and faults.json. */
 public sealed interface FaultValue {
 
-  /** All nodes that it names. */
+  /** All affected nodes. */
   Set<String> nodes();
 
   /** The stored form, made of lists, maps, strings and numbers. */
-  Object stored();
+  Object storedForm();
 
-  /** A copy with other names for its nodes; a node without a new name is left out. */
+  /** A copy with renamed nodes; nodes without a new name are dropped. */
   default FaultValue renamed(Function<String, Optional<String>> newName) {
     Function<Collection<String>, List<String>> renameAll =
         names -> names.stream().flatMap(old -> newName.apply(old).stream()).toList();
@@ -40,15 +40,16 @@ public sealed interface FaultValue {
 
   private static <T> Map<String, T> renamed(
       Map<String, T> byNode, Function<String, Optional<String>> newName) {
-    Map<String, T> kept = new TreeMap<>();
-    byNode.forEach((node, value) -> newName.apply(node).ifPresent(other -> kept.put(other, value)));
-    return kept;
+    Map<String, T> result = new TreeMap<>();
+    byNode.forEach(
+        (node, value) -> newName.apply(node).ifPresent(other -> result.put(other, value)));
+    return result;
   }
 
   /** The nodes of a kill, a pause or a custom fault. */
   record Nodes(List<String> names) implements FaultValue {
     /** The value of a fault that found no node to hit. */
-    public static final Nodes NOBODY = new Nodes(List.of());
+    public static final Nodes EMPTY = new Nodes(List.of());
 
     @Override
     public Set<String> nodes() {
@@ -56,12 +57,12 @@ public sealed interface FaultValue {
     }
 
     @Override
-    public Object stored() {
+    public Object storedForm() {
       return names;
     }
   }
 
-  /** The links of a partition; its type says what happens to their packets. */
+  /** The links that a partition cuts; the fault type decides how packets are dropped. */
   record CutLinks(Grudge grudge) implements FaultValue {
     public CutLinks {
       grudge = grudge.in(Grudge.Manner.DROP);
@@ -76,15 +77,12 @@ public sealed interface FaultValue {
     }
 
     @Override
-    public Object stored() {
+    public Object storedForm() {
       return mapValues(grudge.drops(), List::copyOf);
     }
   }
 
-  /**
-   * How much the packets of each node are disturbed, in the unit of the {@link
-   * minos.cluster.Trouble}.
-   */
+  /** The packet fault's strength per node, in the unit of its {@link minos.cluster.Trouble}. */
   record Amounts(Map<String, Long> byNode) implements FaultValue {
     @Override
     public Set<String> nodes() {
@@ -92,7 +90,7 @@ public sealed interface FaultValue {
     }
 
     @Override
-    public Object stored() {
+    public Object storedForm() {
       return new TreeMap<>(byNode);
     }
   }
@@ -105,7 +103,7 @@ public sealed interface FaultValue {
     }
 
     @Override
-    public Object stored() {
+    public Object storedForm() {
       return mapValues(byNode, NodeChange::label);
     }
   }
@@ -126,20 +124,20 @@ public sealed interface FaultValue {
   }
 
   /**
-   * Reads what {@link #stored} returns.
+   * The inverse of {@link #storedForm}.
    *
-   * @throws IllegalArgumentException with one clear line if no fault of the family has this value
+   * @throws IllegalArgumentException with a one-line message if the value is invalid for the family
    */
-  static FaultValue read(Fault.Family family, Object stored) {
+  static FaultValue fromStored(Fault.Family family, Object stored) {
     return switch (family) {
-      case KILL, PAUSE, CUSTOM -> new Nodes(names("the fault", stored));
+      case KILL, PAUSE, CUSTOM -> new Nodes(parseNames("the fault", stored));
       case PARTITION -> {
         Map<String, Set<String>> drops = new TreeMap<>();
         byNode(
                 stored,
                 Object.class,
                 "a partition maps each node to the nodes whose packets it drops")
-            .forEach((node, dropped) -> drops.put(node, Set.copyOf(names(node, dropped))));
+            .forEach((node, dropped) -> drops.put(node, Set.copyOf(parseNames(node, dropped))));
         yield new CutLinks(new Grudge(drops));
       }
       case PACKETS ->
@@ -157,18 +155,18 @@ public sealed interface FaultValue {
     };
   }
 
-  private static <T> Map<String, T> byNode(Object stored, Class<T> kind, String expected) {
+  private static <T> Map<String, T> byNode(Object stored, Class<T> valueType, String expected) {
     if (!(stored instanceof Map<?, ?> map)
         || map.isEmpty()
-        || !map.values().stream().allMatch(kind::isInstance)) {
+        || !map.values().stream().allMatch(valueType::isInstance)) {
       throw new IllegalArgumentException(expected + ", not " + stored);
     }
     Map<String, T> values = new TreeMap<>();
-    map.forEach((node, value) -> values.put(String.valueOf(node), kind.cast(value)));
+    map.forEach((node, value) -> values.put(String.valueOf(node), valueType.cast(value)));
     return values;
   }
 
-  private static List<String> names(String owner, Object stored) {
+  private static List<String> parseNames(String owner, Object stored) {
     if (!(stored instanceof List<?> list)
         || list.isEmpty()
         || !list.stream().allMatch(String.class::isInstance)) {
@@ -183,7 +181,7 @@ public sealed interface FaultValue {
     return converted;
   }
 
-  /** The system calls that the fault strikes; none for other faults. */
+  /** The system calls that the fault targets; empty for other faults. */
   default Stream<CallPoint> callPoints() {
     return this instanceof Changes(Map<String, NodeChange> byNode)
         ? byNode.values().stream()

@@ -12,21 +12,21 @@ public enum FileCorruption {
   REVERT_LOG(StoredFiles.Kind.LOG),
   REVERT_SNAPSHOT(StoredFiles.Kind.SNAPSHOT);
 
-  private final StoredFiles.Kind file;
+  private final StoredFiles.Kind fileKind;
 
-  FileCorruption(StoredFiles.Kind file) {
-    this.file = file;
+  FileCorruption(StoredFiles.Kind fileKind) {
+    this.fileKind = fileKind;
   }
 
-  public StoredFiles.Kind file() {
-    return file;
+  public StoredFiles.Kind fileKind() {
+    return fileKind;
   }
 
-  public boolean flips() {
+  public boolean flipsBit() {
     return this == FLIP_LOG || this == FLIP_SNAPSHOT;
   }
 
-  /** Whether the file returns to what it was a moment before. */
+  /** Whether the file is rolled back to a recent copy. */
   public boolean reverts() {
     return this == REVERT_LOG || this == REVERT_SNAPSHOT;
   }

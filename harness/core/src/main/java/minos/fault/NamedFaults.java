@@ -19,11 +19,10 @@ import minos.generate.Seed;
 import minos.text.ClosestMatch;
 
 /**
- * A name that users give to {@code --faults}, and the faults that it selects. {@code partition}
- * selects all shapes of partitions, of which one is drawn each time; {@code partition-ring} selects
- * one.
+ * A name in {@code --faults}, and the faults that it selects. {@code partition} selects all shapes,
+ * and a shape is drawn each time; {@code partition-ring} selects one shape.
  *
- * @param faults at least one; each has an effect on the cluster
+ * @param faults not empty; each has an effect on the cluster
  */
 public record NamedFaults(String name, List<Fault> faults) {
 
@@ -34,11 +33,11 @@ public record NamedFaults(String name, List<Fault> faults) {
   /** The name for all supported faults that a correct store must survive in combination. */
   public static final String AVAILABLE = "available";
 
-  /** The names that do not stand for a type of fault: {@code none} and {@code all}. */
+  /** The keywords {@code none} and {@code all}, which are not fault types. */
   static final List<String> KEYWORDS = List.of(NONE, ALL);
 
   /** The built-in types of faults by name, with descriptions, in the order of lists and help. */
-  public static Map<String, String> types() {
+  public static Map<String, String> typeSummaries() {
     Map<String, String> types = new LinkedHashMap<>();
     for (BuiltInFaultType type : BuiltInFaultType.values()) {
       types.put(type.label(), type.summary());
@@ -50,45 +49,45 @@ public record NamedFaults(String name, List<Fault> faults) {
    * The partition shapes by label, with descriptions; all types of partitions between nodes have
    * these shapes.
    */
-  public static Map<String, String> shapes() {
-    return variants(BuiltInFaultType.PARTITION);
+  public static Map<String, String> shapeSummaries() {
+    return variantSummaries(BuiltInFaultType.PARTITION);
   }
 
   /**
    * The targets of kills by label, with descriptions; all faults except partitions between nodes
    * have these targets.
    */
-  public static Map<String, String> targets() {
-    return variants(BuiltInFaultType.KILL);
+  public static Map<String, String> targetSummaries() {
+    return variantSummaries(BuiltInFaultType.KILL);
   }
 
-  private static Map<String, String> variants(BuiltInFaultType type) {
+  private static Map<String, String> variantSummaries(BuiltInFaultType type) {
     Map<String, String> variants = new LinkedHashMap<>();
-    Stream.concat(type.faults().stream(), type.variant("n1+n3").stream())
-        .forEach(fault -> variants.put(fault.label(), fault.scope().summary()));
+    Stream.concat(type.faults().stream(), type.findVariant("n1+n3").stream())
+        .forEach(fault -> variants.put(fault.label(), fault.target().summary()));
     return variants;
   }
 
   /** The names that select built-in faults: each type, alone and with each of its usual targets. */
-  public static Stream<String> all() {
+  public static Stream<String> allNames() {
     return Arrays.stream(BuiltInFaultType.values())
         .flatMap(type ->
             Stream.concat(Stream.of(type.label()), type.faults().stream().map(Fault::label)));
   }
 
   private static List<String> names(FaultSupport support) {
-    Stream<String> groups = support.types().stream().map(FaultType::label);
+    Stream<String> typeNames = support.types().stream().map(FaultType::label);
     Stream<String> families = Arrays.stream(Fault.Family.values()).map(Fault.Family::label);
     Stream<String> faults = faults(support, type -> true).map(Fault::label);
-    return Stream.of(groups, families, faults).flatMap(names -> names).distinct().toList();
+    return Stream.of(typeNames, families, faults).flatMap(names -> names).distinct().toList();
   }
 
-  private static Stream<Fault> faults(FaultSupport support, Predicate<FaultType> wanted) {
+  private static Stream<Fault> faults(FaultSupport support, Predicate<FaultType> filter) {
     return support.types().stream()
-        .filter(wanted)
+        .filter(filter)
         .flatMap(type ->
             Stream.concat(
-                type.faults().stream().flatMap(support::inEachRole), support.betweenRoles(type)));
+                type.faults().stream().flatMap(support::expandByRole), support.betweenRoles(type)));
   }
 
   /**
@@ -103,8 +102,8 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   /**
-   * Splits the value of {@code --faults} into names; {@code none} gives no name, and {@code all}
-   * remains one name.
+   * Splits the value of {@code --faults} into names; {@code none} gives an empty list, and {@code
+   * all} is not expanded.
    */
   public static List<String> names(String list) {
     return list.strip().equals(NONE)
@@ -119,12 +118,13 @@ public record NamedFaults(String name, List<Fault> faults) {
       return excluded.removeFrom(of(ExcludedFaults.withoutExclusions(names), support), support);
     }
     if (names.equals(List.of(ALL))) {
-      return families(support, FaultType::isSelectedWithFamily);
+      return groupByFamily(support, FaultType::isSelectedWithFamily);
     }
     if (names.equals(List.of(AVAILABLE)) && !support.customFaults().contains(AVAILABLE)) {
       List<NamedFaults> kinds =
-          families(support, support::mustSurvive).stream()
-              .filter(kind -> support.nodes() > 1 || !kind.family().has(FamilyTrait.NEEDS_PEERS))
+          groupByFamily(support, support::mustSurvive).stream()
+              .filter(
+                  kind -> support.nodeCount() > 1 || !kind.family().has(FamilyTrait.NEEDS_PEERS))
               .flatMap(NamedFaults::splitCustom)
               .toList();
       if (kinds.isEmpty()) {
@@ -146,7 +146,7 @@ public record NamedFaults(String name, List<Fault> faults) {
         throw new IllegalArgumentException("fault " + name + " is listed twice: list it once");
       }
     }
-    return names.stream().map(name -> named(name, support)).toList();
+    return names.stream().map(name -> resolveName(name, support)).toList();
   }
 
   /** Makes a separate entry for each custom fault, so that each gets scheduled. */
@@ -161,20 +161,21 @@ public record NamedFaults(String name, List<Fault> faults) {
                     type.label(), faults.stream().filter(it -> it.type().equals(type)).toList()));
   }
 
-  private static List<NamedFaults> families(FaultSupport support, Predicate<FaultType> wanted) {
+  private static List<NamedFaults> groupByFamily(
+      FaultSupport support, Predicate<FaultType> filter) {
     return Arrays.stream(Fault.Family.values())
         .map(family ->
             new NamedFaults(
                 family.label(),
-                drawableFaults(support, type -> type.family() == family && wanted.test(type))
+                drawableFaults(support, type -> type.family() == family && filter.test(type))
                     .filter(support::supports)
                     .toList()))
         .filter(kind -> !kind.faults().isEmpty())
         .toList();
   }
 
-  private static Stream<Fault> drawableFaults(FaultSupport support, Predicate<FaultType> wanted) {
-    return faults(support, wanted).filter(fault -> fault.weight() > 0);
+  private static Stream<Fault> drawableFaults(FaultSupport support, Predicate<FaultType> filter) {
+    return faults(support, filter).filter(fault -> fault.weight() > 0);
   }
 
   /** Draws one of the selected faults at random, by weight. */
@@ -188,8 +189,9 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   /** The fallback for these faults if the store does not report its leader. */
   public NamedFaults withoutLeader() {
-    List<Fault> others = faults.stream().map(Fault::withoutLeader).distinct().toList();
-    return new NamedFaults(targetDependsOnLeader() ? others.getFirst().label() : name, others);
+    List<Fault> fallbacks = faults.stream().map(Fault::withoutLeader).distinct().toList();
+    return new NamedFaults(
+        targetDependsOnLeader() ? fallbacks.getFirst().label() : name, fallbacks);
   }
 
   /** Whether the name asks for the leader or a follower, as {@code kill-leader} does. */
@@ -217,10 +219,10 @@ public record NamedFaults(String name, List<Fault> faults) {
   public boolean covers(Fault fault) {
     return faults.contains(fault.unresolved())
         || fault.type().label().equals(name)
-        || ((fault.scope() instanceof ExplicitTargetNodes
+        || ((fault.target() instanceof ExplicitTargetNodes
                 || (fault.role().isEmpty() && faults.getFirst().role().isPresent()))
             && faults.stream()
-                .filter(selected -> !targetsLeader(selected.scope()))
+                .filter(selected -> !targetsLeader(selected.target()))
                 .anyMatch(selected -> selected.type().equals(fault.type())));
   }
 
@@ -228,7 +230,7 @@ public record NamedFaults(String name, List<Fault> faults) {
     return scope == AutomaticTargetNodes.LEADER || scope == NamedPartitionShape.LEADER;
   }
 
-  private static NamedFaults named(String name, FaultSupport support) {
+  private static NamedFaults resolveName(String name, FaultSupport support) {
     List<Fault> selectedFaults = selectedBy(name, support);
     if (selectedFaults.isEmpty() && name.equals(Fault.Family.CUSTOM.label())) {
       throw new FaultUnavailableException(
@@ -238,18 +240,18 @@ public record NamedFaults(String name, List<Fault> faults) {
               .getOrDefault(Capability.CUSTOM_FAULTS, "the store defines no faults itself"));
     }
     if (selectedFaults.isEmpty()) {
-      String guess =
+      String suggestion =
           ClosestMatch.of(name, names(support))
               .map(near -> ", did you mean " + near + "?")
               .orElse("");
       throw new IllegalArgumentException(
-          "unknown fault '" + name + "'" + guess + " (see: minos list faults)");
+          "unknown fault '" + name + "'" + suggestion + " (see: minos list faults)");
     }
-    List<Fault> possible = selectedFaults.stream().filter(support::supports).toList();
-    if (possible.isEmpty()) {
+    List<Fault> supported = selectedFaults.stream().filter(support::supports).toList();
+    if (supported.isEmpty()) {
       throw unsupportedError(name, selectedFaults, support);
     }
-    return new NamedFaults(name, possible);
+    return new NamedFaults(name, supported);
   }
 
   /** The fault of that name, or else all faults of that type or family that can be drawn. */
@@ -257,7 +259,7 @@ public record NamedFaults(String name, List<Fault> faults) {
     Optional<Fault> exactMatch =
         support.types().stream().flatMap(type -> type.findByLabel(name).stream()).findFirst();
     if (exactMatch.isPresent()) {
-      List<Fault> inRoles = support.inEachRole(exactMatch.get()).toList();
+      List<Fault> inRoles = support.expandByRole(exactMatch.get()).toList();
       return inRoles.isEmpty() || inRoles.contains(exactMatch.get())
           ? List.of(exactMatch.get())
           : inRoles;
@@ -265,7 +267,8 @@ public record NamedFaults(String name, List<Fault> faults) {
     String[] parts = name.split("@", 2);
     if (parts.length == 2) {
       return selectedBy(
-              parts[0], new FaultSupport(support.nodes(), support.lacks(), support.customFaults()))
+              parts[0],
+              new FaultSupport(support.nodeCount(), support.lacks(), support.customFaults()))
           .stream()
           .filter(fault -> fault.weight() > 0)
           .<Fault>map(fault -> new Fault.InRole(fault, parts[1]))
@@ -300,15 +303,15 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   private static String advice(List<Fault> selectedFaults) {
     int nodesNeeded = 1;
-    while (!hitsAny(selectedFaults, nodesNeeded) && nodesNeeded < NODES_MAX) {
+    while (!anyApplies(selectedFaults, nodesNeeded) && nodesNeeded < NODES_MAX) {
       nodesNeeded++;
     }
-    return hitsAny(selectedFaults, nodesNeeded)
+    return anyApplies(selectedFaults, nodesNeeded)
         ? "use at least " + nodesNeeded + ", or drop it"
         : "Minos never destroys the data of a majority, which no store survives; choose a minority";
   }
 
-  private static boolean hitsAny(List<Fault> faults, int nodes) {
-    return faults.stream().anyMatch(fault -> fault.affects(nodes));
+  private static boolean anyApplies(List<Fault> faults, int nodes) {
+    return faults.stream().anyMatch(fault -> fault.appliesToSize(nodes));
   }
 }

@@ -3,7 +3,7 @@ package minos.fault;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 
-/** A change of the process of one node. */
+/** An action on one node's process. */
 public interface NodeAction {
   void applyTo(Node node) throws FaultNotInjected;
 }

@@ -67,7 +67,7 @@ public sealed interface NodeChange {
     }
   }
 
-  /** A limit to this share of a processor. */
+  /** Limits the node to this fraction of a CPU. */
   record CpuLimit(BigDecimal share) implements NodeChange {
     @Override
     public String label() {
@@ -75,7 +75,7 @@ public sealed interface NodeChange {
     }
   }
 
-  /** A limit to this many bytes above the current use. */
+  /** Limits memory to current use plus these bytes. */
   record MemoryLimit(long bytes) implements NodeChange {
     @Override
     public String label() {

@@ -21,22 +21,24 @@ record NodeChangeParser(String text) {
     return switch (family) {
       case CLOCK ->
           firstOrUnknown(
-              clocks(), "a clock setting is '+250 ms', '-250 ms and back every 50 ms' or 'x1.6'");
+              matchClock(),
+              "a clock setting is '+250 ms', '-250 ms and back every 50 ms' or 'x1.6'");
       case DISK ->
           firstOrUnknown(
-              disks(),
+              matchDisk(),
               "a disk fault is 'slow 100', 'full', 'fail', 'flip FILE at OFFSET bit N' or"
                   + " 'cut FILE to SIZE'");
       case CRASH ->
           firstOrUnknown(
-              crashes(),
+              matchCrash(),
               "a crash point is a name such as before-log-force, or a call as in faults.json");
       case WIPE -> matchLabel(Plain.WIPE_AND_RESTART).findFirst().orElse(Plain.WIPE);
       case MEMBERS ->
           firstOrUnknown(
               matchLabel(Plain.REMOVE, Plain.REPLACE, Plain.DEMOTE, Plain.TRANSFER, Plain.JOIN),
               "a membership change is 'remove', 'replace', 'demote', 'transfer' or 'join'");
-      case RESOURCES -> firstOrUnknown(limits(), "a limit is 'cpu 0.1' or 'memory +4194304 bytes'");
+      case RESOURCES ->
+          firstOrUnknown(matchLimit(), "a limit is 'cpu 0.1' or 'memory +4194304 bytes'");
       case UPGRADE ->
           firstOrUnknown(
               matchPattern("(.*?) to (.*)", it -> new NodeChange.Upgrade(it.group(1), it.group(2))),
@@ -50,51 +52,53 @@ record NodeChangeParser(String text) {
     return matches.findFirst().orElse(new NodeChange.Unknown(text, expected));
   }
 
-  private Stream<NodeChange> clocks() {
+  private Stream<NodeChange> matchClock() {
     return Stream.<Stream<ClockSetting>>of(
-            matchPattern("([+-]\\d{1,9}) ms", it -> new ClockSetting.Jump(number(it, 1))),
+            matchPattern("([+-]\\d{1,9}) ms", it -> new ClockSetting.Jump(longGroup(it, 1))),
             matchPattern(
                 "([+-]\\d{1,9}) ms and back every (\\d{1,6}) ms",
-                it -> new ClockSetting.Strobe(number(it, 1), number(it, 2))),
+                it -> new ClockSetting.Strobe(longGroup(it, 1), longGroup(it, 2))),
             matchPattern(
                 "x(?![0.]+$)(\\d{1,3}(?:\\.\\d{1,3})?)",
                 it -> new ClockSetting.Rate(Double.parseDouble(it.group(1)))))
         .flatMap(matches -> matches.map(NodeChange.Clock::new));
   }
 
-  private Stream<NodeChange> disks() {
+  private Stream<NodeChange> matchDisk() {
     return Stream.<Stream<NodeChange>>of(
-            Stream.of(FileCorruption.values()).flatMap(this::corruption),
+            Stream.of(FileCorruption.values()).flatMap(this::matchCorruption),
             matchLabel(Plain.FULL, Plain.FAIL),
-            matchPattern("slow (\\d{1,12})", it -> new NodeChange.SlowFsyncs(number(it, 1))),
+            matchPattern("slow (\\d{1,12})", it -> new NodeChange.SlowFsyncs(longGroup(it, 1))),
             matchPattern(
                 "flip (\\S{1,200}) at (\\d{1,12}) bit ([0-7])",
-                it -> new NodeChange.FlippedBit(it.group(1), number(it, 2), (int) number(it, 3))),
+                it ->
+                    new NodeChange.FlippedBit(
+                        it.group(1), longGroup(it, 2), (int) longGroup(it, 3))),
             matchPattern(
                 "cut (\\S{1,200}) to (\\d{1,12})",
-                it -> new NodeChange.TruncatedFile(it.group(1), number(it, 2))))
+                it -> new NodeChange.TruncatedFile(it.group(1), longGroup(it, 2))))
         .flatMap(matches -> matches);
   }
 
-  private Stream<NodeChange> corruption(FileCorruption kind) {
+  private Stream<NodeChange> matchCorruption(FileCorruption kind) {
     return matchPattern(
         kind.label() + " by (-?\\d{1,19})",
         it -> new NodeChange.Corruption(kind, new BigInteger(it.group(1)).longValue()));
   }
 
-  private Stream<NodeChange> crashes() {
+  private Stream<NodeChange> matchCrash() {
     return Stream.concat(
         matchLabel(
             Stream.of(CrashPoint.values()).map(NodeChange.Crash::new).toArray(NodeChange[]::new)),
         CallPoint.parse(text).map(NodeChange.AtCall::new).stream());
   }
 
-  private Stream<NodeChange> limits() {
+  private Stream<NodeChange> matchLimit() {
     return Stream.concat(
         matchPattern(
             "cpu (0\\.\\d{1,3})", it -> new NodeChange.CpuLimit(new BigDecimal(it.group(1)))),
         matchPattern(
-            "memory \\+(\\d{1,12}) bytes", it -> new NodeChange.MemoryLimit(number(it, 1))));
+            "memory \\+(\\d{1,12}) bytes", it -> new NodeChange.MemoryLimit(longGroup(it, 1))));
   }
 
   private <T> Stream<T> matchPattern(String pattern, Function<Matcher, T> convert) {
@@ -105,7 +109,7 @@ record NodeChangeParser(String text) {
     return Stream.of(changes).filter(change -> change.label().equals(text));
   }
 
-  private static long number(Matcher match, int group) {
+  private static long longGroup(Matcher match, int group) {
     return Long.parseLong(match.group(group));
   }
 }

@@ -3,8 +3,8 @@ package minos.fault;
 import java.util.Locale;
 
 /**
- * A state of a cluster that only several faults in the right order lead to. Runs count them, and
- * aim at the rarest.
+ * A cluster state that takes several faults in the right order. Runs count these states, and aim
+ * for the rarest.
  */
 public enum Situation {
   LED_AFTER_DIFF("a leader that had caught up from the log"),
@@ -29,8 +29,8 @@ public enum Situation {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Whether it needs a fault at a system call. */
-  public boolean isAtCall() {
+  /** Whether reaching it needs a fault at a system call. */
+  public boolean needsCallFault() {
     return this == STRUCK_IN_CATCH_UP || this == STRUCK_IN_ELECTION || this == STRUCK_IN_RECOVERY;
   }
 }

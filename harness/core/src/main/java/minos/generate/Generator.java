@@ -15,7 +15,7 @@ public interface Generator {
   Next next(Context context);
 
   /**
-   * Final reads that only this generator knows, such as those of an interrupted transaction;
+   * Extra final reads that only this generator knows of, e.g. for an interrupted transaction;
    * usually none.
    */
   default Generator last() {
@@ -23,28 +23,28 @@ public interface Generator {
   }
 
   /**
-   * Follow-up operations that other free processes start as soon as the given operation has
-   * succeeded; usually none. They do not count against the rate of the run.
+   * Follow-up operations that idle processes start as soon as the given operation succeeds; usually
+   * none. They bypass the rate limit.
    */
   default List<Invocation> after(Invocation succeeded) {
     return List.of();
   }
 
   /**
-   * Returns the generator to use during a load surge around a fault, when operations come faster
-   * and concern few objects; usually this generator.
+   * Returns the generator for a load surge around a fault: a higher rate on fewer objects. Usually
+   * returns this.
    *
-   * @param factor the multiplier of the rate; 1 ends the surge
+   * @param factor the rate multiplier; 1 ends the surge
    */
   default Generator surge(int factor) {
     return this;
   }
 
   /**
-   * The state of the run that a generator may depend on.
+   * The run state that a generator may depend on.
    *
-   * @param nanos since the run began
-   * @param process the free process that needs an operation; {@link minos.history.Op#NEMESIS} for
+   * @param nanos time since the run began
+   * @param process the idle process that needs an operation; {@link minos.history.Op#NEMESIS} for
    *     the nemesis
    */
   record Context(long nanos, int process) {}

@@ -67,7 +67,7 @@ public final class Generators {
     return new Sequence(List.of(generators));
   }
 
-  /** Takes each operation from a random one of these generators; ends when all have ended. */
+  /** Takes each operation from a randomly chosen generator; ends when all have ended. */
   public static Generator mix(Seed seed, List<Weighted> choices) {
     for (Weighted choice : choices) {
       if (choice.weight() < 1) {
@@ -123,8 +123,8 @@ public final class Generators {
 
   /**
    * Paces the operations of all processes together, with random intervals from zero to twice the
-   * mean. Catches up after a short delay of the machine, to keep the rate, but not after a long
-   * one, which would cause a burst.
+   * mean. Catches up after a short stall, to keep the rate, but not after a long stall, to avoid a
+   * burst.
    */
   public static Generator stagger(Seed seed, long meanNanos, Generator generator) {
     return new Staggered(seed, meanNanos, 1, OptionalLong.empty(), generator);
@@ -151,10 +151,10 @@ public final class Generators {
     @Override
     public Next next(Context context) {
       return switch (rest.next(context)) {
-        case Next.Invoke(Invocation invocation, Generator more) ->
-            new Next.Invoke(invocation, new Repeated(original, more, false));
-        case Next.Wait(long until, Generator more) ->
-            new Next.Wait(until, new Repeated(original, more, isAtStart));
+        case Next.Invoke(Invocation invocation, Generator newRest) ->
+            new Next.Invoke(invocation, new Repeated(original, newRest, false));
+        case Next.Wait(long until, Generator newRest) ->
+            new Next.Wait(until, new Repeated(original, newRest, isAtStart));
         case Next.Done done ->
             isAtStart ? done : new Repeated(original, original, true).next(context);
       };
@@ -200,10 +200,10 @@ public final class Generators {
     }
 
     private int choose() {
-      int left = seed.below(choices.stream().mapToInt(Weighted::weight).sum());
+      int remainder = seed.below(choices.stream().mapToInt(Weighted::weight).sum());
       int chosen = 0;
-      while (left >= choices.get(chosen).weight()) {
-        left -= choices.get(chosen).weight();
+      while (remainder >= choices.get(chosen).weight()) {
+        remainder -= choices.get(chosen).weight();
         chosen++;
       }
       return chosen;

@@ -5,11 +5,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A random seed that never changes: it always draws the same value, and {@link #next()} returns the
- * seed for the next draw. The generator is SplitMix64 (Steele, Lea, Flood: Fast splittable
- * pseudorandom number generators, 2014).
+ * An immutable random seed: it always draws the same value, and {@link #next()} returns the seed
+ * for the next draw. The generator is SplitMix64 (Steele, Lea, Flood: Fast splittable pseudorandom
+ * number generators, 2014).
  *
- * @param state any number; consecutive numbers draw independently
+ * @param state any number; consecutive states give independent draws
  */
 public record Seed(long state) {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
@@ -29,7 +29,7 @@ public record Seed(long state) {
     return (bits() >>> 11) * 0x1.0p-53;
   }
 
-  /** Draws a whole number from 0 to below the bound, which is at least 1. */
+  /** Draws an integer in [0, bound); the bound must be positive. */
   public int below(int bound) {
     if (bound < 1) {
       throw new IllegalArgumentException("the bound must be at least 1, not " + bound);
@@ -37,10 +37,7 @@ public record Seed(long state) {
     return (int) Math.multiplyHigh(bits() >>> 1, (long) bound << 1);
   }
 
-  /**
-   * Draws a whole number from {@code low} up to, but excluding, {@code high}; {@code low} if they
-   * are equal.
-   */
+  /** Draws an integer in [low, high); {@code low} if they are equal. */
   public long between(long low, long high) {
     return low + (long) (uniform() * (high - low));
   }
@@ -55,8 +52,8 @@ public record Seed(long state) {
   }
 
   /** Returns the same elements in random order. */
-  public <T> List<T> shuffle(List<T> things) {
-    List<T> shuffled = new ArrayList<>(things);
+  public <T> List<T> shuffle(List<T> elements) {
+    List<T> shuffled = new ArrayList<>(elements);
     Seed seed = this;
     for (int last = shuffled.size() - 1; last > 0; last--) {
       Collections.swap(shuffled, last, seed.below(last + 1));

@@ -8,7 +8,7 @@ public enum BugDetector {
   INVARIANT,
   /** Checks only what clients saw, as any run does; works for every store. */
   HISTORY,
-  /** Detects nodes that end by themselves, mostly because an assertion failed. */
+  /** Detects nodes that crash on their own, mostly on a failed assertion. */
   NODE,
   /**
    * Checks that all objects respond again after all faults were healed, and that the nodes reach a

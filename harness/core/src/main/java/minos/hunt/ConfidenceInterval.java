@@ -19,11 +19,11 @@ public record ConfidenceInterval(double low, double high) {
     if (trials == 0) {
       return new ConfidenceInterval(0, 1);
     }
-    double share = (double) successes / trials;
+    double proportion = (double) successes / trials;
     double z2 = Z_95 * Z_95;
-    double centre = share + z2 / (2 * trials);
+    double centre = proportion + z2 / (2 * trials);
     double halfWidth =
-        Z_95 * Math.sqrt(share * (1 - share) / trials + z2 / (4.0 * trials * trials));
+        Z_95 * Math.sqrt(proportion * (1 - proportion) / trials + z2 / (4.0 * trials * trials));
     double scale = 1 + z2 / trials;
     return new ConfidenceInterval(
         successes == 0 ? 0 : (centre - halfWidth) / scale,
@@ -31,9 +31,8 @@ public record ConfidenceInterval(double low, double high) {
   }
 
   /**
-   * How many trials must fail in a row before the chance of that, for any probability in the
-   * interval, is at most the given significance level; {@link Long#MAX_VALUE} if the interval
-   * begins at 0.
+   * The smallest n with {@code (1 - low)^n <= significance}: how many consecutive misses rule out
+   * the whole interval. {@link Long#MAX_VALUE} if it begins at 0.
    */
   public long missesToRuleOut(double significance) {
     return low == 0 ? Long.MAX_VALUE : (long) Math.ceil(Math.log(significance) / Math.log(1 - low));

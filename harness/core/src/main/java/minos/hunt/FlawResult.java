@@ -36,11 +36,11 @@ public record FlawResult(
     return doubts.stream().mapToLong(Doubt::trials).sum();
   }
 
-  /** Trials that are unknown for a similar reason, and the first of them. */
+  /** A group of trials with similar reasons for an unknown verdict, and its first trial. */
   public record Doubt(long trials, Test first, String reason) {}
 
   /** The first trial that caught the flaw. */
-  public Optional<Example> example() {
+  public Optional<Example> firstExample() {
     return examples.stream().findFirst();
   }
 
@@ -73,11 +73,11 @@ public record FlawResult(
       BugDetector firstDetector,
       String what) {}
 
-  public ConfidenceInterval probability() {
+  public ConfidenceInterval catchProbability() {
     return ConfidenceInterval.of(caught, trials);
   }
 
-  public boolean isWithoutFlaw() {
+  public boolean isControl() {
     return flaw.equals(Hunt.NO_FLAW);
   }
 }

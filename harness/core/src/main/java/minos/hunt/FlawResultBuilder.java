@@ -22,7 +22,7 @@ final class FlawResultBuilder {
   private static final int EXAMPLES_MAX = 100;
 
   /**
-   * Words in which reasons of one kind differ, such as {@code kill-leader}, {@code n2} or {@code
+   * Words that vary between similar reasons, such as {@code kill-leader}, {@code n2} or {@code
    * 4.5}.
    */
   private static final Pattern VARIABLE_WORDS = Pattern.compile("\\S*[\\d-]\\S* ?");
@@ -48,16 +48,17 @@ final class FlawResultBuilder {
     byConditions.merge(
         conditions,
         new ConditionsResult(conditions, outcome.caught() ? 1 : 0, 1),
-        (sum, one) ->
-            new ConditionsResult(conditions, sum.caught() + one.caught(), sum.trials() + 1));
+        (sum, added) ->
+            new ConditionsResult(conditions, sum.caught() + added.caught(), sum.trials() + 1));
     outcome
         .doubt()
         .ifPresent(reason ->
             doubts.merge(
                 VARIABLE_WORDS.matcher(reason).replaceAll(""),
                 new FlawResult.Doubt(1, test, reason),
-                (known, next) ->
-                    new FlawResult.Doubt(known.trials() + 1, known.first(), known.reason())));
+                (existing, next) ->
+                    new FlawResult.Doubt(
+                        existing.trials() + 1, existing.first(), existing.reason())));
     outcome
         .flawDeviations()
         .ifPresent(count ->
@@ -89,7 +90,7 @@ final class FlawResultBuilder {
     return trials;
   }
 
-  long caught() {
+  long catchCount() {
     return costs.size();
   }
 
@@ -100,7 +101,7 @@ final class FlawResultBuilder {
   FlawResult result() {
     return new FlawResult(
         flaw,
-        caught(),
+        catchCount(),
         trials,
         doubts.values().stream()
             .sorted(Comparator.comparingLong(FlawResult.Doubt::trials).reversed())

@@ -23,16 +23,15 @@ import minos.time.Attempt;
 import minos.time.RealTime;
 
 /**
- * Measures how reliably flaws are caught: repeats runs with each flaw under changing conditions and
- * seeds, until the flaw was caught often enough or the time is up. Flaws and trials run in
- * parallel, which does not affect the trials. Flaws that are caught early leave their time to the
- * others.
+ * Measures how reliably flaws are caught: repeats runs with each flaw under varying conditions and
+ * seeds, until it was caught often enough or time is up. Parallelism does not affect the trials.
+ * Time saved on flaws caught early goes to the other flaws.
  */
 public final class Hunt {
-  /** The name for the store without a flaw, in which no detector may find anything. */
+  /** The control: the store without a flaw, in which no detector may find anything. */
   public static final String NO_FLAW = "none";
 
-  /** Trials run in batches, at whose end threads wait for the slowest. */
+  /** Trials run in batches; each batch waits for its slowest trial. */
   private static final int BATCH_PER_THREAD = 8;
 
   private final SystemUnderTest system;
@@ -86,8 +85,8 @@ public final class Hunt {
    */
   public List<FlawResult> run(int threads, Consumer<FlawResult> listener) throws ClusterFailed {
     deadlineNanos = clock.nanos() + settings.budget.toNanos();
-    List<FlawResultBuilder> all = settings.flaws.stream().map(FlawResultBuilder::new).toList();
-    List<FlawResultBuilder> unfinished = all;
+    List<FlawResultBuilder> hunts = settings.flaws.stream().map(FlawResultBuilder::new).toList();
+    List<FlawResultBuilder> unfinished = hunts;
     try {
       do {
         long shareNanos = Math.max(0, deadlineNanos - clock.nanos()) * threads / unfinished.size();
@@ -97,14 +96,13 @@ public final class Hunt {
       stopped = true;
     }
     unfinished.forEach(hunt -> listener.accept(hunt.result()));
-    return all.stream().map(FlawResultBuilder::result).toList();
+    return hunts.stream().map(FlawResultBuilder::result).toList();
   }
 
   /**
-   * Continues each hunt for half of its share of the time; the rest is left for flaws that need
-   * more.
+   * Continues each hunt for half its time share, saving the rest for harder flaws.
    *
-   * @return the hunts that are not over
+   * @return the unfinished hunts
    */
   private List<FlawResultBuilder> runRound(
       List<FlawResultBuilder> unfinished,
@@ -114,11 +112,10 @@ public final class Hunt {
       throws ClusterFailed {
     List<FlawResultBuilder> remaining = new ArrayList<>();
     int threadsPerFlaw = Math.max(1, threads / unfinished.size());
-    ParallelRuns.inOrder(
+    ParallelRuns.runInOrder(
         unfinished,
         threads,
-        hunt ->
-            continueHunt(hunt, isWithoutFlaw(hunt) ? shareNanos : shareNanos / 2, threadsPerFlaw),
+        hunt -> continueHunt(hunt, isControl(hunt) ? shareNanos : shareNanos / 2, threadsPerFlaw),
         (hunt, isOver) -> {
           if (isOver instanceof Attempt.Failed<Boolean>) {
             stop();
@@ -137,18 +134,18 @@ public final class Hunt {
     stopped = true;
   }
 
-  private static boolean isWithoutFlaw(FlawResultBuilder hunt) {
+  private static boolean isControl(FlawResultBuilder hunt) {
     return hunt.flaw().equals(NO_FLAW);
   }
 
   /** Continues a hunt for some time, and returns whether it is over. */
   private boolean continueHunt(FlawResultBuilder hunt, long nanos, int threads)
       throws ClusterFailed {
-    long until = Math.min(deadlineNanos, clock.nanos() + nanos);
-    while (!stopped && !isDone(hunt) && clock.nanos() < until) {
+    long endNanos = Math.min(deadlineNanos, clock.nanos() + nanos);
+    while (!stopped && !isDone(hunt) && clock.nanos() < endNanos) {
       runNextTrials(hunt, threads);
     }
-    return isWithoutFlaw(hunt) || isDone(hunt);
+    return isControl(hunt) || isDone(hunt);
   }
 
   private boolean isDone(FlawResultBuilder hunt) {
@@ -162,8 +159,8 @@ public final class Hunt {
                 .sights()
                 .getOrDefault(hunt.flaw(), Set.of())
                 .contains(SystemUnderTest.CLIENTS);
-    return !isWithoutFlaw(hunt)
-        && hunt.caught() >= settings.catches
+    return !isControl(hunt)
+        && hunt.catchCount() >= settings.catches
         && (!needsHistoryCatch || hunt.caughtBy(BugDetector.HISTORY) > 0);
   }
 
@@ -171,9 +168,9 @@ public final class Hunt {
    * Runs trials with the next conditions and seeds, and counts them as if they ran sequentially.
    */
   private void runNextTrials(FlawResultBuilder hunt, int threads) throws ClusterFailed {
-    long batch = threads == 1 ? 1 : (long) threads * BATCH_PER_THREAD;
-    ParallelRuns.inOrder(
-        LongStream.range(hunt.trials(), Math.min(hunt.trials() + batch, settings.runs))
+    long batchSize = threads == 1 ? 1 : (long) threads * BATCH_PER_THREAD;
+    ParallelRuns.runInOrder(
+        LongStream.range(hunt.trials(), Math.min(hunt.trials() + batchSize, settings.runs))
             .boxed()
             .toList(),
         threads,
@@ -218,11 +215,11 @@ public final class Hunt {
 
   /** Draws a test: two thirds target bugs that clients can see, the rest have arbitrary faults. */
   private static Test drawTest(Test test, Workload workload, Map<Capability, String> lacks) {
-    boolean choosesServers = workload.settings().containsKey(WorkloadSettings.READ_FROM);
+    boolean canReadFromAll = workload.settings().containsKey(WorkloadSettings.READ_FROM);
     return switch (new Seed(test.seed()).child("generator").below(3)) {
       case 0 -> SwarmTestGenerator.draw(test, lacks);
-      case 1 -> new TargetedTestGenerator(test, choosesServers, lacks).staggered();
-      default -> new TargetedTestGenerator(test, choosesServers, lacks).knownSequences();
+      case 1 -> new TargetedTestGenerator(test, canReadFromAll, lacks).staggered();
+      default -> new TargetedTestGenerator(test, canReadFromAll, lacks).knownSequences();
     };
   }
 

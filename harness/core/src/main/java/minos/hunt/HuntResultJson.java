@@ -19,7 +19,7 @@ public final class HuntResultJson {
   /** The result of an earlier hunt for a flaw. */
   public record Earlier(long caught, long trials) {}
 
-  public static String json(Iterable<FlawResult> rows) {
+  public static String toJson(Iterable<FlawResult> rows) {
     ObjectNode root = StoredJsonFormat.HUNT.newObject();
     ArrayNode array = root.putArray("flaws");
     rows.forEach(row -> fill(array.addObject(), row));
@@ -31,15 +31,15 @@ public final class HuntResultJson {
         .put("caught", row.caught())
         .put("trials", row.trials())
         .put("unknown", row.unknownTrials())
-        .put("probabilityLow", row.probability().low())
-        .put("probabilityHigh", row.probability().high());
+        .put("probabilityLow", row.catchProbability().low())
+        .put("probabilityHigh", row.catchProbability().high());
     row.reached().ifPresent(trials -> node.put("reached", trials));
     ObjectNode detectors = node.putObject("byJudge");
     row.byDetector().forEach((detector, count) -> detectors.put(detector.label(), count));
     ObjectNode first = node.putObject("firstBy");
     row.firstBy().forEach((detector, count) -> first.put(detector.label(), count));
-    row.median().ifPresent(median -> node.set("median", JsonTrees.tree(median)));
-    row.example()
+    row.median().ifPresent(median -> node.set("median", JsonTrees.toTree(median)));
+    row.firstExample()
         .ifPresent(example ->
             fill(node.putObject("example"), example.conditions())
                 .put("seed", example.test().seed())
@@ -48,10 +48,10 @@ public final class HuntResultJson {
                 .put("what", example.what()));
     ArrayNode allConditions = node.putArray("grounds");
     row.conditions()
-        .forEach(on ->
-            fill(allConditions.addObject(), on.conditions())
-                .put("caught", on.caught())
-                .put("trials", on.trials()));
+        .forEach(result ->
+            fill(allConditions.addObject(), result.conditions())
+                .put("caught", result.caught())
+                .put("trials", result.trials()));
   }
 
   private static ObjectNode fill(ObjectNode node, TrialConditions conditions) {
@@ -59,7 +59,7 @@ public final class HuntResultJson {
   }
 
   /**
-   * Parses the output of {@link #json}; returns the results by flaw.
+   * Parses the output of {@link #toJson}; returns the results by flaw.
    *
    * @param source the file name for messages
    * @throws IllegalArgumentException with one line that names the file and the problem

@@ -37,8 +37,8 @@ final class SwarmTestGenerator {
   private static final int DEPOSING_FAULTS_MAX = 3;
 
   /**
-   * The factor by which half of the tests are shorter: most bugs show early, so three short runs
-   * find more than a long one.
+   * Half of the tests last 1/this as long: most bugs show early, so three short runs find more than
+   * one long run.
    */
   private static final int SHORT_TEST_DIVISOR = 3;
 
@@ -53,13 +53,12 @@ final class SwarmTestGenerator {
 
   private static final long RAPID_INTERVAL_MAX_MILLIS = 1_500;
 
-  /** Most other faults have little effect without one of these, so half of the tests have one. */
+  /** Half of the tests include a basic fault, since most other faults do little alone. */
   private static final List<FaultType> BASIC_FAULTS =
       List.of(BuiltInFaultType.PARTITION, BuiltInFaultType.KILL, BuiltInFaultType.POWER_LOSS);
 
   /**
-   * The families of faults that simulated nodes support; if this list changed, each seed would give
-   * another test.
+   * The fault families that simulated nodes support; changing this list changes every seed's test.
    */
   private static final List<Fault.Family> FAMILIES =
       Arrays.stream(Fault.Family.values())
@@ -150,21 +149,22 @@ final class SwarmTestGenerator {
   }
 
   /**
-   * The longest interval with which each kind of fault can still begin during the test, even if one
-   * has to wait for another.
+   * The longest interval at which every fault kind still begins within the test, even if faults
+   * delay each other.
    */
   private static long intervalMax(Duration time, int kinds) {
     return Math.clamp(time.toMillis() / (kinds + 2L), INTERVAL_MIN_MILLIS + 1, INTERVAL_MAX_MILLIS);
   }
 
   /**
-   * Chooses kinds of faults; for a rotation, chooses only one of each family, because the rotation
-   * would reach a second one too late.
+   * Chooses fault kinds; for a rotation only one per family, since a second would be scheduled too
+   * late.
    */
   private static List<String> drawKinds(Seed seed, SchedulePattern schedule, FaultSupport support) {
-    List<FaultType> possible =
+    List<FaultType> supported =
         Arrays.stream(BuiltInFaultType.values())
-            .filter(group -> !group.revertsFile() && isSupported(group.label(), support))
+            .filter(
+                candidate -> !candidate.revertsFile() && isSupported(candidate.label(), support))
             .map(FaultType.class::cast)
             .toList();
     int size = 1 + seed.child("size").below(KINDS_MAX);
@@ -174,14 +174,14 @@ final class SwarmTestGenerator {
             : Stream.empty();
     Set<Fault.Family> families = EnumSet.noneOf(Fault.Family.class);
     List<FaultType> chosen =
-        Stream.concat(basicFault, byFamily(seed.child("kinds"), possible))
+        Stream.concat(basicFault, spreadByFamily(seed.child("kinds"), supported))
             .distinct()
             .filter(type -> schedule != ROTATION || families.add(type.family()))
             .limit(size)
             .toList();
     boolean losesData = chosen.stream().anyMatch(FaultType::losesData);
     return chosen.stream()
-        .filter(group -> !losesData || group.family() != Fault.Family.MEMBERS)
+        .filter(candidate -> !losesData || candidate.family() != Fault.Family.MEMBERS)
         .map(FaultType::label)
         .toList();
   }
@@ -190,8 +190,8 @@ final class SwarmTestGenerator {
    * Orders the types with one from each family first, so that families with many types do not
    * dominate.
    */
-  private static Stream<FaultType> byFamily(Seed seed, List<FaultType> possible) {
-    List<FaultType> shuffled = seed.shuffle(possible);
+  private static Stream<FaultType> spreadByFamily(Seed seed, List<FaultType> supported) {
+    List<FaultType> shuffled = seed.shuffle(supported);
     List<Fault.Family> families = seed.next().shuffle(FAMILIES);
     return Stream.concat(
         families.stream()
@@ -214,7 +214,7 @@ final class SwarmTestGenerator {
    */
   private static List<String> drawSequence(Seed seed, FaultSupport support) {
     Fault deposingFault = Fault.byLabel(seed.child("end").pick(DEPOSING_FAULTS)).orElseThrow();
-    List<Fault> possible =
+    List<Fault> supported =
         Fault.all().stream()
             .filter(fault ->
                 SINGLE_NODE_TARGETS.contains(fault.variant())
@@ -222,17 +222,17 @@ final class SwarmTestGenerator {
             .filter(fault -> !fault.losesData())
             .filter(fault -> isSupported(fault.label(), support))
             .toList();
-    List<Fault> order =
-        new ArrayList<>(List.of(deposingFault, pickFault(seed.child("first"), possible)));
+    List<Fault> sequence =
+        new ArrayList<>(List.of(deposingFault, pickFault(seed.child("first"), supported)));
     if (seed.child("both").flip()) {
-      order.add(pickFault(seed.child("second"), possible));
+      sequence.add(pickFault(seed.child("second"), supported));
     }
     if (seed.child("election").flip()) {
-      order.add(Fault.byLabel(seed.child("vacancy").pick(ELECTION_FAULTS)).orElseThrow());
+      sequence.add(Fault.byLabel(seed.child("vacancy").pick(ELECTION_FAULTS)).orElseThrow());
     }
     Set<Fault.Family> seen = EnumSet.noneOf(Fault.Family.class);
-    order.removeIf(fault -> !seen.add(fault.family()));
-    return order.reversed().stream()
+    sequence.removeIf(fault -> !seen.add(fault.family()));
+    return sequence.reversed().stream()
         .map(Fault::label)
         .filter(fault -> isSupported(fault, support))
         .toList();
@@ -243,11 +243,11 @@ final class SwarmTestGenerator {
   }
 
   /** Chooses a fault; all families are equally likely, however many kinds they have. */
-  private static Fault pickFault(Seed seed, List<Fault> possible) {
-    List<Fault.Family> families = possible.stream().map(Fault::family).distinct().toList();
+  private static Fault pickFault(Seed seed, List<Fault> supported) {
+    List<Fault.Family> families = supported.stream().map(Fault::family).distinct().toList();
     Fault.Family family = seed.child("family").pick(families);
     return seed.child("fault")
-        .pick(possible.stream().filter(fault -> fault.family() == family).toList());
+        .pick(supported.stream().filter(fault -> fault.family() == family).toList());
   }
 
   static boolean isSupported(String label, FaultSupport support) {

@@ -87,7 +87,7 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
     Seed seed = new Seed(pattern.seed()).child("sequences");
     int nodes = seed.child("nodes").pick(List.of(3, 3, 5, 5, 4));
     List<List<NamedFaults>> possible = supportedGroups(KnownSequences.names().stream(), nodes);
-    return test(seed, nodes, seed.child("unusual").below(SWARM_ONE_IN) == 0)
+    return baseTest(seed, nodes, seed.child("unusual").below(SWARM_ONE_IN) == 0)
         .with(
             SwarmTestGenerator.faultPlan(
                 withIntactMajority(
@@ -105,20 +105,20 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
   Test staggered() {
     Seed seed = new Seed(pattern.seed()).child("staggered");
     int nodes = seed.child("nodes").pick(CLUSTER_SIZES);
-    return test(seed, nodes, true)
+    return baseTest(seed, nodes, true)
         .with(
             SwarmTestGenerator.faultPlan(
                 withIntactMajority(
-                    supportedGroups(faults(seed, nodes).stream().map(List::of), nodes)),
+                    supportedGroups(drawFaults(seed, nodes).stream().map(List::of), nodes)),
                 SchedulePattern.STAGGERED,
                 seed.child("interval").pick(List.of(1000, 1750, 2750))));
   }
 
   /**
-   * In half of the tests, clients read from all servers and switch servers after a few reads, so
-   * that they see a leader change.
+   * In half of the tests, clients read from all servers and switch every few reads, so that they
+   * observe leader changes.
    */
-  private Test test(Seed seed, int nodes, boolean swarm) {
+  private Test baseTest(Seed seed, int nodes, boolean swarm) {
     WorkloadSettings defaults =
         choosesServers && seed.child("any server").flip()
             ? WorkloadSettings.NONE.readingFromAll().withReadsPerNode(READS_PER_NODE)
@@ -134,10 +134,9 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
         .with(clients.with(defaults.and(pattern.clients().settings())));
   }
 
-  private static List<String> faults(Seed seed, int nodes) {
+  private static List<String> drawFaults(Seed seed, int nodes) {
     List<String> faults = new ArrayList<>();
-    // Only a split into equal halves makes an even cluster behave differently from a cluster with
-    // one node fewer.
+    // Only an equal split makes 2n nodes behave differently from 2n - 1.
     faults.add(nodes % 2 == 0 ? "partition-halves" : seed.child("partition").pick(PARTITIONS));
     if (seed.child("kills").below(4) > 0) {
       faults.add(seed.child("kill").pick(KILLS));
@@ -145,12 +144,12 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
     if (seed.child("changes").flip()) {
       faults.add(seed.child("change").pick(MEMBERSHIP_CHANGES));
     }
-    Seed draw = seed.child("others");
+    Seed subSeed = seed.child("others");
     for (List<String> family : EXTRA_FAULTS) {
-      if (draw.child("any").below(3) == 0) {
-        faults.add(draw.child("one").pick(family));
+      if (subSeed.child("any").below(3) == 0) {
+        faults.add(subSeed.child("one").pick(family));
       }
-      draw = draw.next();
+      subSeed = subSeed.next();
     }
     return faults;
   }

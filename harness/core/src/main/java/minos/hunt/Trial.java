@@ -116,7 +116,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
         run.setup(test.name(), false, detectors.contains(BugDetector.INVARIANT));
     List<Op> history = new ArrayList<>();
     try (Cluster cluster = system.start(setup, time)) {
-      RunObservations observed =
+      RunObservations observations =
           new Runner(
                   run.plan(cluster),
                   cluster,
@@ -128,7 +128,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       Verdict historyVerdict =
           new TimedCheck(Limits.DEFAULT).check(fullHistory, run.checker()).verdict();
       Outcome clientOutcome =
-          observed
+          observations
               .outcome(false)
               .withHistory(
                   historyVerdict,
@@ -136,7 +136,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
                       ? fullHistory.operations()
                       : List.of());
       abortIfRequested(shouldAbort);
-      Map<BugDetector, Detection> byDetector = detections(clientOutcome, observed, cluster);
+      Map<BugDetector, Detection> byDetector = detections(clientOutcome, observations, cluster);
       byDetector.keySet().retainAll(detectors);
       Optional<String> doubt =
           byDetector.isEmpty() ? doubt(clientOutcome.verdict()) : Optional.empty();
@@ -165,12 +165,12 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       return FinalCheck.LIVENESS;
     }
     // Without a promise of recovery, unanswered requests cannot make the run fail.
-    return test.faults().recovery().isPresent() ? FinalCheck.REQUESTS : FinalCheck.NONE;
+    return test.faults().recoveryLimit().isPresent() ? FinalCheck.REQUESTS : FinalCheck.NONE;
   }
 
   private static Map<BugDetector, Detection> detections(
-      Outcome clientOutcome, RunObservations observed, Cluster cluster) {
-    long endNanos = observed.endNanos();
+      Outcome clientOutcome, RunObservations observations, Cluster cluster) {
+    long endNanos = observations.endNanos();
     Map<BugDetector, Detection> byDetector = new EnumMap<>(BugDetector.class);
     if (clientOutcome.validity() == Validity.INVALID) {
       String title =
@@ -188,8 +188,8 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
               .toList();
       byDetector.put(BugDetector.HISTORY, new Detection(endNanos, title, "", violations));
     }
-    Outcome nodeOutcome = observed.outcome(true);
-    List<String> deaths = observed.result().servers().deaths();
+    Outcome nodeOutcome = observations.outcome(true);
+    List<String> deaths = observations.result().servers().exitMessages();
     if (!deaths.isEmpty()) {
       byDetector.put(
           BugDetector.NODE,
@@ -197,15 +197,15 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
               cluster.firstDeath().orElse(endNanos),
               deaths.getFirst(),
               "",
-              nodeOutcome.foundBy(RunCheck.NODES)));
+              nodeOutcome.findingsOf(RunCheck.NODES)));
     }
-    observed
+    observations
         .livenessFailure()
         .ifPresent(why ->
             byDetector.put(
                 BugDetector.LIVENESS,
-                new Detection(endNanos, why, "", nodeOutcome.foundBy(RunCheck.LIVENESS))));
-    observed
+                new Detection(endNanos, why, "", nodeOutcome.findingsOf(RunCheck.LIVENESS))));
+    observations
         .violatedInvariant()
         .ifPresent(it ->
             byDetector.put(
@@ -214,7 +214,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
                     it.nanos(),
                     it.property(),
                     it.what(),
-                    nodeOutcome.foundBy(RunCheck.INVARIANTS))));
+                    nodeOutcome.findingsOf(RunCheck.INVARIANTS))));
     return byDetector;
   }
 

@@ -3,7 +3,7 @@ package minos.hunt;
 /**
  * The workload and the faults of a trial.
  *
- * @param faults as {@code --faults} takes them, or {@link #SWARM}
+ * @param faults in {@code --faults} syntax, or {@link #SWARM}
  */
 public record TrialConditions(String workload, String faults) {
   /** The name for conditions in which the seed determines the faults and the cluster. */

@@ -18,16 +18,16 @@ public final class JsonTrees {
 
   private JsonTrees() {}
 
-  public static ObjectNode object() {
+  public static ObjectNode newObject() {
     return JSON.createObjectNode();
   }
 
-  public static JsonNode tree(@Nullable Object value) {
+  public static JsonNode toTree(@Nullable Object value) {
     return JSON.valueToTree(value);
   }
 
   /** Converts a tree to lists, maps, strings and numbers; null if it is null or missing. */
-  public static @Nullable Object value(JsonNode node) {
+  public static @Nullable Object toJava(JsonNode node) {
     return node.isMissingNode() || node.isNull() ? null : JSON.convertValue(node, Object.class);
   }
 
@@ -64,7 +64,7 @@ public final class JsonTrees {
     return node.path(field).textValue();
   }
 
-  /** The whole number in a field; null if the field is missing or null. */
+  /** The integer in a field; null if the field is missing or null. */
   public static @Nullable Long longOrNull(JsonNode node, String field) {
     return node.hasNonNull(field) ? node.path(field).asLong() : null;
   }
@@ -86,8 +86,8 @@ public final class JsonTrees {
     return tryParse(text).orElseThrow(() -> new IllegalArgumentException("not JSON: " + text));
   }
 
-  /** The numbers of an object by their names, sorted; empty if the node is missing. */
-  public static Map<String, Integer> counts(JsonNode object) {
+  /** An object's integer fields, sorted by name; empty if the node is missing. */
+  public static Map<String, Integer> intFields(JsonNode object) {
     Map<String, Integer> counts = new TreeMap<>();
     object.forEachEntry((name, count) -> counts.put(name, count.asInt()));
     return counts;

@@ -11,7 +11,7 @@ import java.util.Set;
 public final class ClassPaths {
   private ClassPaths() {}
 
-  /** The class path with the jars or folders that have these classes, and nothing else. */
+  /** A class path of only the jars or folders that contain these classes. */
   public static String of(Class<?>... classes) throws IOException {
     Set<String> locations = new LinkedHashSet<>();
     for (Class<?> type : classes) {

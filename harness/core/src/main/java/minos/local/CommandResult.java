@@ -3,23 +3,24 @@ package minos.local;
 /**
  * The exit code and output of a program. After a timeout the exit code is 124, as with timeout(1).
  */
-public record CommandResult(int exit, String output) {
+public record CommandResult(int exitCode, String output) {
   public static final int TIMED_OUT = 124;
   private static final int NOT_EXECUTABLE = 126;
   public static final int NOT_FOUND = 127;
 
   public boolean succeeded() {
-    return exit == 0;
+    return exitCode == 0;
   }
 
   /** Whether the program does not exist, or cannot be executed. */
   public boolean isProgramMissing() {
-    return exit == NOT_EXECUTABLE || exit == NOT_FOUND;
+    return exitCode == NOT_EXECUTABLE || exitCode == NOT_FOUND;
   }
 
   /** Why it failed, in a few words. */
-  public String failure() {
+  public String failureMessage() {
     String outputSuffix = output.isBlank() ? "" : ": " + output.strip();
-    return (exit == TIMED_OUT ? "timed out" : "failed with exit code " + exit) + outputSuffix;
+    return (exitCode == TIMED_OUT ? "timed out" : "failed with exit code " + exitCode)
+        + outputSuffix;
   }
 }

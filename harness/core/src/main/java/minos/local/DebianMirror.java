@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the mirror of Debian among apt's sources. The name of a suite does not identify it: other
- * vendors call theirs {@code bookworm} or {@code stable}, too.
+ * Finds the Debian mirror among apt's sources. Suite names are ambiguous: other vendors also use
+ * {@code bookworm} or {@code stable}.
  */
 public final class DebianMirror {
   /** For {@code apt-get indextargets}: a source, and the origin that its release file states. */
@@ -19,9 +19,9 @@ public final class DebianMirror {
   private DebianMirror() {}
 
   /**
-   * Returns the source whose origin is Debian. Without lists of packages, as in most containers,
-   * apt knows no origins; then the layout of Debian's archive decides: a suite with updates beside
-   * the release, or else a folder named {@code debian}.
+   * Returns the source whose origin is Debian. Without package lists, as in most containers, apt
+   * knows no origins; then prefers a source with an {@code -updates} suite, or else a path ending
+   * in {@code debian}.
    *
    * @param uris the output of {@code apt-get --print-uris update}
    * @param origins lines in the {@link #ORIGIN_FORMAT}

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Packs files of this machine for another one, with tar. */
+/** Packs local files with tar, for another machine. */
 public final class FileArchives {
   private static final Duration TAR_TIMEOUT = Duration.ofMinutes(15);
   private static final long BYTES_MAX = 2L << 30;
@@ -68,7 +68,7 @@ public final class FileArchives {
 
   private static void requireSuccess(CommandResult tar) throws IOException {
     if (!tar.succeeded()) {
-      throw new IOException("tar " + tar.failure());
+      throw new IOException("tar " + tar.failureMessage());
     }
   }
 }

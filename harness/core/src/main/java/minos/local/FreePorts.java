@@ -10,14 +10,14 @@ import java.util.Set;
  * since a server opens its port only some time after it was found free.
  */
 public final class FreePorts {
-  private static final int FIRST = 10_000;
-  private static final int LAST = 30_000;
+  private static final int FIRST_PORT = 10_000;
+  private static final int LAST_PORT = 30_000;
 
   /**
-   * The next port to try; its initial value depends on the process id, so that other processes of
-   * Minos start at other ports.
+   * The next port to try; seeded from the pid, so that Minos processes start at different ports.
    */
-  private static int next = FIRST + (int) (ProcessHandle.current().pid() * 61 % (LAST - FIRST));
+  private static int nextPort =
+      FIRST_PORT + (int) (ProcessHandle.current().pid() * 61 % (LAST_PORT - FIRST_PORT));
 
   /** Ports that the counter skips once. */
   private static final Set<Integer> RESERVED = new HashSet<>();
@@ -32,14 +32,14 @@ public final class FreePorts {
 
   /** Returns a free port; a port is reused only after all others have been tried. */
   public static synchronized int find() throws IOException {
-    for (int tried = FIRST; tried < LAST; tried++) {
-      int port = next;
-      next = port + 1 < LAST ? port + 1 : FIRST;
+    for (int tried = FIRST_PORT; tried < LAST_PORT; tried++) {
+      int port = nextPort;
+      nextPort = port + 1 < LAST_PORT ? port + 1 : FIRST_PORT;
       if (!RESERVED.remove(port) && isFree(port)) {
         return port;
       }
     }
-    throw new IOException("no port from " + FIRST + " to " + LAST + " is free");
+    throw new IOException("no port from " + FIRST_PORT + " to " + LAST_PORT + " is free");
   }
 
   private static boolean isFree(int port) {

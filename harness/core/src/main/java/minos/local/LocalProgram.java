@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * A program to start on this machine.
  *
  * @param folder its working directory
- * @param environment variables in addition to those of Minos
+ * @param environment variables added to Minos's environment
  */
 public record LocalProgram(List<String> commandLine, Path folder, Map<String, String> environment) {
   /** The command prefix that starts a program in a new session; macOS has perl, but no setsid. */
@@ -57,7 +57,7 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
     return find(program, String.join(File.pathSeparator, path, "/usr/sbin", "/sbin"));
   }
 
-  /** Finds a program in folders that are listed as in the variable PATH. */
+  /** Finds a program on a PATH-style search path. */
   public static Optional<Path> find(String program, String path) {
     return Arrays.stream(path.split(File.pathSeparator))
         .filter(folder -> !folder.isEmpty())
@@ -134,9 +134,9 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
       try (var in = process.getOutputStream()) {
         in.write(input.getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
-        // It exited without reading its input; its exit code tells why.
+        // The program exited without reading its input; see its exit code.
       }
-      int exit = await(process, timeout);
+      int exit = awaitOrKill(process, timeout);
       return new CommandResult(exit, output.join());
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
@@ -161,7 +161,7 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
       Process process = builder.start();
       process.getOutputStream().close();
       CompletableFuture<String> errors = drain(process.getErrorStream());
-      return new CommandResult(await(process, timeout), errors.join());
+      return new CommandResult(awaitOrKill(process, timeout), errors.join());
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
     }
@@ -175,7 +175,7 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
           "\n$ " + String.join(" ", commandLine) + "\n",
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
-      return new CommandResult(await(startWithLog(log), timeout), "");
+      return new CommandResult(awaitOrKill(startWithLog(log), timeout), "");
     } catch (IOException e) {
       return new CommandResult(CommandResult.NOT_FOUND, String.valueOf(e.getMessage()));
     }
@@ -193,7 +193,7 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
     }
   }
 
-  private static int await(Process process, Duration timeout) {
+  private static int awaitOrKill(Process process, Duration timeout) {
     try {
       if (process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         return process.exitValue();

@@ -23,7 +23,7 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
   private static MachineIdentity detect() {
     Optional<String> bootId =
         read("/proc/sys/kernel/random/boot_id")
-            .or(MachineIdentity::bootOfMacOs)
+            .or(MachineIdentity::macOsBootId)
             .map(id -> id.replace("-", ""))
             .filter(id -> id.matches("\\p{XDigit}{32}"))
             .map(id -> id.substring(0, BOOT_DIGITS));
@@ -46,7 +46,7 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
     }
   }
 
-  private static Optional<String> bootOfMacOs() {
+  private static Optional<String> macOsBootId() {
     return Optional.of(
             LocalProgram.of("/usr/sbin/sysctl", "-n", "kern.bootsessionuuid")
                 .run(Duration.ofSeconds(5)))
@@ -76,7 +76,7 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
     }
   }
 
-  /** Whether a {@link #name} is that of this machine in an earlier boot. */
+  /** Whether a {@link #name} denotes this machine in an earlier boot. */
   boolean hasRebootedSince(String name) {
     String earlier = name.replaceFirst("_\\d+$", "");
     return earlier.startsWith(host + "_")

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param load average number of runnable threads in the last minute
  */
 public record MachineLoad(double load, int processors) {
-  /** Prints the load in the shell of a node. */
+  /** The shell command that prints a node's load. */
   public static final String SCRIPT = "cat /proc/loadavg && nproc";
 
   private static final Pattern OUTPUT_PATTERN =

@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The Minos process that created a resource, such as a container; the resource may exist longer
- * than the process. Identified by process id, start time, since ids are reused, and machine, since
- * several may share a Docker engine.
+ * The Minos process that created a resource, such as a container, which may outlive it. Identified
+ * by pid, start time (pids are reused) and machine (several may share a Docker engine).
  *
- * @param startTime start time in units of the operating system: on Linux clock ticks since boot,
- *     which do not change when a clock is set
+ * @param startTime in OS units: on Linux, clock ticks since boot, which are unaffected by clock
+ *     changes
  * @param machine see {@link MachineIdentity#name}
  */
 public record OwnerProcess(long pid, long startTime, String machine) {
@@ -42,7 +41,7 @@ public record OwnerProcess(long pid, long startTime, String machine) {
   }
 
   /** Whether the process has certainly ended; always false for another machine. */
-  public boolean isGone() {
+  public boolean hasExited() {
     return machine.equals(MachineIdentity.CURRENT.name())
         ? startTime(pid).filter(start -> start == startTime).isEmpty()
         : MachineIdentity.CURRENT.hasRebootedSince(machine);

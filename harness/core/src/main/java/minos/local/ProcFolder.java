@@ -3,7 +3,7 @@ package minos.local;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Linux's /proc. Tests of what works without it, as on macOS, set {@code -Dminos.proc=/none}. */
+/** Linux's /proc. Tests simulate its absence, as on macOS, with {@code -Dminos.proc=/none}. */
 public final class ProcFolder {
   public static final Path PATH = Path.of(System.getProperty("minos.proc", "/proc"));
 

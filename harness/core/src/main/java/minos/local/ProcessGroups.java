@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts programs in process groups of their own. A terminal sends Ctrl-C to the whole group of
- * Minos, where it would end servers, clients and models that a stopping run still needs. A watchdog
- * kills the groups when Minos ends, however it ends.
+ * Starts each program in its own process group. A terminal sends Ctrl-C to Minos's whole group,
+ * which would kill servers, clients and models that a stopping run still needs. A watchdog kills
+ * the groups however Minos exits.
  */
 public final class ProcessGroups {
   /**
@@ -23,7 +23,7 @@ public final class ProcessGroups {
    */
   private static final Pattern CHANGES_USER = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
 
-  /** Reads which groups begin and end, and kills those that are left at the end of its input. */
+  /** Tracks the live groups from stdin, and kills the remaining groups at EOF. */
   private static final String WATCHDOG_SCRIPT =
       """
       trap '' HUP INT TERM
@@ -65,13 +65,13 @@ public final class ProcessGroups {
    * Ends the watchdog and all groups before Minos exits. Java delays its exit by 300 ms while a
    * thread waits for a process, such as the watchdog.
    */
-  public static synchronized void endAll() {
+  public static synchronized void killAll() {
     try {
       if (watchdog != null) {
         watchdog.getOutputStream().close();
       }
     } catch (IOException e) {
-      // It has ended already.
+      // The watchdog has already exited.
     }
   }
 
@@ -82,27 +82,28 @@ public final class ProcessGroups {
   /**
    * Starts a program, in its own process group if possible.
    *
-   * @param streams sets up the redirection of the program's streams
+   * @param redirects sets up the redirection of the program's streams
    */
-  public static Process start(LocalProgram program, UnaryOperator<ProcessBuilder> streams)
+  public static Process start(LocalProgram program, UnaryOperator<ProcessBuilder> redirects)
       throws IOException {
     List<String> commandLine = new ArrayList<>(program.commandLine());
     // A program that cannot start must fail with an exception, not with an exit code of setsid.
     Optional<File> executable =
-        ScriptInterpreter.find(commandLine.getFirst(), program.folder().toAbsolutePath().toFile())
+        ScriptInterpreter.findProgram(
+                commandLine.getFirst(), program.folder().toAbsolutePath().toFile())
             .filter(
                 file -> file.canExecute() && ScriptInterpreter.describeMissing(program).isEmpty());
     if (executable.isEmpty()
         || !ensureWatchdog()
         || CHANGES_USER.matcher(String.join(" ", commandLine)).find()) {
-      return streams.apply(program.builder()).start();
+      return redirects.apply(program.builder()).start();
     }
     if (program.environment().containsKey("PATH")) {
       commandLine.set(0, executable.get().toString()); // setsid would search that PATH
     }
     LocalProgram detached =
         new LocalProgram(commandLine, program.folder(), program.environment()).detached();
-    Process process = streams.apply(detached.builder()).start();
+    Process process = redirects.apply(detached.builder()).start();
     notifyWatchdog("began", process);
     var unused = process.onExit().thenRun(() -> notifyWatchdog("ended", process));
     return process;
@@ -114,7 +115,7 @@ public final class ProcessGroups {
       input.write((event + " " + process.pid() + "\n").getBytes(StandardCharsets.US_ASCII));
       input.flush();
     } catch (IOException e) {
-      // Somebody has killed the watchdog; later programs stay in the group of Minos.
+      // The watchdog was killed; later programs stay in Minos's group.
     }
   }
 }

@@ -27,7 +27,7 @@ public final class ScriptInterpreter {
   public static Optional<String> describeMissing(LocalProgram command) {
     String program = command.commandLine().getFirst();
     File folder = command.folder().toAbsolutePath().toFile();
-    return find(program, folder)
+    return findProgram(program, folder)
         .flatMap(ScriptInterpreter::readInterpreter)
         .filter(interpreter -> !resolve(folder, interpreter).exists())
         .map(interpreter -> message(program, interpreter));
@@ -42,13 +42,13 @@ public final class ScriptInterpreter {
   }
 
   /** Finds the file of a program as Java does: on the PATH of Minos. */
-  static Optional<File> find(String program, File folder) {
+  static Optional<File> findProgram(String program, File folder) {
     if (program.contains("/")) {
       return Optional.of(resolve(folder, program)).filter(File::isFile);
     }
     String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
     return Stream.of(path.split(File.pathSeparator, -1))
-        .map(place -> new File(resolve(folder, place), program))
+        .map(pathEntry -> new File(resolve(folder, pathEntry), program))
         .filter(file -> file.isFile() && file.canExecute())
         .findFirst();
   }
@@ -64,7 +64,7 @@ public final class ScriptInterpreter {
           SHEBANG.matcher(new String(bytes.readNBytes(FIRST_LINE_BYTES), StandardCharsets.UTF_8));
       return line.lookingAt() ? Optional.of(line.group(1)) : Optional.empty();
     } catch (IOException e) {
-      return Optional.empty(); // Nothing can be added to the error from starting the program.
+      return Optional.empty(); // No better message than the program's start error.
     }
   }
 }

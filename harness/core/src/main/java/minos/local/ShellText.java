@@ -18,7 +18,7 @@ public final class ShellText {
     return SAFE_UNQUOTED.matcher(text).matches() ? text : "'" + text.replace("'", "'\"'\"'") + "'";
   }
 
-  public static String quoteAll(List<String> words) {
-    return words.stream().map(ShellText::quote).collect(Collectors.joining(" "));
+  public static String quoteAll(List<String> arguments) {
+    return arguments.stream().map(ShellText::quote).collect(Collectors.joining(" "));
   }
 }

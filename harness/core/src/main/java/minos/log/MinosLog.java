@@ -5,12 +5,11 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Writes lines to the logs of the runs in progress. Minos does not log through SLF4J: in a user's
- * project the back end and its settings belong to the user, and {@code minos.log} has to be
- * complete with any of them.
+ * Writes to the logs of active runs. Minos avoids SLF4J: in a user's project the user controls the
+ * back end, and {@code minos.log} must be complete regardless.
  *
- * <p>In a format, {@code {}} stands for the next argument; an exception after the last one is
- * written with its stack trace.
+ * <p>In a format, {@code {}} is replaced by the next argument; a trailing exception is logged with
+ * its stack trace.
  */
 public record MinosLog(String name) {
   public static MinosLog of(Class<?> owner) {

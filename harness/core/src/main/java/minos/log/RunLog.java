@@ -27,10 +27,10 @@ public final class RunLog implements AutoCloseable {
    */
   private static final ThreadLocal<@Nullable RunLog> THREAD_LOG = new InheritableThreadLocal<>();
 
-  private final Writer file;
+  private final Writer writer;
 
-  private RunLog(Writer file) {
-    this.file = file;
+  private RunLog(Writer writer) {
+    this.writer = writer;
   }
 
   /** Begins the log of the run on the calling thread, which must also close it. */
@@ -57,10 +57,14 @@ public final class RunLog implements AutoCloseable {
   /**
    * Writes an entry to the current thread's log, or to all open logs if it has none.
    *
-   * @param flushes false for libraries, which may log thousands of lines in a simulated second
+   * @param shouldFlush false for libraries, which may log thousands of lines in a simulated second
    */
   static void write(
-      String level, String loggerName, String message, @Nullable Throwable cause, boolean flushes) {
+      String level,
+      String loggerName,
+      String message,
+      @Nullable Throwable cause,
+      boolean shouldFlush) {
     if (!isAnyOpen()) {
       return;
     }
@@ -72,14 +76,14 @@ public final class RunLog implements AutoCloseable {
     }
     RunLog threadLog = THREAD_LOG.get();
     (threadLog == null || !OPEN_LOGS.contains(threadLog) ? OPEN_LOGS : List.of(threadLog))
-        .forEach(log -> log.append(text.toString(), flushes));
+        .forEach(log -> log.append(text.toString(), shouldFlush));
   }
 
-  private synchronized void append(String text, boolean flushes) {
+  private synchronized void append(String text, boolean shouldFlush) {
     try {
-      file.write(text);
-      if (flushes) {
-        file.flush();
+      writer.write(text);
+      if (shouldFlush) {
+        writer.flush();
       }
     } catch (IOException e) {
       // The run has ended, or the disk is full, which the run notices when it writes its history.
@@ -91,7 +95,7 @@ public final class RunLog implements AutoCloseable {
     THREAD_LOG.remove();
     OPEN_LOGS.remove(this);
     try {
-      file.close();
+      writer.close();
     } catch (IOException e) {
       // The disk is full, which the run notices when it writes its other files.
     }

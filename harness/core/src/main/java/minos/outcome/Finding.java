@@ -60,7 +60,7 @@ public record Finding(
   /** Creates a finding whose signature depends only on its check. */
   public static Finding of(RunCheck check, boolean isViolation, List<String> sentences) {
     String name =
-        StoreFailure.foundBy(check)
+        StoreFailure.forCheck(check)
             .map(StoreFailure::displayName)
             .orElse("failed check of " + check.label());
     return new Finding(
@@ -80,8 +80,8 @@ public record Finding(
   }
 
   /**
-   * What all runs with the same bug have in common: one missing fsync shows as a lost write, a
-   * stale read or a lost element, which are all a {@code missing write}.
+   * The signature shared by all symptoms of one bug: a missing fsync may show as a lost write, a
+   * stale read or a lost element, all classed as {@code missing write}.
    */
   public Signature symptomClass() {
     return kind() == Kind.CONTRADICTION ? Symptoms.classOf(signature) : signature;
@@ -115,8 +115,8 @@ public record Finding(
   }
 
   /**
-   * Whether another finding is the same bug: by signature if this finding has a specific one,
-   * otherwise by check.
+   * Whether another finding is the same bug: compares signatures if this signature is specific,
+   * otherwise checks.
    */
   public boolean matches(Finding other) {
     return hasSpecificSignature() ? signature.equals(other.signature) : check == other.check;
@@ -131,16 +131,16 @@ public record Finding(
     return new Finding(check, true, reasons, signature, evidence);
   }
 
-  Finding mapTexts(UnaryOperator<String> change) {
+  Finding mapStrings(UnaryOperator<String> mapper) {
     return new Finding(
             check,
             isViolation,
-            reasons.stream().map(reason -> reason.mapStrings(change)).toList(),
+            reasons.stream().map(reason -> reason.mapStrings(mapper)).toList(),
             signature,
             evidence)
         .with(
             new ErrorReport(
-                new Signature(change.apply(signature.reason()), signature.frames()),
-                change.apply(evidence.report())));
+                new Signature(mapper.apply(signature.reason()), signature.frames()),
+                mapper.apply(evidence.report())));
   }
 }

@@ -13,15 +13,16 @@ public record Headline(Validity validity, String text) {
   public static final String LINEARIZABLE = "linearizable";
 
   /**
-   * The property that a checker verifies: the consistency model after which it is named, otherwise
-   * {@code valid}.
+   * The property that a checker verifies: its name if that is a consistency model, otherwise {@code
+   * valid}.
    */
   public static String property(String checker) {
-    boolean known = checker.equals(LINEARIZABLE) || Isolation.named(checker).isPresent();
-    return known ? checker : "valid";
+    boolean isConsistencyModel =
+        checker.equals(LINEARIZABLE) || Isolation.named(checker).isPresent();
+    return isConsistencyModel ? checker : "valid";
   }
 
-  /** Says whether a history has a {@link #property}. */
+  /** The headline for a verdict on a {@link #property}. */
   public static Headline of(Validity validity, String property) {
     String name = property.toUpperCase(Locale.ROOT);
     return new Headline(

@@ -22,29 +22,30 @@ import minos.outcome.stack.Signature;
  * hunts, shrinking and suites base their decisions on the outcome; a {@link Verdict} is only
  * rendered from it.
  *
- * @param history the verdict of the workload's checker; valid until the checker has run
+ * @param historyVerdict the verdict of the workload's checker; valid until the checker has run
  * @param findings every occurrence, including the same bug at several nodes
  * @param checks the checks that ran, whatever their results
  */
 public record Outcome(
-    Verdict history, List<Finding> findings, List<Doubt> doubts, Set<RunCheck> checks) {
+    Verdict historyVerdict, List<Finding> findings, List<Doubt> doubts, Set<RunCheck> checks) {
   public static final Outcome EMPTY =
       new Outcome(Verdict.valid(Headline.LINEARIZABLE), List.of(), List.of(), Set.of());
 
-  /** The outcome of a run that could not go on. */
+  /** The outcome of an aborted run. */
   public static Outcome aborted(String why) {
     return EMPTY.withDoubts(Doubt.of(RunCheck.RUN, Doubt.Rank.CAUSE, List.of(why)));
   }
 
   /** Decides the first words of every report, and the exit code. */
   public Headline headline() {
-    Validity validity = history.validity().and(validity(findings, doubts));
+    Validity validity = historyVerdict.validity().and(validity(findings, doubts));
     if (failure().isPresent()) {
       return new Headline(validity, failure().get().displayName().toUpperCase(Locale.ROOT));
     }
     return Headline.of(
         validity,
-        Headline.property(isViolatedOutsideHistory() ? RunCheck.RUN.label() : history.checker()));
+        Headline.property(
+            isViolatedOutsideHistory() ? RunCheck.RUN.label() : historyVerdict.checker()));
   }
 
   public Validity validity() {
@@ -60,17 +61,17 @@ public record Outcome(
 
   /** Whether the run is invalid although its history is not. */
   public boolean isViolatedOutsideHistory() {
-    return history.validity() != Validity.INVALID
+    return historyVerdict.validity() != Validity.INVALID
         && findings.stream().anyMatch(Finding::isViolation);
   }
 
-  /** How the store has failed, if it has only crashed or hung. */
+  /** The store's failure, if all findings are crashes or hangs. */
   public Optional<StoreFailure> failure() {
-    List<Optional<StoreFailure>> all =
-        findings.stream().map(it -> StoreFailure.foundBy(it.check())).toList();
-    return all.contains(Optional.<StoreFailure>empty())
+    List<Optional<StoreFailure>> failures =
+        findings.stream().map(it -> StoreFailure.forCheck(it.check())).toList();
+    return failures.contains(Optional.<StoreFailure>empty())
         ? Optional.empty()
-        : all.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
+        : failures.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
   }
 
   /**
@@ -81,7 +82,7 @@ public record Outcome(
     Map<Signature, Finding> distinct = new LinkedHashMap<>();
     findings.stream()
         .filter(
-            finding -> finding.check() != RunCheck.RECOVERY || foundBy(RunCheck.NODES).isEmpty())
+            finding -> finding.check() != RunCheck.RECOVERY || findingsOf(RunCheck.NODES).isEmpty())
         .sorted(Comparator.comparing(Finding::kind))
         .forEach(finding -> distinct.putIfAbsent(finding.signature(), finding));
     return List.copyOf(distinct.values());
@@ -92,18 +93,18 @@ public record Outcome(
    */
   public Set<String> anomalies() {
     List<String> rules =
-        Verdicts.counterexamples(history).map(found -> found.certificate().rule()).toList();
+        Verdicts.counterexamples(historyVerdict).map(found -> found.certificate().rule()).toList();
     return Set.copyOf(
         rules.isEmpty()
             ? distinctFindings().stream().map(it -> it.signature().reason()).toList()
             : rules);
   }
 
-  public List<Finding> foundBy(RunCheck check) {
+  public List<Finding> findingsOf(RunCheck check) {
     return findings.stream().filter(finding -> finding.check() == check).toList();
   }
 
-  public boolean isDoubtedBy(RunCheck check) {
+  public boolean hasDoubtFrom(RunCheck check) {
     return doubts.stream().anyMatch(doubt -> doubt.check() == check);
   }
 
@@ -112,18 +113,19 @@ public record Outcome(
     boolean isExplained =
         doubts.stream().anyMatch(doubt -> doubt.rank() == Doubt.Rank.CAUSE)
             || findings.stream()
-                .anyMatch(finding -> StoreFailure.foundBy(finding.check()).isPresent());
+                .anyMatch(finding -> StoreFailure.forCheck(finding.check()).isPresent());
     return doubts.stream()
         .filter(doubt -> doubt.rank() != Doubt.Rank.CONSEQUENCE || !isExplained)
-        .filter(doubt -> doubt.rank() != Doubt.Rank.HINT || history.validity() != Validity.INVALID)
+        .filter(doubt ->
+            doubt.rank() != Doubt.Rank.HINT || historyVerdict.validity() != Validity.INVALID)
         .sorted(Comparator.comparing(Doubt::rank))
         .toList();
   }
 
-  /** Whether the run is invalid for a finding that only {@code --check-nodes} makes a violation. */
+  /** Whether a finding counts as a violation only because of {@code --check-nodes}. */
   public boolean hasNodeViolation() {
     return Stream.of(RunCheck.NODES, RunCheck.INVARIANTS, RunCheck.LIVENESS)
-        .flatMap(check -> foundBy(check).stream())
+        .flatMap(check -> findingsOf(check).stream())
         .anyMatch(Finding::isViolation);
   }
 
@@ -133,7 +135,7 @@ public record Outcome(
   }
 
   /** The part of the {@link #verdict} that is about the run itself. */
-  public Verdict verdictOnRun() {
+  public Verdict runVerdict() {
     return new VerdictRenderer(this).renderRun();
   }
 
@@ -145,21 +147,23 @@ public record Outcome(
   public Outcome withHistory(Verdict verdict, List<Operation> operations) {
     Stream<Finding> others =
         findings.stream().filter(finding -> finding.check() != RunCheck.HISTORY);
-    List<Finding> found = Symptoms.findings(RunCheck.HISTORY, verdict, operations);
-    return new Outcome(verdict, Stream.concat(found.stream(), others).toList(), doubts, checks);
+    List<Finding> newFindings = Symptoms.findings(RunCheck.HISTORY, verdict, operations);
+    return new Outcome(
+        verdict, Stream.concat(newFindings.stream(), others).toList(), doubts, checks);
   }
 
   /** Adds the result of a check: a violation if it is invalid, and doubts if it is unknown. */
   public Outcome with(RunCheck check, Verdict verdict) {
-    List<String> unknown = verdict.validity() == Validity.UNKNOWN ? verdict.reasons() : List.of();
-    return checkedBy(check)
+    List<String> doubtReasons =
+        verdict.validity() == Validity.UNKNOWN ? verdict.reasons() : List.of();
+    return withChecks(check)
         .withFindings(Symptoms.findings(check, verdict, List.of()))
-        .withDoubts(Doubt.of(check, Doubt.Rank.INDEPENDENT, unknown));
+        .withDoubts(Doubt.of(check, Doubt.Rank.INDEPENDENT, doubtReasons));
   }
 
-  public Outcome checkedBy(RunCheck... more) {
+  public Outcome withChecks(RunCheck... more) {
     return new Outcome(
-        history,
+        historyVerdict,
         findings,
         doubts,
         Stream.concat(checks.stream(), Stream.of(more)).collect(Collectors.toUnmodifiableSet()));
@@ -167,43 +171,43 @@ public record Outcome(
 
   public Outcome withFindings(List<Finding> more) {
     return new Outcome(
-        history, Stream.concat(findings.stream(), more.stream()).toList(), doubts, checks);
+        historyVerdict, Stream.concat(findings.stream(), more.stream()).toList(), doubts, checks);
   }
 
   public Outcome withDoubts(List<Doubt> more) {
     return new Outcome(
-        history, findings, Stream.concat(doubts.stream(), more.stream()).toList(), checks);
+        historyVerdict, findings, Stream.concat(doubts.stream(), more.stream()).toList(), checks);
   }
 
   public Outcome withoutDoubts(Predicate<Doubt> unwanted) {
     return new Outcome(
-        history, findings, doubts.stream().filter(unwanted.negate()).toList(), checks);
+        historyVerdict, findings, doubts.stream().filter(unwanted.negate()).toList(), checks);
   }
 
   /**
    * Drops the doubts that an early end causes, for a run that was deliberately stopped at its
    * finding.
    */
-  public Outcome withoutDoubtsOfEarlyEnd() {
+  public Outcome withoutEarlyStopDoubts() {
     return withoutDoubts(doubt -> doubt.check().needsWholeRun());
   }
 
   /** Changes the findings of one check. */
-  public Outcome mapFindings(RunCheck check, UnaryOperator<Finding> change) {
+  public Outcome mapFindings(RunCheck check, UnaryOperator<Finding> mapper) {
     return new Outcome(
-        history,
-        findings.stream().map(it -> it.check() == check ? change.apply(it) : it).toList(),
+        historyVerdict,
+        findings.stream().map(it -> it.check() == check ? mapper.apply(it) : it).toList(),
         doubts,
         checks);
   }
 
   /** Applies a function to the strings of all findings and doubts, for example to mask secrets. */
-  public Outcome mapTexts(UnaryOperator<String> change) {
+  public Outcome mapStrings(UnaryOperator<String> mapper) {
     return new Outcome(
-        history,
-        findings.stream().map(finding -> finding.mapTexts(change)).toList(),
+        historyVerdict,
+        findings.stream().map(finding -> finding.mapStrings(mapper)).toList(),
         doubts.stream()
-            .map(it -> new Doubt(it.check(), it.rank(), it.reason().mapStrings(change)))
+            .map(it -> new Doubt(it.check(), it.rank(), it.reason().mapStrings(mapper)))
             .toList(),
         checks);
   }

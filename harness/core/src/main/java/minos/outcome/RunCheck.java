@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A check that can give a finding or a doubt. All but the first two are parts of a stored verdict,
- * in this order.
+ * A check that can yield a finding or a doubt. All except HISTORY and RUN are sub-verdicts of a
+ * stored verdict, in this order.
  */
 public enum RunCheck {
   HISTORY(Finding.Kind.CONTRADICTION),
@@ -49,7 +49,7 @@ public enum RunCheck {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  /** The check with a stored name; {@link #RUN} for one that this version does not know. */
+  /** The check with this label; {@link #RUN} if the label is unknown. */
   public static RunCheck fromLabel(String label) {
     return Stream.of(values()).filter(check -> check.label().equals(label)).findFirst().orElse(RUN);
   }

@@ -37,14 +37,14 @@ public enum StoreFailure {
   }
 
   /** Finds a failure by its {@linkplain #displayName display name}. */
-  public static Optional<StoreFailure> named(String displayName) {
+  public static Optional<StoreFailure> byDisplayName(String displayName) {
     return Arrays.stream(values())
         .filter(failure -> failure.displayName().equals(displayName))
         .findFirst();
   }
 
   /** The failure that a finding of this check indicates; empty for an ordinary violation. */
-  public static Optional<StoreFailure> foundBy(RunCheck check) {
+  public static Optional<StoreFailure> forCheck(RunCheck check) {
     return Optional.ofNullable(
         Map.of(RunCheck.RECOVERY, DID_NOT_RECOVER, RunCheck.NODES, SERVER_FAILED).get(check));
   }

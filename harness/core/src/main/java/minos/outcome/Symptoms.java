@@ -20,10 +20,7 @@ public final class Symptoms {
   private static final String LOST_WRITE = "lost write";
   private static final String STALE_READ = "stale read";
 
-  /**
-   * The rules for a read that misses a write. Which one applies depends on what the key held
-   * before.
-   */
+  /** The anomalies of a read that misses a write; they differ by the key's previous value. */
   private static final Set<String> MISSED_WRITE_RULES =
       Set.of(LOST_WRITE, STALE_READ, "reads that exclude each other", "a read that goes back");
 
@@ -31,7 +28,7 @@ public final class Symptoms {
    * The symptoms of a lost or late write. Which one appears depends on the workload, and on the
    * operations that happen to follow.
    */
-  private static final Set<String> SIGNS_OF_MISSING_WRITE =
+  private static final Set<String> MISSING_WRITE_SYMPTOMS =
       Set.of(
           "no order",
           "lost update",
@@ -53,7 +50,7 @@ public final class Symptoms {
   /** See {@link Finding#symptomClass}. */
   static Signature classOf(Signature symptom) {
     return MISSED_WRITE_RULES.contains(symptom.reason())
-            || SIGNS_OF_MISSING_WRITE.contains(symptom.reason())
+            || MISSING_WRITE_SYMPTOMS.contains(symptom.reason())
         ? new Signature("missing write", List.of())
         : symptom;
   }
@@ -70,21 +67,21 @@ public final class Symptoms {
     if (verdict.validity() != Validity.INVALID) {
       return List.of();
     }
-    List<Counterexample> all =
+    List<Counterexample> smallestFirst =
         Verdicts.counterexamples(verdict)
             .sorted(Comparator.comparingInt(counterexample -> counterexample.core().size()))
             .limit(COUNTEREXAMPLES_MAX)
             .toList();
     Finding genericFinding = Finding.of(check, true, verdict.reasons());
-    if (all.isEmpty()) {
+    if (smallestFirst.isEmpty()) {
       return List.of(genericFinding);
     }
     Map<String, Counterexample> bySymptom = new LinkedHashMap<>();
-    all.forEach(counterexample ->
+    smallestFirst.forEach(counterexample ->
         symptom(counterexample, operations)
             .ifPresent(name -> bySymptom.putIfAbsent(name, counterexample)));
     if (bySymptom.isEmpty()) {
-      bySymptom.put(all.getFirst().certificate().rule(), all.getFirst());
+      bySymptom.put(smallestFirst.getFirst().certificate().rule(), smallestFirst.getFirst());
     }
     return bySymptom.entrySet().stream()
         .map(each ->

@@ -17,7 +17,7 @@ record VerdictRenderer(Outcome outcome) {
    * explain the history's reasons.
    */
   Verdict render() {
-    Verdict history = outcome.history();
+    Verdict history = outcome.historyVerdict();
     Verdict run = renderRun();
     if (outcome.isViolatedOutsideHistory()) {
       return new Verdict(outcome.validity(), run.checker(), run.reasons(), List.of(history, run));
@@ -34,7 +34,7 @@ record VerdictRenderer(Outcome outcome) {
         outcome.findings().stream()
             .filter(finding -> finding.check() != RunCheck.HISTORY)
             .sorted(
-                Comparator.comparing((Finding it) -> StoreFailure.foundBy(it.check()).isPresent())
+                Comparator.comparing((Finding it) -> StoreFailure.forCheck(it.check()).isPresent())
                     .thenComparing(Finding::check))
             .toList();
     List<Verdict> parts =
@@ -50,12 +50,12 @@ record VerdictRenderer(Outcome outcome) {
     return check != RunCheck.HISTORY
         && check != RunCheck.RUN
         && (outcome.checks().contains(check)
-            || outcome.isDoubtedBy(check)
-            || !outcome.foundBy(check).isEmpty());
+            || outcome.hasDoubtFrom(check)
+            || !outcome.findingsOf(check).isEmpty());
   }
 
   private Verdict renderCheck(RunCheck check) {
-    List<Finding> findings = outcome.foundBy(check);
+    List<Finding> findings = outcome.findingsOf(check);
     List<Doubt> doubts = outcome.doubts().stream().filter(doubt -> doubt.check() == check).toList();
     Validity validity = Outcome.validity(findings, doubts);
     List<String> reasons = reasons(findings, doubts);
@@ -63,7 +63,7 @@ record VerdictRenderer(Outcome outcome) {
     List<Verdict> failure =
         findings.isEmpty()
             ? List.of()
-            : StoreFailure.foundBy(check).stream()
+            : StoreFailure.forCheck(check).stream()
                 .map(
                     it -> new Verdict(validity, it.label(), List.of(reasons.getFirst()), List.of()))
                 .toList();

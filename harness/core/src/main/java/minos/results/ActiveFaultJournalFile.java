@@ -34,9 +34,9 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
 
   private static final String RUN = "run";
   private static final String OWNER = "owner";
-  private static final String BREAKING = "breaking";
+  private static final String INJECTING = "breaking";
   private static final String HEALED = "healed";
-  private static final String OVER = "over";
+  private static final String RUN_ENDED = "over";
   private static final String NANOS = "nanos";
 
   private final FileChannel file;
@@ -59,7 +59,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
     try {
       FileChannel file =
           FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-      append(file, JsonTrees.object().put(RUN, run).put(OWNER, OwnerProcess.self().label()));
+      append(file, JsonTrees.newObject().put(RUN, run).put(OWNER, OwnerProcess.self().label()));
       return new ActiveFaultJournalFile(file, keepsCluster);
     } catch (IOException e) {
       throw FileAccessException.writing(path, e);
@@ -69,13 +69,13 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
   @Override
   public void recordInjection(Fault fault, long nanos) {
     unhealed.add(fault.family());
-    append(JsonTrees.object().put(BREAKING, fault.label()).put(NANOS, nanos));
+    append(JsonTrees.newObject().put(INJECTING, fault.label()).put(NANOS, nanos));
   }
 
   @Override
   public void recordHealing(Family family, long nanos) {
     unhealed.remove(family);
-    append(JsonTrees.object().put(HEALED, family.label()).put(NANOS, nanos));
+    append(JsonTrees.newObject().put(HEALED, family.label()).put(NANOS, nanos));
   }
 
   private void append(ObjectNode line) {
@@ -99,7 +99,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
   public void close() {
     try (file) {
       if (!keepsCluster || unhealed.isEmpty()) {
-        append(file, JsonTrees.object().put(OVER, keepsCluster ? "healed" : "removed"));
+        append(file, JsonTrees.newObject().put(RUN_ENDED, keepsCluster ? "healed" : "removed"));
       }
     } catch (IOException e) {
       // The next start then looks for leftovers, and finds none.
@@ -119,7 +119,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
           : run + " was killed with active faults: " + String.join(", ", unhealed.keySet());
     }
 
-    /** The faults that have to be healed; empty if there are none. */
+    /** The run as an abandoned run to heal; empty if no fault is active. */
     Optional<BrokenOff> toAbandonedRun() {
       boolean hasInProcessFault =
           unhealed.values().stream().anyMatch(family -> family.has(FamilyTrait.INSIDE_PROCESS));
@@ -133,7 +133,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
       try (FileChannel journal = FileChannel.open(file, StandardOpenOption.APPEND)) {
         // The last line may be incomplete.
         journal.write(ByteBuffer.wrap(new byte[] {'\n'}));
-        append(journal, JsonTrees.object().put(OVER, description));
+        append(journal, JsonTrees.newObject().put(RUN_ENDED, description));
       } catch (IOException e) {
         throw FileAccessException.writing(file, e);
       }
@@ -150,18 +150,18 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
     Optional<OwnerProcess> owner = Optional.empty();
     Map<String, Family> unhealed = new TreeMap<>();
     for (JsonNode line : lines(file)) {
-      if (line.has(OVER)) {
+      if (line.has(RUN_ENDED)) {
         return Optional.empty();
       }
       if (line.has(RUN)) {
         run = line.path(RUN).asText();
         owner = OwnerProcess.parse(line.path(OWNER).asText());
       }
-      Fault.fromRecordedLabel(line.path(BREAKING).asText())
+      Fault.fromRecordedLabel(line.path(INJECTING).asText())
           .ifPresent(fault -> unhealed.put(fault.label(), fault.family()));
       unhealed.values().removeIf(family -> family.label().equals(line.path(HEALED).asText()));
     }
-    return owner.filter(OwnerProcess::isGone).isPresent()
+    return owner.filter(OwnerProcess::hasExited).isPresent()
         ? Optional.of(new UnfinishedRun(file, run, Map.copyOf(unhealed)))
         : Optional.empty();
   }

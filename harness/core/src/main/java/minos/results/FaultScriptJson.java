@@ -31,10 +31,10 @@ final class FaultScriptJson {
   private static final String LEADER = "leader";
   private static final String WAITED = "waitedNanos";
 
-  /** The keys that decide what a script does. */
+  /** The keys that affect a script's behaviour. */
   private static final List<String> SCRIPT_KEYS = List.of(FAULT, BEGIN, END, VALUE);
 
-  /** The keys with which a run records what happened. */
+  /** The keys in which a run records its results. */
   private static final Set<String> RECORDED_KEYS =
       Set.of(
           WAITED,
@@ -64,12 +64,12 @@ final class FaultScriptJson {
   static void write(FaultScript script, ArrayNode array) {
     for (FaultScript.Entry entry : script.entries()) {
       ObjectNode node = array.addObject();
-      node.put(FAULT, entry.fault().label()).put(BEGIN, entry.begin());
-      entry.end().ifPresent(end -> node.put(END, end));
+      node.put(FAULT, entry.fault().label()).put(BEGIN, entry.startNanos());
+      entry.endNanos().ifPresent(end -> node.put(END, end));
       entry.trigger().ifPresent(trigger -> write(trigger, node));
       entry.leader().ifPresent(leader -> node.put(LEADER, leader));
       if (entry.fault() instanceof Fault.Resolved resolved) {
-        node.set(VALUE, JsonTrees.tree(resolved.value().stored()));
+        node.set(VALUE, JsonTrees.toTree(resolved.value().storedForm()));
       }
     }
   }
@@ -79,19 +79,19 @@ final class FaultScriptJson {
    *
    * @throws IllegalArgumentException naming the invalid fault by its number, starting at 1
    */
-  static List<FaultScript.Entry> entries(Iterable<JsonNode> array, Collection<String> nodes) {
+  static List<FaultScript.Entry> readEntries(Iterable<JsonNode> array, Collection<String> nodes) {
     List<FaultScript.Entry> entries = new ArrayList<>();
     int number = 0;
     for (JsonNode node : array) {
       number++;
       try {
         node.fieldNames().forEachRemaining(key -> requireNoMisspelling(key, node));
-        if (!hitNobody(node)) {
-          FaultScript.Entry entry = entry(node);
+        if (!hitNoNode(node)) {
+          FaultScript.Entry entry = readEntry(node);
           if (entry.fault() instanceof Fault.Resolved resolved) {
             requireKnownNodes(resolved, nodes);
           }
-          entries.add(entry.ledBy(entry.leader().filter(nodes::contains)));
+          entries.add(entry.withLeader(entry.leader().filter(nodes::contains)));
         }
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("fault " + number + ": " + e.getMessage(), e);
@@ -108,10 +108,10 @@ final class FaultScriptJson {
     if (SCRIPT_KEYS.contains(key) || RECORDED_KEYS.contains(key)) {
       return;
     }
-    List<String> absent = SCRIPT_KEYS.stream().filter(known -> !fault.has(known)).toList();
-    Optional<String> suggestion = ClosestMatch.of(key, absent);
+    List<String> missingKeys = SCRIPT_KEYS.stream().filter(known -> !fault.has(known)).toList();
+    Optional<String> suggestion = ClosestMatch.of(key, missingKeys);
     if (suggestion.isEmpty() && TIME_LIKE_KEY.matcher(key).matches()) {
-      suggestion = Stream.of(BEGIN, END).filter(absent::contains).findFirst();
+      suggestion = Stream.of(BEGIN, END).filter(missingKeys::contains).findFirst();
     }
     if (suggestion.isPresent()) {
       throw new IllegalArgumentException(
@@ -119,7 +119,7 @@ final class FaultScriptJson {
     }
   }
 
-  /** The keys that have no effect, and that no run has recorded. */
+  /** The keys that neither have an effect nor were written by a run. */
   static List<String> ignoredKeys(JsonNode array) {
     return array
         .valueStream()
@@ -144,37 +144,38 @@ final class FaultScriptJson {
       return Optional.of(LEADER + " (not the name of a node)");
     }
     if (key.equals(AFTER) || key.equals(WAITED)) {
-      return Optional.of(key + " ('after' names no event)").filter(any -> trigger(fault).isEmpty());
+      return Optional.of(key + " ('after' names no event)")
+          .filter(any -> readTrigger(fault).isEmpty());
     }
-    return isKeyOfFault(key) ? Optional.empty() : Optional.of(key);
+    return isFaultKey(key) ? Optional.empty() : Optional.of(key);
   }
 
-  static boolean isKeyOfFault(String key) {
+  static boolean isFaultKey(String key) {
     return SCRIPT_KEYS.contains(key) || RECORDED_KEYS.contains(key) || key.equals(AFTER);
   }
 
   /** Version 0.3.0 recorded a partition that cut no links with the value <code>{}</code>. */
-  private static boolean hitNobody(JsonNode node) {
+  private static boolean hitNoNode(JsonNode node) {
     JsonNode value = node.path(VALUE);
     return value.isEmpty() && (value.isArray() || (value.isObject() && node.has("evidence")));
   }
 
-  private static FaultScript.Entry entry(JsonNode node) {
+  private static FaultScript.Entry readEntry(JsonNode node) {
     String label = node.path(FAULT).asText();
     Fault original =
         Fault.fromRecordedLabel(label)
             .orElseThrow(() -> new IllegalArgumentException("unknown fault '" + label + "'"));
     JsonNode end = node.path(END);
     return new FaultScript.Entry(
-        node.has(VALUE) ? resolved(original, node) : original,
+        node.has(VALUE) ? readResolved(original, node) : original,
         nanos(node.path(BEGIN), BEGIN),
         end.isNumber() ? OptionalLong.of(nanos(end, END)) : OptionalLong.empty(),
-        trigger(node),
+        readTrigger(node),
         Optional.ofNullable(node.path(LEADER).textValue()));
   }
 
-  private static Fault resolved(Fault original, JsonNode node) {
-    Object value = JsonTrees.value(node.path(VALUE));
+  private static Fault readResolved(Fault original, JsonNode node) {
+    Object value = JsonTrees.toJava(node.path(VALUE));
     if (value == null) {
       throw new IllegalArgumentException(original.label() + " never took effect: it has no value");
     }
@@ -205,7 +206,7 @@ final class FaultScriptJson {
    * Reads the trigger of a fault. An unknown value of {@code after} is not an error, since earlier
    * versions ignored the key.
    */
-  static Optional<FaultTrigger> trigger(JsonNode fault) {
+  static Optional<FaultTrigger> readTrigger(JsonNode fault) {
     return Stream.of(StoreEvent.Kind.values())
         .filter(event -> event.label().equals(fault.path(AFTER).asText()))
         .findFirst()

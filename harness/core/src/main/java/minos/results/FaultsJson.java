@@ -48,7 +48,7 @@ public final class FaultsJson {
         file,
         faults -> {
           FaultScript script =
-              new FaultScript(file.toString(), FaultScriptJson.entries(faults, nodes));
+              new FaultScript(file.toString(), FaultScriptJson.readEntries(faults, nodes));
           Optional<String> conflict = script.conflict();
           if (conflict.isPresent() && !isRecorded(faults)) {
             throw new IllegalArgumentException(conflict.get());
@@ -71,7 +71,7 @@ public final class FaultsJson {
             .map(Map.Entry::getKey)
             .filter(key -> !known.contains(key) && !header.has(key))
             .map(key ->
-                FaultScriptJson.isKeyOfFault(key) ? key + " (it belongs inside a fault)" : key);
+                FaultScriptJson.isFaultKey(key) ? key + " (it belongs inside a fault)" : key);
     JsonNode faults = isScenario ? root.at("/test/script") : root.path(FAULTS);
     return Stream.concat(topLevelKeys, FaultScriptJson.ignoredKeys(faults).stream())
         .distinct()
@@ -84,8 +84,8 @@ public final class FaultsJson {
   }
 
   /**
-   * Whether the faults were recorded by a run; these may seem to conflict, since a fault that was
-   * healed late is recorded with the later time.
+   * Whether a run recorded the faults. Recorded faults may seem to conflict, since a late healing
+   * is stored with its actual time.
    */
   private static boolean isRecorded(JsonNode faults) {
     return faults.findValues("evidence").stream().anyMatch(evidence -> !evidence.isEmpty());
@@ -97,34 +97,35 @@ public final class FaultsJson {
     return read(
         file,
         faults ->
-            FaultScriptJson.entries(
+            FaultScriptJson.readEntries(
                 faults.valueStream().filter(fault -> fault.hasNonNull("appliedNanos")).toList(),
                 nodes));
   }
 
   /** Reads all faults of a run, with their evidence; empty if the run was aborted. */
   public static List<FaultRecord> readRecords(RunFolder folder) throws FileAccessException {
-    return Files.exists(folder.faults())
+    return Files.exists(folder.faultsFile())
         ? read(
-            folder.faults(),
-            faults -> faults.valueStream().flatMap(fault -> record(fault).stream()).toList())
+            folder.faultsFile(),
+            faults -> faults.valueStream().flatMap(fault -> readRecord(fault).stream()).toList())
         : List.of();
   }
 
   /** Empty for a fault that this version does not know. */
-  private static Optional<FaultRecord> record(JsonNode node) {
-    return Fault.fromRecordedLabel(node.path("fault").asText()).map(fault -> record(node, fault));
+  private static Optional<FaultRecord> readRecord(JsonNode node) {
+    return Fault.fromRecordedLabel(node.path("fault").asText())
+        .map(fault -> readRecord(node, fault));
   }
 
-  private static FaultRecord record(JsonNode node, Fault fault) {
+  private static FaultRecord readRecord(JsonNode node, Fault fault) {
     return new FaultRecord(
         fault,
-        value(fault, node.path("value")),
+        readValue(fault, node.path("value")),
         node.path("askedNanos").asLong(),
         new FaultRecord.Proof(
             JsonTrees.longOrNull(node, "appliedNanos"),
             JsonTrees.strings(node.path("evidence")),
-            FaultScriptJson.trigger(node)),
+            FaultScriptJson.readTrigger(node)),
         new FaultRecord.Proof(
             JsonTrees.longOrNull(node, "healedNanos"),
             JsonTrees.strings(node.path("healEvidence"))),
@@ -139,12 +140,12 @@ public final class FaultsJson {
             Optional.ofNullable(node.path("unobserved").textValue())));
   }
 
-  private static @Nullable FaultValue value(Fault fault, JsonNode node) {
-    Object stored = JsonTrees.value(node);
+  private static @Nullable FaultValue readValue(Fault fault, JsonNode node) {
+    Object stored = JsonTrees.toJava(node);
     if (stored == null) {
       return null;
     }
-    return node.isEmpty() ? FaultValue.Nodes.NOBODY : FaultValue.read(fault.family(), stored);
+    return node.isEmpty() ? FaultValue.Nodes.EMPTY : FaultValue.fromStored(fault.family(), stored);
   }
 
   private static <T> T read(Path file, Function<JsonNode, T> reader) throws FileAccessException {
@@ -160,7 +161,7 @@ public final class FaultsJson {
         .put("appliedNanos", fault.appliedNanos())
         .put("healedNanos", fault.healedNanos());
     fault.injection().trigger().ifPresent(trigger -> FaultScriptJson.write(trigger, node));
-    node.set("value", JsonTrees.tree(fault.storedValue()));
+    node.set("value", JsonTrees.toTree(fault.storedValue()));
     node.put("operations", fault.service().operations())
         .put("ok", fault.service().ok())
         .put("leavesMajority", fault.service().leavesMajority());

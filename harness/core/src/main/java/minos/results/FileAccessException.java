@@ -23,7 +23,7 @@ public final class FileAccessException extends Exception {
     super(message, cause);
   }
 
-  /** Describes why a file whose name the user gave could not be written. */
+  /** Describes why a user-specified file could not be written. */
   public static FileAccessException writingUserFile(Path path, IOException cause) {
     String why = cause instanceof NoSuchFileException ? "no such folder" : describeCause(cause);
     return new FileAccessException("cannot write " + path + ": " + why, cause);
@@ -40,7 +40,7 @@ public final class FileAccessException extends Exception {
     return new FileAccessException("cannot read " + path + ": " + describeCause(cause), cause);
   }
 
-  /** Does something with a file or a folder. */
+  /** An I/O action on a path. */
   public interface PathAction<T> {
     T apply(Path path) throws IOException;
   }

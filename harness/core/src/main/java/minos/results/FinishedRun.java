@@ -22,10 +22,7 @@ public record FinishedRun(
     Coverage coverage,
     long checkNanos) {
 
-  /**
-   * Marks the run as the smallest that shrinking found, in {@code run.json} and in the returned
-   * copy.
-   */
+  /** Marks the run as a shrinking result, in {@code run.json} and in the returned copy. */
   public FinishedRun markAsShrunk(String shrinkNote) throws FileAccessException {
     RunInfo smallest = info.shrunk(shrinkNote);
     smallest.writeTo(folder);

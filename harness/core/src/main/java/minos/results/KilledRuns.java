@@ -28,18 +28,18 @@ public record KilledRuns(List<ActiveFaultJournalFile.UnfinishedRun> runs) {
 
   /** Searches a results folder, which may be missing. */
   public static KilledRuns find(Path results) throws FileAccessException {
-    List<ActiveFaultJournalFile.UnfinishedRun> found = new ArrayList<>();
-    for (Path test : RunFolder.foldersIn(results)) {
-      for (Path run : RunFolder.foldersIn(test)) {
+    List<ActiveFaultJournalFile.UnfinishedRun> killed = new ArrayList<>();
+    for (Path testFolder : RunFolder.foldersIn(results)) {
+      for (Path run : RunFolder.foldersIn(testFolder)) {
         Path journal = run.resolve(ActiveFaultJournalFile.FILE);
         Optional<ActiveFaultJournalFile.UnfinishedRun> unfinished =
             Files.exists(journal)
                 ? ActiveFaultJournalFile.readUnfinished(journal)
                 : Optional.empty();
-        unfinished.ifPresent(found::add);
+        unfinished.ifPresent(killed::add);
       }
     }
-    return new KilledRuns(List.copyOf(found));
+    return new KilledRuns(List.copyOf(killed));
   }
 
   /**

@@ -17,7 +17,7 @@ import minos.outcome.RunCheck;
 import minos.outcome.stack.Signature;
 
 /**
- * Writes the findings in {@code verdict.json}, and reads an outcome from the file of any version.
+ * Writes the findings to {@code verdict.json}, and reads an outcome from any version of that file.
  */
 final class OutcomeJson {
   private static final String FINDINGS = "findings";
@@ -73,7 +73,7 @@ final class OutcomeJson {
                     check == RunCheck.OVERLOAD ? Doubt.Rank.HINT : Doubt.Rank.INDEPENDENT,
                     reportedReasons));
       } else {
-        outcome = outcome.checkedBy(check);
+        outcome = outcome.withChecks(check);
       }
     }
     if (outcome.validity() != run.validity()) {

@@ -25,14 +25,14 @@ public record RecordedRun(
    */
   public static RecordedRun read(RunFolder folder) throws FileAccessException {
     RunInfo info = RunInfo.read(folder);
-    if (!Files.exists(folder.history())) {
+    if (!Files.exists(folder.historyFile())) {
       throw new FileAccessException(
           folder.path()
               + " has no history, because --runs keeps none for valid runs; to get it, run "
               + info.repeatCommand(folder.path().toString()));
     }
     return new RecordedRun(
-        folder, info, RunFolder.readHistory(folder.history()), faults(folder, info));
+        folder, info, RunFolder.readHistory(folder.historyFile()), faults(folder, info));
   }
 
   /** The run's test, with ballast turned off if the run ended before the ballast started. */
@@ -58,12 +58,12 @@ public record RecordedRun(
     if (test.faults().script().filter(script -> !script.isScenario()).isPresent()) {
       return test.faults().script().get().entries();
     }
-    if (!Files.exists(folder.faults())) {
+    if (!Files.exists(folder.faultsFile())) {
       throw new FileAccessException(
           folder.path()
               + " is unfinished: the run has not ended yet, or was aborted; wait for it, or run "
               + info.repeatCommand(folder.path().toString()));
     }
-    return FaultsJson.readApplied(folder.faults(), test.nodeNames());
+    return FaultsJson.readApplied(folder.faultsFile(), test.nodeNames());
   }
 }

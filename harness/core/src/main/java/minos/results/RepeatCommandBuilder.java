@@ -36,7 +36,7 @@ import minos.text.MinosCommandName;
  * Minos may have other defaults.
  */
 public final class RepeatCommandBuilder {
-  /** The options that name a test in reports, even if they have their default values. */
+  /** The options that identify a test in reports; shown even at their defaults. */
   private static final List<RunOption<?>> IDENTIFYING_OPTIONS =
       List.of(IN, SYSTEM, WORKLOAD, NODES, FAULTS, TIME, SEED);
 
@@ -49,13 +49,13 @@ public final class RepeatCommandBuilder {
    *     their files
    */
   static String of(Test test, boolean failFast, Limits limits, String folder) {
-    return needsItsFiles(test)
+    return needsReplay(test)
         ? MinosCommandName.get() + " replay " + ShellText.quote(folder)
         : of(test, failFast, limits);
   }
 
   /** Whether options cannot describe a test, so that only {@code minos replay} repeats it. */
-  public static boolean needsItsFiles(Test test) {
+  public static boolean needsReplay(Test test) {
     boolean losesMessages =
         test.deployment().latency().filter(latency -> !latency.mishaps().isEmpty()).isPresent();
     return test.clients().ops().isPresent()
@@ -71,7 +71,7 @@ public final class RepeatCommandBuilder {
     return of(neededOptions(test, failFast, limits));
   }
 
-  /** The options that repeat a test, whatever the defaults of its store are. */
+  /** The options that repeat a test, regardless of its store's defaults. */
   public static SequencedMap<String, String> neededOptions(
       Test test, boolean failFast, Limits limits) {
     return options(test, failFast, limits, List.of());
@@ -82,10 +82,7 @@ public final class RepeatCommandBuilder {
     return MinosCommandName.get() + " run " + ShellText.quoteAll(RunOptions.arguments(options));
   }
 
-  /**
-   * The options by name, as in a suite: all that differ from their defaults, and those that reports
-   * use to name a test.
-   */
+  /** The non-default and identifying options by name, as in a suite. */
   public static SequencedMap<String, String> options(Test test, boolean failFast, Limits limits) {
     return options(test, failFast, limits, IDENTIFYING_OPTIONS);
   }

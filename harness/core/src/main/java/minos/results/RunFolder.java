@@ -52,19 +52,19 @@ public record RunFolder(Path path) {
    * Creates the folder of a new run, and links {@code latest} to it if links are possible.
    *
    * @param results created if missing
-   * @param test the name that all runs of the test share
+   * @param testName the name that all runs of the test share
    */
-  public static RunFolder create(Path results, String test, Instant started)
+  public static RunFolder create(Path results, String testName, Instant started)
       throws FileAccessException {
-    Path runs = results.resolve(test.replaceAll("[^A-Za-z0-9._-]|^\\.+", "-"));
+    Path testFolder = results.resolve(testName.replaceAll("[^A-Za-z0-9._-]|^\\.+", "-"));
     try {
-      Files.createDirectories(runs);
-      Path path = createUniqueFolder(runs, started);
-      link(runs.resolve(LATEST), path.getFileName());
-      link(results.resolve(LATEST), results.relativize(path));
+      Files.createDirectories(testFolder);
+      Path path = createUniqueFolder(testFolder, started);
+      updateLink(testFolder.resolve(LATEST), path.getFileName());
+      updateLink(results.resolve(LATEST), results.relativize(path));
       return new RunFolder(path);
     } catch (IOException e) {
-      throw FileAccessException.writing(runs, e);
+      throw FileAccessException.writing(testFolder, e);
     }
   }
 
@@ -95,7 +95,7 @@ public record RunFolder(Path path) {
   /** The latest run whose verdict is a violation. */
   public static Optional<RunFolder> latestFailed(Path results) throws FileAccessException {
     for (RunFolder run : newestFirst(results)) {
-      if (VerdictJson.validity(run).equals(Optional.of(Validity.INVALID))) {
+      if (VerdictJson.readValidity(run).equals(Optional.of(Validity.INVALID))) {
         return Optional.of(run);
       }
     }
@@ -107,27 +107,24 @@ public record RunFolder(Path path) {
     return run.equals(LATEST) || run.equals(LATEST_FAILED);
   }
 
-  /**
-   * Whether a folder's name is a timestamp, as for runs, rather than a user's name for it, such as
-   * {@code golden}.
-   */
-  public static boolean isRun(Path folder) {
+  /** Whether a folder's name is a run timestamp, not a user-chosen name such as {@code golden}. */
+  public static boolean hasRunName(Path folder) {
     return TIMESTAMP_PATTERN.matcher(folder.getFileName().toString()).matches();
   }
 
-  public Path history() {
+  public Path historyFile() {
     return path.resolve("history.jsonl");
   }
 
-  public Path faults() {
+  public Path faultsFile() {
     return path.resolve("faults.json");
   }
 
-  public Path log() {
+  public Path logFile() {
     return path.resolve("minos.log");
   }
 
-  public Path nodes() {
+  public Path nodesFolder() {
     return path.resolve("nodes");
   }
 
@@ -135,7 +132,7 @@ public record RunFolder(Path path) {
     return path.resolve("run.json");
   }
 
-  /** Writes a file atomically: a reader sees the old one or the new one. */
+  /** Writes a file atomically: readers see the old or the new content. */
   public void write(String name, String content) throws FileAccessException {
     Path target = path.resolve(name);
     Path temporary = path.resolve("." + name + ".tmp");
@@ -154,7 +151,7 @@ public record RunFolder(Path path) {
   /** Reads a stored JSON file; empty if there is none. */
   public <T> Optional<T> readJson(StoredJsonFormat format, Function<JsonNode, T> reader)
       throws FileAccessException {
-    Path file = path.resolve(format.file());
+    Path file = path.resolve(format.fileName());
     return Files.exists(file) ? Optional.of(readJson(file, format, reader)) : Optional.empty();
   }
 
@@ -207,24 +204,25 @@ public record RunFolder(Path path) {
     }
   }
 
-  private static Path createUniqueFolder(Path runs, Instant started) throws IOException {
+  private static Path createUniqueFolder(Path testFolder, Instant started) throws IOException {
     for (int offsetMillis = 0; offsetMillis < NAME_ATTEMPTS_MAX; offsetMillis++) {
-      Path path = runs.resolve(TIMESTAMP_FORMAT.format(started.plusMillis(offsetMillis)));
+      Path path = testFolder.resolve(TIMESTAMP_FORMAT.format(started.plusMillis(offsetMillis)));
       try {
         return Files.createDirectory(path);
       } catch (FileAlreadyExistsException e) {
-        // Another run began in the same millisecond: take the next one.
+        // Another run began in this millisecond: try the next.
       }
     }
-    throw new FileAlreadyExistsException(runs.resolve(TIMESTAMP_FORMAT.format(started)).toString());
+    throw new FileAlreadyExistsException(
+        testFolder.resolve(TIMESTAMP_FORMAT.format(started)).toString());
   }
 
-  private static void link(Path link, Path target) {
+  private static void updateLink(Path link, Path target) {
     Path temporary = link.resolveSibling("." + link.getFileName() + "." + target.getFileName());
     try {
       replace(Files.createSymbolicLink(temporary, target), link);
     } catch (IOException | UnsupportedOperationException e) {
-      // Links are a convenience; without them newestFirst() looks at the names.
+      // Links are optional; newestFirst() sorts by folder name.
     }
   }
 
@@ -244,7 +242,7 @@ public record RunFolder(Path path) {
       return folders
           .filter(folder -> Files.exists(folder.resolve("run.json")))
           .filter(folder -> !Files.isSymbolicLink(folder))
-          .filter(RunFolder::isRun)
+          .filter(RunFolder::hasRunName)
           .sorted(Comparator.comparing(Path::getFileName).reversed())
           .map(RunFolder::new)
           .toList();
@@ -253,9 +251,7 @@ public record RunFolder(Path path) {
     }
   }
 
-  /**
-   * The folders in a folder of results, sorted by name and without links; empty if it is missing.
-   */
+  /** The subfolders, sorted by name, excluding symlinks; empty if the parent is missing. */
   public static List<Path> foldersIn(Path parent) throws FileAccessException {
     if (!Files.isDirectory(parent)) {
       return List.of();
@@ -266,7 +262,7 @@ public record RunFolder(Path path) {
   }
 
   /** The data folders and core dumps of the nodes, if the run has a finding. */
-  public Path data() {
+  public Path dataFolder() {
     return path.resolve("data");
   }
 }

@@ -22,18 +22,18 @@ import minos.schema.StoredJsonFormat;
  *
  * @param failFast whether the first contradiction ends the load
  * @param limits resource limits for the check
- * @param cluster describes the cluster; empty until it is up
+ * @param clusterInfo describes the cluster; empty until it is up
  * @param knownBug the known bug of the store that the run found, if any
  */
 public record RunInfo(
     Test test,
     boolean failFast,
     Limits limits,
-    Instant started,
+    Instant startTime,
     SoftwareVersions versions,
-    Map<String, String> cluster,
+    Map<String, String> clusterInfo,
     Optional<KnownBug> knownBug) {
-  /** The entry in the description of the cluster with the time at which the load began. */
+  /** The cluster description's key for the load's start time. */
   public static final String LOAD_START_KEY = "began";
 
   private static final String FAIL_FAST = "failFast";
@@ -46,22 +46,22 @@ public record RunInfo(
   private static final String CHECK_BYTES = "checkBytes";
   private static final String KNOWN_BUG = "knownBug";
 
-  /** A run notices that its time is up only at its next task, which is at most this much later. */
+  /** A run notices its deadline only at its next task, at most this much later. */
   private static final Duration LOAD_DURATION_TOLERANCE = Duration.ofMillis(100);
 
   public RunInfo withCluster(Map<String, String> description) {
-    return new RunInfo(test, failFast, limits, started, versions, description, knownBug);
+    return new RunInfo(test, failFast, limits, startTime, versions, description, knownBug);
   }
 
   /** A copy with one more entry in the description of the cluster. */
   public RunInfo with(String name, String value) {
-    Map<String, String> description = new TreeMap<>(cluster);
+    Map<String, String> description = new TreeMap<>(clusterInfo);
     description.put(name, value);
     return withCluster(description);
   }
 
   public RunInfo withKnownBug(KnownBug bug) {
-    return new RunInfo(test, failFast, limits, started, versions, cluster, Optional.of(bug));
+    return new RunInfo(test, failFast, limits, startTime, versions, clusterInfo, Optional.of(bug));
   }
 
   /**
@@ -72,28 +72,29 @@ public record RunInfo(
   public RunInfo withStoreName(String name) {
     boolean isFileName =
         test.deployment().program().stream()
-            .anyMatch(word -> word.substring(word.lastIndexOf('/') + 1).startsWith(name + "."));
+            .anyMatch(argument ->
+                argument.substring(argument.lastIndexOf('/') + 1).startsWith(name + "."));
     return isFileName || name.equals(test.deployment().system()) ? this : with(STORE_NAME, name);
   }
 
   /** The name of the user's store, from its description; empty if there is none. */
   public Optional<String> storeName() {
-    return Optional.ofNullable(cluster.get(STORE_NAME));
+    return Optional.ofNullable(clusterInfo.get(STORE_NAME));
   }
 
   /** A copy with another test, which describes the same run. */
   public RunInfo withTest(Test other) {
-    return new RunInfo(other, failFast, limits, started, versions, cluster, knownBug);
+    return new RunInfo(other, failFast, limits, startTime, versions, clusterInfo, knownBug);
   }
 
   /** A copy with the number of messages that the nodes have sent, if it is known. */
-  public RunInfo withMessages(OptionalLong number) {
-    return withNumber(MESSAGES, number);
+  public RunInfo withMessageCount(OptionalLong number) {
+    return withLongEntry(MESSAGES, number);
   }
 
   /** A copy with the number of times that the planted flaw was reached, if it is known. */
   public RunInfo withFlawDeviations(OptionalLong number) {
-    return withNumber(FLAW_DEVIATIONS, number);
+    return withLongEntry(FLAW_DEVIATIONS, number);
   }
 
   /** A copy with the actual duration of the load, if faults made it longer than planned. */
@@ -104,8 +105,8 @@ public record RunInfo(
   }
 
   /** The test with the actual duration of its load; later operations are final reads. */
-  public Test testAsRun() {
-    OptionalLong nanos = number(LOAD_NANOS);
+  public Test actualTest() {
+    OptionalLong nanos = longEntry(LOAD_NANOS);
     return nanos.isEmpty() ? test : test.withTime(Duration.ofNanos(nanos.getAsLong()));
   }
 
@@ -116,31 +117,30 @@ public record RunInfo(
   public Optional<Instant> loadStartTime() {
     return test.isSimulated()
         ? Optional.of(Instant.EPOCH)
-        : Optional.ofNullable(cluster.get(LOAD_START_KEY)).map(Instant::parse);
+        : Optional.ofNullable(clusterInfo.get(LOAD_START_KEY)).map(Instant::parse);
   }
 
-  private RunInfo withNumber(String name, OptionalLong number) {
+  private RunInfo withLongEntry(String name, OptionalLong number) {
     return number.isEmpty() ? this : with(name, Long.toString(number.getAsLong()));
   }
 
   /**
-   * A copy that marks the run as the smallest that shrinking found.
+   * A copy marked as a shrinking result.
    *
-   * @param shrinkNote sentences that name the original run, and say how often this run failed when
-   *     repeated
+   * @param shrinkNote names the original run, and says how often this run failed when repeated
    */
   public RunInfo shrunk(String shrinkNote) {
     return with(SHRUNK, shrinkNote);
   }
 
-  /** How this run was shrunk from another one, in words; empty if it was not. */
+  /** The note on how this run was shrunk; empty if it was not. */
   public Optional<String> shrunk() {
-    return Optional.ofNullable(cluster.get(SHRUNK));
+    return Optional.ofNullable(clusterInfo.get(SHRUNK));
   }
 
   /** The number of messages between nodes; empty if unknown. */
-  public OptionalLong messages() {
-    return number(MESSAGES);
+  public OptionalLong messageCount() {
+    return longEntry(MESSAGES);
   }
 
   /**
@@ -148,11 +148,11 @@ public record RunInfo(
    * empty if there is no flaw, or if that is unknown.
    */
   public OptionalLong flawDeviations() {
-    return number(FLAW_DEVIATIONS);
+    return longEntry(FLAW_DEVIATIONS);
   }
 
-  private OptionalLong number(String name) {
-    String number = cluster.getOrDefault(name, "");
+  private OptionalLong longEntry(String name) {
+    String number = clusterInfo.getOrDefault(name, "");
     return number.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(number));
   }
 
@@ -173,7 +173,7 @@ public record RunInfo(
   String toJson(String folder) {
     ObjectNode root = StoredJsonFormat.RUN.newObject();
     root.put("name", test.name())
-        .put("started", started.toString())
+        .put("started", startTime.toString())
         .put("repeat", repeatCommand(folder));
     ObjectNode options = root.putObject("test");
     TestJson.write(test, options);
@@ -181,9 +181,9 @@ public record RunInfo(
         .put(FAIL_FAST, failFast)
         .put(CHECK_MILLIS, limits.time().toMillis())
         .put(CHECK_BYTES, limits.memoryBytes());
-    root.set("versions", JsonTrees.tree(versions));
-    root.set("cluster", JsonTrees.tree(cluster));
-    knownBug.ifPresent(bug -> root.set(KNOWN_BUG, JsonTrees.tree(bug)));
+    root.set("versions", JsonTrees.toTree(versions));
+    root.set("cluster", JsonTrees.toTree(clusterInfo));
+    knownBug.ifPresent(bug -> root.set(KNOWN_BUG, JsonTrees.toTree(bug)));
     return JsonTrees.prettyPrint(root);
   }
 

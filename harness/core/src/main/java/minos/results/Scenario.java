@@ -27,7 +27,7 @@ import minos.schema.StoredJsonFormat;
  */
 public record Scenario(
     List<String> description, Test test, int failedRuns, int runs, Optional<String> finding) {
-  public static final String FILE = StoredJsonFormat.SCENARIO.file();
+  public static final String FILE = StoredJsonFormat.SCENARIO.fileName();
 
   /** The maximum probability of confirming a fix although the bug is still there. */
   public static final double FALSE_CONFIRMATION_RISK = 0.01;
@@ -114,15 +114,15 @@ public record Scenario(
   }
 
   /**
-   * The scenario's options, with its fault types in place of its script. Chosen options take
-   * precedence, except where they would make it a different test: suites and JUnit pass their own
-   * defaults for those options.
+   * The scenario's options, with its fault types instead of its script. The given options override
+   * them, except for script, nodes, workload and a shorter time: these would change the test, and
+   * suites and JUnit pass defaults for them.
    */
-  public RunDescription options(RunDescription chosen) {
+  public RunDescription options(RunDescription given) {
     boolean isShorter =
-        chosen.find(RunOptions.TIME).filter(time -> time.compareTo(test.time()) < 0).isPresent();
+        given.find(RunOptions.TIME).filter(time -> time.compareTo(test.time()) < 0).isPresent();
     RunDescription overrides =
-        chosen.without(RunOptions.FAULT_SCRIPT, RunOptions.NODES, RunOptions.WORKLOAD);
+        given.without(RunOptions.FAULT_SCRIPT, RunOptions.NODES, RunOptions.WORKLOAD);
     return (isShorter ? overrides.without(RunOptions.TIME) : overrides)
         .withDefaults(recordedOptions());
   }
@@ -138,8 +138,7 @@ public record Scenario(
         RunDescription.of(test)
             .without(RunOptions.FAULT_SCRIPT, RunOptions.SEED)
             .with(RunOptions.FAULTS, types.isEmpty() ? "none" : String.join(",", types));
-    // The script replaces the schedule; only the dense schedule is kept, for the load that goes
-    // with it.
+    // The script replaces the schedule; only dense is kept, since it also shapes the load.
     return test.faults().timing().isDense()
         ? options
         : options.without(RunOptions.FAULT_SCHEDULE, RunOptions.FAULT_INTERVAL);

@@ -51,7 +51,7 @@ import minos.run.Test;
  * such as {@code faultInterval}, as a number, a boolean or a string.
  */
 final class TestJson {
-  /** The options whose fields have another name or form. */
+  /** The options whose JSON fields differ in name or format. */
   private static final List<RunOption<?>> SPECIAL_OPTIONS =
       List.of(NODES, FAULTS, FAULT_SCRIPT, SET, CHECKS, PART_SEED, FLAW, PROGRAM, VAR, HOSTS);
 
@@ -144,28 +144,28 @@ final class TestJson {
       }
     }
     Test test = Test.of(options);
-    Deployment deployment = deployment(test.deployment(), fields);
+    Deployment deployment = readDeployment(test.deployment(), fields);
     ClientPlan clients = test.clients().withIsolation(isolation(fields.path(ISOLATION).asText()));
     JsonNode ops = fields.path(OPS);
     return test.with(deployment)
         .with(
             ops.isObject()
-                ? clients.withOps(new OpScript(ops(ops.path(LOAD)), ops(ops.path(FINALS))))
+                ? clients.withOps(new OpScript(readOps(ops.path(LOAD)), readOps(ops.path(FINALS))))
                 : clients)
         .with(
             test.faults()
-                .withScript(script(fields, deployment))
+                .withScript(readScript(fields, deployment))
                 .withNames(strings(fields.path("faults"))));
   }
 
-  private static Deployment deployment(Deployment fromOptions, JsonNode fields) {
+  private static Deployment readDeployment(Deployment fromOptions, JsonNode fields) {
     List<Mishap> mishaps = strings(fields.path(MISHAPS)).stream().map(Mishap::parse).toList();
     return fromOptions
         .running(strings(fields.path("program")))
         .apart(fromOptions.latency().map(latency -> latency.but(mishaps)))
         .numberedFrom(fields.path(FIRST_NODE).asInt(1)) // Older runs did not record it.
         .with(
-            new Roles(fields.path(ROLES).valueStream().map(TestJson::role).toList()),
+            new Roles(fields.path(ROLES).valueStream().map(TestJson::readRole).toList()),
             stringFields(fields.path(VARIABLES)));
   }
 
@@ -193,7 +193,7 @@ final class TestJson {
     role.nodes().forEach(fields.putArray("nodes")::add);
   }
 
-  private static NodeRole role(JsonNode fields) {
+  private static NodeRole readRole(JsonNode fields) {
     return new NodeRole(
         requiredString(fields, "name"),
         strings(fields.path("nodes")),
@@ -210,25 +210,25 @@ final class TestJson {
     FaultScriptJson.write(script, options.putArray(SCRIPT));
   }
 
-  private static Optional<FaultScript> script(JsonNode fields, Deployment deployment) {
+  private static Optional<FaultScript> readScript(JsonNode fields, Deployment deployment) {
     return Optional.ofNullable(fields.get(SCRIPT))
         .map(script ->
             new FaultScript(
                 requiredString(fields, SCRIPT_SOURCE),
-                FaultScriptJson.entries(script, deployment.nodeNames()),
+                FaultScriptJson.readEntries(script, deployment.nodeNames()),
                 fields.path(SCRIPT_REPEATS).asBoolean()));
   }
 
   /** Writes operations in the format of the history. */
   private static void put(OpScript script, ObjectNode fields) {
-    Function<List<Op>, List<JsonNode>> trees =
+    Function<List<Op>, List<JsonNode>> toTrees =
         ops -> ops.stream().map(JsonLines::line).map(JsonTrees::parseTrusted).toList();
-    fields.putArray(LOAD).addAll(trees.apply(script.load()));
-    fields.putArray(FINALS).addAll(trees.apply(script.finals()));
+    fields.putArray(LOAD).addAll(toTrees.apply(script.load()));
+    fields.putArray(FINALS).addAll(toTrees.apply(script.finalOps()));
   }
 
-  /** Reads each operation by itself, because a script has no completions. */
-  private static List<Op> ops(JsonNode array) {
+  /** Parses each operation separately, because a script has no completions. */
+  private static List<Op> readOps(JsonNode array) {
     List<Op> ops = new ArrayList<>();
     for (JsonNode each : array) {
       byte[] line = each.toString().getBytes(StandardCharsets.UTF_8);

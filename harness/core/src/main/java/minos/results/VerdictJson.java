@@ -42,16 +42,19 @@ public final class VerdictJson {
     ObjectNode root = tree(outcome.verdict(), outcome.failure(), checkNanos);
     OutcomeJson.write(outcome, root);
     ObjectNode tested = root.putObject("tested");
-    tested.setAll((ObjectNode) JsonTrees.tree(coverage.total()));
-    tested.set("nodes", JsonTrees.tree(coverage.nodes()));
+    tested.setAll((ObjectNode) JsonTrees.toTree(coverage.total()));
+    tested.set("nodes", JsonTrees.toTree(coverage.nodes()));
     coverage.leaderChanges().ifPresent(changes -> tested.put("leaderChanges", changes));
     var array = tested.putArray("faults");
     faults.forEach(
         fault -> FaultsJson.fillExposure(array.addObject().put("fault", fault.label()), fault));
-    Coverage.ReadBack read = coverage.readBack();
+    Coverage.ReadBack readBack = coverage.readBack();
     ObjectNode objects =
-        tested.putObject("objects").put("changed", read.changed()).put("readBack", read.anywhere());
-    read.byNode().forEach(objects.putObject("readBackAt")::put);
+        tested
+            .putObject("objects")
+            .put("changed", readBack.changed())
+            .put("readBack", readBack.anywhere());
+    readBack.byNode().forEach(objects.putObject("readBackAt")::put);
     fill(tested, coverage.depth());
     NotTestedText.sentences(coverage.notTested()).forEach(tested.putArray("advice")::add);
     NotTestedJson.write(coverage.notTested(), root);
@@ -82,27 +85,27 @@ public final class VerdictJson {
   /**
    * The history that {@code minos check} has checked.
    *
-   * @param model the model of the objects
-   * @param modelFrom where that choice came from: asked, operations, or run
-   * @param omissions what the history lacks because malformed lines were ignored
-   * @param jepsen the verdict that Jepsen stored beside the history, if it did
+   * @param model the objects' model
+   * @param modelSource the source of that choice: "asked", "operations" or "run"
+   * @param omissions events missing because malformed lines were skipped
+   * @param jepsen Jepsen's verdict, if stored next to the history
    */
   public record CheckedFile(
       String file,
       String model,
-      String modelFrom,
+      String modelSource,
       long operations,
       long objects,
       MissingEventCounts omissions,
       Optional<JepsenResults> jepsen) {}
 
   /** Formats the output of {@code minos check --json}: one line, with its line break. */
-  public static String line(CheckedFile checkedFile, Verdict verdict, long checkNanos) {
+  public static String resultLine(CheckedFile checkedFile, Verdict verdict, long checkNanos) {
     ObjectNode root = StoredJsonFormat.CHECK.newObject().put("file", checkedFile.file());
-    root.put("model", checkedFile.model()).put("modelFrom", checkedFile.modelFrom());
+    root.put("model", checkedFile.model()).put("modelFrom", checkedFile.modelSource());
     root.put("operations", checkedFile.operations()).put("objects", checkedFile.objects());
-    root.put("skipped", checkedFile.omissions().lines());
-    if (checkedFile.omissions().lines() > 0) {
+    root.put("skipped", checkedFile.omissions().lineCount());
+    if (checkedFile.omissions().lineCount() > 0) {
       ObjectNode omitted = root.putObject("omitted");
       checkedFile.omissions().byLabel().forEach(omitted::put);
     }
@@ -112,7 +115,7 @@ public final class VerdictJson {
         .jepsen()
         .ifPresent(jepsenResults -> {
           ObjectNode jepsen = root.putObject("jepsen").put("verdict", jepsenResults.validity());
-          jepsen.put("agrees", agrees(jepsenResults, verdict.validity()));
+          jepsen.put("agrees", jepsenAgrees(jepsenResults, verdict.validity()));
           jepsenResults.checkers().forEach(jepsen.putArray("checkers")::add);
         });
     root.put("checkMillis", checkNanos / 1_000_000);
@@ -120,16 +123,16 @@ public final class VerdictJson {
   }
 
   /** Whether Jepsen came to the same verdict. */
-  public static boolean agrees(JepsenResults jepsenResults, Validity validity) {
+  public static boolean jepsenAgrees(JepsenResults jepsenResults, Validity validity) {
     return jepsenResults.validity().equals(label(validity));
   }
 
-  /** Takes the place of {@link #line} for a history that could not be read. */
+  /** Replaces {@link #resultLine} for an unreadable history. */
   public static String unreadableLine(String file, String error) {
     return StoredJsonFormat.CHECK.newObject().put("file", file).put("error", error) + "\n";
   }
 
-  /** Takes the place of {@link #line} if two checkers reached opposite verdicts. */
+  /** Replaces {@link #resultLine} if two checkers disagree. */
   public static String disagreementLine(String file, SecondOpinion opinion) {
     ObjectNode root = StoredJsonFormat.CHECK.newObject().put("file", file);
     root.put("error", opinion.disagreement());
@@ -150,12 +153,12 @@ public final class VerdictJson {
   }
 
   /** Reads whether a run was valid; empty without a verdict.json. */
-  public static Optional<Validity> validity(RunFolder folder) throws FileAccessException {
+  public static Optional<Validity> readValidity(RunFolder folder) throws FileAccessException {
     return readVerdict(folder).map(Verdict::validity);
   }
 
   /** The reasons for the verdict of a run; empty without a verdict.json. */
-  public static List<String> reasons(RunFolder folder) throws FileAccessException {
+  public static List<String> readReasons(RunFolder folder) throws FileAccessException {
     return readVerdict(folder).map(Verdict::reasons).orElse(List.of());
   }
 

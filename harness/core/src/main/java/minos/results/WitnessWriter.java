@@ -41,17 +41,19 @@ public final class WitnessWriter implements AutoCloseable {
   }
 
   /**
-   * Formats an operation; {@code index} is that of its invocation in the history, and {@code
-   * result} is missing if unknown.
+   * Formats an operation; {@code index} is its invocation's history index, and {@code result} is
+   * omitted if unknown.
    */
   private static String line(Operation operation) {
-    Op invoked = operation.invocation();
-    ObjectNode node = JsonTrees.object();
-    node.set("key", JsonTrees.tree(invoked.key()));
-    node.put("index", invoked.index()).put("process", invoked.process()).put("f", invoked.f());
-    node.set("value", JsonTrees.tree(invoked.value()));
+    Op invocation = operation.invocation();
+    ObjectNode node = JsonTrees.newObject();
+    node.set("key", JsonTrees.toTree(invocation.key()));
+    node.put("index", invocation.index())
+        .put("process", invocation.process())
+        .put("f", invocation.f());
+    node.set("value", JsonTrees.toTree(invocation.value()));
     if (operation.isOk()) {
-      node.set("result", JsonTrees.tree(operation.result()));
+      node.set("result", JsonTrees.toTree(operation.result()));
     }
     return node.toString();
   }

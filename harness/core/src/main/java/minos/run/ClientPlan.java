@@ -8,7 +8,7 @@ import minos.check.anomaly.Isolation;
  *
  * @param concurrency number of clients
  * @param rate operations per second over all clients; 0 for as fast as possible
- * @param keys number of objects
+ * @param keyCount number of objects
  * @param ops exact operations to replay; empty if the workload generates them
  * @param isolation the isolation level that transactions are checked for
  * @param settings the workload's settings
@@ -17,7 +17,7 @@ public record ClientPlan(
     String workload,
     int concurrency,
     double rate,
-    int keys,
+    int keyCount,
     Optional<OpScript> ops,
     Isolation isolation,
     WorkloadSettings settings) {
@@ -34,12 +34,12 @@ public record ClientPlan(
    * Creates a plan in which the workload generates the operations, and whose transactions are
    * strictly serializable.
    */
-  public ClientPlan(String workload, int concurrency, double rate, int keys) {
+  public ClientPlan(String workload, int concurrency, double rate, int keyCount) {
     this(
         workload,
         concurrency,
         rate,
-        keys,
+        keyCount,
         Optional.empty(),
         Isolation.STRICT_SERIALIZABLE,
         WorkloadSettings.NONE);
@@ -47,18 +47,19 @@ public record ClientPlan(
 
   /** A copy with these settings of the workload. */
   public ClientPlan with(WorkloadSettings others) {
-    return new ClientPlan(workload, concurrency, rate, keys, ops, isolation, others);
+    return new ClientPlan(workload, concurrency, rate, keyCount, ops, isolation, others);
   }
 
   /** A copy with another workload. */
   public ClientPlan withWorkload(String other) {
-    return new ClientPlan(other, concurrency, rate, keys, Optional.empty(), isolation, settings);
+    return new ClientPlan(
+        other, concurrency, rate, keyCount, Optional.empty(), isolation, settings);
   }
 
   /** A copy in which clients replay these operations. */
   public ClientPlan withOps(OpScript script) {
     return new ClientPlan(
-        workload, concurrency, rate, keys, Optional.of(script), isolation, settings);
+        workload, concurrency, rate, keyCount, Optional.of(script), isolation, settings);
   }
 
   /** A copy that is slower by this factor. */
@@ -68,7 +69,7 @@ public record ClientPlan(
 
   /** A copy whose transactions are checked for another isolation level. */
   public ClientPlan withIsolation(Isolation other) {
-    return new ClientPlan(workload, concurrency, rate, keys, ops, other, settings);
+    return new ClientPlan(workload, concurrency, rate, keyCount, ops, other, settings);
   }
 
   /**
@@ -76,7 +77,7 @@ public record ClientPlan(
    *
    * @param seed the workload's random seed
    */
-  public Workload.Options options(long seed) {
-    return new Workload.Options(keys, concurrency, seed, isolation, settings);
+  public Workload.Options workloadOptions(long seed) {
+    return new Workload.Options(keyCount, concurrency, seed, isolation, settings);
   }
 }

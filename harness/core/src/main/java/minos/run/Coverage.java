@@ -46,7 +46,7 @@ public record Coverage(
    */
   public record ReadBack(long changed, long anywhere, Map<String, Long> byNode) {}
 
-  /** Numbers of successful operations; those that both read and change count as changes. */
+  /** Counts of successful operations; read-modify-writes count as changes. */
   public record Successes(long reads, long changes) {
     public static final Successes NONE = new Successes(0, 0);
 

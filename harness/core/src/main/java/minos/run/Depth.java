@@ -8,12 +8,12 @@ import minos.cluster.SystemCalls;
 import minos.fault.Situation;
 
 /**
- * How far a run has taken a store below its surface.
+ * The results of the checks outside the history.
  *
- * @param maintenance how often the store was seen to take a snapshot, and so on
- * @param situations how often each was reached; no entry for those that were not
- * @param agreeing the nodes that have shown the same state after the healing
- * @param verdicts on ballast and replicas; only those that are not valid
+ * @param maintenance counts of snapshots, compactions and similar events
+ * @param situations how often each was reached; no entry if never
+ * @param agreeing the nodes with identical state after healing
+ * @param verdicts the invalid or unknown ballast and replica verdicts
  */
 public record Depth(
     Ballast ballast,
@@ -53,7 +53,7 @@ public record Depth(
   /** The description of a ballast operation, and when it ended. */
   public record Answer(long nanos, String what) {}
 
-  public long count(StoreEvent.Kind kind) {
+  public long eventCount(StoreEvent.Kind kind) {
     return maintenance.getOrDefault(kind, 0L);
   }
 }

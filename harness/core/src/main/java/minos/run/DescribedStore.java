@@ -4,18 +4,14 @@ import java.util.List;
 import minos.fault.Fault;
 import minos.untested.NotTested;
 
-/**
- * A system with a user's store description, from which Minos knows what a run should have tested.
- */
+/** A system with a user's store description, which tells Minos what a run should test. */
 public interface DescribedStore {
-  /**
-   * Whether the description has keys that only serve faults of this family, such as {@code files}.
-   */
-  boolean describes(Fault.Family family);
+  /** Whether the description has keys specific to this fault family, such as {@code files}. */
+  boolean hasKeysFor(Fault.Family family);
 
   /** The ballast that a test asks for, as far as the description allows it. */
-  BallastLimits ballast(Test test);
+  BallastLimits ballastLimits(Test test);
 
   /** The parts of the description that a test does not use. */
-  List<NotTested> leftOutBy(Test test);
+  List<NotTested> untestedParts(Test test);
 }

@@ -13,22 +13,22 @@ import minos.generate.Seed;
 import minos.run.PartSeeds.Part;
 
 /**
- * The faults that a run injects into its cluster, and when.
+ * The faults that a run injects, and when.
  *
  * @param kinds empty for no faults
  * @param script source of the schedule; empty if it is random
- * @param seed for the targets of faults
- * @param canAimAtLeader whether the system tells who leads
- * @param needsEachKind whether the user chose the kinds, so that each must have its turn
- * @param unscheduled those that the user named, but for which the schedule has no place
- * @param memory what this run and others have tested
+ * @param seed the seed for choosing targets
+ * @param canTargetLeader whether the system reports its leader
+ * @param needsEachKind whether the user chose the kinds, so that each must be injected
+ * @param unscheduled kinds that the user named but the schedule cannot use
+ * @param memory what this and other runs have tested
  */
 public record FaultPlan(
     List<NamedFaults> kinds,
     FaultSchedule schedule,
     Optional<FaultScript> script,
     Seed seed,
-    boolean canAimAtLeader,
+    boolean canTargetLeader,
     boolean needsEachKind,
     List<NamedFaults> unscheduled,
     StoreMemory memory) {
@@ -54,18 +54,18 @@ public record FaultPlan(
 
   FaultPlan with(StoreMemory shared) {
     return new FaultPlan(
-        kinds, schedule, script, seed, canAimAtLeader, needsEachKind, unscheduled, shared);
+        kinds, schedule, script, seed, canTargetLeader, needsEachKind, unscheduled, shared);
   }
 
   /**
    * The types of faults that this run may leave out, since Minos chose them and an earlier run has
    * tested them.
    */
-  public Set<FaultType> testedByOthers() {
+  public Set<FaultType> skippableTypes() {
     return needsEachKind ? Set.of() : memory.testedTypes();
   }
 
-  /** Whether the faults are drawn during the run, by what the store does. */
+  /** Whether faults are drawn during the run, in reaction to the store. */
   public boolean isDense() {
     return script.isEmpty() && schedule.isReactive();
   }

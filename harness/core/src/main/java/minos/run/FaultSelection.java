@@ -17,7 +17,7 @@ import minos.fault.schedule.FaultTiming;
  * @param names as in {@code --faults}; empty for no faults
  * @param script exact faults with times and targets; empty for random faults from {@code names}
  * @param timing the timing of random faults
- * @param recovery the time in which the store has to serve clients again once all faults are
+ * @param recoveryLimit the time in which the store has to serve clients again once all faults are
  *     healed; empty if that was not promised
  * @param checksNodes whether node failures that clients may not notice make the run invalid
  */
@@ -25,7 +25,7 @@ public record FaultSelection(
     List<String> names,
     Optional<FaultScript> script,
     FaultTiming timing,
-    Optional<Duration> recovery,
+    Optional<Duration> recoveryLimit,
     boolean checksNodes) {
 
   /** Creates a selection without a promise that the store recovers. */
@@ -44,9 +44,9 @@ public record FaultSelection(
   }
 
   /**
-   * The selected faults of a cluster.
+   * Resolves the names for a cluster.
    *
-   * @throws IllegalArgumentException if one is unknown, unavailable or without effect there
+   * @throws IllegalArgumentException if a fault is unknown, unavailable or ineffective there
    */
   public List<NamedFaults> resolve(FaultSupport support) {
     return NamedFaults.of(names, support);
@@ -54,14 +54,14 @@ public record FaultSelection(
 
   /** Why the schedule cannot work with these faults; throws as {@link #resolve} does. */
   public Optional<String> conflict(FaultSupport support) {
-    return timing.pattern().conflict(resolve(support), support.nodes());
+    return timing.pattern().conflict(resolve(support), support.nodeCount());
   }
 
   /** The selected faults that the script or the schedule uses. */
   public List<NamedFaults> scheduled(FaultSupport support) {
     return script
         .map(FaultScript::kinds)
-        .orElseGet(() -> timing.pattern().used(resolve(support), support.nodes()));
+        .orElseGet(() -> timing.pattern().coveredKinds(resolve(support), support.nodeCount()));
   }
 
   /**
@@ -72,15 +72,15 @@ public record FaultSelection(
     if (script.isPresent()) {
       return List.of();
     }
-    List<String> used = scheduled(support).stream().map(NamedFaults::name).toList();
+    List<String> scheduledNames = scheduled(support).stream().map(NamedFaults::name).toList();
     return resolve(support).stream()
-        .filter(kind -> names.contains(kind.name()) && !used.contains(kind.name()))
+        .filter(kind -> names.contains(kind.name()) && !scheduledNames.contains(kind.name()))
         .toList();
   }
 
   /**
-   * Throws if these faults cannot be injected. Without a fault that the user selected by name, a
-   * run would not be what the user asked for.
+   * Throws if these faults cannot be injected: a run must not silently drop a fault that the user
+   * named.
    */
   public void requireInjectable(FaultSupport support) throws ClusterFailed {
     try {
@@ -98,19 +98,23 @@ public record FaultSelection(
     return names.isEmpty() ? "none" : String.join(",", names);
   }
 
-  /** A copy that injects exactly the faults of a script; no faults without one. */
+  /** A copy that injects exactly the script's faults; none if the script is absent. */
   public FaultSelection withScript(Optional<FaultScript> other) {
     return new FaultSelection(
-        other.map(FaultScript::labels).orElse(List.of()), other, timing, recovery, checksNodes);
+        other.map(FaultScript::labels).orElse(List.of()),
+        other,
+        timing,
+        recoveryLimit,
+        checksNodes);
   }
 
   /** A copy with other faults and the same timing. */
   public FaultSelection withNames(List<String> others) {
-    return new FaultSelection(others, script, timing, recovery, checksNodes);
+    return new FaultSelection(others, script, timing, recoveryLimit, checksNodes);
   }
 
-  /** A copy that also checks the nodes, if {@code wanted} is true. */
-  public FaultSelection withNodeChecks(boolean wanted) {
-    return new FaultSelection(names, script, timing, recovery, checksNodes || wanted);
+  /** A copy that also checks the nodes, if the flag is true. */
+  public FaultSelection withNodeChecks(boolean isEnabled) {
+    return new FaultSelection(names, script, timing, recoveryLimit, checksNodes || isEnabled);
   }
 }

@@ -17,7 +17,7 @@ import minos.time.RealTime;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the operations of generators on free clients, one generator after the other. */
+/** Starts the operations of generators on idle clients, one generator after the other. */
 public final class GeneratorQueue {
   /**
    * The maximum number of operations to start in one task of the event loop, so that other tasks
@@ -39,13 +39,13 @@ public final class GeneratorQueue {
   private LongUnaryOperator delay = now -> 0;
   private LongConsumer onPause = nanos -> {};
   private Time.@Nullable Timer timer;
-  private boolean pumping;
+  private boolean isDispatching;
 
   /**
    * Creates an empty queue.
    *
    * @param clock the time that the generators see
-   * @param startOperation starts an operation on the next free client
+   * @param startOperation starts an operation on the next idle client
    */
   public GeneratorQueue(
       ClientPool clients, Time time, LongSupplier clock, Consumer<Invocation> startOperation) {
@@ -59,7 +59,7 @@ public final class GeneratorQueue {
    * Sets a function that maps the current time to the delay before the next operation, in
    * nanoseconds.
    */
-  public void delayBy(LongUnaryOperator nanos) {
+  public void setDelay(LongUnaryOperator nanos) {
     delay = nanos;
   }
 
@@ -68,16 +68,16 @@ public final class GeneratorQueue {
     onPause = listener;
   }
 
-  /** Starts operations whenever a client is free. */
+  /** Starts operations whenever a client is idle. */
   public void start(Generator first) {
-    clients.onFree(this::pump);
+    clients.onIdle(this::dispatch);
     add(first);
   }
 
   /** Adds a generator, which starts when all earlier ones have ended. */
   public void add(Generator generator) {
     generators.add(generator);
-    pump();
+    dispatch();
   }
 
   /** The generators that have not ended yet. */
@@ -88,22 +88,22 @@ public final class GeneratorQueue {
   public void surge(int factor) {
     if (!generators.isEmpty()) {
       generators.addFirst(generators.remove().surge(factor));
-      stopWaiting();
-      pump();
+      cancelTimer();
+      dispatch();
     }
   }
 
   /**
    * Starts the generator's {@linkplain Generator#after follow-up operations} after a success, if
-   * clients are free.
+   * clients are idle.
    */
-  public void followUp(
+  public void startFollowUps(
       Invocation invocation,
       Completion completion,
       BiConsumer<Invocation, Completion> onCompletion) {
     if (completion.type() == Op.Type.OK && !generators.isEmpty()) {
       for (Invocation next : generators.getFirst().after(invocation)) {
-        if (clients.nextFree() != null) {
+        if (clients.nextIdleProcess() != null) {
           clients.begin(next, answer -> onCompletion.accept(next, answer));
         }
       }
@@ -112,10 +112,10 @@ public final class GeneratorQueue {
 
   public void clear() {
     generators.clear();
-    stopWaiting();
+    cancelTimer();
   }
 
-  private void stopWaiting() {
+  private void cancelTimer() {
     if (timer != null) {
       timer.cancel();
       timer = null;
@@ -126,18 +126,18 @@ public final class GeneratorQueue {
     return generators.isEmpty();
   }
 
-  private void pump() {
-    // A client that completes at once calls this again from the loop below, which continues anyway.
-    if (pumping) {
+  private void dispatch() {
+    // Re-entered by a client that completes synchronously; the outer loop continues anyway.
+    if (isDispatching) {
       return;
     }
-    pumping = true;
+    isDispatching = true;
     try {
       for (int left = STEPS_PER_TASK_MAX; left > 0 && canStep(); left--) {
         step();
       }
     } finally {
-      pumping = false;
+      isDispatching = false;
     }
     if (canStep()) {
       wakeIn(0);
@@ -145,11 +145,11 @@ public final class GeneratorQueue {
   }
 
   private boolean canStep() {
-    return timer == null && !generators.isEmpty() && clients.nextFree() != null;
+    return timer == null && !generators.isEmpty() && clients.nextIdleProcess() != null;
   }
 
   private void step() {
-    Integer process = clients.nextFree();
+    Integer process = clients.nextIdleProcess();
     if (process == null) {
       return;
     }
@@ -179,7 +179,7 @@ public final class GeneratorQueue {
             nanos,
             () -> {
               timer = null;
-              pump();
+              dispatch();
             });
   }
 }

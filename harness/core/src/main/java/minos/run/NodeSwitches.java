@@ -10,15 +10,15 @@ import minos.generate.Generator;
 import minos.generate.Seed;
 
 /**
- * Makes clients switch to another node before some of their reads, even during a fault: what a
- * client has seen at one node must hold at the next. After a change, the reads of other clients go
- * to different nodes, and at the end every object is read at each node.
+ * Makes clients switch nodes before some reads, even during a fault: what a client saw at one node
+ * must hold at the next. After a write, other clients read from different nodes, and at the end
+ * every object is read at each node.
  *
  * <p>Clients switch only before reads, since an unanswered read does not make the state uncertain.
  *
- * @param reads average number of reads that a client sends to a node before switching
- * @param nodes names of the nodes
- * @param operations the operations of the workload
+ * @param reads mean number of reads per node before switching
+ * @param nodes the node names
+ * @param operations the workload's generator
  */
 public record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operations)
     implements Generator {

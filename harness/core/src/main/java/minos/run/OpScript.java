@@ -12,13 +12,13 @@ import minos.history.Op;
  *
  * @param load the operations of the load phase, ordered by time; an operation waits if its client
  *     is busy
- * @param finals final reads, in order, each repeated until it succeeds; their times and processes
+ * @param finalOps final reads, in order, each repeated until it succeeds; their times and processes
  *     are ignored
  */
-public record OpScript(List<Op> load, List<Op> finals) {
+public record OpScript(List<Op> load, List<Op> finalOps) {
   public OpScript {
     load = List.copyOf(load);
-    finals = List.copyOf(finals);
+    finalOps = List.copyOf(finalOps);
   }
 
   /** The number of clients. */
@@ -32,11 +32,11 @@ public record OpScript(List<Op> load, List<Op> finals) {
         load.stream()
             .map(op -> invocation(op).op(op.index(), factor * op.time(), op.process()))
             .toList(),
-        finals);
+        finalOps);
   }
 
   Generator finalReads() {
-    return Generators.each(finals.stream().map(OpScript::invocation).toList());
+    return Generators.each(finalOps.stream().map(OpScript::invocation).toList());
   }
 
   public static Invocation invocation(Op op) {

@@ -48,10 +48,10 @@ public record OperationEffect(boolean reads, boolean changes) {
   }
 
   /**
-   * The objects that an operation reads if {@code read} is true, otherwise the objects that it
-   * changes. A workload without keys has one object.
+   * The keys that an operation reads (if {@code read}) or changes (otherwise). A workload without
+   * keys has one object.
    */
-  public static List<Object> objects(Op op, boolean read) {
+  public static List<Object> accessedKeys(Op op, boolean read) {
     if (!op.f().equals("txn") || op.value() instanceof Map) {
       return List.of(Objects.requireNonNullElse(op.key(), NO_KEY));
     }

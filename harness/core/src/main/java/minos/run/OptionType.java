@@ -20,10 +20,10 @@ import minos.text.ClosestMatch;
 import minos.time.Durations;
 
 /**
- * How the values of an option are parsed, and printed so that they parse to the same value.
+ * Parses and prints an option's values, so that they round-trip.
  *
- * @param parser throws {@link IllegalArgumentException} with what it expected
- * @param merger combines an earlier value with a later one, or a default with a chosen value
+ * @param parser throws {@link IllegalArgumentException} naming the expected form
+ * @param merger combines an earlier and a later value, or a default and an explicit value
  */
 public record OptionType<T>(
     Form form, Function<String, T> parser, Function<T, String> printer, BinaryOperator<T> merger) {
@@ -45,22 +45,22 @@ public record OptionType<T>(
   static final OptionType<String> STRING = single(text -> text, text -> text);
   static final OptionType<Path> FILE = single(Path::of, Path::toString);
   static final OptionType<Integer> COUNT =
-      single(number(Integer::valueOf, "a whole number"), Object::toString);
+      single(numberParser(Integer::valueOf, "a whole number"), Object::toString);
   static final OptionType<Long> SEED =
-      single(number(Long::valueOf, "a whole number"), Object::toString);
+      single(numberParser(Long::valueOf, "a whole number"), Object::toString);
   static final OptionType<Double> RATE =
-      single(number(Double::valueOf, "a number"), OptionType::decimal);
+      single(numberParser(Double::valueOf, "a number"), OptionType::formatDecimal);
   static final OptionType<Duration> DURATION = single(Durations::parse, Durations::label);
   static final OptionType<MemorySize> MEMORY = single(MemorySize::parse, MemorySize::label);
   static final OptionType<Latency> LATENCY = single(Latency::parse, Latency::label);
-  static final OptionType<World> WORLD = single(OptionType::world, World::label);
+  static final OptionType<World> WORLD = single(OptionType::parseWorld, World::label);
   static final OptionType<SchedulePattern> SCHEDULE =
-      single(OptionType::schedule, SchedulePattern::label);
+      single(OptionType::parseSchedule, SchedulePattern::label);
 
   /** As {@link StoreChoices#counts}: {@code 5}, or {@code coordinator=3,storage=5}. */
   static final OptionType<Map<String, Integer>> NODE_COUNTS =
       single(
-          OptionType::nodeCounts,
+          OptionType::parseNodeCounts,
           counts -> counts.containsKey("") ? String.valueOf(counts.get("")) : formatPairs(counts));
 
   static final OptionType<Boolean> FLAG =
@@ -68,12 +68,12 @@ public record OptionType<T>(
 
   static final OptionType<Map<String, String>> PAIRS =
       new OptionType<>(
-          Form.COMMA_SEPARATED, OptionType::pairs, OptionType::formatPairs, OptionType::union);
+          Form.COMMA_SEPARATED, OptionType::parsePairs, OptionType::formatPairs, OptionType::union);
 
   static final OptionType<PartSeeds> PART_SEEDS =
       new OptionType<>(
           Form.COMMA_SEPARATED,
-          OptionType::partSeeds,
+          OptionType::parsePartSeeds,
           PartSeeds::label,
           (first, last) -> new PartSeeds(union(first.values(), last.values())));
 
@@ -89,7 +89,7 @@ public record OptionType<T>(
     return new OptionType<>(Form.SINGLE, parser, printer, (first, last) -> last);
   }
 
-  private static <T> Function<String, T> number(Function<String, T> parser, String expected) {
+  private static <T> Function<String, T> numberParser(Function<String, T> parser, String expected) {
     return text -> {
       try {
         return parser.apply(text);
@@ -99,12 +99,12 @@ public record OptionType<T>(
     };
   }
 
-  private static String decimal(double number) {
+  private static String formatDecimal(double number) {
     boolean isWhole = Double.isFinite(number) && number == Math.rint(number);
     return isWhole ? Long.toString((long) number) : Double.toString(number);
   }
 
-  private static World world(String text) {
+  private static World parseWorld(String text) {
     List<String> known = Stream.of(World.values()).map(World::label).toList();
     return Stream.of(World.values())
         .filter(world -> world.label().equals(text.toLowerCase(Locale.ROOT)))
@@ -114,7 +114,7 @@ public record OptionType<T>(
                 "'%s' is not one of %s".formatted(text, String.join(", ", known))));
   }
 
-  private static SchedulePattern schedule(String text) {
+  private static SchedulePattern parseSchedule(String text) {
     List<String> known = Stream.of(SchedulePattern.values()).map(SchedulePattern::label).toList();
     return Stream.of(SchedulePattern.values())
         .filter(pattern -> pattern.label().equals(text))
@@ -123,7 +123,7 @@ public record OptionType<T>(
             new IllegalArgumentException(ClosestMatch.unknownMessage("schedule", text, known)));
   }
 
-  private static Map<String, Integer> nodeCounts(String text) {
+  private static Map<String, Integer> parseNodeCounts(String text) {
     if (text.matches("[+-]?\\d{1,9}")) {
       return Map.of("", Integer.valueOf(text));
     }
@@ -141,14 +141,14 @@ public record OptionType<T>(
     return counts;
   }
 
-  private static Map<String, String> pairs(String text) {
+  private static Map<String, String> parsePairs(String text) {
     Map<String, String> pairs = new LinkedHashMap<>();
     for (String pair : List.of(COMMA.split(text))) {
-      int equals = pair.indexOf('=');
-      if (equals < 0) {
+      int equalsIndex = pair.indexOf('=');
+      if (equalsIndex < 0) {
         throw new IllegalArgumentException("'" + pair + "' has no value; write NAME=VALUE");
       }
-      pairs.put(pair.substring(0, equals), pair.substring(equals + 1));
+      pairs.put(pair.substring(0, equalsIndex), pair.substring(equalsIndex + 1));
     }
     return pairs;
   }
@@ -159,11 +159,11 @@ public record OptionType<T>(
         .collect(Collectors.joining(","));
   }
 
-  private static PartSeeds partSeeds(String text) {
+  private static PartSeeds parsePartSeeds(String text) {
     Map<String, PartSeeds.Part> parts = new TreeMap<>();
     Stream.of(PartSeeds.Part.values()).forEach(part -> parts.put(part.label(), part));
     PartSeeds seeds = PartSeeds.NONE;
-    for (Map.Entry<String, String> each : pairs(text).entrySet()) {
+    for (Map.Entry<String, String> each : parsePairs(text).entrySet()) {
       PartSeeds.Part part = parts.get(each.getKey());
       if (part == null) {
         throw new IllegalArgumentException(

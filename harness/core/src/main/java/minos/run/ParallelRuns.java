@@ -21,7 +21,7 @@ import minos.time.Attempt;
 public final class ParallelRuns<J, R> {
   private static final Duration FOREVER = Duration.ofDays(365);
 
-  private final List<J> active = new CopyOnWriteArrayList<>();
+  private final List<J> activeJobs = new CopyOnWriteArrayList<>();
   private final BlockingQueue<CompletedJob<J, R>> completed = new LinkedBlockingQueue<>();
 
   public record CompletedJob<J, R>(J job, Attempt<R> result) {}
@@ -37,23 +37,23 @@ public final class ParallelRuns<J, R> {
   }
 
   public void start(J job, Callable<R> work) {
-    active.add(job);
+    activeJobs.add(job);
     Thread.ofPlatform()
         .daemon()
         .name("run")
         .start(() -> completed.add(new CompletedJob<>(job, Attempt.at(work))));
   }
 
-  /** The jobs whose results {@link #next} has not returned yet. Thread-safe. */
-  public List<J> active() {
-    return List.copyOf(active);
+  /** The jobs whose results {@link #awaitNext} has not returned yet. Thread-safe. */
+  public List<J> activeJobs() {
+    return List.copyOf(activeJobs);
   }
 
   /** Waits for the next run to end; empty if none does within the limit. */
-  public Optional<CompletedJob<J, R>> next(Duration limit) throws InterruptedException {
+  public Optional<CompletedJob<J, R>> awaitNext(Duration limit) throws InterruptedException {
     Optional<CompletedJob<J, R>> next =
         Optional.ofNullable(completed.poll(limit.toNanos(), TimeUnit.NANOSECONDS));
-    next.ifPresent(one -> active.remove(one.job()));
+    next.ifPresent(finished -> activeJobs.remove(finished.job()));
     return next;
   }
 
@@ -63,7 +63,7 @@ public final class ParallelRuns<J, R> {
    *
    * @param parallelism maximum number of runs at a time
    */
-  public static <J, R, E extends Exception> void inOrder(
+  public static <J, R, E extends Exception> void runInOrder(
       List<J> jobs, int parallelism, Work<J, R> work, Receiver<J, R, E> receiver) throws E {
     ParallelRuns<Integer, R> runs = new ParallelRuns<>();
     Map<Integer, Attempt<R>> results = new HashMap<>();
@@ -74,15 +74,15 @@ public final class ParallelRuns<J, R> {
         Attempt<R> nextResult = results.remove(received);
         if (nextResult != null) {
           receiver.accept(jobs.get(received++), nextResult);
-        } else if (runs.active.size() < parallelism && started < jobs.size()) {
+        } else if (runs.activeJobs.size() < parallelism && started < jobs.size()) {
           J job = jobs.get(started);
           runs.start(started++, () -> work.perform(job));
         } else {
-          runs.await().ifPresent(one -> results.put(one.job(), one.result()));
+          runs.await().ifPresent(finished -> results.put(finished.job(), finished.result()));
         }
       }
     } finally {
-      while (!runs.active.isEmpty() && !Thread.currentThread().isInterrupted()) {
+      while (!runs.activeJobs.isEmpty() && !Thread.currentThread().isInterrupted()) {
         Optional<CompletedJob<Integer, R>> unused = runs.await();
       }
     }
@@ -90,7 +90,7 @@ public final class ParallelRuns<J, R> {
 
   private Optional<CompletedJob<J, R>> await() {
     try {
-      return next(FOREVER);
+      return awaitNext(FOREVER);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);

@@ -35,13 +35,13 @@ public final class RunChecker {
     return checks.replace(",", CHECK_SEPARATOR);
   }
 
-  /** The value of {@code --checks} that these settings keep; empty if there is none. */
+  /** The {@code --checks} value stored in these settings; empty if none. */
   public static String toOption(WorkloadSettings settings) {
     return settings.text(SETTING).orElse("").replace(CHECK_SEPARATOR, ",");
   }
 
   /** The settings without {@link #SETTING}. */
-  public static WorkloadSettings otherSettings(WorkloadSettings settings) {
+  public static WorkloadSettings withoutChecks(WorkloadSettings settings) {
     Map<String, String> others = new TreeMap<>(settings.values());
     others.remove(SETTING);
     return new WorkloadSettings(others);
@@ -62,14 +62,14 @@ public final class RunChecker {
     }
     List<Checker> checks =
         Stream.of(requestedChecks.get().split(Pattern.quote(CHECK_SEPARATOR), -1))
-            .map(RunChecker::named)
+            .map(RunChecker::checkByName)
             .toList();
     return checks.size() == 1 ? checks.getFirst() : new AllChecks(requestedChecks.get(), checks);
   }
 
   /** Whether a checker uses a user-defined model, which interprets all results itself. */
   public static boolean hasCustomModel(Checker checker) {
-    Checker inner = checker instanceof StaleReads stale ? stale.linear() : checker;
+    Checker inner = checker instanceof StaleReads stale ? stale.baseChecker() : checker;
     return inner instanceof Linearizability linear && !Models.isBuiltIn(linear.model());
   }
 
@@ -83,11 +83,11 @@ public final class RunChecker {
     };
   }
 
-  private static Checker named(String name) {
+  private static Checker checkByName(String name) {
     return AggregateChecks.named(name)
         .orElseThrow(() ->
             new IllegalArgumentException(
-                ClosestMatch.unknownMessage("check", name, AggregateChecks.all().keySet())));
+                ClosestMatch.unknownMessage("check", name, AggregateChecks.summaries().keySet())));
   }
 
   private record AllChecks(String name, List<Checker> checks) implements Checker {

@@ -26,7 +26,7 @@ public final class RunDescription {
     this.values = values;
   }
 
-  /** The options that give this test. */
+  /** The options that reproduce this test. */
   public static RunDescription of(Test test) {
     Map<String, Object> values = new HashMap<>();
     for (RunOption<?> option : RunOptions.all()) {
@@ -40,10 +40,10 @@ public final class RunDescription {
    *
    * @throws IllegalArgumentException with the option and what was expected
    */
-  public static RunDescription parse(Map<String, String> texts) {
+  public static RunDescription parse(Map<String, String> strings) {
     RunDescription all = EMPTY;
     for (RunOption<?> option : RunOptions.all()) {
-      String text = texts.get(option.name());
+      String text = strings.get(option.name());
       all = text == null ? all : all.withParsed(option, text);
     }
     return all.withImpliedSystem();
@@ -62,28 +62,28 @@ public final class RunDescription {
     return values.containsKey(option.name());
   }
 
-  /** The chosen value. */
+  /** The explicit value, if any. */
   @SuppressWarnings("unchecked") // Only an option's own values are stored under its name.
   public <T> Optional<T> find(RunOption<T> option) {
     return Optional.ofNullable((T) values.get(option.name()));
   }
 
-  /** The chosen value, or else the default; throws if there is neither. */
+  /** The explicit value, or else the default; throws if there is neither. */
   public <T> T get(RunOption<T> option) {
     return find(option)
         .or(option::defaultValue)
         .orElseThrow(() -> new IllegalArgumentException("'" + option.name() + "' is missing"));
   }
 
-  /** The chosen value as a string; empty if there is none. */
-  public <T> Optional<String> text(RunOption<T> option) {
+  /** The explicit value as a string; empty if there is none. */
+  public <T> Optional<String> findString(RunOption<T> option) {
     return find(option).map(option::print);
   }
 
-  /** Whether the option has its default value, or none; so that it can be left out. */
+  /** Whether the option is unset or at its default, and so can be omitted. */
   public <T> boolean isDefault(RunOption<T> option) {
     String defaultString = option.defaultValue().map(option::print).orElse("");
-    return text(option).orElse(defaultString).equals(defaultString);
+    return findString(option).orElse(defaultString).equals(defaultString);
   }
 
   public <T> RunDescription with(RunOption<T> option, T value) {
@@ -93,9 +93,9 @@ public final class RunDescription {
   }
 
   /**
-   * A copy with a value that is parsed, and added to earlier ones if the option takes several.
+   * A copy with the parsed value, merged with earlier values for a multi-valued option.
    *
-   * @throws IllegalArgumentException with the option and what was expected
+   * @throws IllegalArgumentException naming the option and the expected form
    */
   public <T> RunDescription withParsed(RunOption<T> option, String text) {
     try {
@@ -108,27 +108,24 @@ public final class RunDescription {
     }
   }
 
-  /** A copy with this value, unless another was chosen. */
+  /** A copy with this value, unless the option is already set. */
   public <T> RunDescription withDefault(RunOption<T> option, T value) {
     return has(option) ? this : with(option, value);
   }
 
-  /** A copy in which the option is set explicitly, to its default unless a value was chosen. */
+  /** A copy that sets an unset option explicitly to its default. */
   public <T> RunDescription withExplicitDefault(RunOption<T> option) {
     return with(option, get(option));
   }
 
-  /** A copy with the values of another description for all options that have none here. */
+  /** A copy whose unset options are taken from another description. */
   public RunDescription withDefaults(RunDescription defaults) {
     Map<String, Object> all = new HashMap<>(defaults.values);
     all.putAll(values);
     return new RunDescription(all);
   }
 
-  /**
-   * A copy with default entries for a map option, such as the settings; chosen entries take
-   * precedence.
-   */
+  /** A copy with default entries for a map option, such as the settings; explicit entries win. */
   public RunDescription withDefaultPairs(
       RunOption<Map<String, String>> option, Map<String, String> pairs) {
     return with(option, option.type().merger().apply(pairs, get(option)));
@@ -140,19 +137,20 @@ public final class RunDescription {
     return new RunDescription(rest);
   }
 
-  /** The chosen values as strings by option name, in the order of {@link RunOptions}. */
+  /** The explicit values as strings by option name, in the order of {@link RunOptions}. */
   public SequencedMap<String, String> toStringMap() {
-    SequencedMap<String, String> texts = new LinkedHashMap<>();
-    RunOptions.all().forEach(option -> text(option).ifPresent(it -> texts.put(option.name(), it)));
-    return texts;
+    SequencedMap<String, String> strings = new LinkedHashMap<>();
+    RunOptions.all()
+        .forEach(option -> findString(option).ifPresent(it -> strings.put(option.name(), it)));
+    return strings;
   }
 
   /** The first value that is out of range, in one line: {@code --keys 0: must be at least 1}. */
-  public Optional<String> outOfRange() {
-    return RunOptions.all().stream().flatMap(option -> outOfRange(option).stream()).findFirst();
+  public Optional<String> rangeError() {
+    return RunOptions.all().stream().flatMap(option -> rangeError(option).stream()).findFirst();
   }
 
-  private <T> Optional<String> outOfRange(RunOption<T> option) {
+  private <T> Optional<String> rangeError(RunOption<T> option) {
     return find(option)
         .flatMap(option.rangeCheck())
         .map(requirement ->

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * The declaration of an option of a run. {@link RunOptions} lists them all.
  *
  * @param name the name without leading dashes, as in a suite
- * @param label the placeholder for the value in the help
+ * @param placeholder the placeholder for the value in the help
  * @param defaultValue the default, unless the system overrides it
  * @param valueInTest extracts the option's value from a test; returns empty if the option is not
  *     part of the test
@@ -19,31 +19,32 @@ import java.util.stream.Stream;
 public record RunOption<T>(
     String name,
     OptionType<T> type,
-    String label,
+    String placeholder,
     String help,
     Optional<T> defaultValue,
     Function<Test, Optional<T>> valueInTest,
     Function<T, Optional<String>> rangeCheck) {
 
-  static <T> RunOption<T> of(String name, OptionType<T> type, String label) {
+  static <T> RunOption<T> of(String name, OptionType<T> type, String placeholder) {
     return new RunOption<>(
         name,
         type,
-        label,
+        placeholder,
         "",
         Optional.empty(),
         test -> Optional.empty(),
         value -> Optional.empty());
   }
 
-  /** A copy with this help, in which {@code {default}} stands for the default value. */
+  /** A copy with this help, with {@code {default}} replaced by the default value. */
   public RunOption<T> help(String text) {
     String filled = text.replace("{default}", defaultValue.map(this::print).orElse(""));
-    return new RunOption<>(name, type, label, filled, defaultValue, valueInTest, rangeCheck);
+    return new RunOption<>(name, type, placeholder, filled, defaultValue, valueInTest, rangeCheck);
   }
 
   RunOption<T> byDefault(T value) {
-    return new RunOption<>(name, type, label, help, Optional.of(value), valueInTest, rangeCheck);
+    return new RunOption<>(
+        name, type, placeholder, help, Optional.of(value), valueInTest, rangeCheck);
   }
 
   RunOption<T> storedIn(Function<Test, T> getter) {
@@ -51,7 +52,7 @@ public record RunOption<T>(
   }
 
   RunOption<T> optionallyStoredIn(Function<Test, Optional<T>> getter) {
-    return new RunOption<>(name, type, label, help, defaultValue, getter, rangeCheck);
+    return new RunOption<>(name, type, placeholder, help, defaultValue, getter, rangeCheck);
   }
 
   /**
@@ -59,13 +60,13 @@ public record RunOption<T>(
    *
    * @param requirement completes the message "must be ...", as in "at least 1"
    */
-  RunOption<T> mustBe(Predicate<T> holds, String requirement) {
-    Function<T, Optional<String>> both =
+  RunOption<T> mustBe(Predicate<T> constraint, String requirement) {
+    Function<T, Optional<String>> combined =
         value ->
             rangeCheck
                 .apply(value)
-                .or(() -> holds.test(value) ? Optional.empty() : Optional.of(requirement));
-    return new RunOption<>(name, type, label, help, defaultValue, valueInTest, both);
+                .or(() -> constraint.test(value) ? Optional.empty() : Optional.of(requirement));
+    return new RunOption<>(name, type, placeholder, help, defaultValue, valueInTest, combined);
   }
 
   /**

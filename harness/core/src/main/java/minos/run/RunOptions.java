@@ -75,7 +75,7 @@ public final class RunOptions {
   public static final RunOption<Duration> RECOVERY =
       add(
           duration("recovery", "30s")
-              .optionallyStoredIn(test -> test.faults().recovery())
+              .optionallyStoredIn(test -> test.faults().recoveryLimit())
               .help(
                   "Fail (exit code 1) unless clients are served again within this time after the"
                       + " load has ended and all faults were healed (default: exit code 2 after"
@@ -152,7 +152,7 @@ public final class RunOptions {
       add(
           count("keys")
               .byDefault(5)
-              .storedIn(test -> test.clients().keys())
+              .storedIn(test -> test.clients().keyCount())
               .help(
                   "Number of objects (default: {default}; under dense faults 2, each replaced after"
                       + " a few changes)."));
@@ -162,7 +162,7 @@ public final class RunOptions {
           RunOption.of("set", OptionType.PAIRS, "NAME=VALUE")
               .byDefault(Map.of())
               .storedIn(test ->
-                  new TreeMap<>(RunChecker.otherSettings(test.clients().settings()).values()))
+                  new TreeMap<>(RunChecker.withoutChecks(test.clients().settings()).values()))
               .help(
                   "Setting of a workload, such as max-txn-length=2 or availability=total (all"
                       + " operations must succeed). See: minos list."));
@@ -276,17 +276,17 @@ public final class RunOptions {
    *
    * @param name the name without leading dashes
    */
-  public static Optional<RunOption<?>> named(String name) {
+  public static Optional<RunOption<?>> findByName(String name) {
     return Optional.ofNullable(BY_NAME.get(name));
   }
 
   /** The command-line arguments for a map from option names to strings, as in a suite. */
   public static List<String> arguments(Map<String, String> options) {
     List<String> commandLine = new ArrayList<>();
-    // A suite.json of a later version may have options that this one does not know.
+    // A newer version's suite.json may contain unknown options.
     options.forEach((name, text) ->
         commandLine.addAll(
-            named(name).map(it -> it.arguments(text)).orElse(List.of("--" + name, text))));
+            findByName(name).map(it -> it.arguments(text)).orElse(List.of("--" + name, text))));
     return commandLine;
   }
 

@@ -19,13 +19,13 @@ import minos.run.PartSeeds.Part;
 /**
  * Everything that a run will do, derived from a test and its seed.
  *
- * @param time duration of the load
+ * @param loadDuration duration of the load
  */
 public record RunPlan(
     Operations operations,
     Clients clients,
     FaultPlan faults,
-    Duration time,
+    Duration loadDuration,
     RunTimeouts timeouts,
     BackgroundPlan background) {
   private static final double NANOS_PER_SECOND = 1e9;
@@ -45,26 +45,26 @@ public record RunPlan(
       int clients,
       boolean forbidsStaleReads,
       boolean awaitsConvergence,
-      StateRequest state,
+      StateRequest stateRequest,
       Seed seed) {
     public static final BackgroundPlan NONE =
         new BackgroundPlan(BallastLimits.OFF, 0, false, false, StateRequest.NONE, new Seed(0));
   }
 
-  /** A copy with the ballast that the store accepts, and with the memory of its other runs. */
+  /** A copy with the store's ballast limits, and the memory shared with its other runs. */
   public RunPlan with(BallastLimits ballast, StoreMemory memory) {
     return new RunPlan(
         operations,
         clients,
         faults.with(memory),
-        time,
+        loadDuration,
         timeouts,
         new BackgroundPlan(
             ballast,
             background.clients,
             background.forbidsStaleReads,
             background.awaitsConvergence,
-            background.state,
+            background.stateRequest,
             background.seed));
   }
 
@@ -86,15 +86,15 @@ public record RunPlan(
    * How the clients of a run send their operations.
    *
    * @param concurrency number of processes
-   * @param pipeline number of processes that share a connection; 1 for none
-   * @param surge the rate multiplier around faults; 1 for a steady load
+   * @param pipelineDepth number of processes that share a connection; 1 for none
+   * @param surgeFactor the rate multiplier around faults; 1 for a steady load
    * @param areRouted whether the run chooses the node of each operation
    * @param adaptive how the rate adapts to the store; empty for a fixed rate
    */
   public record Clients(
       int concurrency,
-      int pipeline,
-      int surge,
+      int pipelineDepth,
+      int surgeFactor,
       boolean areRouted,
       Optional<AdaptiveLoad> adaptive) {}
 
@@ -131,7 +131,7 @@ public record RunPlan(
             adaptive(test)),
         FaultPlan.of(test, support, system.tellsWhoLeads()),
         test.time(),
-        test.faults().recovery().map(timeouts::withPromisedRecovery).orElse(timeouts),
+        test.faults().recoveryLimit().map(timeouts::withPromisedRecovery).orElse(timeouts),
         background(test, workload, system));
   }
 
@@ -141,11 +141,11 @@ public record RunPlan(
     }
     Checker checker = RunChecker.of(workload, test.workloadOptions());
     return new BackgroundPlan(
-        store.ballast(test),
+        store.ballastLimits(test),
         system.hasCostlyClients() ? 1 : BALLAST_CLIENTS,
         checker instanceof Linearizability,
         checker instanceof StaleReads,
-        system.profile().state(),
+        system.profile().stateRequest(),
         new Seed(test.seed(Part.OPERATIONS)).child("ballast"));
   }
 
@@ -171,15 +171,15 @@ public record RunPlan(
         areRouted && test.clients().ops().isEmpty()
             ? NodeSwitches.atEachNode(test.roles().clientNodes(), reads)
             : reads,
-        tried -> NodeSwitches.routeAnywhere(workload.nextAttempt(tried)));
+        failedRead -> NodeSwitches.routeAnywhere(workload.nextAttempt(failedRead)));
   }
 
   private static Generator load(Test test, Workload workload, Workload.Options options, Seed seed) {
     Generator load = workload.generator(options);
-    OptionalInt reads = options.settings().readsPerNode();
-    return reads.isEmpty()
+    OptionalInt readsPerNode = options.settings().readsPerNode();
+    return readsPerNode.isEmpty()
         ? load
-        : new NodeSwitches(seed, reads.getAsInt(), test.roles().clientNodes(), load);
+        : new NodeSwitches(seed, readsPerNode.getAsInt(), test.roles().clientNodes(), load);
   }
 
   private static Generator finalReads(Test test, Workload workload, Workload.Options options) {
@@ -188,7 +188,7 @@ public record RunPlan(
             .ops()
             // A real run that was stopped at its violation has no final reads, but its replay needs
             // them if it passes.
-            .filter(script -> test.isSimulated() || !script.finals().isEmpty())
+            .filter(script -> test.isSimulated() || !script.finalOps().isEmpty())
             .map(OpScript::finalReads)
             .orElseGet(() -> {
               Generator workloadReads = workload.finalGenerator(options);

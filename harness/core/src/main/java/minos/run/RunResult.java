@@ -55,7 +55,7 @@ public record RunResult(
       Optional<String> overload,
       long takeoverNanos,
       boolean reportLeaders) {
-    public List<String> deaths() {
+    public List<String> exitMessages() {
       return exits.stream().map(ServerExit::sentence).toList();
     }
   }
@@ -82,7 +82,7 @@ public record RunResult(
    * @param unanswered operations, such as {@code write}, that no server answered although the final
    *     reads succeeded; each with its last error
    * @param limitNanos time limit of the final reads
-   * @param promised whether the user promised that the store recovers within this limit
+   * @param isPromised whether the user promised that the store recovers within this limit
    * @param allNodesExited whether every node had ended by itself
    * @param lastLeaderChange empty if no leader was ever known
    */
@@ -90,12 +90,12 @@ public record RunResult(
       Reads reads,
       Map<String, String> unanswered,
       long limitNanos,
-      boolean promised,
+      boolean isPromised,
       boolean allNodesExited,
       Optional<LeaderChange> lastLeaderChange) {
     Recovery withUnanswered(Map<String, String> operations) {
       return new Recovery(
-          reads, operations, limitNanos, promised, allNodesExited, lastLeaderChange);
+          reads, operations, limitNanos, isPromised, allNodesExited, lastLeaderChange);
     }
   }
 
@@ -104,14 +104,14 @@ public record RunResult(
    *
    * @param missing the reads that never succeeded
    * @param nanos time from healing all faults to the last successful read; null if there was none
-   * @param answers for each node, its state or its last answer to a final read
+   * @param statusByNode for each node, its state or its last answer to a final read
    */
   public record Reads(
       long succeeded,
       List<Invocation> missing,
       @Nullable Long nanos,
       Optional<String> lastError,
-      Map<String, String> answers) {}
+      Map<String, String> statusByNode) {}
 
   /**
    * A change in the set of nodes that claim to be leader.
@@ -134,7 +134,7 @@ public record RunResult(
   }
 
   /** The sum of all client operations. */
-  public Counts total() {
+  public Counts totalCounts() {
     return Counts.total(operations.counts().values());
   }
 }

@@ -7,19 +7,16 @@ import java.util.List;
 /**
  * Time limits of a run.
  *
- * @param op the limit for a client operation; longer than the client's own timeout
+ * @param opTimeout the limit for a client operation; longer than the client's own timeout
  * @param faultCall the limit for injecting or healing a fault
  * @param recovery the limit for all final reads to succeed, after all faults are healed
  * @param promisesRecovery whether the user promised that the store recovers within that limit, so
  *     that the run fails otherwise
  */
 public record RunTimeouts(
-    Duration op, Duration faultCall, Duration recovery, boolean promisesRecovery) {
+    Duration opTimeout, Duration faultCall, Duration recovery, boolean promisesRecovery) {
 
-  /**
-   * A store with slow elections gets at least the time of this many takeovers to recover, unless
-   * the user has set a limit.
-   */
+  /** Unless the user sets a limit, recovery may take at least this many takeover times. */
   private static final int RECOVERY_TAKEOVERS = 3;
 
   public static final RunTimeouts DEFAULT =
@@ -31,7 +28,7 @@ public record RunTimeouts(
    */
   public RunTimeouts withClientTimeout(Duration timeout) {
     return new RunTimeouts(
-        Collections.max(List.of(op, timeout.multipliedBy(2))),
+        Collections.max(List.of(opTimeout, timeout.multipliedBy(2))),
         faultCall,
         recovery,
         promisesRecovery);
@@ -39,7 +36,7 @@ public record RunTimeouts(
 
   /** A copy in which the store must recover within this time. */
   public RunTimeouts withPromisedRecovery(Duration promised) {
-    return new RunTimeouts(op, faultCall, promised, true);
+    return new RunTimeouts(opTimeout, faultCall, promised, true);
   }
 
   /**

@@ -16,7 +16,7 @@ import minos.time.RealTime;
 import minos.time.Time;
 import minos.time.VirtualTime;
 
-/** A test with the workload and the system that it names. Every run is assembled from one. */
+/** A test with its resolved workload and system; the input of every run. */
 public record RunnableTest(Test test, Workload workload, SystemUnderTest system) {
   public RunnableTest with(Test other) {
     return new RunnableTest(other, workload, system);
@@ -62,7 +62,7 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
     return FaultSupport.of(system, test.deployment()).without(lacks);
   }
 
-  /** What a run does with a cluster that has started. */
+  /** The plan of a run on a started cluster. */
   public RunPlan plan(StoreFaults cluster) {
     return RunPlan.of(test, workload, faultSupport(cluster.lacks()), system);
   }

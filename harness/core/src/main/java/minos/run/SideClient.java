@@ -28,7 +28,7 @@ public final class SideClient implements AutoCloseable {
   private @Nullable Client client;
   private boolean closed;
 
-  /** Opens such clients for one cluster, and numbers their operations. */
+  /** Opens side clients for one cluster, and numbers their operations. */
   public static final class Source {
     private final ClientSource cluster;
     private final Time time;
@@ -36,7 +36,7 @@ public final class SideClient implements AutoCloseable {
     private long nextIndex = FIRST_INDEX;
 
     /** A process number that no client of the workload has. */
-    private int process = 4_000_000;
+    private int nextProcess = 4_000_000;
 
     /**
      * Creates a source of side clients.
@@ -73,10 +73,10 @@ public final class SideClient implements AutoCloseable {
     Call call = new Call(done);
     try {
       if (client == null) {
-        client = source.cluster.open(source.process++);
+        client = source.cluster.open(source.nextProcess++);
       }
       client.invoke(
-          NodeSwitches.routeTo(node, request).op(source.nextIndex++, 0, source.process),
+          NodeSwitches.routeTo(node, request).op(source.nextIndex++, 0, source.nextProcess),
           completion -> source.time.after(0, () -> call.end(completion)));
     } catch (ClientContractViolationException e) {
       source.time.after(0, () -> call.giveUp(String.valueOf(e.getMessage())));
@@ -92,7 +92,7 @@ public final class SideClient implements AutoCloseable {
   }
 
   /** The error of an operation that did not succeed. */
-  public static String error(Completion completion) {
+  public static String errorOf(Completion completion) {
     return String.valueOf(completion.extra().getOrDefault("error", "no reason given"));
   }
 

@@ -14,11 +14,11 @@ import minos.fault.FaultValue;
 import minos.fault.Situation;
 
 /**
- * What the runs of one store have tested and learned so far. The runs of a suite share it, so that
- * each spends its time on what the others have left out. Thread-safe.
+ * What the runs of one store have tested and learned. A suite's runs share it, so that each focuses
+ * on what is still untested. Thread-safe.
  */
 public final class StoreMemory {
-  /** A call after which a server did not restart counts as hit this often. */
+  /** The hit count added for a system call after which a server did not restart. */
   private static final int FATAL_CALL_HITS = 30;
 
   private final Map<String, Integer> callHits = new ConcurrentHashMap<>();
@@ -27,12 +27,10 @@ public final class StoreMemory {
   private final Map<ProbedSetup, BallastLimits> ballastLimits = new ConcurrentHashMap<>();
   private volatile boolean hasLongOutage;
 
-  /** All that may change the result of a probe for ballast. */
-  public record ProbedSetup(BallastLimits wanted, World world, Map<String, String> variables) {}
+  /** The inputs that may affect a ballast probe. */
+  public record ProbedSetup(BallastLimits requested, World world, Map<String, String> variables) {}
 
-  /**
-   * Lets the nodes of a run count their struck system calls together with those of the other runs.
-   */
+  /** Makes the nodes share their system call hit counts with other runs. */
   public void shareCallHits(List<Node> nodes) {
     nodes.forEach(node -> node.systemCalls().ifPresent(calls -> calls.countHitsIn(callHits)));
   }
@@ -77,7 +75,7 @@ public final class StoreMemory {
     return Set.copyOf(testedTypes);
   }
 
-  /** Whether a node has been away for longer than a takeover. */
+  /** Whether a node was isolated beyond the takeover time. */
   public boolean hasLongOutage() {
     return hasLongOutage;
   }

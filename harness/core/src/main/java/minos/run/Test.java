@@ -79,9 +79,9 @@ public record Test(
     return new Test(deployment, clients, other, time, seed, partSeeds);
   }
 
-  /** A copy that also checks the nodes, if {@code wanted} is true. */
-  public Test withNodeChecks(boolean wanted) {
-    return with(faults.withNodeChecks(wanted));
+  /** A copy that also checks the nodes, if the flag is true. */
+  public Test withNodeChecks(boolean isEnabled) {
+    return with(faults.withNodeChecks(isEnabled));
   }
 
   public Test withTime(Duration other) {
@@ -112,9 +112,10 @@ public record Test(
     return deployment.roles().orSingleRole(nodeNames());
   }
 
-  /** The options of the workload; later checks of the same history use the same ones. */
+  /** The workload's options; rechecks of the history use the same options. */
   public Workload.Options workloadOptions() {
-    return clients.options(new Seed(seed(PartSeeds.Part.OPERATIONS)).child("workload").state());
+    return clients.workloadOptions(
+        new Seed(seed(PartSeeds.Part.OPERATIONS)).child("workload").state());
   }
 
   /** Whether it runs in virtual time. */

@@ -62,7 +62,7 @@ public final class TimedCheck {
    * Finds a legal order of the operations on an object, which proves them valid; empty if time or
    * memory ran out.
    */
-  public Optional<Witness> witness(Columns columns, Linearizability checker, int object) {
+  public Optional<Witness> findWitness(Columns columns, Linearizability checker, int object) {
     return checker.witness(columns, object, budget());
   }
 

@@ -29,8 +29,7 @@ public record WorkloadSettings(Map<String, String> values) {
   public static final String READS_PER_NODE = "reads-per-node";
 
   /**
-   * The field in which runs of version 0.2 stored the default of {@link #READS_PER_NODE}. Reports
-   * leave it out.
+   * The key under which version 0.2 stored the default of {@link #READS_PER_NODE}. Reports omit it.
    */
   public static final String USUAL_READS_PER_NODE = "usual-reads-per-node";
 
@@ -78,9 +77,9 @@ public record WorkloadSettings(Map<String, String> values) {
   }
 
   /**
-   * The share of operations that must succeed; empty if the run does not depend on it.
+   * The fraction of operations that must succeed; empty if unset.
    *
-   * @throws IllegalArgumentException with one clear line if it is neither total nor from 0 to 1
+   * @throws IllegalArgumentException with a one-line message unless it is "total" or in [0, 1]
    */
   public Optional<Double> availability() {
     return validatedValue(
@@ -166,7 +165,7 @@ public record WorkloadSettings(Map<String, String> values) {
     return with(READS_PER_NODE, Integer.toString(reads));
   }
 
-  /** A copy with further settings, which replace those of the same name. */
+  /** A copy with further settings, which override existing values. */
   public WorkloadSettings and(WorkloadSettings others) {
     Map<String, String> all = new TreeMap<>(values);
     all.putAll(others.values);

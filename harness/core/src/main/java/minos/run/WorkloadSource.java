@@ -9,13 +9,13 @@ import java.util.ServiceLoader;
  * their own workloads.
  */
 public interface WorkloadSource {
-  List<Workload> ownWorkloads();
+  List<Workload> providedWorkloads();
 
   /** The workloads of the modules on the class path, followed by the given user workloads. */
-  static List<Workload> builtInAnd(Iterable<Workload> others) {
+  static List<Workload> withBuiltIns(Iterable<Workload> others) {
     List<Workload> all = new ArrayList<>();
     ServiceLoader.load(WorkloadSource.class, WorkloadSource.class.getClassLoader())
-        .forEach(source -> all.addAll(source.ownWorkloads()));
+        .forEach(source -> all.addAll(source.providedWorkloads()));
     others.forEach(all::add);
     return List.copyOf(all);
   }

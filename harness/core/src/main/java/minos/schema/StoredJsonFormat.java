@@ -33,17 +33,17 @@ public enum StoredJsonFormat {
   /** The prefix of the parser's message about truncated input. */
   private static final String TRUNCATION_MESSAGE = "Unexpected end-of-input";
 
-  private final String file;
+  private final String fileName;
   private final int version;
 
-  StoredJsonFormat(String file, int version) {
-    this.file = file;
+  StoredJsonFormat(String fileName, int version) {
+    this.fileName = fileName;
     this.version = version;
   }
 
   /** The name of the file, or a description if the user chooses the name. */
-  public String file() {
-    return file;
+  public String fileName() {
+    return fileName;
   }
 
   /** The schema version that this build writes. */

@@ -22,10 +22,10 @@ final class CandidateBatches<R> {
   private static final double CPU_LOAD_MAX = 0.7;
 
   /**
-   * How long to wait for the removal of clusters after runs were cut off; a longer removal ends in
-   * the background.
+   * How long to wait for cluster removal after cancelling runs; it then continues in the
+   * background.
    */
-  private static final long REMOVAL_NANOS = 2_000_000_000;
+  private static final long CLEANUP_WAIT_NANOS = 2_000_000_000;
 
   private final Function<RunSchedule, ScheduleExecution<R>> runFactory;
   private int parallelism;
@@ -33,11 +33,9 @@ final class CandidateBatches<R> {
   private final RealTrials.Listener listener;
   private final ParallelRuns<ActiveRun<R>, Ending<R>> pool = new ParallelRuns<>();
   private int finished;
-  private long failureNanos;
+  private long failedRunNanos;
 
-  /**
-   * A run in progress, compared by identity, since the same schedule can be tried twice at a time.
-   */
+  /** A run in progress; compared by identity, since one schedule may run twice concurrently. */
   private static final class ActiveRun<R> {
     private final Reduction candidate;
     private final ScheduleExecution<R> run;
@@ -70,7 +68,7 @@ final class CandidateBatches<R> {
     this.listener = listener;
   }
 
-  /** The number of runs so far, without those that were cut off. */
+  /** The number of runs so far, excluding aborted runs. */
   int finished() {
     return finished;
   }
@@ -79,19 +77,18 @@ final class CandidateBatches<R> {
    * The duration of the latest failed run, including cluster startup, divided by the number of
    * concurrent runs.
    */
-  long failureNanos() {
-    return failureNanos;
+  long failedRunNanos() {
+    return failedRunNanos;
   }
 
   /**
-   * Executes schedules in order until the given number of them has failed, and then cuts off the
-   * others.
+   * Runs schedules in order until the given number has failed, then cancels the rest.
    *
    * @param reserveNanos how long before the deadline to stop
    */
   Batch<R> run(Iterator<Reduction> schedules, int failuresMax, long reserveNanos) {
     List<Failed<R>> failed = new ArrayList<>();
-    int before = finished;
+    int finishedBefore = finished;
     int started = 0;
     while (true) {
       long remainingNanos = deadline.remainingNanos() - reserveNanos;
@@ -100,21 +97,22 @@ final class CandidateBatches<R> {
         // Start one run at a time, since a run affects the CPU load only once its cluster has
         // started.
         if (schedules.hasNext()
-            && (pool.active().isEmpty() || (pool.active().size() < parallelism && hasSpareCpu()))) {
+            && (pool.activeJobs().isEmpty()
+                || (pool.activeJobs().size() < parallelism && hasSpareCpu()))) {
           start(schedules.next());
           started++;
         }
       } else {
-        pool.active().forEach(one -> one.run.cutOff());
+        pool.activeJobs().forEach(entry -> entry.run.cancel());
       }
-      if (pool.active().isEmpty() || remainingNanos < -REMOVAL_NANOS) {
-        return new Batch<>(failed, started, finished - before);
+      if (pool.activeJobs().isEmpty() || remainingNanos < -CLEANUP_WAIT_NANOS) {
+        return new Batch<>(failed, started, finished - finishedBefore);
       }
       await(shouldContinue ? Math.min(remainingNanos, POLL_NANOS) : POLL_NANOS, failed);
     }
   }
 
-  /** On a machine that is busy, nodes time out, and runs no longer show what their faults do. */
+  /** On a busy machine, nodes time out, which masks the effects of faults. */
   private static boolean hasSpareCpu() {
     return !(ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system)
         || system.getCpuLoad() < CPU_LOAD_MAX;
@@ -128,10 +126,10 @@ final class CandidateBatches<R> {
 
   private void await(long nanos, List<Failed<R>> failed) {
     try {
-      pool.next(Duration.ofNanos(nanos))
+      pool.awaitNext(Duration.ofNanos(nanos))
           .ifPresentOrElse(
-              one -> onRunEnded(one.job(), one.result(), failed),
-              () -> listener.waiting(pool.active().size()));
+              entry -> onRunEnded(entry.job(), entry.result(), failed),
+              () -> listener.onWaiting(pool.activeJobs().size()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       deadline.expireNow();
@@ -145,14 +143,14 @@ final class CandidateBatches<R> {
             : result.orThrow(RuntimeException.class);
     if (ending instanceof Ending.Failed<R>(FailedRun<R> failure)) {
       failed.add(new Failed<>(run.candidate.schedule(), failure));
-      failureNanos =
-          (run.nanosLeftAtStart - deadline.remainingNanos()) / (1 + pool.active().size());
+      failedRunNanos =
+          (run.nanosLeftAtStart - deadline.remainingNanos()) / (1 + pool.activeJobs().size());
     }
-    if (ending instanceof Ending.Aborted<R>(String why, boolean cutOff)) {
-      parallelism = cutOff ? parallelism : Math.max(1, parallelism / 2);
+    if (ending instanceof Ending.Aborted<R>(String why, boolean wasCancelled)) {
+      parallelism = wasCancelled ? parallelism : Math.max(1, parallelism / 2);
     } else {
       finished++;
     }
-    listener.ended(run.candidate.description(), run.candidate.schedule(), ending);
+    listener.onRunEnded(run.candidate.description(), run.candidate.schedule(), ending);
   }
 }

@@ -16,19 +16,19 @@ final class DeltaDebugging {
   /**
    * Minimizes a failing list.
    *
-   * @param firstThatFails returns the index of the first candidate that still fails; empty if none
+   * @param firstFailing returns the index of the first candidate that still fails; empty if none
    *     does
    * @return a subsequence that still fails
    */
-  static <T> List<T> reduce(List<T> whole, Function<List<List<T>>, OptionalInt> firstThatFails) {
-    if (whole.isEmpty() || firstThatFails.apply(List.of(List.of())).isPresent()) {
+  static <T> List<T> reduce(List<T> whole, Function<List<List<T>>, OptionalInt> firstFailing) {
+    if (whole.isEmpty() || firstFailing.apply(List.of(List.of())).isPresent()) {
       return List.of();
     }
     List<T> current = List.copyOf(whole);
     int parts = 2;
     while (current.size() > 1) {
       List<List<T>> candidates = complements(current, Math.min(parts, current.size()));
-      OptionalInt failing = firstThatFails.apply(candidates);
+      OptionalInt failing = firstFailing.apply(candidates);
       if (failing.isPresent()) {
         current = candidates.get(failing.getAsInt());
         parts = Math.max(2, parts - 1);
@@ -41,10 +41,7 @@ final class DeltaDebugging {
     return current;
   }
 
-  /**
-   * Returns one copy of the list for each part, without that part; the copy without the last part
-   * comes first.
-   */
+  /** Splits the list into parts, and returns the complement of each, last part first. */
   static <T> List<List<T>> complements(List<T> list, int parts) {
     List<List<T>> candidates = new ArrayList<>();
     for (int part = parts - 1; part >= 0; part--) {

@@ -24,9 +24,10 @@ final class ExecutedOperations {
    * @param client the number of its client
    * @param node the index of the node that received it
    * @param isFinal whether it was a read after all faults were healed
-   * @param contradicts whether it is part of the contradiction
+   * @param inContradiction whether it is part of the contradiction
    */
-  record Executed(Operation operation, int client, int node, boolean isFinal, boolean contradicts) {
+  record Executed(
+      Operation operation, int client, int node, boolean isFinal, boolean inContradiction) {
     long startNanos() {
       return operation.invocation().time();
     }
@@ -41,7 +42,7 @@ final class ExecutedOperations {
      * succeeds.
      */
     Executed asFinalRead() {
-      return new Executed(operation, client, node, true, contradicts);
+      return new Executed(operation, client, node, true, inContradiction);
     }
   }
 
@@ -53,8 +54,8 @@ final class ExecutedOperations {
     Map<Integer, Integer> remainingByClient = new HashMap<>();
     schedule.ops().forEach(op -> remainingByClient.merge(op.process(), 1, Integer::sum));
     for (Operation operation : run.history().operations()) {
-      int client = operation.process() % schedule.clients();
-      // Each client does what the schedule says, and then its share of the final reads.
+      int client = operation.process() % schedule.clientCount();
+      // Each client runs its scheduled operations first, then final reads.
       boolean isFinal = remainingByClient.merge(client, -1, Integer::sum) < 0;
       all.add(
           new Executed(
@@ -71,10 +72,10 @@ final class ExecutedOperations {
    * node.
    */
   private int targetNode(Operation operation) {
-    String named =
+    String nodeName =
         operation.completion().map(op -> String.valueOf(op.extra().get(NODE))).orElse("");
-    int nodeIndex = schedule.nodeNames().indexOf(named);
-    return nodeIndex >= 0 ? nodeIndex : operation.process() % schedule.nodes();
+    int nodeIndex = schedule.nodeNames().indexOf(nodeName);
+    return nodeIndex >= 0 ? nodeIndex : operation.process() % schedule.nodeCount();
   }
 
   List<Executed> all() {
@@ -82,7 +83,7 @@ final class ExecutedOperations {
   }
 
   List<Executed> contradiction() {
-    return all.stream().filter(Executed::contradicts).toList();
+    return all.stream().filter(Executed::inContradiction).toList();
   }
 
   /**
@@ -94,8 +95,8 @@ final class ExecutedOperations {
         subset.stream()
             .allMatch(executed ->
                 executed.operation().invocation().extra().containsKey(Client.CONTINUE_AT));
-    RunSchedule byNode = scheduleOf(subset, numbersByNode());
-    return namesNodes || byNode.clients() > schedule.clients()
+    RunSchedule byNode = scheduleOf(subset, renumberByNode());
+    return namesNodes || byNode.clientCount() > schedule.clientCount()
         ? scheduleOf(subset, Executed::client)
         : byNode;
   }
@@ -119,10 +120,10 @@ final class ExecutedOperations {
   }
 
   /**
-   * A client that chooses its own node starts at the node given by its number. So with three nodes,
-   * the clients that used n2 are renumbered 1, 4, 7 and so on.
+   * Self-routing client i starts at node i mod n. So with three nodes, the clients that used n2 are
+   * renumbered 1, 4, 7 and so on.
    */
-  private ToIntFunction<Executed> numbersByNode() {
+  private ToIntFunction<Executed> renumberByNode() {
     Map<List<Integer>, Integer> numbers = new HashMap<>();
     Map<Integer, Integer> clientsOfNode = new HashMap<>();
     return executed ->
@@ -131,6 +132,6 @@ final class ExecutedOperations {
             any ->
                 executed.node()
                     + (clientsOfNode.merge(executed.node(), 1, Integer::sum) - 1)
-                        * schedule.nodes());
+                        * schedule.nodeCount());
   }
 }

@@ -48,7 +48,7 @@ public record FailedRun<R>(
   /** A copy whose schedule has the operations that the workload has generated. */
   FailedRun<R> withRecordedOperations() {
     RunSchedule fixed =
-        schedule.withFixedOps(RecordedSchedules.invocations(history, schedule.clients()));
+        schedule.withFixedOps(RecordedSchedules.invocations(history, schedule.clientCount()));
     return schedule.generatedLoad().isEmpty()
         ? this
         : new FailedRun<>(
@@ -59,7 +59,7 @@ public record FailedRun<R>(
   LongStream contradictionNanos() {
     return contradiction.isEmpty()
         ? otherFindingNanos.stream().mapToLong(Long::longValue)
-        : contradiction.stream().mapToLong(one -> one.completion().orElse(one.invocation()).time());
+        : contradiction.stream().mapToLong(op -> op.completion().orElse(op.invocation()).time());
   }
 
   /**
@@ -67,12 +67,12 @@ public record FailedRun<R>(
    * of the run.
    */
   long failedNanos() {
-    long unhealed =
+    long fallbackNanos =
         schedule.faults().stream()
-            .filter(fault -> fault.end().isEmpty())
-            .mapToLong(FaultScript.Entry::begin)
+            .filter(fault -> fault.endNanos().isEmpty())
+            .mapToLong(FaultScript.Entry::startNanos)
             .max()
             .orElse(history.ops().isEmpty() ? 0 : history.ops().getLast().time());
-    return contradictionNanos().max().orElse(unhealed);
+    return contradictionNanos().max().orElse(fallbackNanos);
   }
 }

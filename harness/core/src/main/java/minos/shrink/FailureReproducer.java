@@ -32,7 +32,7 @@ import minos.run.Workload;
  *     finding
  * @param otherFailures collects the smallest schedule for each other finding, by the finding's
  *     title
- * @param isOver whether to abandon a run, which then counts as passing
+ * @param shouldAbort whether to abandon a run, which then counts as passing
  */
 public record FailureReproducer(
     Test baseTest,
@@ -41,7 +41,7 @@ public record FailureReproducer(
     BugDetector detector,
     Optional<Finding> targetFinding,
     Map<String, OtherFailure> otherFailures,
-    BooleanSupplier isOver)
+    BooleanSupplier shouldAbort)
     implements Predicate<RunSchedule> {
   /**
    * A schedule that fails, and how it fails.
@@ -50,13 +50,13 @@ public record FailureReproducer(
    */
   public record Reproduction(RunSchedule schedule, FailureReproducer reproducer, String title) {}
 
-  /** A schedule that has another finding instead of the wanted one. */
+  /** A schedule that fails with a finding other than the target. */
   public record OtherFailure(RunSchedule schedule, BugDetector detector) {}
 
   /**
    * Repeats a recorded run by its schedule.
    *
-   * @param isOver whether to abandon the run; checked after each simulated second
+   * @param shouldAbort whether to abandon the run; checked after each simulated second
    * @return empty if the run does not fail, or was abandoned
    */
   public static Optional<Reproduction> reproduce(
@@ -65,16 +65,16 @@ public record FailureReproducer(
       List<FaultScript.Entry> faults,
       Workload workload,
       SystemUnderTest system,
-      BooleanSupplier isOver) {
+      BooleanSupplier shouldAbort) {
     RunSchedule withRetries = RecordedSchedules.of(test, history, faults, true);
     // Liveness comes last: its check kills nodes, which the other detectors must not depend on.
     Set<BugDetector> safetyDetectors = EnumSet.complementOf(EnumSet.of(BugDetector.LIVENESS));
     Map<BugDetector, Trial.Detection> safetyDetections =
-        runDetectors(withRetries, test, workload, system, safetyDetectors, isOver);
+        runDetectors(withRetries, test, workload, system, safetyDetectors, shouldAbort);
     Map<BugDetector, Trial.Detection> detected =
         safetyDetections.isEmpty()
             ? runDetectors(
-                withRetries, test, workload, system, EnumSet.of(BugDetector.LIVENESS), isOver)
+                withRetries, test, workload, system, EnumSet.of(BugDetector.LIVENESS), shouldAbort)
             : safetyDetections;
     // A failure that clients see has priority.
     return Stream.concat(Stream.of(BugDetector.HISTORY), Stream.of(BugDetector.values()))
@@ -90,7 +90,7 @@ public record FailureReproducer(
                   detector,
                   findings(detection, withRetries).findFirst(),
                   new ConcurrentSkipListMap<>(),
-                  isOver);
+                  shouldAbort);
           RunSchedule withoutRetries = RecordedSchedules.of(test, history, faults, false);
           return new Reproduction(
               reproducer.test(withoutRetries) ? withoutRetries : withRetries,
@@ -105,14 +105,14 @@ public record FailureReproducer(
       Workload workload,
       SystemUnderTest system,
       Set<BugDetector> detectors,
-      BooleanSupplier isOver) {
+      BooleanSupplier shouldAbort) {
     try {
       return new Trial(schedule.toTest(baseTest), workload, system)
-          .run(detectors, isOver)
+          .run(detectors, shouldAbort)
           .map(Trial.Result::detections)
           .orElse(Map.of());
     } catch (ClusterFailed | RuntimeException e) {
-      // An aborted run shows nothing: a reduced schedule may do what no client does.
+      // An aborted run proves nothing: a reduced schedule may make calls that no real client would.
       return Map.of();
     }
   }
@@ -122,15 +122,15 @@ public record FailureReproducer(
     // HISTORY and NODE only observe, so they do not change the run.
     Set<BugDetector> detectors = EnumSet.of(detector, BugDetector.HISTORY, BugDetector.NODE);
     Map<BugDetector, Trial.Detection> detected =
-        runDetectors(schedule, baseTest, workload, system, detectors, isOver);
-    Trial.Detection same = detected.get(detector);
-    if (same != null && hasTargetFinding(findings(same, schedule).toList())) {
+        runDetectors(schedule, baseTest, workload, system, detectors, shouldAbort);
+    Trial.Detection sameDetection = detected.get(detector);
+    if (sameDetection != null && hasTargetFinding(findings(sameDetection, schedule).toList())) {
       return true;
     }
-    detected.forEach((by, detection) ->
+    detected.forEach((otherDetector, detection) ->
         findings(detection, schedule)
             .findFirst()
-            .ifPresent(other -> keepIfSmaller(other, new OtherFailure(schedule, by))));
+            .ifPresent(other -> keepIfSmaller(other, new OtherFailure(schedule, otherDetector))));
     return false;
   }
 

@@ -25,22 +25,22 @@ final class NearestFaults {
   private NearestFaults() {}
 
   /**
-   * Returns the scenarios, those with the fewest faults first. Each lists its nearest faults first,
-   * so that they are removed last.
+   * Returns the scenarios, smallest first. Each lists its nearest faults first, so that they are
+   * removed last.
    */
-  static List<Reduction> of(FailedRun<?> run, Duration load) {
+  static List<Reduction> of(FailedRun<?> run, Duration loadDuration) {
     long end = run.failedNanos();
     List<FaultScript.Entry> ranked =
         run.schedule().faults().stream()
-            .filter(fault -> fault.begin() <= end)
+            .filter(fault -> fault.startNanos() <= end)
             .sorted(
                 Comparator.comparingLong(
                     fault -> distance(fault, run, end) + distancePenalty(fault)))
             .map(fault ->
-                fault.during(
-                    fault.begin(),
+                fault.withTimes(
+                    fault.startNanos(),
                     OptionalLong.of(
-                        Math.min(end + MARGIN_NANOS, fault.end().orElse(Long.MAX_VALUE)))))
+                        Math.min(end + MARGIN_NANOS, fault.endNanos().orElse(Long.MAX_VALUE)))))
             .toList();
     return FAULT_COUNTS.stream()
         .map(count -> Math.min(count, ranked.size()))
@@ -51,7 +51,7 @@ final class NearestFaults {
                     ? "all faults before the contradiction"
                     : "the %d faults nearest to the contradiction".formatted(count),
                 run.schedule()
-                    .withGeneratedLoad(load)
+                    .withGeneratedLoad(loadDuration)
                     .withFaults(shortenGaps(ranked.subList(0, count)))))
         .toList();
   }
@@ -65,7 +65,9 @@ final class NearestFaults {
     return LongStream.concat(LongStream.of(end), run.contradictionNanos())
         .map(moment ->
             Math.max(
-                0, Math.max(fault.begin() - moment, moment - fault.end().orElse(Long.MAX_VALUE))))
+                0,
+                Math.max(
+                    fault.startNanos() - moment, moment - fault.endNanos().orElse(Long.MAX_VALUE))))
         .min()
         .orElseThrow();
   }
@@ -79,12 +81,13 @@ final class NearestFaults {
     long removedNanos = 0;
     long gapStart = 0;
     for (FaultScript.Entry fault :
-        faults.stream().sorted(Comparator.comparingLong(FaultScript.Entry::begin)).toList()) {
+        faults.stream().sorted(Comparator.comparingLong(FaultScript.Entry::startNanos)).toList()) {
       removedNanos +=
-          Math.max(0, fault.begin() - gapStart - (gapStart == 0 ? MARGIN_NANOS : GAP_MAX_NANOS));
-      gapStart = Math.max(gapStart, fault.end().orElseThrow());
+          Math.max(
+              0, fault.startNanos() - gapStart - (gapStart == 0 ? MARGIN_NANOS : GAP_MAX_NANOS));
+      gapStart = Math.max(gapStart, fault.endNanos().orElseThrow());
       long shiftNanos = removedNanos;
-      moved.set(faults.indexOf(fault), fault.shifted(time -> time - shiftNanos));
+      moved.set(faults.indexOf(fault), fault.mapTimes(time -> time - shiftNanos));
     }
     return moved;
   }

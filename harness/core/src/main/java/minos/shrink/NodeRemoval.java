@@ -28,14 +28,16 @@ final class NodeRemoval {
   }
 
   /** Returns a copy of the schedule without the removed nodes. */
-  RunSchedule applyTo(RunSchedule from) {
-    RunSchedule fewer =
-        from.withNodes(remainingNodes.size(), applyTo(from.faults()))
-            .withOps(redirected(from.ops()))
-            .withFinalReads(redirected(from.finalReads()));
-    return from.messageFaults()
-        .map(mishaps -> fewer.withMessageFaults(remainingMessageFaults(mishaps)))
-        .orElse(fewer);
+  RunSchedule applyTo(RunSchedule schedule) {
+    RunSchedule reduced =
+        schedule
+            .withNodes(remainingNodes.size(), applyTo(schedule.faults()))
+            .withOps(redirected(schedule.ops()))
+            .withFinalReads(redirected(schedule.finalReads()));
+    return schedule
+        .messageFaults()
+        .map(mishaps -> reduced.withMessageFaults(remainingMessageFaults(mishaps)))
+        .orElse(reduced);
   }
 
   /**
@@ -49,10 +51,10 @@ final class NodeRemoval {
     if (!(op.extra().get(Client.CONTINUE_AT) instanceof String node)) {
       return op;
     }
-    Invocation anywhere = NodeSwitches.routeAnywhere(OpScript.invocation(op));
+    Invocation unrouted = NodeSwitches.routeAnywhere(OpScript.invocation(op));
     return newName(node)
-        .map(name -> NodeSwitches.routeTo(name, anywhere))
-        .orElse(anywhere)
+        .map(name -> NodeSwitches.routeTo(name, unrouted))
+        .orElse(unrouted)
         .op(op.index(), op.time(), op.process());
   }
 

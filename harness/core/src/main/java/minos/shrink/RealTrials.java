@@ -23,8 +23,8 @@ public final class RealTrials<R> implements Trials {
   private static final int REPEATS = 10;
 
   /**
-   * The duration of a trial's load, as a multiple of the mean time to failure. A scenario that
-   * fails as often as the current one fails within it with a probability of 92 %.
+   * A trial's load lasts this * MTTF, so an equally flaky scenario fails within it with probability
+   * 92 %.
    */
   private static final double TRIAL_MTTF_FACTOR = 2.5;
 
@@ -56,11 +56,11 @@ public final class RealTrials<R> implements Trials {
      *
      * @param description describes what the reduction kept or removed
      */
-    default void ended(
+    default void onRunEnded(
         String description, RunSchedule schedule, ScheduleExecution.Ending<?> ending) {}
 
     /** Called about once a second if no run ends. */
-    default void waiting(int active) {}
+    default void onWaiting(int active) {}
   }
 
   /** The smallest run that has failed, and how many of its repeats failed too. */
@@ -69,9 +69,9 @@ public final class RealTrials<R> implements Trials {
   /**
    * Creates the trials for a recorded failure.
    *
-   * @param keepsOperations whether the recorded operations are replayed and shrunk. Otherwise the
-   *     workload generates new operations, as long as there are faults: a client that follows the
-   *     leader would send the recorded ones to the wrong nodes
+   * @param keepsOperations whether the recorded operations are replayed and shrunk. If not, and
+   *     there are faults, the workload generates new operations: a client that follows the leader
+   *     would replay them at the wrong nodes
    * @param parallelism the maximum number of concurrent runs
    * @param runs creates a run of a schedule, which another thread executes
    */
@@ -91,9 +91,9 @@ public final class RealTrials<R> implements Trials {
 
   @Override
   public List<Reduction> likelyCauses() {
-    RunSchedule whole = smallest.schedule();
+    RunSchedule current = smallest.schedule();
     if (recorded.schedule().generatedLoad().isPresent()
-        || (!keepsOperations && !whole.faults().isEmpty())) {
+        || (!keepsOperations && !current.faults().isEmpty())) {
       return smallest.equals(recorded)
           ? NearestFaults.of(recorded, loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX))
           : List.of();
@@ -101,43 +101,43 @@ public final class RealTrials<R> implements Trials {
     List<Reduction> causes =
         new ArrayList<>(ReductionsToContradiction.of(smallest.withRecordedOperations()));
     if (smallest.equals(recorded)) {
-      causes.add(new Reduction("the whole run", whole));
+      causes.add(new Reduction("the whole run", current));
       return causes;
     }
-    if (whole.messageFaults().isEmpty() && keepsOperations) {
-      causes.add(new Reduction("no lost messages", whole.withReliableNetwork(List.of())));
+    if (current.messageFaults().isEmpty() && keepsOperations) {
+      causes.add(new Reduction("no lost messages", current.withReliableNetwork(List.of())));
       causes.add(
           new Reduction(
-              "the same lost messages", whole.withReliableNetwork(smallest.messageFaults())));
+              "the same lost messages", current.withReliableNetwork(smallest.messageFaults())));
     }
     causes.removeIf(cause ->
-        whole.generatedLoad().isEmpty()
-            && RunSchedule.BY_SIZE.compare(cause.schedule(), whole) >= 0);
+        current.generatedLoad().isEmpty()
+            && RunSchedule.BY_SIZE.compare(cause.schedule(), current) >= 0);
     return causes;
   }
 
   @Override
   public Optional<Failure> findFailing(List<Reduction> candidates, int seeds) {
     List<RunSchedule> normalized =
-        candidates.stream().map(one -> normalize(withTrialTiming(one).schedule())).toList();
+        candidates.stream().map(it -> normalize(withTrialTiming(it).schedule())).toList();
     List<Reduction> untried =
         candidates.stream()
             .map(this::withTrialTiming)
-            .filter(one -> !passed.contains(normalize(one.schedule())))
+            .filter(it -> !passed.contains(normalize(it.schedule())))
             .toList();
-    // Fixed operations meet a fault only once in a run, so they get a second run. The few initial
-    // candidates get a second run, too.
-    Iterator<Reduction> tries =
+    // Retry fixed operations, which meet each fault only once per run, and the few initial
+    // candidates.
+    Iterator<Reduction> attempts =
         Stream.concat(
                 untried.stream(),
                 untried.stream()
-                    .filter(one ->
-                        one.schedule().generatedLoad().isEmpty() || smallest.equals(recorded))
-                    .map(one -> reseed(one.description(), one.schedule(), 1)))
+                    .filter(
+                        it -> it.schedule().generatedLoad().isEmpty() || smallest.equals(recorded))
+                    .map(it -> reseed(it.description(), it.schedule(), 1)))
             .iterator();
-    while (tries.hasNext() && !isOver()) {
+    while (attempts.hasNext() && !isTimeUp()) {
       List<CandidateBatches.Failed<R>> failed =
-          new ArrayList<>(runs.run(tries, 1, reserveNanos()).failed());
+          new ArrayList<>(runs.run(attempts, 1, reserveNanos()).failed());
       failed.sort(
           Comparator.comparingInt(failure -> normalized.indexOf(normalize(failure.candidate()))));
       for (CandidateBatches.Failed<R> failure : failed) {
@@ -174,7 +174,7 @@ public final class RealTrials<R> implements Trials {
                 .withFaults(NearestFaults.shortenGaps(schedule.faults()))
                 .withGeneratedLoad(
                     loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX)
-                        .plusNanos(schedule.end())
+                        .plusNanos(schedule.endNanos())
                         .truncatedTo(ChronoUnit.SECONDS))
                 .withSeed(schedule.seed() + runs.finished()));
   }
@@ -201,7 +201,7 @@ public final class RealTrials<R> implements Trials {
             * (batch.finished() - batch.failed().size());
     meanNanosToFailure =
         (failure.failedNanos()
-                + batch.failed().stream().mapToLong(one -> one.run().failedNanos()).sum()
+                + batch.failed().stream().mapToLong(it -> it.run().failedNanos()).sum()
                 + passedNanos)
             / (1 + batch.failed().size());
     return true;
@@ -230,7 +230,7 @@ public final class RealTrials<R> implements Trials {
   public List<String> findOtherTriggers() {
     return smallest.equals(recorded)
         ? List.of()
-        : WeakerFaults.otherWaysToLag(smallest.schedule()).stream()
+        : WeakerFaults.lagVariants(smallest.schedule()).stream()
             .filter(other ->
                 !repeat(withTrialTiming(other).schedule(), 2, 1, reserveNanos()).failed().isEmpty())
             .map(Reduction::description)
@@ -249,7 +249,7 @@ public final class RealTrials<R> implements Trials {
             ? smallestSchedule
             : smallestSchedule.withGeneratedLoad(
                 loadDuration(RESULT_MTTF_FACTOR, RESULT_LOAD_MAX)
-                    .plusNanos(smallestSchedule.end())
+                    .plusNanos(smallestSchedule.endNanos())
                     .plus(LOAD_MIN)
                     .truncatedTo(ChronoUnit.SECONDS));
     CandidateBatches.Batch<R> batch = repeat(finalSchedule, REPEATS, Integer.MAX_VALUE, 0);
@@ -268,7 +268,7 @@ public final class RealTrials<R> implements Trials {
   private long reserveNanos() {
     return smallest.equals(recorded)
         ? 0
-        : Math.min(deadline.budgetNanos() / 3, REPEATS * runs.failureNanos());
+        : Math.min(deadline.budgetNanos() / 3, REPEATS * runs.failedRunNanos());
   }
 
   @Override
@@ -277,12 +277,12 @@ public final class RealTrials<R> implements Trials {
   }
 
   @Override
-  public boolean isOver() {
+  public boolean isTimeUp() {
     return deadline.remainingNanos() <= reserveNanos();
   }
 
   @Override
-  public long count() {
+  public long runCount() {
     return runs.finished();
   }
 }

@@ -28,7 +28,7 @@ public final class RecordedSchedules {
         test.clients().ops().orElseGet(() -> scriptOf(test, history, retriesFinalReads));
     return new RunSchedule(
         script.load(),
-        script.finals(),
+        script.finalOps(),
         faults.stream()
             .map(fault ->
                 endingAtHealRequest(
@@ -43,11 +43,11 @@ public final class RecordedSchedules {
   }
 
   private static OpScript scriptOf(Test test, History history, boolean retriesFinalReads) {
-    List<Op> begun = invocations(history, test.clients().concurrency());
+    List<Op> invoked = invocations(history, test.clients().concurrency());
     long end = retriesFinalReads ? test.time().toNanos() : Long.MAX_VALUE;
     return new OpScript(
-        begun.stream().filter(op -> op.time() < end).toList(),
-        begun.stream()
+        invoked.stream().filter(op -> op.time() < end).toList(),
+        invoked.stream()
             .filter(op -> op.time() >= end)
             .map(op -> RunSchedule.reschedule(op, 0, 0))
             .distinct()
@@ -68,13 +68,13 @@ public final class RecordedSchedules {
     for (Op op : history.ops()) {
       if (op.isByNemesis()
           && op.f().equals(Op.LEADERS)
-          && op.time() <= fault.begin()
+          && op.time() <= fault.startNanos()
           && op.value() instanceof List<?> leaders
           && !leaders.isEmpty()) {
         leader = Optional.of(String.valueOf(leaders.getFirst()));
       }
     }
-    return fault.ledBy(leader);
+    return fault.withLeader(leader);
   }
 
   /**
@@ -82,13 +82,15 @@ public final class RecordedSchedules {
    * records the end of the healing slightly after the fault's own end time.
    */
   private static FaultScript.Entry endingAtHealRequest(FaultScript.Entry fault, History history) {
-    String healing = fault.fault().family().healOperation();
+    String healName = fault.fault().family().healOperation();
     List<Op> healings =
-        history.ops().stream().filter(op -> op.isByNemesis() && op.f().equals(healing)).toList();
-    for (int end = 1; end < healings.size() && fault.end().isPresent(); end += 2) {
-      if (healings.get(end).time() >= fault.end().getAsLong()) {
-        long requestNanos = Math.max(fault.begin(), healings.get(end - 1).time());
-        return fault.during(fault.begin(), OptionalLong.of(requestNanos));
+        history.ops().stream().filter(op -> op.isByNemesis() && op.f().equals(healName)).toList();
+    for (int endIndex = 1;
+        endIndex < healings.size() && fault.endNanos().isPresent();
+        endIndex += 2) {
+      if (healings.get(endIndex).time() >= fault.endNanos().getAsLong()) {
+        long requestNanos = Math.max(fault.startNanos(), healings.get(endIndex - 1).time());
+        return fault.withTimes(fault.startNanos(), OptionalLong.of(requestNanos));
       }
     }
     return fault;

@@ -24,9 +24,7 @@ final class ReductionsToContradiction {
   private static final int SMALL_SCHEDULE_OPS = 10;
   private static final long PAUSE_MAX_NANOS = 1_000_000_000;
 
-  /**
-   * Additional time before the first operation, beyond what the store needed in the recorded run.
-   */
+  /** Slack before the first operation, beyond the store's recorded startup time. */
   private static final long LEAD_NANOS = 100_000_000;
 
   private final RunSchedule fullSchedule;
@@ -46,15 +44,18 @@ final class ReductionsToContradiction {
     contradiction = executed.contradiction();
     contradiction.forEach(operation -> contradictionKeys.addAll(keysOf(invocation(operation))));
     endNanos = contradiction.stream().mapToLong(Executed::endNanos).max().orElse(0);
-    long begun = contradiction.stream().mapToLong(Executed::startNanos).min().orElse(0);
+    long firstStart = contradiction.stream().mapToLong(Executed::startNanos).min().orElse(0);
     faults =
         fullSchedule.faults().stream()
-            .filter(
-                fault -> fault.begin() <= endNanos && fault.end().orElse(Long.MAX_VALUE) >= begun)
+            .filter(fault ->
+                fault.startNanos() <= endNanos
+                    && fault.endNanos().orElse(Long.MAX_VALUE) >= firstStart)
             .map(fault -> RunSchedule.endingBy(endNanos, fault))
             .toList();
     startNanos =
-        Math.min(begun, faults.stream().mapToLong(FaultScript.Entry::begin).min().orElse(begun));
+        Math.min(
+            firstStart,
+            faults.stream().mapToLong(FaultScript.Entry::startNanos).min().orElse(firstStart));
     firstSuccessNanos =
         executed.all().stream()
             .filter(operation -> operation.operation().isOk())
@@ -90,11 +91,11 @@ final class ReductionsToContradiction {
         .ifPresent(it -> reductions.add(new Reduction("the contradiction after healing", it)));
     reductions.add(
         new Reduction("the contradiction and the next reads of its keys", withNextReads()));
-    List<Op> near = precedingOps();
+    List<Op> preceding = precedingOps();
     reductions.add(
         new Reduction(
             "the contradiction and the operations before it",
-            contradictionPlus(operation -> near.contains(invocation(operation)))));
+            contradictionPlus(operation -> preceding.contains(invocation(operation)))));
     reductions.add(new Reduction("its keys", contradictionPlus(this::touchesContradiction)));
     reductions.add(
         new Reduction(
@@ -103,7 +104,7 @@ final class ReductionsToContradiction {
     reductions.add(
         new Reduction(
             "the run up to the contradiction",
-            endsInFinalReads ? fullSchedule : fullSchedule.until(endNanos)));
+            endsInFinalReads ? fullSchedule : fullSchedule.truncatedAt(endNanos)));
     return reductions;
   }
 
@@ -112,26 +113,29 @@ final class ReductionsToContradiction {
    * they succeed, since the store may recover more slowly this time.
    */
   private Optional<RunSchedule> afterHealing() {
-    long last = contradiction.stream().mapToLong(Executed::startNanos).max().orElse(0);
+    long lastStart = contradiction.stream().mapToLong(Executed::startNanos).max().orElse(0);
     OptionalLong healed =
         faults.stream()
-            .flatMapToLong(fault -> fault.end().stream())
-            .filter(end -> end <= last)
+            .flatMapToLong(fault -> fault.endNanos().stream())
+            .filter(end -> end <= lastStart)
             .max();
     if (healed.isEmpty() || contradiction.stream().anyMatch(Executed::isFinal)) {
       return Optional.empty();
     }
-    List<Executed> parts =
+    List<Executed> operations =
         contradiction.stream()
             .map(operation ->
                 operation.startNanos() >= healed.getAsLong() ? operation.asFinalRead() : operation)
             .toList();
     List<FaultScript.Entry> unhealed =
         faults.stream()
-            .map(it -> it.end().equals(healed) ? it.during(it.begin(), OptionalLong.empty()) : it)
+            .map(it ->
+                it.endNanos().equals(healed)
+                    ? it.withTimes(it.startNanos(), OptionalLong.empty())
+                    : it)
             .toList();
-    RunSchedule cut = executed.scheduleOf(parts).withFaults(unhealed);
-    return Optional.of(trimLeadTime(cut).withPausesUpTo(PAUSE_MAX_NANOS));
+    RunSchedule reduced = executed.scheduleOf(operations).withFaults(unhealed);
+    return Optional.of(trimLeadTime(reduced).withPausesUpTo(PAUSE_MAX_NANOS));
   }
 
   /**
@@ -140,15 +144,15 @@ final class ReductionsToContradiction {
    */
   private RunSchedule withAlignedStarts() {
     Map<Long, Long> alignedStarts = new HashMap<>();
-    long begun = 0;
-    long ended = -1;
+    long groupStart = 0;
+    long groupEnd = -1;
     for (Executed operation : contradiction) {
-      begun = operation.startNanos() <= ended ? begun : operation.startNanos();
-      ended = Math.max(ended, operation.endNanos());
-      alignedStarts.put(operation.startNanos(), begun);
+      groupStart = operation.startNanos() <= groupEnd ? groupStart : operation.startNanos();
+      groupEnd = Math.max(groupEnd, operation.endNanos());
+      alignedStarts.put(operation.startNanos(), groupStart);
     }
     RunSchedule aligned =
-        executed.scheduleOf(contradiction).shifted(time -> alignedStarts.getOrDefault(time, time));
+        executed.scheduleOf(contradiction).mapTimes(time -> alignedStarts.getOrDefault(time, time));
     return trimLeadTime(aligned.withFaults(faults));
   }
 
@@ -162,7 +166,7 @@ final class ReductionsToContradiction {
   private List<Op> precedingOps() {
     return executed.all().stream()
         .filter(operation ->
-            !operation.contradicts()
+            !operation.inContradiction()
                 && operation.startNanos() <= endNanos
                 && touchesContradiction(operation))
         .sorted(Comparator.comparingLong(Executed::startNanos).reversed())
@@ -193,7 +197,7 @@ final class ReductionsToContradiction {
    * later reads show the order of transactions.
    */
   private RunSchedule withNextReads() {
-    Set<Object> unseen = new HashSet<>(contradictionKeys);
+    Set<Object> unreadKeys = new HashSet<>(contradictionKeys);
     List<Op> readers = new ArrayList<>();
     for (Executed operation : executed.all()) {
       boolean isLater =
@@ -202,7 +206,7 @@ final class ReductionsToContradiction {
               && !operation.isFinal();
       if (isLater
           && invocation(operation).key() == null
-          && unseen.removeAll(keysReadBy(invocation(operation)))) {
+          && unreadKeys.removeAll(keysReadBy(invocation(operation)))) {
         readers.add(invocation(operation));
       }
     }
@@ -226,30 +230,27 @@ final class ReductionsToContradiction {
    * Returns a schedule with the contradiction, and with the matching operations and the faults of
    * the same period.
    */
-  private RunSchedule contradictionPlus(Predicate<Executed> others) {
-    return contradictionPlus(others, endNanos);
+  private RunSchedule contradictionPlus(Predicate<Executed> alsoKeep) {
+    return contradictionPlus(alsoKeep, endNanos);
   }
 
-  private RunSchedule contradictionPlus(Predicate<Executed> others, long until) {
+  private RunSchedule contradictionPlus(Predicate<Executed> alsoKeep, long until) {
     List<Executed> kept =
         executed.all().stream()
             .filter(operation ->
-                operation.contradicts()
+                operation.inContradiction()
                     || (!operation.isFinal()
                         && operation.startNanos() >= startNanos
                         && operation.startNanos() <= until
-                        && others.test(operation)))
+                        && alsoKeep.test(operation)))
             .toList();
-    RunSchedule cut = executed.scheduleOf(kept).withFaults(faults);
-    return trimLeadTime(cut);
+    RunSchedule reduced = executed.scheduleOf(kept).withFaults(faults);
+    return trimLeadTime(reduced);
   }
 
-  /**
-   * Moves the schedule earlier, so that it begins a little later than the store first served
-   * clients in the recorded run.
-   */
-  private RunSchedule trimLeadTime(RunSchedule cut) {
+  /** Shifts the schedule earlier, to begin shortly after the recorded run's first success. */
+  private RunSchedule trimLeadTime(RunSchedule reduced) {
     long lead = Math.min(startNanos, firstSuccessNanos + firstSuccessNanos / 2 + LEAD_NANOS);
-    return cut.movedEarlier(-1, startNanos - lead);
+    return reduced.movedEarlier(-1, startNanos - lead);
   }
 }

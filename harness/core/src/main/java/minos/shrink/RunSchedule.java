@@ -35,9 +35,9 @@ import minos.run.Test;
  * @param ops invocations, ordered by time; the process is the client's number
  * @param finalReads reads after all faults are healed
  * @param faults ordered by start time; in a scenario, the likeliest cause first
- * @param nodes number of nodes
+ * @param nodeCount number of nodes
  * @param firstNode number in the name of the first node
- * @param clients number of clients
+ * @param clientCount number of clients
  * @param seed random seed for everything else
  * @param messageFaults messages that are lost, duplicated or late, if Minos simulates the network
  *     and all others arrive once and in order; empty if the network is random
@@ -48,30 +48,24 @@ public record RunSchedule(
     List<Op> ops,
     List<Op> finalReads,
     List<FaultScript.Entry> faults,
-    int nodes,
+    int nodeCount,
     int firstNode,
-    int clients,
+    int clientCount,
     long seed,
     Optional<List<Mishap>> messageFaults,
     Optional<Duration> generatedLoad) {
   /** Time for pending operations to end, after everything else. */
   private static final long DRAIN_NANOS = 5_000_000_000L;
 
-  /**
-   * Compares the numbers of operations first, then those of faults, lost messages, nodes and
-   * clients.
-   */
+  /** Orders by the number of operations, then faults, message faults, nodes and clients. */
   static final Comparator<RunSchedule> BY_SIZE =
       Comparator.comparingInt(RunSchedule::operationCount)
           .thenComparingInt(schedule -> schedule.faults().size())
           .thenComparingInt(schedule -> schedule.messageFaults().map(List::size).orElse(0))
-          .thenComparingInt(RunSchedule::nodes)
+          .thenComparingInt(RunSchedule::nodeCount)
           .thenComparingInt(schedule -> schedule.activeClients().size());
 
-  /**
-   * The faults that are removed when a schedule lists single lost, duplicated or late messages
-   * instead.
-   */
+  /** The random packet faults that an explicit list of message faults replaces. */
   private static final Set<FaultType> RANDOM_MESSAGE_FAULTS =
       Set.of(
           BuiltInFaultType.PACKETS_LOSS,
@@ -89,7 +83,8 @@ public record RunSchedule(
   public Test toTest(Test baseTest) {
     ClientPlan baseClients = baseTest.clients();
     ClientPlan generating =
-        new ClientPlan(baseClients.workload(), clients, baseClients.rate(), baseClients.keys())
+        new ClientPlan(
+                baseClients.workload(), clientCount, baseClients.rate(), baseClients.keyCount())
             .withIsolation(baseClients.isolation())
             .with(baseClients.settings());
     Optional<Latency> baseLatency = baseTest.deployment().latency();
@@ -97,7 +92,7 @@ public record RunSchedule(
         .with(
             baseTest
                 .deployment()
-                .withNodes(nodes)
+                .withNodes(nodeCount)
                 .apart(
                     messageFaults
                         .map(each -> Latency.quiet(baseLatency, each))
@@ -107,7 +102,7 @@ public record RunSchedule(
                 ? generating
                 : generating.withOps(new OpScript(ops, finalReads)))
         .with(baseTest.faults().withScript(script(generatedLoad.isPresent())))
-        .withTime(generatedLoad.orElse(Duration.ofMillis((end() + DRAIN_NANOS) / 1_000_000)))
+        .withTime(generatedLoad.orElse(Duration.ofMillis((endNanos() + DRAIN_NANOS) / 1_000_000)))
         .withSeed(seed)
         .with(PartSeeds.NONE);
   }
@@ -119,7 +114,9 @@ public record RunSchedule(
         : Optional.of(
             new FaultScript(
                 FaultScript.SHRUNK,
-                faults.stream().sorted(Comparator.comparingLong(FaultScript.Entry::begin)).toList(),
+                faults.stream()
+                    .sorted(Comparator.comparingLong(FaultScript.Entry::startNanos))
+                    .toList(),
                 repeats));
   }
 
@@ -129,23 +126,31 @@ public record RunSchedule(
         List.of(),
         List.of(),
         faults,
-        nodes,
+        nodeCount,
         firstNode,
-        clients,
+        clientCount,
         seed,
         messageFaults,
         Optional.of(time));
   }
 
-  /** A copy with these operations in place of those that the workload generates. */
+  /** A copy with these fixed operations instead of a generated load. */
   RunSchedule withFixedOps(List<Op> fixed) {
     return new RunSchedule(
-        fixed, List.of(), faults, nodes, firstNode, clients, seed, messageFaults, Optional.empty());
+        fixed,
+        List.of(),
+        faults,
+        nodeCount,
+        firstNode,
+        clientCount,
+        seed,
+        messageFaults,
+        Optional.empty());
   }
 
   /** The names of all nodes. */
   List<String> nodeNames() {
-    return Deployment.nodeNames(firstNode, nodes);
+    return Deployment.nodeNames(firstNode, nodeCount);
   }
 
   /** The number of client operations, including final reads. */
@@ -154,7 +159,7 @@ public record RunSchedule(
   }
 
   /** The time of the last event, in nanoseconds since the run began. */
-  public long end() {
+  public long endNanos() {
     return eventTimes().max().orElse(0);
   }
 
@@ -162,8 +167,8 @@ public record RunSchedule(
     return LongStream.concat(
         ops.stream().mapToLong(Op::time),
         faults.stream()
-            .flatMapToLong(
-                fault -> LongStream.concat(LongStream.of(fault.begin()), fault.end().stream())));
+            .flatMapToLong(fault ->
+                LongStream.concat(LongStream.of(fault.startNanos()), fault.endNanos().stream())));
   }
 
   List<Long> sortedEventTimes() {
@@ -182,9 +187,9 @@ public record RunSchedule(
         remaining,
         finalReads,
         faults,
-        nodes,
+        nodeCount,
         firstNode,
-        clients,
+        clientCount,
         seed,
         messageFaults,
         generatedLoad);
@@ -203,17 +208,41 @@ public record RunSchedule(
 
   RunSchedule withFinalReads(List<Op> remaining) {
     return new RunSchedule(
-        ops, remaining, faults, nodes, firstNode, clients, seed, messageFaults, generatedLoad);
+        ops,
+        remaining,
+        faults,
+        nodeCount,
+        firstNode,
+        clientCount,
+        seed,
+        messageFaults,
+        generatedLoad);
   }
 
   RunSchedule withFaults(List<FaultScript.Entry> remaining) {
     return new RunSchedule(
-        ops, finalReads, remaining, nodes, firstNode, clients, seed, messageFaults, generatedLoad);
+        ops,
+        finalReads,
+        remaining,
+        nodeCount,
+        firstNode,
+        clientCount,
+        seed,
+        messageFaults,
+        generatedLoad);
   }
 
   RunSchedule withSeed(long other) {
     return new RunSchedule(
-        ops, finalReads, faults, nodes, firstNode, clients, other, messageFaults, generatedLoad);
+        ops,
+        finalReads,
+        faults,
+        nodeCount,
+        firstNode,
+        clientCount,
+        other,
+        messageFaults,
+        generatedLoad);
   }
 
   RunSchedule withMessageFaults(List<Mishap> remaining) {
@@ -221,9 +250,9 @@ public record RunSchedule(
         ops,
         finalReads,
         faults,
-        nodes,
+        nodeCount,
         firstNode,
-        clients,
+        clientCount,
         seed,
         Optional.of(remaining),
         generatedLoad);
@@ -241,19 +270,16 @@ public record RunSchedule(
         .withMessageFaults(exceptions);
   }
 
-  /**
-   * A copy whose faults hit the current leader, if they originally hit a named node that was
-   * leader.
-   */
-  public RunSchedule byRole(SystemUnderTest system) {
+  /** A copy whose leader-targeted faults hit the current leader, not the recorded node. */
+  public RunSchedule retargetLeader(SystemUnderTest system) {
     return system.tellsWhoLeads()
-        ? withFaults(faults.stream().map(FaultScript.Entry::byRole).toList())
+        ? withFaults(faults.stream().map(FaultScript.Entry::retargetLeader).toList())
         : this;
   }
 
   RunSchedule withClients(int number) {
     return new RunSchedule(
-        ops, finalReads, faults, nodes, firstNode, number, seed, messageFaults, generatedLoad);
+        ops, finalReads, faults, nodeCount, firstNode, number, seed, messageFaults, generatedLoad);
   }
 
   RunSchedule withNodes(int remaining, List<FaultScript.Entry> faultsLeft) {
@@ -263,7 +289,7 @@ public record RunSchedule(
         faultsLeft,
         remaining,
         firstNode,
-        clients,
+        clientCount,
         seed,
         messageFaults,
         generatedLoad);
@@ -275,60 +301,57 @@ public record RunSchedule(
         .withFinalReads(finalReads.stream().filter(op -> key.equals(op.key())).toList());
   }
 
-  /**
-   * A copy with only what begins before this time; faults that are still active are healed at the
-   * end.
-   */
-  RunSchedule until(long nanos) {
+  /** A copy truncated at this time; faults still active then are healed at the end. */
+  RunSchedule truncatedAt(long nanos) {
     return withOps(ops.stream().filter(op -> op.time() <= nanos).toList())
         .withFaults(
             faults.stream()
-                .filter(fault -> fault.begin() <= nanos)
+                .filter(fault -> fault.startNanos() <= nanos)
                 .map(fault -> endingBy(nanos, fault))
                 .toList());
   }
 
   /** A fault that outlasts this time is healed at the end of the run. */
   static FaultScript.Entry endingBy(long nanos, FaultScript.Entry fault) {
-    return fault.end().orElse(Long.MAX_VALUE) <= nanos
+    return fault.endNanos().orElse(Long.MAX_VALUE) <= nanos
         ? fault
-        : fault.during(fault.begin(), OptionalLong.empty());
+        : fault.withTimes(fault.startNanos(), OptionalLong.empty());
   }
 
   /** Drops the operations and faults that had not begun when a run was stopped at a violation. */
   public RunSchedule executedPrefix(History history) {
     long last =
-        RecordedSchedules.invocations(history, clients).stream()
+        RecordedSchedules.invocations(history, clientCount).stream()
             .mapToLong(Op::time)
             .max()
             .orElse(0);
-    return finalReads.isEmpty() && generatedLoad.isEmpty() ? until(last) : this;
+    return finalReads.isEmpty() && generatedLoad.isEmpty() ? truncatedAt(last) : this;
   }
 
   /** A copy in which everything after a moment happens earlier. */
   RunSchedule movedEarlier(long after, long shiftNanos) {
-    return shifted(time -> time > after ? time - shiftNanos : time);
+    return mapTimes(time -> time > after ? time - shiftNanos : time);
   }
 
   /** Caps all pauses at the given length, except for the time before the first event. */
-  RunSchedule withPausesUpTo(long nanos) {
+  RunSchedule withPausesUpTo(long pauseMaxNanos) {
     NavigableMap<Long, Long> shiftByTime = new TreeMap<>();
     long removed = 0;
-    long before = sortedEventTimes().stream().findFirst().orElse(0L);
+    long previous = sortedEventTimes().stream().findFirst().orElse(0L);
     for (long moment : sortedEventTimes()) {
-      removed += Math.max(0, moment - before - nanos);
+      removed += Math.max(0, moment - previous - pauseMaxNanos);
       shiftByTime.put(moment, removed);
-      before = moment;
+      previous = moment;
     }
-    return shifted(time -> time - Objects.requireNonNull(shiftByTime.get(time)));
+    return mapTimes(time -> time - Objects.requireNonNull(shiftByTime.get(time)));
   }
 
-  RunSchedule shifted(LongUnaryOperator time) {
+  RunSchedule mapTimes(LongUnaryOperator time) {
     return withOps(
             ops.stream()
                 .map(op -> reschedule(op, time.applyAsLong(op.time()), op.process()))
                 .toList())
-        .withFaults(faults.stream().map(fault -> fault.shifted(time)).toList());
+        .withFaults(faults.stream().map(fault -> fault.mapTimes(time)).toList());
   }
 
   /** A copy in which one client also performs the operations of another; removes idle clients. */
@@ -345,12 +368,12 @@ public record RunSchedule(
   }
 
   private RunSchedule renumbered(List<Op> moved) {
-    List<Integer> used = activeClients(moved);
+    List<Integer> active = activeClients(moved);
     return withOps(
             moved.stream()
-                .map(op -> reschedule(op, op.time(), used.indexOf(op.process())))
+                .map(op -> reschedule(op, op.time(), active.indexOf(op.process())))
                 .toList())
-        .withClients(Math.max(1, used.size()));
+        .withClients(Math.max(1, active.size()));
   }
 
   /** The numbers of the clients that have operations. */

@@ -11,13 +11,13 @@ public interface ScheduleExecution<R> {
     /** The run showed no failure, or a different one. */
     record Passed<R>() implements Ending<R> {}
 
-    /** The run was cut off, or its cluster did not start. */
-    record Aborted<R>(String reason, boolean cutOff) implements Ending<R> {}
+    /** The run was cancelled, or its cluster did not start. */
+    record Aborted<R>(String reason, boolean wasCancelled) implements Ending<R> {}
   }
 
   /** Starts the cluster, performs the run, and returns once the cluster is removed. */
   Ending<R> execute();
 
   /** Ends the run at once. Thread-safe. */
-  void cutOff();
+  void cancel();
 }

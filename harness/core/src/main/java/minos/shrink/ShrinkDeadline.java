@@ -3,17 +3,17 @@ package minos.shrink;
 import java.time.Duration;
 import minos.time.RealTime;
 
-/** The end of the time for shrinking, which the user can bring forward. */
+/** The deadline for shrinking, which the user can end early. */
 public final class ShrinkDeadline {
   private final RealTime clock;
   private final long budgetNanos;
-  private volatile long end;
+  private volatile long endNanos;
 
   /** Starts the time budget now. */
   public ShrinkDeadline(RealTime clock, Duration budget) {
     this.clock = clock;
     this.budgetNanos = budget.toNanos();
-    this.end = clock.nanos() + budgetNanos;
+    this.endNanos = clock.nanos() + budgetNanos;
   }
 
   public long budgetNanos() {
@@ -22,15 +22,15 @@ public final class ShrinkDeadline {
 
   /** The remaining time; negative after the deadline. */
   public long remainingNanos() {
-    return end - clock.nanos();
+    return endNanos - clock.nanos();
   }
 
-  public boolean isOver() {
+  public boolean hasExpired() {
     return remainingNanos() <= 0;
   }
 
   /** Moves the deadline to the present moment. Thread-safe. */
   public void expireNow() {
-    end = clock.nanos();
+    endNanos = clock.nanos();
   }
 }

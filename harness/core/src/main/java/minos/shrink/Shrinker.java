@@ -27,7 +27,7 @@ public final class Shrinker {
   /** A large reduction is worth more tries. */
   private static final int LARGE_REDUCTION_SEEDS = 6;
 
-  /** Shorter pauses stay, because shortening them does not help the reader. */
+  /** Shorter pauses are kept: shrinking them would not clarify the result. */
   private static final long GAP_MIN_NANOS = 50_000_000;
 
   private static final long REAL_GAP_MIN_NANOS = 1_000_000_000;
@@ -41,7 +41,7 @@ public final class Shrinker {
   private final boolean fixedNodes;
   private final Listener progress;
   private RunSchedule current;
-  private int seeds = 1;
+  private int seedCount = 1;
   private boolean triesPauses = true;
   private boolean hasMinimalGroups;
 
@@ -77,8 +77,8 @@ public final class Shrinker {
   }
 
   /**
-   * Disables replacing kills with pauses. Suites need this: a known bug that pauses trigger would
-   * make such a run fail, and the new bug would be mistaken for the known one.
+   * Disables replacing kills with pauses. In a suite, a pause could trigger a known bug, which
+   * would be confused with the new bug.
    */
   public Shrinker withoutNewPauses() {
     triesPauses = false;
@@ -90,12 +90,12 @@ public final class Shrinker {
     if (!trials.areCheap() && !hasMinimalGroups) {
       reduceFaultGroups();
     }
-    for (; seeds <= (trials.areCheap() ? SEEDS_MAX : 1); seeds *= SEEDS_GROWTH_FACTOR) {
+    for (; seedCount <= (trials.areCheap() ? SEEDS_MAX : 1); seedCount *= SEEDS_GROWTH_FACTOR) {
       RunSchedule before;
       do {
         before = current;
         runPasses();
-      } while (!current.equals(before) && !trials.isOver());
+      } while (!current.equals(before) && !trials.isTimeUp());
     }
     return current;
   }
@@ -115,19 +115,19 @@ public final class Shrinker {
   public void reduceFaultGroups() {
     // A whole real run is too long to be repeated with every small change.
     boolean hasFailed = false;
-    while (!hasFailed && !trials.isOver()) {
-      hasFailed = tryReductions(trials.likelyCauses(), seeds).isPresent();
+    while (!hasFailed && !trials.isTimeUp()) {
+      hasFailed = tryReductions(trials.likelyCauses(), seedCount).isPresent();
     }
     boolean isSmaller = true;
     while (isSmaller) {
-      isSmaller = tryReductions(WeakerFaults.groupReductions(current), seeds).isPresent();
+      isSmaller = tryReductions(WeakerFaults.groupReductions(current), seedCount).isPresent();
     }
-    hasMinimalGroups = !trials.isOver();
+    hasMinimalGroups = !trials.isTimeUp();
   }
 
   /** The number of runs so far. */
-  public long trials() {
-    return trials.count();
+  public long trialCount() {
+    return trials.runCount();
   }
 
   private void runPasses() {
@@ -141,8 +141,8 @@ public final class Shrinker {
     } else {
       reduceScenarioFaults();
     }
-    tryReductions(WeakerFaults.of(current, triesPauses), seeds);
-    tryReductions(trials.likelyCauses(), seeds);
+    tryReductions(WeakerFaults.of(current, triesPauses), seedCount);
+    tryReductions(trials.likelyCauses(), seedCount);
     if (reportsLeader) {
       retargetAtLeader();
     }
@@ -151,7 +151,8 @@ public final class Shrinker {
         .ifPresent(lost -> reduce("messages", lost, RunSchedule::withMessageFaults));
     reduceOperations();
     reduceRepeatedly("nodes", this::withFewerNodes);
-    if (current.generatedLoad().isEmpty() && current.activeClients().size() < current.clients()) {
+    if (current.generatedLoad().isEmpty()
+        && current.activeClients().size() < current.clientCount()) {
       trySchedules("clients", List.of(current.withoutIdleClients()));
     }
     reduceRepeatedly("clients", Shrinker::withFewerClients);
@@ -169,22 +170,19 @@ public final class Shrinker {
                 parts.stream().map(part -> replaceList.apply(current, part)).toList()));
   }
 
-  /**
-   * A failing scenario ends much sooner than a passing one, so small removals run concurrently with
-   * large ones instead of after them.
-   */
+  /** A scenario that fails ends much sooner, so small and large removals are tried concurrently. */
   private void reduceScenarioFaults() {
     boolean isSmaller = true;
     while (isSmaller && !current.faults().isEmpty()) {
       List<FaultScript.Entry> all = current.faults();
-      List<RunSchedule> fewer =
+      List<RunSchedule> candidates =
           IntStream.of(2, 4, all.size())
               .mapToObj(parts -> DeltaDebugging.complements(all, Math.min(parts, all.size())))
               .flatMap(List::stream)
               .distinct()
               .map(current::withFaults)
               .toList();
-      isSmaller = trySchedules("faults", fewer).isPresent();
+      isSmaller = trySchedules("faults", candidates).isPresent();
     }
   }
 
@@ -205,7 +203,7 @@ public final class Shrinker {
       trySchedules(
           "objects",
           keys.stream().map(current::restrictedToKey).toList(),
-          Math.max(seeds, LARGE_REDUCTION_SEEDS));
+          Math.max(seedCount, LARGE_REDUCTION_SEEDS));
     }
   }
 
@@ -216,7 +214,7 @@ public final class Shrinker {
   private void retargetAtLeader() {
     for (int number = 0; number < current.faults().size(); number++) {
       FaultScript.Entry entry = current.faults().get(number);
-      Optional<Fault> leaderVariant = entry.fault().type().variant("leader");
+      Optional<Fault> leaderVariant = entry.fault().type().findVariant("leader");
       if (entry.fault() instanceof Fault.Resolved
           && entry.leader().isEmpty()
           && leaderVariant.isPresent()) {
@@ -235,36 +233,37 @@ public final class Shrinker {
           return trySchedules(
               "operations",
               parts.stream().map(current::withOps).toList(),
-              isLargeReduction ? Math.max(seeds, LARGE_REDUCTION_SEEDS) : seeds);
+              isLargeReduction ? Math.max(seedCount, LARGE_REDUCTION_SEEDS) : seedCount);
         });
   }
 
   /** Finds the earliest end that still fails, by binary search. */
   private void truncateEnd() {
     List<Long> moments = current.sortedEventTimes();
-    int fails = moments.size() - 1;
-    int passes = -1;
-    while (fails - passes > 1) {
-      int middle = (fails + passes) >>> 1;
-      if (trySchedules("time", List.of(current.until(moments.get(middle)))).isPresent()) {
-        fails = middle;
+    int failingIndex = moments.size() - 1;
+    int passingIndex = -1;
+    while (failingIndex - passingIndex > 1) {
+      int middle = (failingIndex + passingIndex) >>> 1;
+      if (trySchedules("time", List.of(current.truncatedAt(moments.get(middle)))).isPresent()) {
+        failingIndex = middle;
       } else {
-        passes = middle;
+        passingIndex = middle;
       }
     }
   }
 
-  private Stream<RunSchedule> withFewerNodes(RunSchedule from) {
-    List<String> names = fixedNodes || from.nodes() <= NODES_MIN ? List.of() : from.nodeNames();
+  private Stream<RunSchedule> withFewerNodes(RunSchedule schedule) {
+    List<String> names =
+        fixedNodes || schedule.nodeCount() <= NODES_MIN ? List.of() : schedule.nodeNames();
     List<List<String>> removals = new ArrayList<>();
-    for (String one : names) {
+    for (String node : names) {
       names.stream()
-          .filter(other -> other.compareTo(one) > 0 && names.size() > NODES_MIN + 1)
-          .forEach(other -> removals.add(List.of(one, other)));
+          .filter(other -> other.compareTo(node) > 0 && names.size() > NODES_MIN + 1)
+          .forEach(other -> removals.add(List.of(node, other)));
     }
-    names.forEach(one -> removals.add(List.of(one)));
+    names.forEach(node -> removals.add(List.of(node)));
     return (trials.areCheap() ? removals : likelyRemovals(removals))
-        .stream().map(some -> new NodeRemoval(names, some).applyTo(from));
+        .stream().map(removed -> new NodeRemoval(names, removed).applyTo(schedule));
   }
 
   /** For real clusters, keeps the number of nodes odd, and keeps the nodes that were leaders. */
@@ -273,47 +272,48 @@ public final class Shrinker {
         current.faults().stream().flatMap(fault -> fault.leader().stream()).toList();
     return all.reversed().stream()
         .filter(removal ->
-            (current.nodes() - removal.size()) % 2 == 1 && Collections.disjoint(removal, leaders))
-        .filter(
-            removal -> current.nodes() - removal.size() > 1 || current.generatedLoad().isEmpty())
+            (current.nodeCount() - removal.size()) % 2 == 1
+                && Collections.disjoint(removal, leaders))
+        .filter(removal ->
+            current.nodeCount() - removal.size() > 1 || current.generatedLoad().isEmpty())
         .toList();
   }
 
-  private static Stream<RunSchedule> withFewerClients(RunSchedule from) {
-    List<Integer> used = from.activeClients();
-    return used.stream()
-        .flatMap(one ->
-            used.stream()
-                .filter(other -> other > one)
-                .map(other -> from.mergingClients(one, other)));
+  private static Stream<RunSchedule> withFewerClients(RunSchedule schedule) {
+    List<Integer> active = schedule.activeClients();
+    return active.stream()
+        .flatMap(client ->
+            active.stream()
+                .filter(other -> other > client)
+                .map(other -> schedule.mergingClients(client, other)));
   }
 
   /** Shortens pauses, the longest first, to a tenth or else to half. */
-  private Stream<RunSchedule> withShorterPauses(RunSchedule from) {
-    List<Long> moments = new ArrayList<>(from.sortedEventTimes());
+  private Stream<RunSchedule> withShorterPauses(RunSchedule schedule) {
+    List<Long> moments = new ArrayList<>(schedule.sortedEventTimes());
     moments.addFirst(0L);
     long gapMin = trials.areCheap() ? GAP_MIN_NANOS : REAL_GAP_MIN_NANOS;
     return IntStream.range(0, moments.size() - 1)
         .filter(i -> moments.get(i + 1) - moments.get(i) > gapMin)
         .boxed()
         .sorted(Comparator.comparingLong(i -> moments.get(i) - moments.get(i + 1)))
-        .flatMap(i -> shorter(from, moments.get(i), moments.get(i + 1)));
+        .flatMap(i -> shortenGap(schedule, moments.get(i), moments.get(i + 1)));
   }
 
-  private static Stream<RunSchedule> shorter(RunSchedule from, long begin, long end) {
+  private static Stream<RunSchedule> shortenGap(RunSchedule schedule, long begin, long end) {
     long gap = end - begin;
-    return Stream.of(from.movedEarlier(begin, gap - gap / 10), from.movedEarlier(begin, gap / 2));
+    return Stream.of(
+        schedule.movedEarlier(begin, gap - gap / 10), schedule.movedEarlier(begin, gap / 2));
   }
 
   private OptionalInt trySchedules(String description, List<RunSchedule> candidates) {
-    return trySchedules(description, candidates, seeds);
+    return trySchedules(description, candidates, seedCount);
   }
 
   private OptionalInt trySchedules(
       String description, List<RunSchedule> candidates, int seedsPerCandidate) {
     return tryReductions(
-        candidates.stream().map(one -> new Reduction(description, one)).toList(),
-        seedsPerCandidate);
+        candidates.stream().map(it -> new Reduction(description, it)).toList(), seedsPerCandidate);
   }
 
   /** Makes a failing candidate the current schedule, and returns its index. */
@@ -325,7 +325,7 @@ public final class Shrinker {
     RunSchedule before = current;
     current = failure.executed();
     progress.onReduction(
-        candidates.get(failure.candidate()).description(), before, current, trials.count());
+        candidates.get(failure.candidate()).description(), before, current, trials.runCount());
     return OptionalInt.of(failure.candidate());
   }
 }

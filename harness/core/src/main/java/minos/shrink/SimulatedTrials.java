@@ -36,7 +36,7 @@ public final class SimulatedTrials implements Trials {
         tries.add(candidate.schedule().withSeed(candidate.schedule().seed() + seedOffset));
       }
     }
-    for (int from = 0; from < tries.size() && !isOver(); from += threads) {
+    for (int from = 0; from < tries.size() && !isTimeUp(); from += threads) {
       List<RunSchedule> batch = tries.subList(from, Math.min(tries.size(), from + threads));
       count += batch.size();
       int first =
@@ -62,12 +62,12 @@ public final class SimulatedTrials implements Trials {
   }
 
   @Override
-  public boolean isOver() {
+  public boolean isTimeUp() {
     return isTimeUp.getAsBoolean();
   }
 
   @Override
-  public long count() {
+  public long runCount() {
     return count;
   }
 }

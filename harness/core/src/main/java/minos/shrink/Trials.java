@@ -22,10 +22,7 @@ public interface Trials {
    */
   Optional<Failure> findFailing(List<Reduction> candidates, int seeds);
 
-  /**
-   * Returns reductions to the likely causes of the latest failure. They are far smaller than single
-   * steps would reach.
-   */
+  /** Returns reductions that jump straight to the likely causes of the latest failure. */
   List<Reduction> likelyCauses();
 
   /**
@@ -34,8 +31,8 @@ public interface Trials {
    */
   boolean areCheap();
 
-  boolean isOver();
+  boolean isTimeUp();
 
   /** The number of runs so far. */
-  long count();
+  long runCount();
 }

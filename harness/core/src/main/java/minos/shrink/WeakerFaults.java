@@ -53,27 +53,31 @@ public final class WeakerFaults {
       List<String> nodes = value.nodes().stream().sorted().toList();
       return entry.with(
           new Fault.Resolved(
-              Fault.on(weak, nodes).unresolved(),
+              Fault.onNodes(weak, nodes).unresolved(),
               weak == BuiltInFaultType.CRASH_AT_CALL
-                  ? killsAt(value)
+                  ? asKillsAtCall(value)
                   : new FaultValue.Nodes(nodes)));
     }
   }
 
   private WeakerFaults() {}
 
-  private static FaultValue killsAt(FaultValue calls) {
+  private static FaultValue asKillsAtCall(FaultValue calls) {
     Map<String, NodeChange> changes = new TreeMap<>(calls.changes());
     changes.replaceAll((node, change) ->
-        change instanceof NodeChange.AtCall(CallPoint at)
+        change instanceof NodeChange.AtCall(CallPoint point)
             ? new NodeChange.AtCall(
                 new CallPoint(
-                    at.kind(), at.isAfter(), at.holdMillis(), CallPoint.Then.KILL, at.when()))
+                    point.kind(),
+                    point.isAfter(),
+                    point.holdMillis(),
+                    CallPoint.Action.KILL,
+                    point.timing()))
             : change);
     return new FaultValue.Changes(changes);
   }
 
-  /** Replaces each fault that kills a server and does more, such as a power loss, by a kill. */
+  /** Replaces each fault that includes a kill, such as a power loss, with a plain kill. */
   public static List<FaultScript.Entry> withKills(List<FaultScript.Entry> faults) {
     List<FaultScript.Entry> weaker = new ArrayList<>(faults);
     REPLACEMENTS.stream()
@@ -101,30 +105,32 @@ public final class WeakerFaults {
   }
 
   /**
-   * If a scenario only makes nodes lag, returns a variant for each other cause of lag that it does
-   * not already imply, labelled with the fault group. A node that answers from stale state does so
-   * after a partition, a pause and a kill alike.
+   * If a scenario only makes nodes lag, returns a variant for each other, not yet implied cause of
+   * lag, labelled with its fault group. Partitions, pauses and kills can all expose stale state.
    */
-  static List<Reduction> otherWaysToLag(RunSchedule schedule) {
+  static List<Reduction> lagVariants(RunSchedule schedule) {
     List<FaultType> others =
         LAG_FAULT_TYPES.stream()
             .filter(type -> !groups(schedule.faults()).equals(List.of(FaultGroups.of(type))))
             .toList();
-    if (schedule.nodes() == 1 || others.equals(LAG_FAULT_TYPES)) {
+    if (schedule.nodeCount() == 1 || others.equals(LAG_FAULT_TYPES)) {
       return List.of();
     }
     FaultScript.Entry longest =
         Collections.max(
-            schedule.faults(), Comparator.comparingLong(it -> it.end().orElseThrow() - it.begin()));
+            schedule.faults(),
+            Comparator.comparingLong(it -> it.endNanos().orElseThrow() - it.startNanos()));
     return others.stream()
         .filter(type ->
-            !FaultGroups.withWeaker(FaultGroups.of(type)).containsAll(groups(schedule.faults())))
+            !FaultGroups.selfAndWeaker(FaultGroups.of(type)).containsAll(groups(schedule.faults())))
         .map(type ->
             new Reduction(
                 FaultGroups.of(type),
                 schedule.withFaults(
                     List.of(
-                        longest.with(type.variant("one").orElseThrow()).ledBy(Optional.empty())))))
+                        longest
+                            .with(type.findVariant("one").orElseThrow())
+                            .withLeader(Optional.empty())))))
         .toList();
   }
 

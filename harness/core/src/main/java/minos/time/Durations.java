@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Parses and formats durations: {@code 500ms}, {@code 30s}, {@code 5m}, {@code 1h}. */
 public final class Durations {
-  private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?)(ms|s|m|h|d)");
+  private static final Pattern PATTERN = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?)(ms|s|m|h|d)");
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /** Low enough that sums of durations fit into a long, in nanoseconds. */
@@ -22,7 +22,7 @@ public final class Durations {
    * @throws IllegalArgumentException with a message of one line if it is not a duration
    */
   public static Duration parse(String text) {
-    Matcher matcher = FORM.matcher(text.strip());
+    Matcher matcher = PATTERN.matcher(text.strip());
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
           "'" + text + "' is not a duration; use a form such as 500ms, 30s, 5m, 1h or 2d");

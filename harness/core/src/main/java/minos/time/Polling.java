@@ -30,9 +30,8 @@ public final class Polling {
   }
 
   /**
-   * Polls like {@link #until(Duration, Condition)}, but after a short time only twice per second:
-   * for conditions that send a request, since many requests fill the log of a server that starts
-   * slowly.
+   * Like {@link #until(Duration, Condition)}, but backs off to two polls per second: for conditions
+   * that send a request, which would flood the log of a slowly starting server.
    */
   public static <E extends Exception> boolean untilAnswered(Duration limit, Condition<E> condition)
       throws E {

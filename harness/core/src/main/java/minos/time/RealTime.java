@@ -89,7 +89,7 @@ public final class RealTime implements Time {
     }
   }
 
-  /** The monotonic clock of this machine, with the origin that other code in this process sees. */
+  /** {@link System#nanoTime}, whose origin the whole process shares. */
   public static long systemNanos() {
     return System.nanoTime();
   }

@@ -40,14 +40,14 @@ public interface Time {
    * @return whether the condition holds
    */
   default boolean await(Duration limit, BooleanSupplier condition) {
-    boolean[] over = {false};
+    boolean[] timedOut = {false};
     boolean[] holds = {false};
-    Timer end = after(limit.toNanos(), () -> over[0] = true);
+    Timer timeout = after(limit.toNanos(), () -> timedOut[0] = true);
     runUntil(() -> {
       holds[0] = condition.getAsBoolean();
-      return holds[0] || over[0];
+      return holds[0] || timedOut[0];
     });
-    end.cancel();
+    timeout.cancel();
     return holds[0];
   }
 

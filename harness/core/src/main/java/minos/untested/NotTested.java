@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 /**
  * One thing that a run could have tested and did not.
  *
- * @param what its name, which is the same in every run: {@code power loss}
+ * @param subject its name, which is the same in every run: {@code power loss}
  * @param reason why it was left out
  * @param remedy what the user can do to have it tested
  */
 public record NotTested(
-    Kind kind, Importance importance, String what, String reason, String remedy) {
+    Kind kind, Importance importance, String subject, String reason, String remedy) {
   /** What was left out. */
   public enum Kind {
     FAULTS,
@@ -47,7 +47,7 @@ public record NotTested(
   }
 
   private boolean hasSameSubject(NotTested other) {
-    return kind == other.kind && what.equals(other.what);
+    return kind == other.kind && subject.equals(other.subject);
   }
 
   public boolean isRequired() {
@@ -56,12 +56,12 @@ public record NotTested(
 
   /** A copy that makes the run unknown. */
   public NotTested asRequired() {
-    return new NotTested(kind, Importance.REQUIRED, what, reason, remedy);
+    return new NotTested(kind, Importance.REQUIRED, subject, reason, remedy);
   }
 
   /** Returns a copy with its strings transformed, for example to redact secrets. */
-  public NotTested mapStrings(UnaryOperator<String> change) {
+  public NotTested mapStrings(UnaryOperator<String> mapper) {
     return new NotTested(
-        kind, importance, change.apply(what), change.apply(reason), change.apply(remedy));
+        kind, importance, mapper.apply(subject), mapper.apply(reason), mapper.apply(remedy));
   }
 }

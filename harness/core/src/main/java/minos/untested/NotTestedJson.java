@@ -19,7 +19,7 @@ public final class NotTestedJson {
           .addObject()
           .put("kind", entry.kind().name().toLowerCase(Locale.ROOT))
           .put("importance", entry.importance().name().toLowerCase(Locale.ROOT))
-          .put("what", entry.what())
+          .put("what", entry.subject())
           .put("reason", entry.reason())
           .put("remedy", entry.remedy());
     }

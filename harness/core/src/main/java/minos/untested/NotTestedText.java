@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** Formats what was not tested as text. */
 public final class NotTestedText {
   private static final int LINES_MAX = 9;
-  private static final int MOST_USEFUL = 3;
+  private static final int TOP_CAUSES = 3;
 
   private NotTestedText() {}
 
@@ -19,7 +19,7 @@ public final class NotTestedText {
    * @param entries the entries, the most important first
    * @param file the file that explains the rest
    */
-  public static List<String> brief(List<NotTested> entries, String file) {
+  public static List<String> briefLines(List<NotTested> entries, String file) {
     List<String> lines = new ArrayList<>();
     List<NotTested> others = new ArrayList<>(entries);
     byCause(
@@ -39,18 +39,17 @@ public final class NotTestedText {
   }
 
   /**
-   * A line for each of the three most important causes, and a last one that counts the other
-   * entries.
+   * A line for each of the top three causes, plus a count of the other entries.
    *
    * @param entries the most important first
-   * @param file lists the others
+   * @param file the file that lists the rest
    */
-  public static List<String> mostUseful(List<NotTested> entries, String file) {
-    List<List<NotTested>> shown = byCause(entries).stream().limit(MOST_USEFUL).toList();
+  public static List<String> topCauses(List<NotTested> entries, String file) {
+    List<List<NotTested>> shown = byCause(entries).stream().limit(TOP_CAUSES).toList();
     List<String> lines = new ArrayList<>(shown.stream().map(NotTestedText::line).toList());
-    int others = entries.size() - shown.stream().mapToInt(List::size).sum();
-    if (others > 0) {
-      lines.add("%d more: see %s".formatted(others, file));
+    int omittedCount = entries.size() - shown.stream().mapToInt(List::size).sum();
+    if (omittedCount > 0) {
+      lines.add("%d more: see %s".formatted(omittedCount, file));
     }
     return lines;
   }
@@ -76,6 +75,6 @@ public final class NotTestedText {
   }
 
   private static String names(List<NotTested> entries) {
-    return entries.stream().map(NotTested::what).collect(Collectors.joining(", "));
+    return entries.stream().map(NotTested::subject).collect(Collectors.joining(", "));
   }
 }

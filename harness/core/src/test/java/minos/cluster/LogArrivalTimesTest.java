@@ -26,7 +26,7 @@ class LogArrivalTimesTest {
       recorder.recordSize(10, Instant.ofEpochSecond(2));
       recorder.recordSize(30, Instant.ofEpochSecond(3));
     }
-    Files.writeString(LogArrivalTimes.file(log), "4000", StandardOpenOption.APPEND);
+    Files.writeString(LogArrivalTimes.timesFile(log), "4000", StandardOpenOption.APPEND);
 
     LogArrivalTimes times = LogArrivalTimes.of(log);
 

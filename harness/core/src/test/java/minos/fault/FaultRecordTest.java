@@ -18,7 +18,7 @@ class FaultRecordTest {
     FaultRecord.Proof proof = new FaultRecord.Proof(1L, List.of("seen"));
     FaultRecord record =
         new FaultRecord(
-            Fault.on(BuiltInFaultType.DISK_FLIP_LOG, List.of("n3")),
+            Fault.onNodes(BuiltInFaultType.DISK_FLIP_LOG, List.of("n3")),
             new FaultValue.Changes(
                 new TreeMap<>(Map.of("n1", new NodeChange.Corruption(FileCorruption.FLIP_LOG, 1)))),
             0,

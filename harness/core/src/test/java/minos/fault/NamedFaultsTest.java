@@ -165,7 +165,7 @@ class NamedFaultsTest {
   }
 
   static Stream<String> names() {
-    return NamedFaults.all();
+    return NamedFaults.allNames();
   }
 
   @Test

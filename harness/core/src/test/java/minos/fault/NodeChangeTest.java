@@ -78,7 +78,7 @@ class NodeChangeTest {
   void to_a_clock_goes_both_ways_and_far_enough_to_matter() {
     Set<Boolean> ahead = new HashSet<>();
     for (long seed = 0; seed < 20; seed++) {
-      if (NodeChanges.jump(new Seed(seed))
+      if (NodeChanges.clockJump(new Seed(seed))
               instanceof NodeChange.Clock(ClockSetting.Jump(long millis))
           && Math.abs(millis) >= 250) {
         ahead.add(millis > 0);

@@ -10,7 +10,7 @@ public final class StoredFaults {
   public static FaultValue value(Fault.Family family, Object stored) {
     return stored instanceof FaultValue typed
         ? typed
-        : stored.equals(List.of()) ? FaultValue.Nodes.NOBODY : FaultValue.read(family, stored);
+        : stored.equals(List.of()) ? FaultValue.Nodes.EMPTY : FaultValue.fromStored(family, stored);
   }
 
   /** The record of a fault that nothing kept from testing the store. */

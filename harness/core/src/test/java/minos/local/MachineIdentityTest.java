@@ -25,9 +25,9 @@ class MachineIdentityTest {
     MachineIdentity self = MachineIdentity.CURRENT;
     MachineIdentity twin = new MachineIdentity(self.host(), "0123", self.pidNamespace(), folder);
 
-    assertFalse(new OwnerProcess(Integer.MAX_VALUE, 1, twin.name()).isGone());
-    assertFalse(new OwnerProcess(Integer.MAX_VALUE, 1, self.host()).isGone());
-    assertTrue(new OwnerProcess(Integer.MAX_VALUE, 1, self.name()).isGone());
+    assertFalse(new OwnerProcess(Integer.MAX_VALUE, 1, twin.name()).hasExited());
+    assertFalse(new OwnerProcess(Integer.MAX_VALUE, 1, self.host()).hasExited());
+    assertTrue(new OwnerProcess(Integer.MAX_VALUE, 1, self.name()).hasExited());
   }
 
   @Test

@@ -61,8 +61,7 @@ class OutcomeTest {
 
     assertEquals(List.of("No kill."), missed.verdict().reasons());
     assertEquals(List.of("No write."), explained.verdict().reasons());
-    assertEquals(
-        Verdict.unknown("faults", "No kill."), explained.verdictOnRun().parts().getFirst());
+    assertEquals(Verdict.unknown("faults", "No kill."), explained.runVerdict().parts().getFirst());
   }
 
   /** As in {@code w1 r}: a write of 1, and then a read that finds nothing. */

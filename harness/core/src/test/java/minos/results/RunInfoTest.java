@@ -53,7 +53,7 @@ class RunInfoTest {
   @Test
   void has_the_known_bug_that_the_run_found() throws FileAccessException {
     RunInfo info = INFO.withKnownBug(new KnownBug("reads return old values", "https://x.org/1"));
-    RunFolder folder = RunFolder.create(results, "t", info.started());
+    RunFolder folder = RunFolder.create(results, "t", info.startTime());
 
     folder.write("run.json", info.toJson("results/t"));
 
@@ -62,7 +62,7 @@ class RunInfoTest {
 
   @Test
   void is_read_back_as_it_was_written() throws FileAccessException {
-    RunFolder folder = RunFolder.create(results, "t", INFO.started());
+    RunFolder folder = RunFolder.create(results, "t", INFO.startTime());
 
     folder.write("run.json", INFO.toJson("results/t"));
 
@@ -91,11 +91,11 @@ class RunInfoTest {
             test("partition-one", Optional.of(script)),
             false,
             INFO.limits(),
-            INFO.started(),
+            INFO.startTime(),
             INFO.versions(),
-            INFO.cluster(),
+            INFO.clusterInfo(),
             Optional.empty());
-    RunFolder folder = RunFolder.create(results, "t", info.started());
+    RunFolder folder = RunFolder.create(results, "t", info.startTime());
 
     folder.write("run.json", info.toJson("results/t"));
 
@@ -128,11 +128,11 @@ class RunInfoTest {
             test,
             false,
             INFO.limits(),
-            INFO.started(),
+            INFO.startTime(),
             INFO.versions(),
-            INFO.cluster(),
+            INFO.clusterInfo(),
             Optional.empty());
-    RunFolder folder = RunFolder.create(results, "t", info.started());
+    RunFolder folder = RunFolder.create(results, "t", info.startTime());
 
     folder.write("run.json", info.toJson("results/t"));
 
@@ -155,11 +155,11 @@ class RunInfoTest {
             test,
             false,
             INFO.limits(),
-            INFO.started(),
+            INFO.startTime(),
             INFO.versions(),
-            INFO.cluster(),
+            INFO.clusterInfo(),
             Optional.empty());
-    RunFolder folder = RunFolder.create(results, "t", info.started());
+    RunFolder folder = RunFolder.create(results, "t", info.startTime());
 
     folder.write("run.json", info.toJson("results/t"));
 
@@ -169,7 +169,7 @@ class RunInfoTest {
 
   @Test
   void of_an_earlier_version_has_nodes_from_n1_on() throws FileAccessException {
-    RunFolder folder = RunFolder.create(results, "t", INFO.started());
+    RunFolder folder = RunFolder.create(results, "t", INFO.startTime());
     folder.write("run.json", INFO.toJson("t").replace("\"firstNode\" : 1,", ""));
 
     assertEquals(List.of("n1", "n2", "n3"), RunInfo.read(folder).test().nodeNames());
@@ -197,7 +197,7 @@ class RunInfoTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "{", "[]", "{\"schemaVersion\":2}", "{\"schemaVersion\":1}"})
   void that_is_none_is_refused_in_one_line_that_names_it(String text) throws FileAccessException {
-    RunFolder folder = RunFolder.create(results, "t", INFO.started());
+    RunFolder folder = RunFolder.create(results, "t", INFO.startTime());
     folder.write("run.json", text);
 
     FileAccessException failure =
@@ -219,11 +219,11 @@ class RunInfoTest {
                 test.deployment(), promised, test.faults(), test.time(), test.seed()),
             false,
             Limits.DEFAULT,
-            INFO.started(),
+            INFO.startTime(),
             INFO.versions(),
             Map.of(),
             Optional.empty());
-    RunFolder folder = RunFolder.create(results, "t", INFO.started());
+    RunFolder folder = RunFolder.create(results, "t", INFO.startTime());
     folder.write("run.json", info.toJson("t"));
 
     assertEquals(promised, RunInfo.read(folder).test().clients());
@@ -232,7 +232,7 @@ class RunInfoTest {
 
   @Test
   void of_a_newer_minos_is_refused_with_what_to_do() throws FileAccessException {
-    RunFolder folder = RunFolder.create(results, "t", INFO.started());
+    RunFolder folder = RunFolder.create(results, "t", INFO.startTime());
     folder.write(
         "run.json", INFO.toJson("t").replace("\"schemaVersion\" : 1", "\"schemaVersion\" : 2"));
 

@@ -51,7 +51,7 @@ class EmptyFaultTest {
     List<FaultRecord> faults = runs.run().faults();
 
     assertEquals(List.of(true, false), faults.stream().map(FaultRecord::proven).toList());
-    assertTrue(faults.getLast().hitNobody());
+    assertTrue(faults.getLast().hitNoNode());
   }
 
   @Test

@@ -52,6 +52,6 @@ class RunDescriptionTest {
             .getMessage());
     assertEquals(
         Optional.of("--keys 0: must be at least 1"),
-        RunDescription.parse(Map.of("keys", "0")).outOfRange());
+        RunDescription.parse(Map.of("keys", "0")).rangeError());
   }
 }

@@ -63,7 +63,7 @@ class RunLengthTest {
 
     RunResult result = runs.run();
 
-    assertEquals(4, result.total().ok());
+    assertEquals(4, result.totalCounts().ok());
     assertTrue(result.phases().getLast().endNanos() < SECOND, result.phases()::toString);
   }
 

@@ -57,7 +57,7 @@ class RunPlanTest {
     assertEquals(
         List.of("partition", "kill"),
         plan.faults().kinds().stream().map(NamedFaults::name).toList());
-    assertEquals(Duration.ofSeconds(20), plan.time());
+    assertEquals(Duration.ofSeconds(20), plan.loadDuration());
     assertEquals(4, plan.clients().concurrency());
   }
 

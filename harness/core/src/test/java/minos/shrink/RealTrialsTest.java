@@ -79,7 +79,7 @@ class RealTrialsTest {
                 new ExecutedOperations.Executed(one.operation(), one.client(), 2, false, false))
             .toList();
 
-    assertEquals(WHOLE.clients(), executed.scheduleOf(allAtOneNode).clients());
+    assertEquals(WHOLE.clientCount(), executed.scheduleOf(allAtOneNode).clientCount());
   }
 
   @Test
@@ -160,7 +160,8 @@ class RealTrialsTest {
         List.of(kill("n1", 4).fault()),
         least.faults().stream().map(FaultScript.Entry::fault).toList());
     assertEquals(0, least.operationCount());
-    assertTrue(least.generatedLoad().isPresent() && least.end() <= 2 * SECOND, least::toString);
+    assertTrue(
+        least.generatedLoad().isPresent() && least.endNanos() <= 2 * SECOND, least::toString);
   }
 
   @Test
@@ -210,7 +211,7 @@ class RealTrialsTest {
           }
 
           @Override
-          public void cutOff() {}
+          public void cancel() {}
         };
 
     RealTrials.Result<String> result =
@@ -251,7 +252,7 @@ class RealTrialsTest {
               }
 
               @Override
-              public void cutOff() {
+              public void cancel() {
                 never.countDown();
               }
             };
@@ -285,14 +286,14 @@ class RealTrialsTest {
     RealTrials.Listener listener =
         new RealTrials.Listener() {
           @Override
-          public void ended(String what, RunSchedule schedule, Ending<?> ending) {
+          public void onRunEnded(String what, RunSchedule schedule, Ending<?> ending) {
             lines.add(
                 (ending instanceof Ending.Failed<?> ? "failed " : "passed ")
                     + schedule.operationCount());
           }
 
           @Override
-          public void waiting(int active) {}
+          public void onWaiting(int active) {}
         };
     RealTrials<String> trials =
         new RealTrials<>(failed(whole, "recorded"), keepsOperations, 2, deadline, runs, listener);
@@ -312,7 +313,7 @@ class RealTrialsTest {
     }
 
     @Override
-    public void cutOff() {}
+    public void cancel() {}
   }
 
   /** Client 4 writes 17, and then client 5 reads, both on key 2. */

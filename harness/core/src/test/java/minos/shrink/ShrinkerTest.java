@@ -43,9 +43,9 @@ class ShrinkerTest {
     assertEquals(2, least.operationCount());
     assertEquals(List.of(1L), least.keys());
     assertEquals(1, least.faults().size());
-    assertEquals(1, least.nodes());
-    assertEquals(1, least.clients());
-    assertTrue(least.end() < SECOND, () -> least.end() + " ns");
+    assertEquals(1, least.nodeCount());
+    assertEquals(1, least.clientCount());
+    assertTrue(least.endNanos() < SECOND, () -> least.endNanos() + " ns");
   }
 
   @Test
@@ -82,16 +82,17 @@ class ShrinkerTest {
   void keeps_the_nodes_that_are_needed_and_the_names_of_those_in_faults_right() {
     Predicate<RunSchedule> hitsOneOfThree =
         it ->
-            it.nodes() >= 3
+            it.nodeCount() >= 3
                 && it.faults().stream()
                     .anyMatch(entry ->
                         entry.fault() instanceof Fault.Resolved(Fault as, FaultValue value)
-                            && value.stored().equals(Map.of("n3", List.of("n1", "n2"))));
+                            && value.storedForm().equals(Map.of("n3", List.of("n1", "n2"))));
 
     RunSchedule least =
-        shrink(it -> it.equals(WHOLE) || hitsOneOfThree.test(it) || (it.nodes() == 5 && cuts(it)));
+        shrink(
+            it -> it.equals(WHOLE) || hitsOneOfThree.test(it) || (it.nodeCount() == 5 && cuts(it)));
 
-    assertEquals(3, least.nodes());
+    assertEquals(3, least.nodeCount());
     assertTrue(hitsOneOfThree.test(least), least::toString);
   }
 
@@ -122,7 +123,7 @@ class ShrinkerTest {
                 this::step)
             .run();
 
-    assertEquals(1, least.nodes());
+    assertEquals(1, least.nodeCount());
     assertEquals(List.of("n0"), least.toTest(recorded).nodeNames());
     assertEquals(fault("kill-one", List.of("n0"), 2).fault(), least.faults().getFirst().fault());
   }

@@ -33,7 +33,7 @@ class NotTestedTextTest {
             "partitions, delays: no links; remedy",
             "power loss: no disk; remedy",
             "also upgrades: see file"),
-        NotTestedText.brief(entries, "file"));
+        NotTestedText.briefLines(entries, "file"));
   }
 
   @Test
@@ -41,7 +41,7 @@ class NotTestedTextTest {
     List<NotTested> entries =
         IntStream.range(0, 11).mapToObj(i -> entry(Importance.HIGH, "w" + i, "r" + i)).toList();
 
-    List<String> lines = NotTestedText.brief(entries, "file");
+    List<String> lines = NotTestedText.briefLines(entries, "file");
 
     assertEquals(
         List.of("w8: r8; remedy", "also w9, w10: see file"), lines.subList(8, lines.size()));

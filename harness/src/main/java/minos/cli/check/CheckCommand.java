@@ -140,33 +140,33 @@ public final class CheckCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, FileAccessException {
     options.validate();
     boolean usesDefaultFields = fields.names().customNames().isEmpty();
-    List<CheckInput> targets = targets();
+    List<CheckInput> inputs = inputs();
     if (follow.isSet()) {
       if (!usesDefaultFields) {
         throw new BadArguments("--follow reads the usual fields only; drop --fields");
       }
-      return follow(targets);
+      return follow(inputs);
     }
     boolean usesKnossos = options.usesKnossos();
-    if (witness.isSet() && (usesKnossos || targets.size() != 1)) {
+    if (witness.isSet() && (usesKnossos || inputs.size() != 1)) {
       throw new BadArguments(
           "--witness needs a single history, and cannot be used with --checker knossos or both");
     }
-    if (htmlFile != null && targets.size() != 1) {
+    if (htmlFile != null && inputs.size() != 1) {
       throw new BadArguments(
           "--html needs a single history, but there are %d: name one of them"
-              .formatted(targets.size()));
+              .formatted(inputs.size()));
     }
     if (!usesKnossos) {
-      return check(targets, new HistoryChecker(options, Optional.empty()));
+      return check(inputs, new HistoryChecker(options, Optional.empty()));
     }
     try (Knossos knossosChecker = knossos.start()) {
-      return check(targets, new HistoryChecker(options, Optional.of(knossosChecker)));
+      return check(inputs, new HistoryChecker(options, Optional.of(knossosChecker)));
     }
   }
 
-  private int follow(List<CheckInput> targets) throws BadArguments, FileAccessException {
-    if (!targets.equals(List.of(new CheckInput.StandardInput()))
+  private int follow(List<CheckInput> inputs) throws BadArguments, FileAccessException {
+    if (!inputs.equals(List.of(new CheckInput.StandardInput()))
         || lenient
         || explain
         || witness.isSet()
@@ -195,31 +195,31 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private CheckResultPrinter printer(boolean isOnlyHistory) {
-    return new CheckResultPrinter(console, json, explain, htmlFile, isOnlyHistory);
+  private CheckResultPrinter printer(boolean isSingleHistory) {
+    return new CheckResultPrinter(console, json, explain, htmlFile, isSingleHistory);
   }
 
-  private int check(List<CheckInput> targets, HistoryChecker checkers) throws BadArguments {
-    HistoryLoader histories =
-        new HistoryLoader(lenient, fields.names().forCustomModel(checkers.options().hasOwnModel()));
-    CheckResultPrinter printer = printer(targets.size() == 1);
-    InputCheck inputCheck =
-        new InputCheck(extensions, results, histories, checkers, witness, printer);
+  private int check(List<CheckInput> inputs, HistoryChecker checkers) throws BadArguments {
+    HistoryLoader loader =
+        new HistoryLoader(
+            lenient, fields.names().forCustomModel(checkers.options().hasCustomModel()));
+    CheckResultPrinter printer = printer(inputs.size() == 1);
+    InputCheck inputCheck = new InputCheck(extensions, results, loader, checkers, witness, printer);
     List<Integer> codes = new ArrayList<>();
     boolean checkersDisagree = false;
-    for (CheckInput target : targets) {
+    for (CheckInput input : inputs) {
       try {
-        codes.add(inputCheck.check(target));
+        codes.add(inputCheck.check(input));
       } catch (BadArguments e) {
-        codes.add(printer.printFailure(target.name(), e, ExitCode.BAD_ARGUMENTS));
+        codes.add(printer.printFailure(input.name(), e, ExitCode.BAD_ARGUMENTS));
       } catch (FileAccessException e) {
-        codes.add(printer.printFailure(target.name(), e, ExitCode.FAILED));
+        codes.add(printer.printFailure(input.name(), e, ExitCode.FAILED));
       } catch (HistoryChecker.CheckersDisagree e) {
         checkersDisagree = true;
-        codes.add(printer.printDisagreement(target.name(), e));
+        codes.add(printer.printDisagreement(input.name(), e));
       }
     }
-    if (targets.size() > 1 && !json) {
+    if (inputs.size() > 1 && !json) {
       int valid = Collections.frequency(codes, ExitCode.VALID);
       int violated = Collections.frequency(codes, ExitCode.INVALID);
       int unknown = Collections.frequency(codes, ExitCode.UNKNOWN);
@@ -228,15 +228,15 @@ public final class CheckCommand implements Callable<Integer> {
           "%,d histories: %,d valid, %,d violated, %,d unknown, %,d not checked"
               .formatted(codes.size(), valid, violated, unknown, notChecked));
     }
-    // One damaged run in a folder must not hide the violation of another.
+    // In a folder, a damaged run must not hide another run's violation.
     boolean areFolders = arguments.stream().map(Path::of).allMatch(Files::isDirectory);
     return areFolders && !checkersDisagree && codes.contains(ExitCode.INVALID)
         ? ExitCode.INVALID
         : Collections.max(codes, Comparator.comparingInt(CODES_BY_SEVERITY::indexOf));
   }
 
-  private List<CheckInput> targets() throws BadArguments, FileAccessException {
-    List<CheckInput> targets = new ArrayList<>();
+  private List<CheckInput> inputs() throws BadArguments, FileAccessException {
+    List<CheckInput> inputs = new ArrayList<>();
     List<String> skipWarnings = new ArrayList<>();
     for (String argument : arguments) {
       List<CheckInput> found = CheckInput.resolve(argument, skipWarnings);
@@ -246,9 +246,9 @@ public final class CheckCommand implements Callable<Integer> {
                 + " contains no run and no history; files in a folder must end in .jsonl, .edn,"
                 + " .log, .txt or .csv, or in these with .gz");
       }
-      targets.addAll(found);
+      inputs.addAll(found);
     }
     printer(true).warn(skipWarnings);
-    return targets;
+    return inputs;
   }
 }

@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
  * @param json whether to print JSON instead of text
  * @param explain whether to explain violations step by step
  * @param htmlFile the HTML file for the contradiction and the operations; null for none
- * @param isOnlyHistory whether there is only one history, so that details are printed
+ * @param isSingleHistory whether there is only one history, so that details are printed
  */
 record CheckResultPrinter(
     Console console,
     boolean json,
     boolean explain,
     @Nullable Path htmlFile,
-    boolean isOnlyHistory) {
+    boolean isSingleHistory) {
 
   /**
    * Prints the result for one history, and returns its exit code.
@@ -72,7 +72,7 @@ record CheckResultPrinter(
           .flatMap(hint -> WordWrap.of(Paint.harmless(hint), console.columns() - 2).stream())
           .forEach(line -> console.print("  " + line + "\n"));
       console.print(
-          isOnlyHistory
+          isSingleHistory
               ? CheckReportText.details(verdict, columns, explain, paint, console.columns())
               : "");
     }
@@ -95,7 +95,7 @@ record CheckResultPrinter(
             summary.counts().keys(),
             summary.omissions(),
             checkResult.jepsen());
-    return VerdictJson.line(subject, checkResult.verdictWithHints(), checkResult.nanos());
+    return VerdictJson.resultLine(subject, checkResult.verdictWithHints(), checkResult.nanos());
   }
 
   /** Prints why a history could not be checked. */
@@ -120,7 +120,7 @@ record CheckResultPrinter(
    * Whether the output has more than the verdict line, so that explanations are worth computing.
    */
   boolean showsDetails() {
-    return isOnlyHistory || json;
+    return isSingleHistory || json;
   }
 
   void warn(List<String> warnings) {

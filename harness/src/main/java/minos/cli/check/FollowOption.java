@@ -46,15 +46,15 @@ final class FollowOption {
     RealTime clock = new RealTime();
     long startNanos = clock.nanos();
     OpStream ops = new OpStream(in, CheckInput.STDIN_NAME);
-    StreamChecker check = new StreamChecker(model, limits.memoryBytes());
+    StreamChecker checker = new StreamChecker(model, limits.memoryBytes());
     Map<String, Map<Op.Type, Long>> typeCounts = new TreeMap<>();
-    Map<String, String> errors = new TreeMap<>();
+    Map<String, String> firstErrors = new TreeMap<>();
     Optional<LinearizabilityViolation> firstViolation = Optional.empty();
     for (Optional<Op> op = ops.next(); op.isPresent(); op = ops.next()) {
       if (!op.get().isByNemesis()) {
-        count(op.get(), typeCounts, errors);
+        count(op.get(), typeCounts, firstErrors);
       }
-      firstViolation = check.add(op.get());
+      firstViolation = checker.add(op.get());
       if (firstViolation.isPresent()) {
         break;
       }
@@ -62,23 +62,23 @@ final class FollowOption {
     Verdict verdict =
         firstViolation
             .map(violation -> Verdicts.invalid("linearizable", violation.reason()))
-            .orElseGet(check::close);
-    SuccessRate successes = new SuccessRate(counts(typeCounts), errors);
+            .orElseGet(checker::close);
+    SuccessRate successes = new SuccessRate(counts(typeCounts), firstErrors);
     Counts total = successes.total();
     return new Outcome(
-        new OperationCounts(total.ok(), total.fail(), total.info(), check.objectCount()),
+        new OperationCounts(total.ok(), total.fail(), total.info(), checker.objectCount()),
         new CheckResult(
             HistoryTrustCheck.checkSuccessRate(verdict, successes), clock.nanos() - startNanos, ""),
         ops.warnings());
   }
 
   private static void count(
-      Op op, Map<String, Map<Op.Type, Long>> typeCounts, Map<String, String> errors) {
+      Op op, Map<String, Map<Op.Type, Long>> typeCounts, Map<String, String> firstErrors) {
     typeCounts
         .computeIfAbsent(op.f(), f -> new EnumMap<>(Op.Type.class))
         .merge(op.type(), 1L, Long::sum);
     if (op.type() == Op.Type.FAIL || op.type() == Op.Type.INFO) {
-      SuccessRate.error(op).ifPresent(error -> errors.putIfAbsent(op.f(), error));
+      SuccessRate.error(op).ifPresent(error -> firstErrors.putIfAbsent(op.f(), error));
     }
   }
 
@@ -88,10 +88,10 @@ final class FollowOption {
   private static Map<String, Counts> counts(Map<String, Map<Op.Type, Long>> typeCounts) {
     Map<String, Counts> counts = new TreeMap<>();
     typeCounts.forEach((f, types) -> {
-      long begun = types.getOrDefault(Op.Type.INVOKE, 0L);
+      long invoked = types.getOrDefault(Op.Type.INVOKE, 0L);
       long ok = types.getOrDefault(Op.Type.OK, 0L);
       long fail = types.getOrDefault(Op.Type.FAIL, 0L);
-      counts.put(f, new Counts(begun, ok, fail, begun - ok - fail));
+      counts.put(f, new Counts(invoked, ok, fail, invoked - ok - fail));
     });
     return counts;
   }

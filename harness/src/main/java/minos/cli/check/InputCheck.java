@@ -40,28 +40,28 @@ import minos.run.Workload;
 record InputCheck(
     InstalledExtensions extensions,
     ResultsOption results,
-    HistoryLoader histories,
+    HistoryLoader loader,
     HistoryChecker checkers,
     WitnessOption witness,
     CheckResultPrinter printer) {
 
   /** Returns the exit code for this input. */
-  int check(CheckInput target) throws BadArguments, FileAccessException {
-    return switch (target) {
+  int check(CheckInput source) throws BadArguments, FileAccessException {
+    return switch (source) {
       case CheckInput.RecordedRun run -> checkRun(RunFolder.open(results.folder(), run.name()));
       case CheckInput.HistoryFile recorded -> {
         if (!Files.exists(recorded.file())) {
           throw new BadArguments("cannot read " + recorded.file() + ": no such file");
         }
         Optional<String> incompleteReason =
-            FileAccessException.readOrThrow(recorded.file(), FilePerClientFolder::whyNotAlone);
+            FileAccessException.readOrThrow(recorded.file(), FilePerClientFolder::partialFileError);
         if (incompleteReason.isPresent()) {
           throw new BadArguments(incompleteReason.get());
         }
-        yield checkLoaded(target, histories.load(recorded.file()));
+        yield checkLoaded(source, loader.load(recorded.file()));
       }
-      case CheckInput.ClientFiles clients -> checkLoaded(target, clients.load(histories));
-      case CheckInput.StandardInput input -> checkLoaded(input, histories.loadStandardInput());
+      case CheckInput.ClientFiles clients -> checkLoaded(source, clients.load(loader));
+      case CheckInput.StandardInput input -> checkLoaded(input, loader.loadStandardInput());
     };
   }
 
@@ -72,13 +72,13 @@ record InputCheck(
     Columns columns = loaded.columns();
     RecordedHistory history = new RecordedHistory(columns, loaded.omissions());
     requireValues(name, history);
-    UnusedInput.unusedFieldsWarning(columns, histories.names())
-        .ifPresent(unused -> warn(name, Stream.of(unused)));
-    JepsenTest test =
+    UnusedInput.unusedFieldsWarning(columns, loader.names())
+        .ifPresent(warning -> warn(name, Stream.of(warning)));
+    JepsenTest jepsenTest =
         input instanceof CheckInput.HistoryFile recorded
             ? JepsenTest.readNextTo(recorded.file())
             : JepsenTest.NONE;
-    List<ChosenChecker> choices = checkers.options().checkersForHistory(name, columns, test);
+    List<ChosenChecker> choices = checkers.options().checkersForHistory(name, columns, jepsenTest);
     if (!printer.showsDetails()) {
       choices = choices.stream().map(ChosenChecker::brief).toList();
     }
@@ -92,19 +92,19 @@ record InputCheck(
     }
     warn(name, history.warnings(choices, decision).stream());
     CheckResult checkResult =
-        withHints(checks.resultWith(decision.verdict()), decision.choice(), columns, test);
+        withHints(checks.resultWith(decision.verdict()), decision.choice(), columns, jepsenTest);
     return printer.print(
         name,
         decision.choice(),
         OperationCounts.of(columns),
         Optional.of(columns),
         loaded.omissions(),
-        checkResult.withJepsenResults(test.results()));
+        checkResult.withJepsenResults(jepsenTest.results()));
   }
 
   private void requireValues(String name, RecordedHistory history) throws BadArguments {
     try {
-      if (!checkers.options().hasOwnModel()) {
+      if (!checkers.options().hasCustomModel()) {
         history.requireValues();
       }
     } catch (UncheckableHistoryException e) {
@@ -122,7 +122,7 @@ record InputCheck(
 
   private int checkRun(RunFolder folder) throws BadArguments, FileAccessException {
     RunInfo info = RunInfo.read(folder);
-    if (!Files.exists(folder.history())) {
+    if (!Files.exists(folder.historyFile())) {
       throw new BadArguments(
           folder.path()
               + " has no history, since --runs keeps none for valid runs; reproduce it with "
@@ -130,13 +130,13 @@ record InputCheck(
     }
     Workload workload = extensions.workload(info.test());
     Checker runChecker = RunChecker.of(workload, info.test().workloadOptions());
-    boolean isOwnModel =
+    boolean isCustomModel =
         checkers.options().overridesRun()
-            ? checkers.options().hasOwnModel()
+            ? checkers.options().hasCustomModel()
             : RunChecker.hasCustomModel(runChecker);
     LoadedHistory loaded =
-        new HistoryLoader(histories.lenient(), histories.names().forCustomModel(isOwnModel))
-            .load(folder.history());
+        new HistoryLoader(loader.lenient(), loader.names().forCustomModel(isCustomModel))
+            .load(folder.historyFile());
     Columns columns = loaded.columns();
     printer.warn(loaded.warnings());
     String name = folder.path().toString();
@@ -188,7 +188,7 @@ record InputCheck(
     }
   }
 
-  private void warn(String history, Stream<String> warnings) {
-    printer.warn(warnings.map(warning -> history + ": " + warning).toList());
+  private void warn(String historyName, Stream<String> warnings) {
+    printer.warn(warnings.map(warning -> historyName + ": " + warning).toList());
   }
 }

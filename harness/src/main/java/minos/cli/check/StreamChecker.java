@@ -37,19 +37,19 @@ final class StreamChecker {
       unused = emptyStringMonitor.get().accept(op);
       watchForEmptyString(op);
     }
-    Optional<LinearizabilityViolation> found = mainMonitor.violation();
+    Optional<LinearizabilityViolation> violation = mainMonitor.violation();
     return emptyStringMonitor.isEmpty()
-        ? found
-        : found.flatMap(any -> emptyStringMonitor.get().violation());
+        ? violation
+        : violation.flatMap(any -> emptyStringMonitor.get().violation());
   }
 
   private void watchForEmptyString(Op op) {
-    boolean reads = READS.contains(op.f());
-    boolean isResult = op.type() == Op.Type.OK;
-    if (reads ? isResult && op.value() == null : "".equals(op.value())) {
+    boolean isRead = READS.contains(op.f());
+    boolean isOk = op.type() == Op.Type.OK;
+    if (isRead ? isOk && op.value() == null : "".equals(op.value())) {
       emptyStringMonitor = Optional.empty();
     }
-    hasReadEmptyString |= reads && isResult && "".equals(op.value());
+    hasReadEmptyString |= isRead && isOk && "".equals(op.value());
   }
 
   int objectCount() {

@@ -35,7 +35,7 @@ final class WitnessOption {
   }
 
   /**
-   * Writes the order of each valid object.
+   * Writes the linearization of each valid object.
    *
    * @param verdict the checker's verdict
    * @return messages for the user
@@ -47,7 +47,7 @@ final class WitnessOption {
           "--witness: the checker %s finds no order of the operations; name a model with --model"
               .formatted(checker.name()));
     }
-    List<String> lines = new ArrayList<>();
+    List<String> messages = new ArrayList<>();
     long operations = 0;
     int objects = 0;
     try (WitnessWriter out = new WitnessWriter(Objects.requireNonNull(file), columns)) {
@@ -55,7 +55,7 @@ final class WitnessOption {
         Validity validity = verdict.parts().get(object).validity();
         Optional<Witness> witness =
             validity == Validity.VALID
-                ? check.witness(columns, linearizability, object)
+                ? check.findWitness(columns, linearizability, object)
                 : Optional.empty();
         if (witness.isPresent()) {
           out.add(witness.get());
@@ -63,17 +63,17 @@ final class WitnessOption {
           objects++;
         } else {
           Object key = columns.keyAt(object);
-          lines.add((key == null ? "" : "key " + key + ": ") + whyNoOrder(validity));
+          messages.add((key == null ? "" : "key " + key + ": ") + whyNoOrder(validity));
         }
       }
     }
     if (objects == 0 && columns.keys() > 0) {
-      return lines;
+      return messages;
     }
-    lines.addFirst(
+    messages.addFirst(
         "%s: order of %,d operations on %,d of %,d objects, verified by replay"
             .formatted(file, operations, objects, columns.keys()));
-    return lines;
+    return messages;
   }
 
   private static String whyNoOrder(Validity validity) {

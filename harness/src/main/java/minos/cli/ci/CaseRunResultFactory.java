@@ -56,7 +56,7 @@ public final class CaseRunResultFactory {
         },
         reasons(report, failure),
         Optional.of(finished.info().repeatCommand(report.folder())),
-        Optional.of(relative(results, finished.folder().path())),
+        Optional.of(relativePath(results, finished.folder().path())),
         validity == Validity.INVALID
                 || failure.filter(it -> isStoreToBlame(it, finished)).isPresent()
             ? Optional.of(finding(finished, store, report, failure))
@@ -82,10 +82,10 @@ public final class CaseRunResultFactory {
   /** Whether the store is certainly to blame: a slow machine may explain a late recovery. */
   private static boolean isStoreToBlame(StoreFailure failure, FinishedRun finished) {
     return failure == StoreFailure.SERVER_FAILED
-        || !finished.outcome().isDoubtedBy(RunCheck.OVERLOAD);
+        || !finished.outcome().hasDoubtFrom(RunCheck.OVERLOAD);
   }
 
-  static String relative(Path results, Path folder) {
+  static String relativePath(Path results, Path folder) {
     return results
         .toAbsolutePath()
         .normalize()
@@ -95,14 +95,14 @@ public final class CaseRunResultFactory {
   }
 
   /**
-   * The reasons, and whether an undetected flaw was reached. The first reason is prefixed with the
-   * kind of failure, since CI shows only that reason.
+   * The verdict's reasons, plus a note on any undetected flaw. The first reason starts with the
+   * kind of failure, since CI shows no other.
    */
   private static List<String> reasons(RunReport report, Optional<StoreFailure> failure) {
     List<String> reasons = new ArrayList<>(report.reasons());
     failure.ifPresent(it ->
         reasons.set(0, it.displayName().toUpperCase(Locale.ROOT) + ": " + reasons.getFirst()));
-    report.undetectedFlaw().ifPresent(words -> reasons.add("Flaw " + words + "."));
+    report.missedFlawNote().ifPresent(flawNote -> reasons.add("Flaw " + flawNote + "."));
     return List.copyOf(reasons);
   }
 
@@ -115,7 +115,7 @@ public final class CaseRunResultFactory {
     String anomaly =
         failure
             .map(StoreFailure::displayName)
-            .or(() -> report.contradiction().map(Contradiction::rule))
+            .or(() -> report.contradiction().map(Contradiction::anomaly))
             .orElse(
                 first.check() == RunCheck.HISTORY
                     ? "not linearizable"
@@ -137,9 +137,9 @@ public final class CaseRunResultFactory {
     String circumstances =
         report
             .contradiction()
-            .map(found ->
+            .map(contradiction ->
                 ViolationCircumstances.of(
-                    found, report.faultPeriods(), report.surroundings().nodeActivity().nodes()))
+                    contradiction, report.faultPeriods(), report.context().nodeActivity().nodes()))
             .orElse("");
     return new CaseRunResult.Finding(
         anomaly, circumstances, fingerprint, Optional.empty(), knownBug, occurrences);
@@ -153,7 +153,7 @@ public final class CaseRunResultFactory {
     Map<Symptom, Occurrence> occurrences = new LinkedHashMap<>();
     for (Finding finding : finished.outcome().distinctFindings()) {
       if (finding.isViolation()
-          || StoreFailure.foundBy(finding.check())
+          || StoreFailure.forCheck(finding.check())
               .map(it -> isStoreToBlame(it, finished))
               .orElse(true)) {
         Symptom symptom = Symptom.of(finding, store, workload(finished));
@@ -183,12 +183,12 @@ public final class CaseRunResultFactory {
     return FaultGroups.of(
         faults.stream()
             .filter(it ->
-                it.appliedNanos() != null && !it.hitNobody() && it.requestedNanos() <= untilNanos)
+                it.appliedNanos() != null && !it.hitNoNode() && it.requestedNanos() <= untilNanos)
             .map(FaultRecord::fault));
   }
 
-  private static CaseRunResult.Faults faults(List<FaultRecord> records) {
-    List<FaultRecord> hits = records.stream().filter(fault -> !fault.hitNobody()).toList();
+  private static CaseRunResult.Faults faultCounts(List<FaultRecord> records) {
+    List<FaultRecord> hits = records.stream().filter(fault -> !fault.hitNoNode()).toList();
     return new CaseRunResult.Faults(
         hits.size(),
         hits.stream().filter(FaultRecord::proven).count(),
@@ -204,27 +204,27 @@ public final class CaseRunResultFactory {
           .nanosToFirstOk()
           .ifPresent(nanos -> recoveryMillis.merge(period.family(), nanos / 1_000_000, Math::max));
     }
-    Map<String, Integer> reached = new TreeMap<>();
+    Map<String, Integer> situations = new TreeMap<>();
     report
         .finished()
         .coverage()
         .depth()
         .situations()
-        .forEach((situation, count) -> reached.put(situation.label(), count));
+        .forEach((situation, count) -> situations.put(situation.label(), count));
     Percentiles latencies = report.statistics().overallLatency();
     return new CaseRunResult.Figures(
         report.statistics().ok(),
         report.statistics().fail(),
         report.statistics().info(),
         latencies.count() == 0 ? OptionalLong.empty() : OptionalLong.of(latencies.p99() / 1_000),
-        faults(faults),
+        faultCounts(faults),
         recoveryMillis,
         faultGroups(faults, Long.MAX_VALUE),
-        reached);
+        situations);
   }
 
   /**
-   * Writes the report of one of many runs; keeps only a summary of a valid simulated one, since its
+   * Writes the report of a run in a batch. A valid simulated run keeps only its summary, since its
    * seed reproduces the rest.
    */
   public static RunReport writeReport(FinishedRun finished) throws FileAccessException {

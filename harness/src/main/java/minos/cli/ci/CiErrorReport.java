@@ -8,8 +8,8 @@ import minos.results.FileAccessException;
 import minos.suite.report.JUnitXml;
 
 /**
- * Writes an error into the report files for CI if a command ends without a verdict: they may still
- * contain the verdict of an earlier command.
+ * Overwrites the CI report files with an error if a command ends without a verdict, so that no
+ * stale verdict remains.
  *
  * @param junitXml the value of {@code --junit-xml}
  * @param report the value of {@code --report}
@@ -42,17 +42,17 @@ public record CiErrorReport(Optional<Path> junitXml, Optional<Path> report) {
   }
 
   private static Optional<Path> pathOption(List<String> arguments, String option) {
-    Optional<String> text = Optional.empty();
+    Optional<String> value = Optional.empty();
     for (int i = 0; i < arguments.size(); i++) {
       String argument = arguments.get(i);
       if (argument.equals(option) && i + 1 < arguments.size()) {
-        text = Optional.of(arguments.get(i + 1));
+        value = Optional.of(arguments.get(i + 1));
       } else if (argument.startsWith(option + "=")) {
-        text = Optional.of(argument.substring(option.length() + 1));
+        value = Optional.of(argument.substring(option.length() + 1));
       }
     }
     try {
-      return text.filter(name -> !name.isBlank() && !name.startsWith("-")).map(Path::of);
+      return value.filter(name -> !name.isBlank() && !name.startsWith("-")).map(Path::of);
     } catch (InvalidPathException e) {
       return Optional.empty();
     }

@@ -24,10 +24,10 @@ import minos.suite.report.SuiteJson;
  */
 public record CiReportFolder(Path path) {
   static final String JUNIT_XML = "junit.xml";
-  private static final String SUITE_JSON = StoredJsonFormat.SUITE.file();
+  private static final String SUITE_JSON = StoredJsonFormat.SUITE.fileName();
   private static final String INDEX = "index.html";
   private static final String SUMMARY = "summary.md";
-  private static final String RUNS = "failed-runs";
+  private static final String FAILED_RUNS = "failed-runs";
   private static final int RUNS_MAX = 100;
 
   /** Whether the folder contains a report. */
@@ -37,15 +37,15 @@ public record CiReportFolder(Path path) {
   }
 
   /** The folder of the failed runs, with the same layout as the results folder. */
-  public Path runs() {
-    return path.resolve(RUNS);
+  public Path failedRuns() {
+    return path.resolve(FAILED_RUNS);
   }
 
   /** Removes an earlier report, and no other files. */
   void clear() throws FileAccessException {
     try {
-      if (exists() && Files.isDirectory(runs())) {
-        Folders.delete(runs());
+      if (exists() && Files.isDirectory(failedRuns())) {
+        Folders.delete(failedRuns());
       }
       for (String name : List.of(INDEX, JUNIT_XML, SUMMARY, SUITE_JSON)) {
         Files.deleteIfExists(path.resolve(name));
@@ -63,7 +63,7 @@ public record CiReportFolder(Path path) {
   void write(SuiteReport report, Path results) throws FileAccessException {
     clear();
     FileAccessException.writeUserFileOrThrow(path, Files::createDirectories);
-    writeReports(new RunFolder(path), report, RUNS + "/");
+    writeReports(new RunFolder(path), report, FAILED_RUNS + "/");
     List<String> failed =
         report.casesFailingSuite().stream()
             .sorted(Comparator.comparing(CaseReport::status))
@@ -71,20 +71,20 @@ public record CiReportFolder(Path path) {
             .limit(RUNS_MAX)
             .toList();
     for (String run : failed) {
-      copy(results.resolve(run), runs().resolve(run));
+      copy(results.resolve(run), failedRuns().resolve(run));
     }
   }
 
   /**
    * Writes the JSON, JUnit, HTML and Markdown reports.
    *
-   * @param runs see {@link HtmlSummary#of}
+   * @param runsPrefix see {@link HtmlSummary#of}
    */
-  public static void writeReports(RunFolder folder, SuiteReport report, String runs)
+  public static void writeReports(RunFolder folder, SuiteReport report, String runsPrefix)
       throws FileAccessException {
     folder.write(SUITE_JSON, SuiteJson.of(report));
     folder.write(JUNIT_XML, JUnitXml.of(report));
-    folder.write(INDEX, HtmlSummary.of(report, runs));
+    folder.write(INDEX, HtmlSummary.of(report, runsPrefix));
     folder.write(SUMMARY, MarkdownSummary.of(report));
   }
 
@@ -99,7 +99,7 @@ public record CiReportFolder(Path path) {
     }
     // Skip the data folder: CI publishes the copy, and a core dump contains the tokens from its
     // server's environment.
-    Path data = new RunFolder(from).data();
+    Path data = new RunFolder(from).dataFolder();
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(it -> !it.startsWith(data)).toList()) {
         Path target = to.resolve(from.relativize(file).toString());

@@ -53,8 +53,8 @@ public final class CiReportOptions {
   }
 
   /**
-   * Replaces the reports of an earlier command by an error, so that CI does not read them as the
-   * result of this command if it is killed.
+   * Overwrites old reports with an error, so that CI sees no stale result if this command is
+   * killed.
    */
   public void replaceOldReports() throws FileAccessException {
     new CiErrorReport(Optional.ofNullable(junitXml), Optional.ofNullable(this.report))

@@ -27,7 +27,7 @@ import minos.time.WallClock;
  * {@code minos suite}.
  */
 public final class RunSuiteReportWriter {
-  private static final String NAME = "run";
+  private static final String SUITE_NAME = "run";
 
   private final Instant started = WallClock.now();
   private final String store;
@@ -58,29 +58,30 @@ public final class RunSuiteReportWriter {
    * @param requestedRuns the number of runs that were requested
    */
   public SuiteReport report(int requestedRuns, Duration wallTime) {
-    List<String> findings =
+    List<String> problems =
         cases.size() == requestedRuns
             ? List.of()
             : List.of("Stopped after " + cases.size() + " of " + requestedRuns + " runs.");
     return new SuiteReport(
-        new SuiteReport.Request(NAME, "", "", Optional.empty(), Optional.empty(), Optional.empty()),
+        new SuiteReport.Request(
+            SUITE_NAME, "", "", Optional.empty(), Optional.empty(), Optional.empty()),
         started,
         wallTime,
         true,
         versions(),
-        findings,
+        problems,
         List.copyOf(cases),
         FindingSummary.NONE);
   }
 
   public static Map<String, String> versions() {
-    return JsonTrees.stringFields(JsonTrees.tree(SoftwareVersions.current()));
+    return JsonTrees.stringFields(JsonTrees.toTree(SoftwareVersions.current()));
   }
 
   private static SuiteCase asCase(Map<String, String> options) {
     return new SuiteCase(
-        NAME,
-        SuitePlan.name(options),
+        SUITE_NAME,
+        SuitePlan.caseName(options),
         options,
         SuiteCase.Expectation.VALID,
         false,

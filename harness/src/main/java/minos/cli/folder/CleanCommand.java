@@ -54,13 +54,13 @@ public final class CleanCommand implements Callable<Integer> {
       names = "--older-than",
       paramLabel = "30d",
       description = "Remove runs that started longer ago than this.")
-  private @Nullable Duration age;
+  private @Nullable Duration maxAge;
 
   @Option(names = "--keep", paramLabel = "N", description = "Keep at most N runs.")
   private @Nullable Integer keep;
 
   @Option(names = "--max-size", paramLabel = "5g", description = "Keep at most this many bytes.")
-  private @Nullable MemorySize size;
+  private @Nullable MemorySize maxSize;
 
   @Option(names = "--dry-run", description = "Only list what would be removed.")
   private boolean dryRun;
@@ -77,33 +77,33 @@ public final class CleanCommand implements Callable<Integer> {
     Limits limits = limits(now);
     List<RunSummary> all = new RunIndex(results.folder()).runs();
     RunPruner pruner = new RunPruner(results.folder(), now);
-    List<Removal> removed =
+    List<Removal> removals =
         pruner.choose(all, ResultsCommand.query(searchTerms, "").select(all), limits);
     if (dryRun) {
-      removed.forEach(
+      removals.forEach(
           each -> console.say(each.run().path() + "  " + each.run().outcome().verdict()));
     } else {
-      pruner.remove(removed);
+      pruner.remove(removals);
     }
     console.say(
         "%s %,d of %,d runs in %s (%,.1f MB)"
             .formatted(
                 dryRun ? "would remove" : "removed",
-                removed.size(),
+                removals.size(),
                 all.size(),
                 results.folder(),
-                removed.stream().mapToLong(Removal::bytes).sum() / BYTES_PER_MEGABYTE));
+                removals.stream().mapToLong(Removal::bytes).sum() / BYTES_PER_MEGABYTE));
     return ExitCode.VALID;
   }
 
   private Limits limits(Instant now) throws BadArguments {
-    if (age == null && keep == null && size == null) {
+    if (maxAge == null && keep == null && maxSize == null) {
       throw new BadArguments("clean needs a limit: --older-than 30d, --keep 200 or --max-size 5g");
     }
     BadArguments.unless(keep == null || keep >= 0, "--keep " + keep + ": must be at least 0");
     return new Limits(
-        age == null ? "" : now.minus(age).toString(),
+        maxAge == null ? "" : now.minus(maxAge).toString(),
         keep == null ? Long.MAX_VALUE : keep,
-        size == null ? Long.MAX_VALUE : size.bytes());
+        maxSize == null ? Long.MAX_VALUE : maxSize.bytes());
   }
 }

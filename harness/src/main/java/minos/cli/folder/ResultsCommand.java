@@ -84,9 +84,10 @@ public final class ResultsCommand implements Callable<Integer> {
     return ExitCode.VALID;
   }
 
-  /** Parses the filter words of a command line. */
+  /** Parses the search terms of a command line. */
   static RunQuery query(List<String> searchTerms, String sort) throws BadArguments {
-    return ArgumentChecks.parsed("", () -> RunQuery.parse(String.join(" ", searchTerms), sort));
+    return ArgumentChecks.parseOrReject(
+        "", () -> RunQuery.parse(String.join(" ", searchTerms), sort));
   }
 
   private String summaryLine(

@@ -64,7 +64,7 @@ public final class ServeCommand implements Callable<Integer> {
       throw new BadArguments("no folder " + results.folder() + " yet; start a run with: minos run");
     }
     try (ResultsServer server = ResultsServer.start(results.folder(), host(), port)) {
-      console.say(server.address() + " shows " + results.folder() + "; press Ctrl-C to stop");
+      console.say(server.url() + " shows " + results.folder() + "; press Ctrl-C to stop");
       new CountDownLatch(1).await();
       return ExitCode.VALID;
     } catch (IOException e) {

@@ -26,7 +26,7 @@ public interface CompletionCandidates extends Iterable<String> {
     return names().iterator();
   }
 
-  /** The names for an option of a run; null if it takes no names. */
+  /** The candidates for a run option; null if it has none. */
   static @Nullable CompletionCandidates of(RunOption<?> option) {
     return Map.<String, CompletionCandidates>of(
             RunOptions.IN.name(), () -> Stream.of(World.values()).map(World::label),
@@ -65,7 +65,7 @@ public interface CompletionCandidates extends Iterable<String> {
   final class Faults implements CompletionCandidates {
     @Override
     public Stream<String> names() {
-      return Stream.concat(Stream.of("all", NamedFaults.AVAILABLE, "none"), NamedFaults.all())
+      return Stream.concat(Stream.of("all", NamedFaults.AVAILABLE, "none"), NamedFaults.allNames())
           .distinct()
           .sorted();
     }
@@ -88,7 +88,7 @@ public interface CompletionCandidates extends Iterable<String> {
   final class Checks implements CompletionCandidates {
     @Override
     public Stream<String> names() {
-      return AggregateChecks.all().keySet().stream();
+      return AggregateChecks.summaries().keySet().stream();
     }
   }
 }

@@ -16,10 +16,10 @@ import java.nio.file.Path;
  */
 record DefaultResultsFolder(Path standard, Path temporary) {
 
-  static DefaultResultsFolder of(String standard, Path temporaryFiles, String user) {
+  static DefaultResultsFolder of(String standard, Path tempRoot, String user) {
     return new DefaultResultsFolder(
         Path.of(standard),
-        temporaryFiles.resolve("minos-results-" + user.replaceAll("[^A-Za-z0-9_.-]", "_")));
+        tempRoot.resolve("minos-results-" + user.replaceAll("[^A-Za-z0-9_.-]", "_")));
   }
 
   /** The folder to read runs from. */
@@ -42,7 +42,7 @@ record DefaultResultsFolder(Path standard, Path temporary) {
     }
   }
 
-  /** Whether the folder, or its first parent that exists, is writable. */
+  /** Whether the folder, or its nearest existing ancestor, is writable. */
   private static boolean isWritable(Path folder) {
     Path existing = folder.toAbsolutePath();
     while (!Files.exists(existing) && existing.getParent() != null) {

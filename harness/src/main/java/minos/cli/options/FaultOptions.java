@@ -24,15 +24,14 @@ import minos.results.Scenario;
 import minos.run.FaultSelection;
 import minos.run.RunDescription;
 
-/** Turns the options that choose faults and their times into a selection. */
+/** Builds a fault selection from the fault and schedule options. */
 public final class FaultOptions {
   private FaultOptions() {}
 
   /**
    * Builds and validates the fault selection.
    *
-   * @param missingCapabilities the capabilities that are missing where the nodes run, each with its
-   *     reason
+   * @param missingCapabilities the capabilities that the world lacks, each with its reason
    */
   static FaultSelection selection(
       RunDescription options,
@@ -56,17 +55,17 @@ public final class FaultOptions {
                 scheduleFaults.isEmpty() ? NamedFaults.names(requestedFaults) : scheduleFaults);
     if (options.has(FAULT_SCRIPT)) {
       selection =
-          selection.withScript(Optional.of(script(options.get(FAULT_SCRIPT), system, nodes)));
+          selection.withScript(Optional.of(readScript(options.get(FAULT_SCRIPT), system, nodes)));
     }
     requirePossible(
         selection,
         FaultSupport.of(system, nodes, missingCapabilities),
-        source(options, requestedFaults, scheduleFaults));
+        sourceOption(options, requestedFaults, scheduleFaults));
     return selection;
   }
 
   /** The option that selected the faults, for error messages. */
-  private static String source(
+  private static String sourceOption(
       RunDescription options, String requestedFaults, List<String> scheduleFaults) {
     if (options.has(FAULT_SCRIPT)) {
       return "--fault-script " + options.get(FAULT_SCRIPT);
@@ -101,12 +100,12 @@ public final class FaultOptions {
       throws BadArguments {
     SchedulePattern schedule = selection.timing().pattern();
     Optional<String> conflict =
-        ArgumentChecks.parsed(source + ": ", () -> selection.conflict(support));
+        ArgumentChecks.parseOrReject(source + ": ", () -> selection.conflict(support));
     BadArguments.unless(
         conflict.isEmpty(), "--fault-schedule " + schedule.label() + ": " + conflict.orElse(""));
   }
 
-  /** The scenario that {@code --fault-script} names; empty for a plain script, or none. */
+  /** The scenario in {@code --fault-script}; empty if that is unset or a plain script. */
   static Optional<Scenario> scenario(RunDescription options) throws BadArguments {
     try {
       return options.has(FAULT_SCRIPT) && !options.has(FAULTS)
@@ -117,7 +116,7 @@ public final class FaultOptions {
     }
   }
 
-  private static FaultScript script(Path file, SystemUnderTest system, int nodes)
+  private static FaultScript readScript(Path file, SystemUnderTest system, int nodes)
       throws BadArguments {
     int first = system.firstNode();
     List<String> names = Deployment.nodeNames(first, nodes + 1 - first); // see FirstNodeNumber
@@ -131,7 +130,8 @@ public final class FaultOptions {
   /**
    * How long a run lasts without {@code --time}; a fault script may need longer than the default.
    */
-  static Duration time(RunDescription options, Optional<FaultScript> script, Duration defaultTime)
+  static Duration runDuration(
+      RunDescription options, Optional<FaultScript> script, Duration defaultTime)
       throws BadArguments {
     try {
       boolean isHandWritten =
@@ -139,7 +139,7 @@ public final class FaultOptions {
               && options.has(FAULT_SCRIPT)
               && !FaultsJson.isRecorded(options.get(FAULT_SCRIPT));
       return script
-          .map(it -> isHandWritten ? it.timeAsWritten(defaultTime) : it.time(defaultTime))
+          .map(it -> isHandWritten ? it.strictRunTime(defaultTime) : it.runTime(defaultTime))
           .orElse(defaultTime);
     } catch (FileAccessException e) {
       throw new BadArguments("--fault-script: " + e.getMessage());

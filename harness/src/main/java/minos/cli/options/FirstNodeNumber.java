@@ -16,13 +16,12 @@ public final class FirstNodeNumber {
   private FirstNodeNumber() {}
 
   /**
-   * Returns the number of the first node, usually the default of the system. Earlier versions of
-   * Minos numbered all nodes from 1; that still applies if a fault names a node that does not exist
-   * otherwise.
+   * Returns the first node's number: the system's default, or 1 (as in earlier versions of Minos)
+   * if only that numbering has all nodes that the faults name.
    *
-   * @throws BadArguments if a fault names a node that does not exist either way
+   * @throws BadArguments if a fault names a node that neither numbering has
    */
-  public static int first(SystemUnderTest system, int nodes, FaultSelection faults)
+  public static int choose(SystemUnderTest system, int nodes, FaultSelection faults)
       throws BadArguments {
     Set<String> referencedNodes = referencedNodes(faults);
     List<String> names = Deployment.nodeNames(system.firstNode(), nodes);
@@ -40,7 +39,7 @@ public final class FirstNodeNumber {
     Stream<Fault> all =
         faults.script().isPresent()
             ? faults.script().get().entries().stream().map(FaultScript.Entry::fault)
-            : faults.names().stream().flatMap(kind -> Fault.fromRecordedLabel(kind).stream());
+            : faults.names().stream().flatMap(label -> Fault.fromRecordedLabel(label).stream());
     return all.flatMap(fault -> fault.namedNodes().stream()).collect(Collectors.toSet());
   }
 }

@@ -23,9 +23,10 @@ public final class HistoryFieldsOption {
 
   /** Returns the field names that the user chose, or the defaults. */
   public FieldNames names() throws BadArguments {
-    String given = fields;
-    return given == null
+    String mapping = fields;
+    return mapping == null
         ? FieldNames.DEFAULT
-        : ArgumentChecks.parsed("--fields " + given + ": ", () -> FieldNames.parse(given));
+        : ArgumentChecks.parseOrReject(
+            "--fields " + mapping + ": ", () -> FieldNames.parse(mapping));
   }
 }

@@ -19,7 +19,7 @@ public final class HostsOption {
   private HostsOption() {}
 
   /** Returns all hosts, after checking that each is well-formed and listed once. */
-  public static List<String> all(RunDescription options) throws BadArguments {
+  public static List<String> validated(RunDescription options) throws BadArguments {
     List<String> hosts = options.get(RunOptions.HOSTS);
     for (String host : hosts) {
       BadArguments.unless(
@@ -36,7 +36,7 @@ public final class HostsOption {
   }
 
   /** Returns one host for each node; none if the world needs no hosts. */
-  public static List<String> of(RunDescription options, World world, int nodes)
+  public static List<String> forNodes(RunDescription options, World world, int nodes)
       throws BadArguments {
     int count = options.get(RunOptions.HOSTS).size();
     if (!world.needsHosts()) {
@@ -46,6 +46,6 @@ public final class HostsOption {
     BadArguments.unless(count > 0, "--in ssh needs machines; add --hosts n1,n2,n3");
     BadArguments.unless(
         nodes <= count, "--hosts: %d nodes need %1$d machines, not %d".formatted(nodes, count));
-    return List.copyOf(all(options).subList(0, nodes));
+    return List.copyOf(validated(options).subList(0, nodes));
   }
 }

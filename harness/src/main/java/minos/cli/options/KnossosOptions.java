@@ -45,10 +45,10 @@ public final class KnossosOptions {
 
   /** Converts the exception to an error that also tells the user how to install Knossos. */
   public static BadArguments notInstalledError(KnossosMissingException cause) {
-    return new BadArguments(cause.getMessage() + "; " + advice());
+    return new BadArguments(cause.getMessage() + "; " + installHint());
   }
 
-  private static String advice() {
+  private static String installHint() {
     return "fetch it with "
         + MinosCommandName.get()
         + " doctor --fix, or name a class path with Knossos and Clojure in --knossos-cp or "
@@ -70,10 +70,10 @@ public final class KnossosOptions {
     }
     return KnossosInstaller.inCache(environment)
         .classPath()
-        .orElseThrow(() -> new BadArguments("Knossos is not installed; " + advice()));
+        .orElseThrow(() -> new BadArguments("Knossos is not installed; " + installHint()));
   }
 
-  /** The options that give another process of Minos the same Knossos. */
+  /** The arguments that pass these options on to a child Minos process. */
   List<String> arguments() throws BadArguments {
     return List.of(
         "--knossos-cp", classPath(System.getenv()), "--knossos-heap", (heap.bytes() >> 10) + "k");

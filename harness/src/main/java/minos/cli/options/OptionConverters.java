@@ -15,17 +15,14 @@ public final class OptionConverters {
 
   /** Registers the converters. */
   public static CommandLine register(CommandLine line) {
-    return line.registerConverter(Duration.class, keepingMessage(Durations::parse))
-        .registerConverter(MemorySize.class, keepingMessage(MemorySize::parse))
-        .registerConverter(Latency.class, keepingMessage(Latency::parse))
+    return line.registerConverter(Duration.class, withPlainErrors(Durations::parse))
+        .registerConverter(MemorySize.class, withPlainErrors(MemorySize::parse))
+        .registerConverter(Latency.class, withPlainErrors(Latency::parse))
         .setCaseInsensitiveEnumValuesAllowed(true);
   }
 
-  /**
-   * Returns a converter that reports the message of an exception without the name of its class,
-   * which picocli would add otherwise.
-   */
-  static <T> ITypeConverter<T> keepingMessage(Function<String, T> parse) {
+  /** Returns a converter whose errors omit the exception class name that picocli would add. */
+  static <T> ITypeConverter<T> withPlainErrors(Function<String, T> parse) {
     return text -> {
       try {
         return parse.apply(text);

@@ -54,11 +54,11 @@ public record ResolvedRun(
   /** Resolves the options that the user gave. */
   public static ResolvedRun of(RunDescription userOptions, InstalledExtensions extensions)
       throws BadArguments {
-    RunDescription all =
+    RunDescription merged =
         FaultOptions.scenario(userOptions).map(it -> it.options(userOptions)).orElse(userOptions);
     return of(
         userOptions,
-        extensions.system(all.get(SYSTEM), splitCommand(all.get(PROGRAM))),
+        extensions.system(merged.get(SYSTEM), splitCommand(merged.get(PROGRAM))),
         extensions);
   }
 
@@ -87,7 +87,7 @@ public record ResolvedRun(
                 system, workload, options.with(SYSTEM, system.name()).with(WORKLOAD, workloadName)),
             system,
             workload,
-            SystemDefaults.nodes(system, options),
+            SystemDefaults.nodeCount(system, options),
             scenario);
     run.requireNodes();
     run.requireSupport();
@@ -100,11 +100,11 @@ public record ResolvedRun(
 
   /** Parses options from a map of names to strings, as in a suite. */
   public static RunDescription parse(Map<String, String> values) throws BadArguments {
-    return ArgumentChecks.parsed("", () -> RunDescription.parse(values));
+    return ArgumentChecks.parseOrReject("", () -> RunDescription.parse(values));
   }
 
   static void requireInRange(RunDescription options) throws BadArguments {
-    Optional<String> mistake = options.outOfRange();
+    Optional<String> mistake = options.rangeError();
     BadArguments.unless(mistake.isEmpty(), mistake.orElse(""));
   }
 
@@ -159,11 +159,11 @@ public record ResolvedRun(
   }
 
   /**
-   * The test in a world, with the faults that the store supports there.
+   * Builds the test for a world, with the faults that the store supports there.
    *
    * @throws BadArguments if an option or a fault is not available in that world
    */
-  public Test test(World world, long seed) throws BadArguments {
+  public Test toTest(World world, long seed) throws BadArguments {
     BadArguments.unless(
         world.hasVirtualTime() || !options.get(SWARM),
         "--swarm works only in the simulation; add --in sim");
@@ -175,16 +175,18 @@ public record ResolvedRun(
     Deployment deployment =
         test.deployment()
             .running(splitCommand(options.get(PROGRAM)))
-            .numberedFrom(FirstNodeNumber.first(system, nodes, selection))
+            .numberedFrom(FirstNodeNumber.choose(system, nodes, selection))
             .of(system)
-            .on(HostsOption.of(options, world, nodes));
-    Isolation promised =
+            .on(HostsOption.forNodes(options, world, nodes));
+    Isolation isolation =
         system.isolation().flatMap(Isolation::named).orElse(Isolation.STRICT_SERIALIZABLE);
     Duration time =
-        options.find(TIME).orElse(FaultOptions.time(options, selection.script(), test.time()));
+        options
+            .find(TIME)
+            .orElse(FaultOptions.runDuration(options, selection.script(), test.time()));
     Test resolvedTest =
         test.with(deployment)
-            .with(test.clients().withIsolation(promised))
+            .with(test.clients().withIsolation(isolation))
             .with(selection)
             .withTime(time);
     return scenario.map(it -> it.completeTest(resolvedTest)).orElse(resolvedTest);
@@ -195,18 +197,19 @@ public record ResolvedRun(
    *
    * @param results the folder of all runs
    */
-  public RunRequest request(World world, long seed, Path results) throws BadArguments {
-    return RunRequest.of(test(world, seed), workload, system, results)
+  public RunRequest toRequest(World world, long seed, Path results) throws BadArguments {
+    return RunRequest.of(toTest(world, seed), workload, system, results)
         .with(options.limits())
         .with(RunRequest.Mode.KEEP_CLUSTER, options.get(KEEP))
         .with(RunRequest.Mode.FAIL_FAST, options.get(FAIL_FAST));
   }
 
-  /** Splits the value of {@code --program}, unless all of it is the name of a file. */
+  /** Splits the value of {@code --program} into arguments, unless it is a file name. */
   public static List<String> splitCommand(String program) throws BadArguments {
     if (new File(program).isFile()) {
       return List.of(program);
     }
-    return ArgumentChecks.parsed("--program " + program + ": ", () -> CommandSplitter.of(program));
+    return ArgumentChecks.parseOrReject(
+        "--program " + program + ": ", () -> CommandSplitter.of(program));
   }
 }

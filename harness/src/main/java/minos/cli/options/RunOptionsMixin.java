@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
-/** Gives a command some of the {@link RunOptions}. */
+/** Adds a subset of the {@link RunOptions} to a command. */
 @Command
 public final class RunOptionsMixin {
   private final List<RunOption<?>> options;
@@ -62,13 +62,12 @@ public final class RunOptionsMixin {
     if (option.type().form() == OptionType.Form.FLAG) {
       return spec.type(Boolean.class).build();
     }
-    // The string is kept; it is parsed here only so that picocli reports a bad value like any other
-    // mistake.
-    spec.paramLabel(option.label())
+    // Parse only to validate, so that picocli reports a bad value as usual; the string is kept.
+    spec.paramLabel(option.placeholder())
         .type(String.class)
         .completionCandidates(CompletionCandidates.of(option))
         .converters(
-            OptionConverters.keepingMessage(text -> {
+            OptionConverters.withPlainErrors(text -> {
               Object unused = option.parse(text);
               return text;
             }));

@@ -57,7 +57,7 @@ public final class SecondOpinionOptions {
    * @return null if only Minos checks
    * @throws BadArguments if Knossos is missing, with one line that says how to get it
    */
-  public @Nullable Knossos start() throws BadArguments {
+  public @Nullable Knossos startKnossos() throws BadArguments {
     return isRequested() ? knossos.start() : null;
   }
 

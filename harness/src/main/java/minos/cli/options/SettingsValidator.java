@@ -16,7 +16,7 @@ import minos.run.RunChecker;
 import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
-/** Rejects names and values of {@code --set} that a workload does not have. */
+/** Rejects {@code --set} names and values that the workload does not support. */
 public final class SettingsValidator {
   private static final List<String> COMMON_SETTINGS =
       List.of(
@@ -33,9 +33,9 @@ public final class SettingsValidator {
       BadArguments.unless(
           COMMON_SETTINGS.contains(name) || workload.settings().containsKey(name),
           "--set %s: workload %s has only the settings %s"
-              .formatted(name, workload.name(), names(workload)));
+              .formatted(name, workload.name(), settingNames(workload)));
     }
-    Workload.Options options = clients.options(1);
+    Workload.Options options = clients.workloadOptions(1);
     try {
       Optional<Double> unusedShare = options.settings().availability();
       int unusedClients = options.settings().pipeline();
@@ -50,10 +50,10 @@ public final class SettingsValidator {
     } catch (ClientContractViolationException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
-    ArgumentChecks.parsed("--checks: ", () -> RunChecker.of(workload, options));
+    ArgumentChecks.parseOrReject("--checks: ", () -> RunChecker.of(workload, options));
   }
 
-  private static String names(Workload workload) {
+  private static String settingNames(Workload workload) {
     return Stream.concat(
             Stream.of(WorkloadSettings.AVAILABILITY),
             workload.settings().keySet().stream().sorted())

@@ -15,15 +15,15 @@ import minos.run.RunOptions;
 import minos.run.Test;
 
 /**
- * Builds the command that repeats a run, without the options that its store has as defaults. These
- * defaults depend on one another, so an option is dropped only if the rest resolves to the same
- * test.
+ * Builds the command that repeats a run, omitting the store's defaults. Defaults depend on one
+ * another, so an option is dropped only if the rest resolves to the same test.
  */
 public record ShortRepeatCommand(InstalledExtensions extensions) {
   /**
-   * Options that are dropped together. A setting has its default only once {@code --keys} is gone.
+   * Groups of options to try dropping, in order. The defaults of {@code --set} apply only without
+   * {@code --keys}.
    */
-  private static final List<List<RunOption<?>>> CANDIDATES =
+  private static final List<List<RunOption<?>>> OPTION_GROUPS =
       List.of(
           List.of(RunOptions.FAULTS, RunOptions.FAULT_SCHEDULE),
           List.of(RunOptions.WORKLOAD),
@@ -38,15 +38,15 @@ public record ShortRepeatCommand(InstalledExtensions extensions) {
 
   public String of(FinishedRun run) {
     RunInfo info = run.info();
-    String complete = info.repeatCommand(run.folder().path().toString());
-    if (RepeatCommandBuilder.needsItsFiles(info.test())
+    String fullCommand = info.repeatCommand(run.folder().path().toString());
+    if (RepeatCommandBuilder.needsReplay(info.test())
         || info.test().faults().script().isPresent()) {
-      return complete;
+      return fullCommand;
     }
     try {
       return RepeatCommandBuilder.of(neededOptions(info));
     } catch (BadArguments e) {
-      return complete; // its description has changed during the run
+      return fullCommand; // the store description changed during the run
     }
   }
 
@@ -56,25 +56,27 @@ public record ShortRepeatCommand(InstalledExtensions extensions) {
         extensions.system(test.deployment().system(), test.deployment().program());
     Map<String, String> options =
         RepeatCommandBuilder.neededOptions(test, info.failFast(), info.limits());
-    for (List<RunOption<?>> candidate : CANDIDATES) {
+    for (List<RunOption<?>> candidate : OPTION_GROUPS) {
       Map<String, String> fewer = without(options, candidate);
       if (fewer.size() < options.size() && resolvesTo(test, fewer, system)) {
         options = fewer;
       }
     }
-    if (hasOnlyOneDefaultWorld(system, test.deployment().world())) {
+    if (isAlwaysDefault(system, test.deployment().world())) {
       options = without(options, List.of(RunOptions.IN));
     }
-    Map<String, String> unnamed = without(options, List.of(RunOptions.SYSTEM));
-    return ResolvedRun.parse(unnamed).get(RunOptions.SYSTEM).equals(test.deployment().system())
-        ? unnamed
+    Map<String, String> withoutSystem = without(options, List.of(RunOptions.SYSTEM));
+    return ResolvedRun.parse(withoutSystem)
+            .get(RunOptions.SYSTEM)
+            .equals(test.deployment().system())
+        ? withoutSystem
         : options;
   }
 
   private boolean resolvesTo(Test test, Map<String, String> options, SystemUnderTest system) {
     try {
       return ResolvedRun.of(ResolvedRun.parse(options), system, extensions)
-          .test(test.deployment().world(), test.seed())
+          .toTest(test.deployment().world(), test.seed())
           .equals(test);
     } catch (BadArguments e) {
       return false;
@@ -84,7 +86,7 @@ public record ShortRepeatCommand(InstalledExtensions extensions) {
   /**
    * Whether a system runs in this world by default on every machine, with or without containers.
    */
-  private static boolean hasOnlyOneDefaultWorld(SystemUnderTest system, World world) {
+  private static boolean isAlwaysDefault(SystemUnderTest system, World world) {
     return world.label().equals(system.defaultOptions().get(RunOptions.IN.name()))
         || system.worlds().stream().filter(it -> !it.isRemote()).toList().equals(List.of(world));
   }

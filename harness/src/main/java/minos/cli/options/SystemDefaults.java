@@ -59,7 +59,7 @@ final class SystemDefaults {
         || userOptions.has(FAULT_SCHEDULE)) {
       defaults = defaults.without(FAULTS, FAULT_SCRIPT, FAULT_SCHEDULE, FAULT_INTERVAL);
     }
-    // Dense faults bring their own load and delays, in place of those for a known bug.
+    // The dense schedule replaces the load and latency tuned for a known bug.
     if (userOptions.faultTiming().isDense()) {
       defaults = defaults.without(LATENCY, RATE, KEYS);
     }
@@ -79,7 +79,7 @@ final class SystemDefaults {
   }
 
   /** The number of nodes that the user chose, or the default of the system. */
-  static int nodes(SystemUnderTest system, RunDescription options) {
+  static int nodeCount(SystemUnderTest system, RunDescription options) {
     if (system.roles().areNamed()) {
       return system.roles().nodeCount();
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
  * chosen at random.
  */
 final class DeprecatedSearchOption {
-  private static final List<String> KNOWN = List.of("random", "feedback");
+  private static final List<String> VALID_VALUES = List.of("random", "feedback");
 
   @Option(
       names = "--search",
@@ -22,7 +22,8 @@ final class DeprecatedSearchOption {
 
   void validate(Console console) throws BadArguments {
     BadArguments.unless(
-        KNOWN.contains(search), ClosestMatch.unknownMessage("--search", search, KNOWN));
+        VALID_VALUES.contains(search),
+        ClosestMatch.unknownMessage("--search", search, VALID_VALUES));
     if (search.equals("feedback")) {
       console.complain(
           "warning: --search feedback is deprecated, and runs are chosen at random; drop it");

@@ -86,14 +86,14 @@ public final class HuntCommand implements Callable<Integer> {
       description =
           "Stop hunting a flaw after N catches; if clients can see the flaw, at least one catch"
               + " must come from the history alone (default: ${DEFAULT-VALUE}).")
-  private int catches;
+  private int catchGoal;
 
   @Option(
       names = "--runs",
       paramLabel = "N",
       description =
           "Stop hunting a flaw after N runs, whether it was caught or not (default: no limit).")
-  private @Nullable Integer runs;
+  private @Nullable Integer maxRuns;
 
   @Option(
       names = "--budget",
@@ -156,8 +156,8 @@ public final class HuntCommand implements Callable<Integer> {
             workloads,
             system,
             new FaultSupport(baseTest.deployment().nodes(), system.lacks(World.SIM)));
-    ArgumentChecks.requirePositive("--catches", catches);
-    ArgumentChecks.requirePositive("--runs", runs);
+    ArgumentChecks.requirePositive("--catches", catchGoal);
+    ArgumentChecks.requirePositive("--runs", maxRuns);
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 10m");
 
     search.validate(console);
@@ -181,8 +181,8 @@ public final class HuntCommand implements Callable<Integer> {
             new Hunt.Settings(
                 flaws,
                 conditions,
-                catches,
-                runs == null ? Integer.MAX_VALUE : runs,
+                catchGoal,
+                maxRuns == null ? Integer.MAX_VALUE : maxRuns,
                 budget,
                 huntOptions.detectors()));
     printer.printHeader(flaws, conditions.size(), budget);
@@ -190,7 +190,7 @@ public final class HuntCommand implements Callable<Integer> {
     long startNanos = clock.nanos();
     List<FlawResult> rows = hunt.run(parallelism, printer::print);
     printer.printSummary(rows, huntOptions.skippedFlaws(system), clock.nanos() - startNanos);
-    write(rows);
+    writeJson(rows);
     return exitCode(rows);
   }
 
@@ -226,17 +226,19 @@ public final class HuntCommand implements Callable<Integer> {
     }
   }
 
-  private void write(List<FlawResult> rows) throws FileAccessException {
+  private void writeJson(List<FlawResult> rows) throws FileAccessException {
     if (json != null) {
-      String text = HuntResultJson.json(rows) + "\n";
+      String text = HuntResultJson.toJson(rows) + "\n";
       FileAccessException.writeUserFileOrThrow(json, file -> Files.writeString(file, text));
     }
   }
 
   private static int exitCode(List<FlawResult> rows) {
-    boolean hasFalseAlarm = rows.stream().anyMatch(row -> row.isWithoutFlaw() && row.caught() > 0);
-    boolean missed = rows.stream().anyMatch(row -> !row.isWithoutFlaw() && row.caught() == 0);
-    boolean untried = rows.stream().anyMatch(row -> row.trials() == row.unknownTrials());
-    return hasFalseAlarm ? ExitCode.INVALID : missed || untried ? ExitCode.UNKNOWN : ExitCode.VALID;
+    boolean hasFalseAlarm = rows.stream().anyMatch(row -> row.isControl() && row.caught() > 0);
+    boolean hasMissed = rows.stream().anyMatch(row -> !row.isControl() && row.caught() == 0);
+    boolean hasUntested = rows.stream().anyMatch(row -> row.trials() == row.unknownTrials());
+    return hasFalseAlarm
+        ? ExitCode.INVALID
+        : hasMissed || hasUntested ? ExitCode.UNKNOWN : ExitCode.VALID;
   }
 }

@@ -126,29 +126,30 @@ final class HuntOptions {
 
   List<TrialConditions> conditions(
       RunDescription options,
-      Map<String, Workload> chosen,
+      Map<String, Workload> workloadsByName,
       SystemUnderTest system,
       FaultSupport support)
       throws BadArguments {
     List<TrialConditions> conditions = new ArrayList<>();
-    for (String faultList : faults(options)) {
+    for (String faultList : faultLists(options)) {
       if (!faultList.equals(TrialConditions.SWARM)) {
         FaultSelection selection =
             new FaultSelection(
                 NamedFaults.names(faultList), Optional.empty(), options.faultTiming());
         FaultOptions.requirePossible(selection, support, "--faults " + faultList);
-        int unused = FirstNodeNumber.first(system, support.nodes(), selection);
+        int unused = FirstNodeNumber.choose(system, support.nodeCount(), selection);
       }
-      chosen.keySet().forEach(workload -> conditions.add(new TrialConditions(workload, faultList)));
+      workloadsByName
+          .keySet()
+          .forEach(workload -> conditions.add(new TrialConditions(workload, faultList)));
     }
     return conditions;
   }
 
   /**
-   * Returns the faults to inject, one list for each set of conditions; some schedules define their
-   * own.
+   * Returns the comma-separated fault lists to try; some schedules choose the faults themselves.
    */
-  private List<String> faults(RunDescription options) throws BadArguments {
+  private List<String> faultLists(RunDescription options) throws BadArguments {
     boolean hasTimingOption =
         options.has(RunOptions.FAULT_SCHEDULE) || options.has(RunOptions.FAULT_INTERVAL);
     BadArguments.unless(
@@ -166,11 +167,11 @@ final class HuntOptions {
 
   Set<BugDetector> detectors() throws BadArguments {
     Set<BugDetector> chosen = EnumSet.noneOf(BugDetector.class);
-    List<String> known = Arrays.stream(BugDetector.values()).map(BugDetector::label).toList();
+    List<String> labels = Arrays.stream(BugDetector.values()).map(BugDetector::label).toList();
     for (String name : detectorNames) {
       BadArguments.unless(
-          known.contains(name), ClosestMatch.unknownMessage("--judge", name, known));
-      chosen.add(List.of(BugDetector.values()).get(known.indexOf(name)));
+          labels.contains(name), ClosestMatch.unknownMessage("--judge", name, labels));
+      chosen.add(List.of(BugDetector.values()).get(labels.indexOf(name)));
     }
     return chosen.isEmpty() ? EnumSet.allOf(BugDetector.class) : chosen;
   }

@@ -61,13 +61,13 @@ final class HuntPrinter {
     this.commonOptions = commonOptions(baseTest);
   }
 
-  void printHeader(List<String> hunted, int conditions, Duration budget) {
-    long flaws = hunted.stream().filter(flaw -> !flaw.equals(Hunt.NO_FLAW)).count();
+  void printHeader(List<String> flawIds, int conditions, Duration budget) {
+    long flawCount = flawIds.stream().filter(flaw -> !flaw.equals(Hunt.NO_FLAW)).count();
     List<String> subjects = new ArrayList<>();
-    if (flaws > 0) {
-      subjects.add(flaws == 1 ? "1 flaw" : flaws + " flaws");
+    if (flawCount > 0) {
+      subjects.add(flawCount == 1 ? "1 flaw" : flawCount + " flaws");
     }
-    if (flaws < hunted.size()) {
+    if (flawCount < flawIds.size()) {
       subjects.add(lacksPlantableFlaws() ? system.name() : "the store without a flaw");
     }
     console.say(
@@ -119,7 +119,7 @@ final class HuntPrinter {
                     + " sim, "
                     + Durations.readable(median.processorNanos()))
             .orElse(""),
-        row.example().map(this::options).orElse(""));
+        row.firstExample().map(this::reproOptions).orElse(""));
   }
 
   /** Lists the detectors that caught the flaw, ordered by how often each caught it first. */
@@ -133,11 +133,11 @@ final class HuntPrinter {
   }
 
   /** The options that make a hunt begin with the run that caught the flaw. */
-  private String options(FlawResult.Example example) {
+  private String reproOptions(FlawResult.Example example) {
     String partSeeds = example.test().partSeeds().label();
     return "--workload "
         + example.conditions().workload()
-        + faults(example)
+        + faultOptions(example)
         + commonOptions
         + " --seed "
         + example.test().seed()
@@ -150,11 +150,11 @@ final class HuntPrinter {
     return Stream.<RunOption<?>>of(
             RunOptions.SYSTEM, RunOptions.NODES, RunOptions.TIME, RunOptions.RATE, RunOptions.SET)
         .filter(option -> !options.isDefault(option))
-        .map(option -> " --" + option.name() + " " + options.text(option).orElseThrow())
+        .map(option -> " --" + option.name() + " " + options.findString(option).orElseThrow())
         .collect(Collectors.joining());
   }
 
-  private static String faults(FlawResult.Example example) {
+  private static String faultOptions(FlawResult.Example example) {
     String faults = example.conditions().faults();
     FaultTiming timing = example.test().faults().timing();
     if (faults.equals(TrialConditions.SWARM)) {
@@ -167,9 +167,9 @@ final class HuntPrinter {
         + timing.interval().map(each -> " --fault-interval " + Durations.label(each)).orElse("");
   }
 
-  /** Compares the result with that of an earlier hunt; silent if the difference may be random. */
+  /** Prints the change from an earlier hunt, if it is statistically significant. */
   private void printComparison(FlawResult row, HuntResultJson.Earlier before) {
-    ConfidenceInterval now = row.probability();
+    ConfidenceInterval now = row.catchProbability();
     ConfidenceInterval earlier = ConfidenceInterval.of(before.caught(), before.trials());
     String suffix = " than before: " + percent(before.caught(), before.trials());
     if (now.low() > earlier.high()) {
@@ -186,7 +186,7 @@ final class HuntPrinter {
    */
   void printSummary(List<FlawResult> rows, List<String> skippedFlaws, long nanos) {
     long trials = rows.stream().mapToLong(FlawResult::trials).sum();
-    List<FlawResult> flaws = rows.stream().filter(row -> !row.isWithoutFlaw()).toList();
+    List<FlawResult> flaws = rows.stream().filter(row -> !row.isControl()).toList();
     List<FlawResult> missed = flaws.stream().filter(row -> row.caught() == 0).toList();
     String caughtFlaws =
         "%d of %d flaws caught; ".formatted(flaws.size() - missed.size(), flaws.size());
@@ -204,17 +204,17 @@ final class HuntPrinter {
     for (String flaw : skippedFlaws) {
       console.say("only shown by a unit test: " + flaw + " " + system.flaws().get(flaw));
     }
-    rows.stream().filter(FlawResult::isWithoutFlaw).forEach(this::printWithoutFlaw);
-    List<FlawResult> caught = rows.stream().filter(row -> row.example().isPresent()).toList();
+    rows.stream().filter(FlawResult::isControl).forEach(this::printControl);
+    List<FlawResult> caught = rows.stream().filter(row -> row.firstExample().isPresent()).toList();
     caught.stream()
-        .filter(FlawResult::isWithoutFlaw)
+        .filter(FlawResult::isControl)
         .findFirst()
         .or(() -> caught.stream().findFirst())
         .ifPresent(
             row -> examplesToPrint(row).forEach(example -> printExample(row.flaw(), example)));
   }
 
-  private void printWithoutFlaw(FlawResult controlResult) {
+  private void printControl(FlawResult controlResult) {
     console.say(
         "%s: %d %s%s in %s, %d unknown"
             .formatted(
@@ -249,7 +249,7 @@ final class HuntPrinter {
 
   /** Returns all examples of false alarms, but only the first example of a flaw. */
   private static List<FlawResult.Example> examplesToPrint(FlawResult row) {
-    return row.isWithoutFlaw() ? row.examples() : List.of(row.examples().getFirst());
+    return row.isControl() ? row.examples() : List.of(row.examples().getFirst());
   }
 
   private void printByVisibility(List<FlawResult> flaws) {
@@ -308,14 +308,14 @@ final class HuntPrinter {
         "reproduce it with: "
             + (example.detectors().contains(BugDetector.HISTORY)
                 ? RepeatCommandBuilder.of(example.test(), false, Limits.DEFAULT)
-                : "%s --flaw %s %s".formatted(REPRODUCE_COMMAND, flaw, options(example))));
+                : "%s --flaw %s %s".formatted(REPRODUCE_COMMAND, flaw, reproOptions(example))));
   }
 
   private static String formatRuns(long number) {
     return number == 1 ? "1 run" : String.format(Locale.ROOT, "%,d runs", number);
   }
 
-  /** Formats a share with its confidence interval: {@code 60 % (23-88 %)}. */
+  /** Formats a catch rate with its confidence interval: {@code 60 % (23-88 %)}. */
   private static String percent(long caught, long trials) {
     ConfidenceInterval interval = ConfidenceInterval.of(caught, trials);
     return String.format(

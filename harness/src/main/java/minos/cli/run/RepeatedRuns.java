@@ -43,7 +43,7 @@ public final class RepeatedRuns {
       Validity validity,
       long ops,
       long nanos,
-      CaseRunResult attempt,
+      CaseRunResult caseResult,
       Optional<RunReport> report) {}
 
   /**
@@ -63,8 +63,8 @@ public final class RepeatedRuns {
   /**
    * Runs all tests.
    *
-   * @param receiver receives the results in the order of the runs, on the calling thread
-   * @throws ClusterFailed if a run had no cluster; runs in progress finish, but are not reported
+   * @param receiver receives the results in seed order, on the calling thread
+   * @throws ClusterFailed if a run's cluster failed; runs in progress finish, but are not reported
    * @throws FileAccessException if a folder cannot be written
    */
   public void run(Consumer<Result> receiver) throws FileAccessException, ClusterFailed {

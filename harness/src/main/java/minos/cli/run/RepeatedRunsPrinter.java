@@ -99,12 +99,9 @@ final class RepeatedRunsPrinter {
     return String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%,.0f", rate);
   }
 
-  /**
-   * The worst result of all runs; if some of the requested runs did not happen, it is at best
-   * unknown.
-   */
-  Validity worst(int requestedRuns) {
-    Validity seen = verdicts.stream().reduce(Validity.VALID, Validity::and);
-    return verdicts.size() == requestedRuns ? seen : seen.and(Validity.UNKNOWN);
+  /** The worst result of all runs; at best unknown if some runs are missing. */
+  Validity worstValidity(int requestedRuns) {
+    Validity combined = verdicts.stream().reduce(Validity.VALID, Validity::and);
+    return verdicts.size() == requestedRuns ? combined : combined.and(Validity.UNKNOWN);
   }
 }

@@ -53,7 +53,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code minos replay}: repeats a recorded run, in the same environment (simulation, containers or
+ * {@code minos replay}: repeats a recorded run, in the same world (simulation, containers or
  * processes) or in another.
  */
 @Command(
@@ -174,7 +174,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private int replayScenario(Path file) throws BadArguments, FileAccessException, ClusterFailed {
     Scenario scenario =
-        scenarioIn(file)
+        readScenario(file)
             .orElseThrow(() ->
                 new BadArguments(
                     file
@@ -187,11 +187,11 @@ public final class ReplayCommand implements Callable<Integer> {
     results.prepare(console);
     return new ScenarioReplay(console, scenario)
         .run(
-            run.request(world, scenario.test().seed(), results.folder()),
+            run.toRequest(world, scenario.test().seed(), results.folder()),
             Optional.ofNullable(requestedTimes));
   }
 
-  private static Optional<Scenario> scenarioIn(Path file) throws BadArguments {
+  private static Optional<Scenario> readScenario(Path file) throws BadArguments {
     try {
       return Scenario.readFile(file);
     } catch (FileAccessException e) {
@@ -200,12 +200,12 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private void warnIfOtherVersion(String recorded) {
-    String now = SoftwareVersions.current().minos();
-    if (!recorded.equals(now)) {
+    String current = SoftwareVersions.current().minos();
+    if (!recorded.equals(current)) {
       console.complain(
           ("warning: Minos %s recorded this run, and this is %s: the same seed may now give other"
                   + " operations and faults; use that version to repeat it exactly")
-              .formatted(recorded, now));
+              .formatted(recorded, current));
     }
   }
 
@@ -224,30 +224,30 @@ public final class ReplayCommand implements Callable<Integer> {
   /** The default test with that seed. */
   private Test testFor(long seed) throws BadArguments {
     ResolvedRun defaultRun = ResolvedRun.of(RunDescription.EMPTY, extensions);
-    return defaultRun.test(
+    return defaultRun.toTest(
         requireAvailable(defaultRun.system(), worldOptions.values().world().orElse(World.SIM)),
         seed);
   }
 
   private Test testFor(RunFolder folder) throws BadArguments, FileAccessException {
     Test test = RunInfo.read(folder).test();
-    World chosen =
+    World targetWorld =
         requireAvailable(
             extensions.system(test.deployment()),
             worldOptions.values().world().orElse(test.deployment().world()));
-    if (chosen == test.deployment().world() && slowdownFactor > 1) {
+    if (targetWorld == test.deployment().world() && slowdownFactor > 1) {
       throw new BadArguments(
           "--slower applies only when the run moves from sim to docker or back; drop it");
     }
-    if (chosen != test.deployment().world() || worldOptions.values().has(RunOptions.HOSTS)) {
-      return inOtherWorld(RecordedRun.read(folder), chosen);
+    if (targetWorld != test.deployment().world() || worldOptions.values().has(RunOptions.HOSTS)) {
+      return inOtherWorld(RecordedRun.read(folder), targetWorld);
     }
     boolean isScripted =
         test.clients().ops().isPresent()
             || test.faults().script().filter(FaultScript::isScenario).isPresent();
     return test.isSimulated()
             || isScripted
-            || (!chosen.relaysMessages() && !Files.exists(folder.faults()))
+            || (!targetWorld.relaysMessages() && !Files.exists(folder.faultsFile()))
         ? test
         : asRecorded(RecordedRun.read(folder));
   }
@@ -265,9 +265,9 @@ public final class ReplayCommand implements Callable<Integer> {
     if (scenario.isEmpty() || !system.clientsSwitchNodes()) {
       return test.deployment().world().relaysMessages() ? schedule.toTest(test) : run.info().test();
     }
-    // A run that was stopped at its violation had no faults for the rest of its planned time.
+    // A run that stopped early at a violation recorded no faults after that point.
     Duration shortenedTime =
-        Duration.ofNanos(schedule.end()).plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
+        Duration.ofNanos(schedule.endNanos()).plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
     boolean hasBallast = test.clients().settings().ballastBytes().isPresent();
     return test.with(test.faults().withScript(scenario))
         .withTime(
@@ -286,42 +286,47 @@ public final class ReplayCommand implements Callable<Integer> {
    * Creates a test that repeats the recorded faults in another world; a fault that hit the leader
    * hits the leader there, too.
    */
-  private Test inOtherWorld(RecordedRun run, World chosen) throws BadArguments {
+  private Test inOtherWorld(RecordedRun run, World targetWorld) throws BadArguments {
     List<FaultScript.Entry> faults =
         run.faults().stream()
-            .map(entry -> entry.byRole().shifted(at -> slowdownFactor * at))
+            .map(entry -> entry.retargetLeader().mapTimes(at -> slowdownFactor * at))
             .toList();
     Test test = run.info().test();
     Deployment targetDeployment =
         test.deployment()
-            .in(chosen)
-            .on(HostsOption.of(worldOptions.values(), chosen, test.deployment().nodes()));
+            .in(targetWorld)
+            .on(
+                HostsOption.forNodes(
+                    worldOptions.values(), targetWorld, test.deployment().nodes()));
     Optional<FaultScript> script =
         faults.isEmpty()
             ? Optional.empty()
-            : Optional.of(new FaultScript(run.folder().faults().toString(), faults));
+            : Optional.of(new FaultScript(run.folder().faultsFile().toString(), faults));
     FaultSelection selection = test.faults().withScript(script);
     FaultSupport support = FaultSupport.of(extensions.system(targetDeployment), targetDeployment);
-    ArgumentChecks.parsed("in " + chosen.label() + ": ", () -> selection.resolve(support));
+    ArgumentChecks.parseOrReject(
+        "in " + targetWorld.label() + ": ", () -> selection.resolve(support));
     Duration time = test.time().multipliedBy(slowdownFactor);
     return test.with(targetDeployment)
         .with(test.clients().slowedBy(slowdownFactor))
         .with(selection)
-        .withTime(script.map(it -> it.time(time)).orElse(time));
+        .withTime(script.map(it -> it.runTime(time)).orElse(time));
   }
 
-  /** Compares the histories if both runs were simulated and the first one was kept. */
+  /**
+   * Returns false if the same Minos version simulated a history that differs from the recorded one.
+   */
   private boolean compareHistories(RunFolder before, RunFolder after, Test test)
       throws FileAccessException {
     RunInfo recordedInfo = RunInfo.read(before);
     if (!test.isSimulated() || !recordedInfo.test().isSimulated()) {
       return true;
     }
-    if (!Files.exists(before.history())) {
+    if (!Files.exists(before.historyFile())) {
       console.say(before.path() + " has no history, so the new one was not compared");
       return true;
     }
-    Optional<String> difference = difference(before.history(), after.history());
+    Optional<String> difference = difference(before.historyFile(), after.historyFile());
     boolean sameMinos = recordedInfo.versions().minos().equals(SoftwareVersions.current().minos());
     console.say(
         difference.orElse("history.jsonl is byte-identical")
@@ -341,15 +346,16 @@ public final class ReplayCommand implements Callable<Integer> {
       if (mismatchOffset < 0) {
         return Optional.empty();
       }
-      List<String> before = Files.readAllLines(oldFile, StandardCharsets.UTF_8);
-      List<String> now = Files.readAllLines(newFile, StandardCharsets.UTF_8);
+      List<String> oldLines = Files.readAllLines(oldFile, StandardCharsets.UTF_8);
+      List<String> newLines = Files.readAllLines(newFile, StandardCharsets.UTF_8);
       int line = 0;
-      while (line < Math.min(before.size(), now.size()) && before.get(line).equals(now.get(line))) {
+      while (line < Math.min(oldLines.size(), newLines.size())
+          && oldLines.get(line).equals(newLines.get(line))) {
         line++;
       }
       return Optional.of(
           "history.jsonl differs from %s in line %d: it was %s, and now is %s"
-              .formatted(oldFile, line + 1, lineAt(before, line), lineAt(now, line)));
+              .formatted(oldFile, line + 1, lineAt(oldLines, line), lineAt(newLines, line)));
     } catch (IOException e) {
       throw FileAccessException.reading(oldFile, e);
     }

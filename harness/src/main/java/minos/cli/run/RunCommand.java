@@ -150,8 +150,8 @@ public final class RunCommand implements Callable<Integer> {
     }
     warnAboutNodes(run.system(), run.nodes());
     FaultOptions.ignoredKeysWarning(run.options()).ifPresent(console::complain);
-    WorldChoice choice = chosenWorld(run);
-    try (Knossos knossos = secondOpinion.start()) {
+    WorldChoice choice = chooseWorld(run);
+    try (Knossos knossos = secondOpinion.startKnossos()) {
       reports.replaceOldReports();
       results.prepare(console);
       return execute(run, choice, Optional.ofNullable(knossos));
@@ -163,7 +163,7 @@ public final class RunCommand implements Callable<Integer> {
    */
   private void applyCommandDefaults(SystemUnderTest system) {
     Map<String, String> commandDefaults = new HashMap<>(system.defaultOptions());
-    commandDefaults.keySet().removeIf(name -> RunOptions.named(name).isPresent());
+    commandDefaults.keySet().removeIf(name -> RunOptions.findByName(name).isPresent());
     if (command != null && !commandDefaults.isEmpty()) {
       CommandLine line = command.root().commandLine();
       line.setDefaultValueProvider(it ->
@@ -182,20 +182,21 @@ public final class RunCommand implements Callable<Integer> {
     long seed = run.options().find(RunOptions.SEED).orElseGet(RunCommand::freshSeed);
     try {
       return execute(
-          run.request(choice.world(), seed, results.folder()).withKnossos(knossos), choice);
+          run.toRequest(choice.world(), seed, results.folder()).withKnossos(knossos), choice);
     } catch (ClusterFailed e) {
       if (hasCompletedRun || needsContainers(run.options()) || !choice.mayFallBack(run.system())) {
         throw e;
       }
-      WorldChoice simulation = WorldChoice.simulationFor(String.valueOf(e.getMessage()));
+      WorldChoice simulation = WorldChoice.fallBackToSim(String.valueOf(e.getMessage()));
       return execute(
-          run.request(simulation.world(), seed, results.folder()).withKnossos(knossos), simulation);
+          run.toRequest(simulation.world(), seed, results.folder()).withKnossos(knossos),
+          simulation);
     }
   }
 
   private int execute(RunRequest request, WorldChoice choice)
       throws FileAccessException, ClusterFailed {
-    announce(request.test(), request.system().storeName(), choice);
+    printHeader(request.test(), request.system().storeName(), choice);
     return runs == 1 ? executeOne(request) : executeMany(request);
   }
 
@@ -263,7 +264,7 @@ public final class RunCommand implements Callable<Integer> {
     return new Seed(WallClock.now().hashCode()).below(SEED_BOUND);
   }
 
-  private static WorldChoice chosenWorld(ResolvedRun run) throws BadArguments, ClusterFailed {
+  private static WorldChoice chooseWorld(ResolvedRun run) throws BadArguments, ClusterFailed {
     WorldChoice choice = WorldChoice.of(run.system(), run.options().world().orElse(null));
     if (!choice.world().runsImages() && needsContainers(run.options())) {
       throw new ClusterFailed(
@@ -272,7 +273,7 @@ public final class RunCommand implements Callable<Integer> {
     return choice;
   }
 
-  private void announce(Test test, String store, WorldChoice choice) {
+  private void printHeader(Test test, String store, WorldChoice choice) {
     console.say(
         "%s x%s in %s (%s), %s, %s, %s, seed %s"
             .formatted(
@@ -281,12 +282,12 @@ public final class RunCommand implements Callable<Integer> {
                 choice.world().label(),
                 choice.reason(),
                 test.clients().workload(),
-                faultsInWords(test.faults()),
+                describeFaults(test.faults()),
                 Durations.label(test.time()),
                 test.seed() + (runs == 1 ? "" : " to " + (test.seed() + runs - 1))));
   }
 
-  private static String faultsInWords(FaultSelection faults) {
+  private static String describeFaults(FaultSelection faults) {
     return switch (faults.label()) {
       case "none" -> "no faults";
       case NamedFaults.AVAILABLE -> "all available faults";
@@ -294,17 +295,17 @@ public final class RunCommand implements Callable<Integer> {
     };
   }
 
-  private int executeMany(RunRequest first) throws FileAccessException, ClusterFailed {
-    RunSuiteReportWriter reportWriter = new RunSuiteReportWriter(first.system().storeName());
-    boolean simulated = first.test().isSimulated();
+  private int executeMany(RunRequest firstRequest) throws FileAccessException, ClusterFailed {
+    RunSuiteReportWriter reportWriter = new RunSuiteReportWriter(firstRequest.system().storeName());
+    boolean simulated = firstRequest.test().isSimulated();
     int cores = Runtime.getRuntime().availableProcessors();
     int threads = simulated ? Math.min(runs, cores) : 1;
     StatusLine status = new StatusLine(console, clock::nanos);
-    status.expect(first.test());
+    status.setPlannedTime(firstRequest.test());
     RunListener listener = simulated ? status.warningsOnly() : status;
-    RepeatedRuns batch = new RepeatedRuns(first, runs, threads, listener);
-    ConsoleTestRun.onInterrupt(status, "no further run starts", batch::stop, batch::abandon);
-    String checker = first.run().checker().name();
+    RepeatedRuns batch = new RepeatedRuns(firstRequest, runs, threads, listener);
+    ConsoleTestRun.handleCtrlC(status, "no further run starts", batch::stop, batch::abandon);
+    String checker = firstRequest.run().checker().name();
     RepeatedRunsPrinter printer = new RepeatedRunsPrinter(console, Headline.property(checker));
     long startNanos = clock.nanos();
     batch.run(result -> {
@@ -312,7 +313,7 @@ public final class RunCommand implements Callable<Integer> {
       hasCompletedRun = true;
       printer.print(result, isRepeatable);
       result.report().ifPresent(report -> onReport.accept(Path.of(report.folder())));
-      reportWriter.add(result.info(), result.attempt());
+      reportWriter.add(result.info(), result.caseResult());
     });
     long wallNanos = clock.nanos() - startNanos;
     printer.printSummary(runs, wallNanos, threads);
@@ -320,6 +321,6 @@ public final class RunCommand implements Callable<Integer> {
       reports.write(
           reportWriter.report(runs, Duration.ofNanos(wallNanos)), results.folder(), console);
     }
-    return ExitCode.of(printer.worst(runs));
+    return ExitCode.of(printer.worstValidity(runs));
   }
 }

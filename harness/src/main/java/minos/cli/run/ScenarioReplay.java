@@ -36,13 +36,14 @@ record ScenarioReplay(Console console, Scenario scenario) {
   private static final int RUNS_MAX = 100;
 
   /** Repeats the scenario, prints the result, and returns the exit code. */
-  int run(RunRequest first, Optional<Integer> times) throws FileAccessException, ClusterFailed {
+  int run(RunRequest firstRequest, Optional<Integer> times)
+      throws FileAccessException, ClusterFailed {
     int count = times.orElseGet(this::requiredRuns);
     scenario.description().forEach(line -> console.say("  " + Paint.harmless(line)));
-    // One hiccup of the machine in forty runs must not make git bisect skip a commit.
+    // Spare runs: one unknown result in forty must not make git bisect skip a commit.
     int spareRuns = times.isEmpty() ? count / 4 : 0;
-    RepeatedRuns runs = new RepeatedRuns(first, count + spareRuns, 1, RunListener.NONE);
-    ConsoleTestRun.onInterrupt(
+    RepeatedRuns runs = new RepeatedRuns(firstRequest, count + spareRuns, 1, RunListener.NONE);
+    ConsoleTestRun.handleCtrlC(
         new StatusLine(console, new RealTime()::nanos),
         "no further run begins",
         runs::stop,
@@ -58,7 +59,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
                   Math.max(count, verdicts.size() + 1),
                   result.report().map(VerdictLine::verdict).orElse("valid"),
                   Durations.readable(result.nanos())));
-      // One report of each kind is enough.
+      // Print only the first report for each validity.
       if (!verdicts.contains(result.validity())) {
         result
             .report()
@@ -69,9 +70,9 @@ record ScenarioReplay(Console console, Scenario scenario) {
       result
           .report()
           .map(report -> report.outcome().distinctFindings())
-          .filter(found -> !found.isEmpty())
+          .filter(findings -> !findings.isEmpty())
           .ifPresent(failures::add);
-      notTested.add(result.attempt().notTested());
+      notTested.add(result.caseResult().notTested());
       // Stop once the finding has reproduced: further runs serve only to confirm a fix.
       boolean hasReproduced =
           times.isEmpty()
@@ -89,14 +90,14 @@ record ScenarioReplay(Console console, Scenario scenario) {
   private void printResult(
       List<Validity> verdicts, List<List<Finding>> failures, List<List<NotTested>> notTested) {
     if (failures.isEmpty()) {
-      NotTestedText.brief(NotTested.commonTo(notTested), "the report of a run")
+      NotTestedText.briefLines(NotTested.commonTo(notTested), "the report of a run")
           .forEach(line -> console.say("  not tested  " + Paint.harmless(line)));
     }
     console.say(
         summary(failures.size(), Collections.frequency(verdicts, Validity.VALID), verdicts.size()));
-    List<Finding> found = failures.stream().flatMap(List::stream).toList();
-    if (found.stream().noneMatch(this::isRecordedFinding)) {
-      found.stream()
+    List<Finding> findings = failures.stream().flatMap(List::stream).toList();
+    if (findings.stream().noneMatch(this::isRecordedFinding)) {
+      findings.stream()
           .map(Finding::title)
           .distinct()
           .forEach(
@@ -104,15 +105,17 @@ record ScenarioReplay(Console console, Scenario scenario) {
     }
   }
 
-  private boolean isRecordedFinding(Finding found) {
+  private boolean isRecordedFinding(Finding finding) {
     return scenario
         .finding()
-        .map(it -> it.equals(found.fingerprint()) || it.equals(found.symptomClass().fingerprint()))
+        .map(it ->
+            it.equals(finding.fingerprint()) || it.equals(finding.symptomClass().fingerprint()))
         .orElse(true);
   }
 
   /**
-   * Passes confirm a fix only if there were as many as planned, and the scenario is known to fail.
+   * A fix is confirmed only if the planned number of runs passed, and the scenario has failed
+   * before.
    */
   Validity validity(List<Validity> verdicts, int planned) {
     if (verdicts.contains(Validity.INVALID)) {
@@ -123,13 +126,13 @@ record ScenarioReplay(Console console, Scenario scenario) {
     return canConfirm ? Validity.VALID : Validity.UNKNOWN;
   }
 
-  /** The lowest failure rate that is consistent with the recorded runs. */
-  private double lowestRate() {
+  /** The lower confidence bound of the recorded failure rate. */
+  private double minFailureRate() {
     return ConfidenceInterval.of(scenario.failedRuns(), scenario.runs()).low();
   }
 
   int requiredRuns() {
-    return lowestRate() == 0
+    return minFailureRate() == 0
         ? RUNS_MIN
         : Math.clamp(
             ConfidenceInterval.of(scenario.failedRuns(), scenario.runs())
@@ -154,7 +157,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
             "%s: if the bug were still there, %d runs would pass with a chance of at most %s %%%s",
             counts,
             valid,
-            new BigDecimal(100 * Math.pow(1 - lowestRate(), valid))
+            new BigDecimal(100 * Math.pow(1 - minFailureRate(), valid))
                 .round(new MathContext(1, RoundingMode.UP))
                 .max(new BigDecimal("0.01"))
                 .toPlainString(),

@@ -77,15 +77,15 @@ public final class TraceCommand implements Callable<Integer> {
     RecordedRun recorded = RecordedRun.read(RunFolder.open(results.folder(), run));
     TraceWindow window = TraceWriter.window(recorded, startNanos, chosenEnd);
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
-    RunTrace trace = trace(recorded, window, status);
+    RunTrace trace = buildTrace(recorded, window, status);
     long end = chosenEnd.orElse(trace.end());
     BadArguments.unless(end > startNanos, "--from must be before the end of the run");
-    int omitted = TraceWriter.write(recorded, trace, startNanos, end);
+    int omittedLines = TraceWriter.write(recorded, trace, startNanos, end);
     status.clear();
-    if (omitted > 0) {
+    if (omittedLines > 0) {
       console.say(
           "%,d log lines of that part are not in the page, which has those nearest to the faults and the contradiction."
-              .formatted(omitted));
+              .formatted(omittedLines));
     }
     if (!window.isWhole()) {
       console.say(
@@ -95,18 +95,18 @@ public final class TraceCommand implements Callable<Integer> {
     console.say(
         "%,d events: %s and %s"
             .formatted(
-                trace.events().size() + trace.history().size(),
+                trace.events().size() + trace.ops().size(),
                 folder.resolve(TraceWriter.HTML_FILE),
                 folder.resolve(TraceWriter.NDJSON_FILE)));
     return ExitCode.VALID;
   }
 
-  private RunTrace trace(RecordedRun recorded, TraceWindow window, StatusLine status)
+  private RunTrace buildTrace(RecordedRun recorded, TraceWindow window, StatusLine status)
       throws BadArguments, FileAccessException, ClusterFailed {
     Test test = recorded.info().test();
     if (!test.isSimulated()) {
       if (!window.isWhole()) {
-        status.phase("reading the logs");
+        status.onPhase("reading the logs");
       }
       return TraceWriter.readRecorded(recorded, window);
     }
@@ -116,7 +116,7 @@ public final class TraceCommand implements Callable<Integer> {
             : nanos -> status.at("repeating the run", Duration.ofNanos(nanos).toSeconds() + " s");
     Optional<List<Traced>> events =
         new SimulationTracer(recorded.history().ops(), window, progress)
-            .events(test, extensions.workload(test), extensions.system(test.deployment()));
+            .recordEvents(test, extensions.workload(test), extensions.system(test.deployment()));
     if (events.isPresent()) {
       return TraceWriter.trace(recorded, test.nodeNames(), window, events.get());
     }

@@ -38,7 +38,7 @@ record WorldChoice(World world, String reason, boolean isUserChoice) {
                 + obstacle.get()
                 + simulationHint(system, requested));
       }
-      // Stores with versions run as processes unless the user chose something else.
+      // The request may be the store's default: versioned stores default to processes.
       boolean isSystemDefault = requested.label().equals(system.defaultOptions().get("in"));
       return new WorldChoice(
           requested, isSystemDefault ? requested.summary() : "as requested", true);
@@ -62,7 +62,7 @@ record WorldChoice(World world, String reason, boolean isUserChoice) {
   }
 
   /** Chooses the simulation because containers are not available. */
-  static WorldChoice simulationFor(String obstacle) {
+  static WorldChoice fallBackToSim(String obstacle) {
     return new WorldChoice(World.SIM, "no containers: " + obstacle, false);
   }
 

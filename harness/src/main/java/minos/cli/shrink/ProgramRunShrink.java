@@ -46,14 +46,14 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
     ShrinkProgress progress = new ShrinkProgress(console, deadline);
     progress.printHeader(failure.originalRun(), failure.parallelism());
     progress.printLine("keeping the " + Paint.harmless(targetFinding.title()));
-    try (TemporaryResultsFolder files = TemporaryResultsFolder.create()) {
+    try (TemporaryResultsFolder tempFolder = TemporaryResultsFolder.create()) {
 
-      ConsoleTestRun.onInterrupt(
+      ConsoleTestRun.handleCtrlC(
           progress.status(),
           "the smallest run that has failed is kept",
           deadline::expireNow,
           () -> {});
-      RecordedFailure.ShrinkOutcome shrunk = failure.shrink(false, files, deadline, progress);
+      RecordedFailure.ShrinkOutcome shrunk = failure.shrink(false, tempFolder, deadline, progress);
       RealTrials.Result<Optional<FinishedRun>> result = shrunk.result();
       progress.printSummary(result.smallest().schedule(), shrunk.runs(), shrunk.isComplete());
       if (result.repeats() > 0) {
@@ -62,7 +62,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
                 .formatted(result.failedRepeats(), result.repeats()));
       }
       progress.printLine("");
-      reportOtherFindings(shrunk.otherFindingRuns(), files, recorded.folder().path());
+      reportOtherFindings(shrunk.otherFindingRuns(), tempFolder, recorded.folder().path());
       Optional<FinishedRun> smallest = result.smallest().recording();
       if (smallest.isEmpty()) {
         console.complain(
@@ -71,30 +71,30 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
       }
       results.prepare(console);
       String shrinkNote = shrinkNote(recorded.folder().path(), failure.originalRun(), result);
-      FinishedRun kept = files.moveToResults(smallest.get(), shrinkNote, results.folder());
-      new ConsoleTestRun(console).report(kept);
-      keepScenario(kept, targetFinding, shrunk);
+      FinishedRun savedRun = tempFolder.moveToResults(smallest.get(), shrinkNote, results.folder());
+      new ConsoleTestRun(console).report(savedRun);
+      saveScenario(savedRun, targetFinding, shrunk);
       return ExitCode.INVALID;
     }
   }
 
-  /** Keeps and reports a run for each other finding that appeared during shrinking. */
+  /** Saves and reports a run for each other finding that appeared during shrinking. */
   private void reportOtherFindings(
-      Map<String, FinishedRun> others, TemporaryResultsFolder files, Path original)
+      Map<String, FinishedRun> others, TemporaryResultsFolder tempFolder, Path original)
       throws FileAccessException {
     for (Map.Entry<String, FinishedRun> other : others.entrySet()) {
       results.prepare(console);
-      FinishedRun kept =
-          files.moveToResults(
+      FinishedRun savedRun =
+          tempFolder.moveToResults(
               other.getValue(), "Found while shrinking " + original + ".", results.folder());
       console.say("Another finding, the " + Paint.harmless(other.getKey()));
-      console.print(TerminalReport.brief(RunReportWriter.write(kept), console.columns(), true));
+      console.print(TerminalReport.brief(RunReportWriter.write(savedRun), console.columns(), true));
       console.say("");
     }
   }
 
-  private void keepScenario(
-      FinishedRun kept, Finding targetFinding, RecordedFailure.ShrinkOutcome shrunk)
+  private void saveScenario(
+      FinishedRun savedRun, Finding targetFinding, RecordedFailure.ShrinkOutcome shrunk)
       throws FileAccessException {
     RealTrials.Result<?> result = shrunk.result();
     Scenario scenario =
@@ -103,7 +103,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
                 Optional.of(targetFinding.fingerprint())
                     .filter(any -> targetFinding.hasSpecificSignature()))
             .orElseThrow();
-    kept.folder().write(Scenario.FILE, scenario.toJson());
+    savedRun.folder().write(Scenario.FILE, scenario.toJson());
     console.say("");
     console.say(
         "The scenario%s:"
@@ -127,7 +127,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
         "  %s replay %s"
             .formatted(
                 MinosCommandName.get(),
-                ShellText.quote(kept.folder().path().resolve(Scenario.FILE).toString())));
+                ShellText.quote(savedRun.folder().path().resolve(Scenario.FILE).toString())));
   }
 
   /**
@@ -135,10 +135,10 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
    */
   private static String shrinkNote(
       Path original, FailedRun<?> originalRun, RealTrials.Result<?> result) {
-    String from = ScheduleSizeText.shrunkFrom(original, originalRun.schedule());
+    String origin = ScheduleSizeText.shrunkFrom(original, originalRun.schedule());
     return result.repeats() == 0
-        ? from
+        ? origin
         : "%s Repeated, it failed in %d of %d runs."
-            .formatted(from, result.failedRepeats(), result.repeats());
+            .formatted(origin, result.failedRepeats(), result.repeats());
   }
 }

@@ -13,17 +13,17 @@ final class ScheduleSizeText {
   static String of(RunSchedule schedule) {
     List<String> parts = new ArrayList<>();
     if (schedule.generatedLoad().isEmpty()) {
-      parts.add(count(schedule.operationCount(), "operation"));
+      parts.add(pluralize(schedule.operationCount(), "operation"));
     }
-    parts.add(count(schedule.faults().size(), "fault"));
+    parts.add(pluralize(schedule.faults().size(), "fault"));
     schedule
         .messageFaults()
-        .ifPresent(mishaps -> parts.add(count(mishaps.size(), "message") + " lost or late"));
-    parts.add(count(schedule.nodes(), "node"));
+        .ifPresent(faults -> parts.add(pluralize(faults.size(), "message") + " lost or late"));
+    parts.add(pluralize(schedule.nodeCount(), "node"));
     if (schedule.generatedLoad().isEmpty()) {
-      parts.add(count(schedule.activeClients().size(), "client"));
+      parts.add(pluralize(schedule.activeClients().size(), "client"));
     }
-    parts.add(Durations.readable(schedule.end()));
+    parts.add(Durations.readable(schedule.endNanos()));
     schedule.generatedLoad().ifPresent(load -> parts.add("repeated for " + Durations.label(load)));
     return String.join(", ", parts);
   }
@@ -33,7 +33,7 @@ final class ScheduleSizeText {
     return "Shrunk from %s (%s).".formatted(original, of(schedule));
   }
 
-  static String count(int number, String noun) {
+  static String pluralize(int number, String noun) {
     return "%,d %s%s".formatted(number, noun, number == 1 ? "" : "s");
   }
 }

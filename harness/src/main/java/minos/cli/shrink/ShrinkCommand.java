@@ -84,7 +84,7 @@ public final class ShrinkCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed {
     BadArguments.unless(!budget.isZero(), "--budget 0s: must be longer than 0, such as 60s");
     ShrinkDeadline deadline = new ShrinkDeadline(clock, budget);
-    RecordedRun recorded = RecordedRun.read(folder());
+    RecordedRun recorded = RecordedRun.read(chooseRun());
     Test test = recorded.info().test();
     SystemUnderTest system = extensions.system(test.deployment());
     Workload workload = extensions.workload(test);
@@ -94,10 +94,10 @@ public final class ShrinkCommand implements Callable<Integer> {
   }
 
   /**
-   * The run to shrink: the one that the user named, or the latest failed one if {@code latest} is
-   * valid.
+   * The run that the user named; the latest failed run if the name is {@code latest} and that run
+   * is valid.
    */
-  private RunFolder folder() throws FileAccessException {
+  private RunFolder chooseRun() throws FileAccessException {
     RunFolder named = RunFolder.open(results.folder(), run);
     if (!run.equals(RunFolder.LATEST) || !isValid(named)) {
       return named;
@@ -115,7 +115,8 @@ public final class ShrinkCommand implements Callable<Integer> {
    */
   private static boolean isValid(RunFolder folder) throws FileAccessException {
     boolean mayViolateInvariant =
-        RunInfo.read(folder).test().isSimulated() && Files.exists(folder.history());
-    return !mayViolateInvariant && VerdictJson.validity(folder).equals(Optional.of(Validity.VALID));
+        RunInfo.read(folder).test().isSimulated() && Files.exists(folder.historyFile());
+    return !mayViolateInvariant
+        && VerdictJson.readValidity(folder).equals(Optional.of(Validity.VALID));
   }
 }

@@ -23,7 +23,7 @@ final class ShrinkProgress implements RealTrials.Listener {
   private final Console console;
   private final ShrinkDeadline deadline;
   private final StatusLine status;
-  private long leftAtLastLine = Long.MAX_VALUE;
+  private long remainingAtPrint = Long.MAX_VALUE;
 
   ShrinkProgress(Console console, ShrinkDeadline deadline) {
     this.console = console;
@@ -44,7 +44,7 @@ final class ShrinkProgress implements RealTrials.Listener {
                 contradictionSize == 0
                     ? ""
                     : "%s contradict each other; "
-                        .formatted(ScheduleSizeText.count(contradictionSize, "operation")),
+                        .formatted(ScheduleSizeText.pluralize(contradictionSize, "operation")),
                 parallelism == 1
                     ? "one run after the other"
                     : "up to " + parallelism + " runs at a time",
@@ -52,14 +52,14 @@ final class ShrinkProgress implements RealTrials.Listener {
   }
 
   @Override
-  public void ended(String what, RunSchedule schedule, Ending<?> ending) {
+  public void onRunEnded(String reduction, RunSchedule schedule, Ending<?> ending) {
     String result =
         switch (ending) {
           case Ending.Failed<?> failed -> "FAILED";
           case Ending.Passed<?> passed -> "passed";
           case Ending.Aborted<?> aborted -> "no result";
         };
-    String note = what;
+    String note = reduction;
     if (ending instanceof Ending.Aborted<?>(String why, boolean cutOff)) {
       if (cutOff) {
         return;
@@ -74,15 +74,15 @@ final class ShrinkProgress implements RealTrials.Listener {
   }
 
   @Override
-  public void waiting(int active) {
+  public void onWaiting(int activeRuns) {
     String runs =
         "%s under way, %s left"
             .formatted(
-                ScheduleSizeText.count(active, "run"),
+                ScheduleSizeText.pluralize(activeRuns, "run"),
                 Durations.readable(Math.max(0, deadline.remainingNanos())));
     if (console.live()) {
       status.at(runs, "");
-    } else if (leftAtLastLine - deadline.remainingNanos() >= SILENCE_MAX_NANOS) {
+    } else if (remainingAtPrint - deadline.remainingNanos() >= SILENCE_MAX_NANOS) {
       printLine("%8s  %s".formatted(elapsed(), runs));
     }
   }
@@ -106,7 +106,7 @@ final class ShrinkProgress implements RealTrials.Listener {
   void printLine(String line) {
     status.clear();
     console.say(line);
-    leftAtLastLine = deadline.remainingNanos();
+    remainingAtPrint = deadline.remainingNanos();
   }
 
   String elapsed() {

@@ -38,16 +38,16 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
 
     Optional<FailureReproducer.Reproduction> reproduction =
         FailureReproducer.reproduce(
-            recorded.info().testAsRun(),
+            recorded.info().actualTest(),
             recorded.history(),
             recorded.faults(),
             workload,
             system,
-            deadline::isOver);
+            deadline::hasExpired);
     if (reproduction.isEmpty()) {
       console.complain(
           recorded.folder().path()
-              + (deadline.isOver()
+              + (deadline.hasExpired()
                   ? ": the run could not be repeated within --budget "
                       + Durations.label(Duration.ofNanos(deadline.budgetNanos()))
                       + "; allow more time"
@@ -61,14 +61,14 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     results.prepare(console);
     // The other findings run first, so that the smallest run becomes the latest run.
     for (var other : reproducer.otherFailures().entrySet()) {
-      FinishedRun kept =
+      FinishedRun savedRun =
           new RunExecution(
                   request(baseTest, other.getValue().schedule(), other.getValue().detector()),
                   RunListener.NONE)
               .execute()
               .markAsShrunk("Found while shrinking " + original + ".");
       console.say("Another finding, the " + Paint.harmless(other.getKey()));
-      console.print(TerminalReport.brief(RunReportWriter.write(kept), console.columns(), true));
+      console.print(TerminalReport.brief(RunReportWriter.write(savedRun), console.columns(), true));
       console.say("");
     }
     ConsoleTestRun consoleRun = new ConsoleTestRun(console);
@@ -98,15 +98,15 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
         new Shrinker(
             fullSchedule,
             new SimulatedTrials(
-                reproducer, deadline::isOver, Runtime.getRuntime().availableProcessors()),
+                reproducer, deadline::hasExpired, Runtime.getRuntime().availableProcessors()),
             reproducer.system().tellsWhoLeads(),
             false,
-            (what, before, after, trials) ->
+            (reduction, before, after, trials) ->
                 console.say(
                     "%8s  %-13s  %s"
-                        .formatted(progress.elapsed(), what, ScheduleSizeText.of(after))));
+                        .formatted(progress.elapsed(), reduction, ScheduleSizeText.of(after))));
     RunSchedule smallestSchedule = shrinker.run();
-    progress.printSummary(smallestSchedule, shrinker.trials(), !deadline.isOver());
+    progress.printSummary(smallestSchedule, shrinker.trialCount(), !deadline.hasExpired());
     console.say("");
     return smallestSchedule;
   }
@@ -116,13 +116,14 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     return switch (reproduction.reproducer().detector()) {
       case HISTORY -> Optional.empty();
       case INVARIANT ->
-          Optional.of(unseenFailure("the nodes violated their protocol", reproduction));
-      case NODE -> Optional.of(unseenFailure("a node stopped itself", reproduction));
-      case LIVENESS -> Optional.of(unseenFailure("the nodes did not recover", reproduction));
+          Optional.of(internalFailure("the nodes violated their protocol", reproduction));
+      case NODE -> Optional.of(internalFailure("a node stopped itself", reproduction));
+      case LIVENESS -> Optional.of(internalFailure("the nodes did not recover", reproduction));
     };
   }
 
-  private static String unseenFailure(String problem, FailureReproducer.Reproduction reproduction) {
+  private static String internalFailure(
+      String problem, FailureReproducer.Reproduction reproduction) {
     return "clients saw no violation, but %s (%s); looking for the smallest run in which that happens"
         .formatted(problem, reproduction.title());
   }

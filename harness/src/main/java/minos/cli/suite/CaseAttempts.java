@@ -35,12 +35,11 @@ final class CaseAttempts {
   }
 
   /**
-   * Whether to run a case again. It is retried after an error or an unknown verdict, if it is not
-   * simulated and has retries left; and if it missed its expected bug, which shows only in some
-   * runs.
+   * Whether to run a case again: after an error or an unknown verdict, if it is not simulated and
+   * has retries left; or after it missed its expected bug, which shows only in some runs.
    *
-   * <p>A store that failed without a wrong answer, such as by a crash, is not retried: the next run
-   * may pass and hide the failure.
+   * <p>A store failure without a wrong answer, such as a crash, is not retried: the next run may
+   * pass and hide it.
    */
   boolean shouldRetry(int index) {
     SuiteCase testCase = rules.cases().get(index);
@@ -49,13 +48,13 @@ final class CaseAttempts {
     if (testCase.replay().isPresent()) {
       return shouldReplayAgain(testCase, attempts(index));
     }
-    boolean isRetryLeft =
+    boolean hasRetryLeft =
         !testCase.isSimulated() && attempts(index).size() <= rules.suite().retries();
     return switch (last.ending()) {
       case INVALID -> false;
-      case VALID -> expectsBug && CaseReport.countMisses(attempts(index)) < testCase.attempts();
-      case UNKNOWN -> isRetryLeft && (expectsBug || last.finding().isEmpty());
-      case ERROR, FAULT_UNAVAILABLE -> isRetryLeft;
+      case VALID -> expectsBug && CaseReport.countValid(attempts(index)) < testCase.attemptLimit();
+      case UNKNOWN -> hasRetryLeft && (expectsBug || last.finding().isEmpty());
+      case ERROR, FAULT_UNAVAILABLE -> hasRetryLeft;
     };
   }
 
@@ -65,25 +64,25 @@ final class CaseAttempts {
    */
   private boolean shouldReplayAgain(SuiteCase testCase, List<CaseRunResult> runs) {
     FindingMatcher matcher = rules.matcher();
-    int passed = CaseReport.countMisses(runs);
-    return !matcher.showsReplayedFinding(testCase, runs.getLast())
+    int passed = CaseReport.countValid(runs);
+    return !matcher.reproducesFinding(testCase, runs.getLast())
         && runs.getLast().occurrences().stream()
             .allMatch(it -> matcher.quarantineOf(testCase, it).isPresent())
-        && passed < testCase.attempts()
+        && passed < testCase.attemptLimit()
         && runs.size() - passed <= passed + rules.suite().retries();
   }
 
   /** The case with the seed of its next attempt. */
-  SuiteCase next(int index) {
+  SuiteCase nextAttempt(int index) {
     SuiteCase testCase = rules.cases().get(index);
     return testCase.forNextAttempt(
         testCase.replay().isPresent()
             ? attempts(index).size()
-            : CaseReport.countMisses(attempts(index)));
+            : CaseReport.countValid(attempts(index)));
   }
 
   /** The report of a case after its last attempt. */
-  CaseReport outcome(int index) {
+  CaseReport report(int index) {
     return rules.matcher().report(rules.cases().get(index), attempts(index));
   }
 }

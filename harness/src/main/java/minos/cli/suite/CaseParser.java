@@ -21,7 +21,7 @@ import minos.suite.SuiteCase;
 /** Parses the options of cases as {@code minos run} would. */
 public final class CaseParser {
   private final InstalledExtensions extensions;
-  private final Map<Map<String, String>, ResolvedRun> parsed = new HashMap<>();
+  private final Map<Map<String, String>, ResolvedRun> runCache = new HashMap<>();
   private final Map<List<String>, SystemUnderTest> systems = new HashMap<>();
 
   CaseParser(InstalledExtensions extensions) {
@@ -39,7 +39,7 @@ public final class CaseParser {
   }
 
   /**
-   * The named system with the user's own program, if any; creates each one once.
+   * Returns the named system with the user's program, if any; cached.
    *
    * @param program as in {@code --program}; empty for none
    */
@@ -57,7 +57,7 @@ public final class CaseParser {
     return system(testCase.option(SuiteCase.SYSTEM), testCase.option(SuiteCase.PROGRAM));
   }
 
-  /** Whether the case has a workload that exists, but that its store does not support. */
+  /** Whether the case's workload exists but is unsupported by its store. */
   boolean lacksWorkload(SuiteCase testCase) throws BadArguments {
     String workload = testCase.option(RunOptions.WORKLOAD.name());
     return StoreWorkloads.isInstalled(workload) && system(testCase).refuses(workload).isPresent();
@@ -98,11 +98,11 @@ public final class CaseParser {
   ResolvedRun resolve(SuiteCase testCase) throws BadArguments {
     Map<String, String> optionValues = new LinkedHashMap<>(testCase.options());
     optionValues.remove(SuiteCase.SEED);
-    ResolvedRun run = parsed.get(optionValues);
+    ResolvedRun run = runCache.get(optionValues);
     if (run == null) {
       run = ResolvedRun.of(ResolvedRun.parse(optionValues), system(testCase), extensions);
       requireRunnable(run);
-      parsed.put(optionValues, run);
+      runCache.put(optionValues, run);
     }
     return run;
   }
@@ -118,7 +118,7 @@ public final class CaseParser {
         "the servers of %s have no peers, so each is a separate store; write 'nodes: 1'"
             .formatted(system.name()));
     if (world.hasVirtualTime()) {
-      Test unused = run.test(world, 0);
+      Test unused = run.toTest(world, 0);
     }
   }
 }

@@ -25,11 +25,12 @@ final class CasePrerequisiteCheck {
   /** Returns, in one line, why the case cannot run; empty if it can. */
   Optional<String> whyUnavailable(SuiteCase testCase) {
     return obstaclesByTest.computeIfAbsent(
-        String.join(" ", testCase.classname(), testCase.group(), testCase.option(SuiteCase.FAULTS)),
-        test -> obstacle(testCase));
+        String.join(
+            " ", testCase.classname(), testCase.groupName(), testCase.option(SuiteCase.FAULTS)),
+        test -> findObstacle(testCase));
   }
 
-  private Optional<String> obstacle(SuiteCase testCase) {
+  private Optional<String> findObstacle(SuiteCase testCase) {
     try {
       ResolvedRun resolved = parser.resolve(testCase);
       World world = resolved.options().get(RunOptions.IN);
@@ -41,16 +42,16 @@ final class CasePrerequisiteCheck {
         return worldObstacle;
       }
       // Throws if, for example, this kernel does not support a fault.
-      Test test = resolved.test(world, 0);
-      return testCase.ifAvailable() ? unpromisedFault(test, resolved.system()) : Optional.empty();
+      Test test = resolved.toTest(world, 0);
+      return testCase.ifAvailable() ? whyNotPromised(test, resolved.system()) : Optional.empty();
     } catch (BadArguments e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 
-  private static Optional<String> unpromisedFault(Test test, SystemUnderTest system) {
+  private static Optional<String> whyNotPromised(Test test, SystemUnderTest system) {
     return test.faults().resolve(FaultSupport.of(system, test.deployment())).stream()
-        .flatMap(kind -> system.promisesNothingUnder(kind.family().label()).stream())
+        .flatMap(fault -> system.promisesNothingUnder(fault.family().label()).stream())
         .findFirst();
   }
 }

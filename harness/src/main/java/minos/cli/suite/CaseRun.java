@@ -25,7 +25,7 @@ sealed interface CaseRun permits LocalCaseRun, ProcessCaseRun {
   void stop();
 
   /** Ends the run as soon as possible, since its result is not needed. Thread-safe. */
-  default void cutOff() {
+  default void cancel() {
     stop();
   }
 

@@ -33,7 +33,7 @@ final class CaseRunFactory {
   private final Map<String, StoreMemory> memories = new HashMap<>();
   private final Deque<String> freeEngines;
   private final Map<Integer, String> enginesInUse = new HashMap<>();
-  private final CasePrerequisiteCheck obstacles;
+  private final CasePrerequisiteCheck prerequisites;
 
   /**
    * Creates the factory for one suite.
@@ -51,7 +51,7 @@ final class CaseRunFactory {
     this.parser = parser;
     this.secondOpinion = secondOpinion;
     this.knossos = knossos;
-    this.obstacles = new CasePrerequisiteCheck(parser);
+    this.prerequisites = new CasePrerequisiteCheck(parser);
     this.results = results;
     this.folder = folder;
     this.hasNamedEngines = !engines.isEmpty();
@@ -59,13 +59,13 @@ final class CaseRunFactory {
   }
 
   /**
-   * Why the case cannot run here; engines that the user named are not tested, since each run
-   * reports their failures.
+   * Why the case cannot run here. User-named Docker engines are not probed, since each run reports
+   * their failures.
    */
   Optional<String> whyUnavailable(SuiteCase testCase) {
     return hasNamedEngines && testCase.option(SuiteCase.WORLD).equals(World.DOCKER.label())
         ? Optional.empty()
-        : obstacles.whyUnavailable(testCase);
+        : prerequisites.whyUnavailable(testCase);
   }
 
   /** Whether another cluster of the case's store can run on this machine at the same time. */
@@ -74,7 +74,7 @@ final class CaseRunFactory {
     return resolved.system().runsSideBySide(resolved.options().get(RunOptions.IN));
   }
 
-  CaseRun start(int index, SuiteCase testCase, int attempt)
+  CaseRun create(int index, SuiteCase testCase, int attempt)
       throws FileAccessException, BadArguments {
     if (testCase.isSimulated() || !hasNamedEngines) {
       return new LocalCaseRun(
@@ -92,15 +92,15 @@ final class CaseRunFactory {
         secondOpinion.argumentsFor(parser.parse(testCase).workload()),
         results,
         engine,
-        folder.log(index, attempt));
+        folder.logFile(index, attempt));
   }
 
-  /** Lets the runs aim at the situations that earlier nights have reached least often. */
-  void recall(FindingMemory nights) {
-    for (PassedRuns night : nights.passedRuns()) {
+  /** Loads how often earlier nights reached each situation, so that runs target the rarest. */
+  void loadCoverage(FindingMemory memory) {
+    for (PassedRuns night : memory.passedRuns()) {
       for (Situation situation : Situation.values()) {
         memoryOf(night.store())
-            .addSituation(situation, night.reached().getOrDefault(situation.label(), 0));
+            .addSituation(situation, night.situations().getOrDefault(situation.label(), 0));
       }
     }
   }
@@ -110,7 +110,7 @@ final class CaseRunFactory {
   }
 
   /** Makes the Docker engine of a finished run available for the next. */
-  void release(int index) {
+  void releaseEngine(int index) {
     String engine = enginesInUse.remove(index);
     if (engine != null) {
       freeEngines.addLast(engine);
@@ -118,9 +118,8 @@ final class CaseRunFactory {
   }
 
   /**
-   * Returns a copy of a case that excludes one fault group of each trigger, provided that other
-   * faults remain. The case's seed chooses the group, so that each group is still tested without
-   * the others.
+   * Excludes from a case one fault group of each finding's trigger, provided that other faults
+   * remain. The case's seed picks the group, so that each group is still tested without the others.
    */
   SuiteCase withoutTriggers(List<List<String>> triggers, SuiteCase testCase) {
     if (testCase.option(SuiteCase.FAULTS).isEmpty()
@@ -133,7 +132,7 @@ final class CaseRunFactory {
       SuiteCase candidate =
           reduced.with(
               SuiteCase.FAULTS, ExcludedFaults.add(reduced.option(SuiteCase.FAULTS), group));
-      reduced = obstacles.whyUnavailable(candidate).isEmpty() ? candidate : reduced;
+      reduced = prerequisites.whyUnavailable(candidate).isEmpty() ? candidate : reduced;
     }
     return reduced;
   }

@@ -19,7 +19,7 @@ record CurrentCommit(String hash) {
    * The variables in which GitHub, GitLab, Buildkite, CircleCI, Azure and Jenkins pass the commit;
    * their jobs may lack git.
    */
-  private static final List<String> VARIABLES =
+  private static final List<String> CI_VARIABLES =
       List.of(
           "GITHUB_SHA",
           "CI_COMMIT_SHA",
@@ -29,14 +29,14 @@ record CurrentCommit(String hash) {
           "GIT_COMMIT");
 
   private static final Duration GIT_TIMEOUT = Duration.ofSeconds(5);
-  private static final int DIGITS_OF_NIGHT = 5;
+  private static final int NIGHT_HEX_DIGITS = 5;
   private static final int DIGITS_SHOWN = 8;
 
   /**
    * Returns the commit hash of the repository that contains the plan's program, or of the working
    * folder if there is no program file.
    */
-  static Optional<String> of(SuitePlan plan) {
+  static Optional<String> hashFor(SuitePlan plan) {
     File program = new File(plan.cases().getFirst().option(SuiteCase.PROGRAM));
     Path folder = program.isFile() ? program.toPath().resolveSibling("") : Path.of("");
     return find(System.getenv(), folder).map(CurrentCommit::hash);
@@ -45,7 +45,7 @@ record CurrentCommit(String hash) {
   /** Reads the commit from CI variables, or else from git; empty outside a repository. */
   static Optional<CurrentCommit> find(Map<String, String> environment, Path folder) {
     LocalProgram git = LocalProgram.of("git", "-C", folder.toAbsolutePath().toString());
-    return VARIABLES.stream()
+    return CI_VARIABLES.stream()
         .flatMap(name -> parse(environment.getOrDefault(name, "")).stream())
         .findFirst()
         .or(() -> parse(git.withArguments("rev-parse", "HEAD").run(GIT_TIMEOUT).output().strip()));
@@ -55,9 +55,9 @@ record CurrentCommit(String hash) {
     return Optional.of(text).filter(it -> it.matches("\\p{XDigit}{40,64}")).map(CurrentCommit::new);
   }
 
-  /** See {@link minos.suite.Suite#forNight}. */
+  /** The night number that selects the seeds; see {@link minos.suite.Suite#forNight}. */
   long night() {
-    return Long.parseLong(hash.substring(0, DIGITS_OF_NIGHT), 16);
+    return Long.parseLong(hash.substring(0, NIGHT_HEX_DIGITS), 16);
   }
 
   String describeSeeds() {

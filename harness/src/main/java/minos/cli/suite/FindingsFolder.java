@@ -53,7 +53,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
       return new FindingMemory(
           findings,
           new RunFolder(path)
-              .readJson(StoredJsonFormat.NIGHTS, FindingJson::nights)
+              .readJson(StoredJsonFormat.NIGHTS, FindingJson::readNights)
               .orElse(List.of()));
     } catch (FileAccessException e) {
       throw new BadArguments(e.getMessage() + "; or delete that file, to forget what it holds");
@@ -66,7 +66,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
       return Optional.empty();
     }
     Optional<TrackedFinding> finding =
-        new RunFolder(folder).readJson(StoredJsonFormat.FINDING, FindingJson::finding);
+        new RunFolder(folder).readJson(StoredJsonFormat.FINDING, FindingJson::readFinding);
     if (finding.filter(it -> !it.fingerprint().equals(name)).isPresent()) {
       throw new FileAccessException(
           folder + "/finding.json has another fingerprint than its folder; rename the folder");
@@ -97,20 +97,20 @@ record FindingsFolder(Path path, boolean isExplicit) {
       }
     }
     new RunFolder(path)
-        .write(StoredJsonFormat.NIGHTS.file(), FindingJson.of(result.memory().passedRuns()));
+        .write(StoredJsonFormat.NIGHTS.fileName(), FindingJson.of(result.memory().passedRuns()));
     return result.report();
   }
 
-  private void write(TrackedFinding found) throws FileAccessException {
-    Occurrence example = found.example();
-    TrackedFinding finding = found.with(example.withReason(withoutFolders(example.reason())));
+  private void write(TrackedFinding original) throws FileAccessException {
+    Occurrence example = original.example();
+    TrackedFinding finding = original.with(example.withReason(withoutFolders(example.reason())));
     RunFolder folder = new RunFolder(path.resolve(finding.fingerprint()));
     FileAccessException.writeUserFileOrThrow(folder.path(), Files::createDirectories);
     if (example.scenario().isPresent()) {
       folder.write(Scenario.FILE, example.scenario().get().toJson());
     }
-    folder.write(README, IssueText.of(finding, relative(path.toString())));
-    folder.write(StoredJsonFormat.FINDING.file(), FindingJson.of(finding));
+    folder.write(README, IssueText.of(finding, relativize(path.toString())));
+    folder.write(StoredJsonFormat.FINDING.fileName(), FindingJson.of(finding));
   }
 
   /**
@@ -119,7 +119,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
    */
   private void remove(TrackedFinding merged) throws FileAccessException {
     Path folder = path.resolve(merged.fingerprint());
-    for (String name : List.of(StoredJsonFormat.FINDING.file(), Scenario.FILE, README)) {
+    for (String name : List.of(StoredJsonFormat.FINDING.fileName(), Scenario.FILE, README)) {
       FileAccessException.writeUserFileOrThrow(folder.resolve(name), Files::deleteIfExists);
     }
     if (FileAccessException.readOrThrow(folder, Folders::children).isEmpty()) {
@@ -131,7 +131,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
    * Makes an existing absolute path relative to the working folder; returns any other argument
    * unchanged.
    */
-  static String relative(String argument) {
+  static String relativize(String argument) {
     if (!argument.startsWith("/") || !new File(argument).exists()) {
       return argument;
     }
@@ -145,6 +145,6 @@ record FindingsFolder(Path path, boolean isExplicit) {
   private static String withoutFolders(String text) {
     return ABSOLUTE_FOLDER
         .matcher(text)
-        .replaceAll(found -> Files.isDirectory(Path.of(found.group(1))) ? "" : found.group());
+        .replaceAll(match -> Files.isDirectory(Path.of(match.group(1))) ? "" : match.group());
   }
 }

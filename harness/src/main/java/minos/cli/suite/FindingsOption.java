@@ -15,15 +15,15 @@ final class FindingsOption {
           "Folder that remembers findings from night to night; keep it in a CI cache or in git."
               + " With it, a suite replays their scenarios and shrinks new ones. Shards only read"
               + " it; merge writes it.")
-  private @Nullable Path given;
+  private @Nullable Path explicitPath;
 
   /**
    * Returns the findings folder. Without the option, a suite keeps its findings in the results
    * folder.
    */
   FindingsFolder folder(Path results, String suite) {
-    return given == null
+    return explicitPath == null
         ? new FindingsFolder(results.resolve("findings").resolve(suite), false)
-        : new FindingsFolder(given, true);
+        : new FindingsFolder(explicitPath, true);
   }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.ParseResult;
 
 /** The options that print or submit a Kubernetes Job that runs the suite. */
 final class KubernetesJobOptions {
-  private static final String JOB = "k8s-job";
+  private static final String JOB_FORMAT = "k8s-job";
   private static final String EMIT = "--emit";
   private static final String PODS = "--pods";
 
@@ -50,7 +50,7 @@ final class KubernetesJobOptions {
 
   @Option(
       names = EMIT,
-      paramLabel = JOB,
+      paramLabel = JOB_FORMAT,
       description =
           "Run nothing; print a Kubernetes Indexed Job for kubectl apply. Each of its pods runs"
               + " one shard, with the other options given here.")
@@ -68,46 +68,49 @@ final class KubernetesJobOptions {
       description = "Number of pods for --emit and --submit (default: ${DEFAULT-VALUE}).")
   private int pods = 4;
 
-  boolean emits() {
+  boolean shouldEmit() {
     return emit != null;
   }
 
-  boolean submits() {
+  boolean shouldSubmit() {
     return submit;
   }
 
   /**
    * Runs the job, and returns the results folders of its shards.
    *
-   * @param local an empty local folder that receives the results
+   * @param localFolder an empty local folder that receives the results
    */
   List<Path> submit(
-      String file, SuitePlan plan, ParseResult commandLine, Path local, Console console)
+      String file, SuitePlan plan, ParseResult commandLine, Path localFolder, Console console)
       throws BadArguments, ClusterFailed, IOException {
     SubmittedJob.Request request =
         new SubmittedJob.Request(
             jobYaml(file, plan, commandLine),
-            files(file, plan),
+            inputFiles(file, plan),
             plan.cases().stream()
-                .anyMatch(one -> one.option(SuiteCase.WORLD).equals(World.KUBERNETES.label())));
+                .anyMatch(
+                    testCase -> testCase.option(SuiteCase.WORLD).equals(World.KUBERNETES.label())));
     Optional<String> obstacle = Kubectl.unavailableReason();
     if (obstacle.isPresent()) {
       throw new ClusterFailed("cannot submit the job: " + obstacle.get());
     }
-    return SubmittedJob.run(request, local, console::say);
+    return SubmittedJob.run(request, localFolder, console::say);
   }
 
   /**
-   * The files that the cases name; a description comes with its folder, in which its commands run.
+   * The files that the cases name, plus each store description's folder, where its commands run.
    */
-  private static List<Path> files(String suite, SuitePlan plan) throws BadArguments, IOException {
+  private static List<Path> inputFiles(String suite, SuitePlan plan)
+      throws BadArguments, IOException {
     Set<String> names = new TreeSet<>(Set.of(suite));
     Set<Path> folders = new TreeSet<>();
-    for (SuiteCase one : plan.cases()) {
-      names.add(one.option("fault-script"));
-      names.addAll(ResolvedRun.splitCommand(one.option(SuiteCase.PROGRAM)));
-      if (one.option(SuiteCase.SYSTEM).equals("exec")) {
-        folders.add(Path.of(one.option(SuiteCase.PROGRAM)).toAbsolutePath().resolveSibling("."));
+    for (SuiteCase testCase : plan.cases()) {
+      names.add(testCase.option("fault-script"));
+      names.addAll(ResolvedRun.splitCommand(testCase.option(SuiteCase.PROGRAM)));
+      if (testCase.option(SuiteCase.SYSTEM).equals("exec")) {
+        folders.add(
+            Path.of(testCase.option(SuiteCase.PROGRAM)).toAbsolutePath().resolveSibling("."));
       }
     }
     List<Path> files =
@@ -124,23 +127,23 @@ final class KubernetesJobOptions {
    * @param commandLine the parsed command line
    */
   String jobYaml(String file, SuitePlan plan, ParseResult commandLine) throws BadArguments {
-    if (emit != null && !JOB.equals(emit)) {
-      throw new BadArguments(EMIT + " " + emit + ": unknown format; use " + JOB);
+    if (emit != null && !JOB_FORMAT.equals(emit)) {
+      throw new BadArguments(EMIT + " " + emit + ": unknown format; use " + JOB_FORMAT);
     }
     if (pods < 1 || pods > plan.cases().size()) {
       throw new BadArguments(
           "%s %d: must be from 1 to %,d, the number of cases"
               .formatted(PODS, pods, plan.cases().size()));
     }
-    // A pod that replaces another one continues its shard.
+    // A replacement pod resumes the shard.
     List<String> arguments =
         new ArrayList<>(List.of("minos", "suite", file, "--shard", "auto", RESUME));
     for (OptionSpec option : commandLine.matchedOptions()) {
-      arguments.addAll(arguments(option));
+      arguments.addAll(podArguments(option));
     }
     long dockerCases =
         plan.cases().stream()
-            .filter(one -> one.option(SuiteCase.WORLD).equals(World.DOCKER.label()))
+            .filter(testCase -> testCase.option(SuiteCase.WORLD).equals(World.DOCKER.label()))
             .count();
     return new KubernetesJob(
             plan.suite(),
@@ -151,7 +154,7 @@ final class KubernetesJobOptions {
         .yaml();
   }
 
-  private List<String> arguments(OptionSpec option) throws BadArguments {
+  private List<String> podArguments(OptionSpec option) throws BadArguments {
     String name = option.longestName();
     if (submit && SUBMITTER_OPTIONS.contains(name)) {
       return List.of();

@@ -48,14 +48,14 @@ final class LocalCaseRun implements CaseRun {
     RunListener startupListener =
         new RunListener() {
           @Override
-          public void status(RunStatus status) {
+          public void onStatus(RunStatus status) {
             isStarting = status.counts().ok() == 0 && status.phase() == RunResult.Phase.LOAD;
           }
         };
     this.run =
         new RunExecution(
             resolved
-                .request(world, seed, results)
+                .toRequest(world, seed, results)
                 .with(RunRequest.Mode.FAIL_FAST, !isSimulated)
                 .withKnossos(knossos),
             startupListener,
@@ -90,7 +90,7 @@ final class LocalCaseRun implements CaseRun {
   }
 
   @Override
-  public void cutOff() {
+  public void cancel() {
     run.abort();
   }
 

@@ -84,26 +84,26 @@ public final class MergeCommand implements Callable<Integer> {
     for (Path shard : shards) {
       CiReportFolder report = new CiReportFolder(shard);
       shardReports.add(
-          (report.exists() ? new SuiteFolder(new RunFolder(shard)) : newest(shard)).read());
+          (report.exists() ? new SuiteFolder(new RunFolder(shard)) : newestSuite(shard)).read());
     }
-    SuiteReport merged = ArgumentChecks.parsed("", () -> ShardMerger.merge(shardReports));
+    SuiteReport merged = ArgumentChecks.parseOrReject("", () -> ShardMerger.merge(shardReports));
     results.prepare(console);
-    SuiteReport tracked =
+    SuiteReport withFindings =
         findings.folder(results.folder(), merged.request().suite()).recordNight(merged);
     for (int i = 0; i < shardReports.size(); i++) {
       CiReportFolder report = new CiReportFolder(shards.get(i));
-      copyRuns(report.exists() ? report.runs() : shards.get(i), shardReports.get(i));
+      copyRuns(report.exists() ? report.failedRuns() : shards.get(i), shardReports.get(i));
     }
     return SuiteFolder.create(results.folder(), merged.request().suite(), merged.started())
-        .finish(tracked, reports, results.folder(), console);
+        .finish(withFindings, reports, results.folder(), console);
   }
 
-  private static SuiteFolder newest(Path results) throws BadArguments, FileAccessException {
-    List<SuiteFolder> found = new ArrayList<>();
+  private static SuiteFolder newestSuite(Path results) throws BadArguments, FileAccessException {
+    List<SuiteFolder> suites = new ArrayList<>();
     for (Path name : RunFolder.foldersIn(results.resolve("suites"))) {
-      found.addAll(SuiteFolder.all(results, name.getFileName().toString()));
+      suites.addAll(SuiteFolder.all(results, name.getFileName().toString()));
     }
-    return found.stream()
+    return suites.stream()
         .max(Comparator.comparing(each -> each.path().getFileName().toString()))
         .orElseThrow(() ->
             new BadArguments(
@@ -111,8 +111,8 @@ public final class MergeCommand implements Callable<Integer> {
   }
 
   private void copyRuns(Path from, SuiteReport shardReport) throws FileAccessException {
-    for (CaseReport each : shardReport.cases()) {
-      for (CaseRunResult attempt : each.attempts()) {
+    for (CaseReport caseReport : shardReport.cases()) {
+      for (CaseRunResult attempt : caseReport.attempts()) {
         if (attempt.folder().isPresent()) {
           Path run = from.resolve(attempt.folder().get()).normalize();
           if (run.startsWith(from.normalize()) && Files.isDirectory(run)) {

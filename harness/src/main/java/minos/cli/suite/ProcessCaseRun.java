@@ -25,7 +25,7 @@ final class ProcessCaseRun implements CaseRun {
   private final String engine;
   private final Path log;
   private final RealTime clock = new RealTime();
-  private volatile Optional<Process> running = Optional.empty();
+  private volatile Optional<Process> child = Optional.empty();
   private volatile boolean stopped;
 
   /**
@@ -53,12 +53,12 @@ final class ProcessCaseRun implements CaseRun {
         return errorResult("The run was stopped before it started.", startNanos);
       }
       Process process = start(resultFile);
-      running = Optional.of(process);
+      child = Optional.of(process);
       if (stopped) {
         process.destroy();
       }
-      int exit = process.waitFor();
-      return collectResult(resultFile, exit, startNanos);
+      int exitCode = process.waitFor();
+      return collectResult(resultFile, exitCode, startNanos);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return errorResult("The run was interrupted.", startNanos);
@@ -70,7 +70,7 @@ final class ProcessCaseRun implements CaseRun {
   @Override
   public void stop() {
     stopped = true;
-    running.ifPresent(Process::destroy);
+    child.ifPresent(Process::destroy);
   }
 
   /** Sends two signals: on the second one the run removes its containers and ends. */
@@ -105,10 +105,10 @@ final class ProcessCaseRun implements CaseRun {
         .toList();
   }
 
-  private CaseRunResult collectResult(Path resultFile, int exit, long startNanos)
+  private CaseRunResult collectResult(Path resultFile, int exitCode, long startNanos)
       throws IOException {
     if (!Files.exists(resultFile)) {
-      return errorResult(lastError(exit), startNanos);
+      return errorResult(lastError(exitCode), startNanos);
     }
     CaseRunResult attempt =
         SuiteJson.read(resultFile.toString(), Files.readString(resultFile))
@@ -123,11 +123,11 @@ final class ProcessCaseRun implements CaseRun {
     return attempt;
   }
 
-  private String lastError(int exit) throws IOException {
+  private String lastError(int exitCode) throws IOException {
     try (Stream<String> lines = Files.lines(log)) {
       String last = lines.filter(line -> line.startsWith("minos: ")).reduce("", (a, b) -> b);
       return "No verdict, exit code %d: %s"
-          .formatted(exit, last.isEmpty() ? "see " + log : last.substring("minos: ".length()));
+          .formatted(exitCode, last.isEmpty() ? "see " + log : last.substring("minos: ".length()));
     }
   }
 

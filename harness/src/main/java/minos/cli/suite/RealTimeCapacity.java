@@ -58,14 +58,14 @@ final class RealTimeCapacity {
     if (clock.getAsLong() - sampledAt < SAMPLE_NANOS) {
       return false;
     }
-    double share = cpuLoad.getAsDouble();
+    double load = cpuLoad.getAsDouble();
     // A sample is meaningless if a cluster was starting during it.
     boolean hasCapacity =
         canShare
             && isSteady
             && wasSteady
-            && share >= 0
-            && share < CPU_LOAD_MAX
+            && load >= 0
+            && load < CPU_LOAD_MAX
             && running.size() < RUNS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors();
     sampledAt = clock.getAsLong();
     wasSteady = isSteady && !hasCapacity;

@@ -40,15 +40,15 @@ record ReplayCases(
   private static final int RUNS_MAX = 100;
 
   /** The number of runs for a scenario that has never reproduced, where a pass proves little. */
-  private static final int RUNS_OF_UNCONFIRMED = 2;
+  private static final int UNCONFIRMED_RUNS = 2;
 
   private static final List<RunOption<?>> INHERITED_OPTIONS =
       List.of(
           RunOptions.SYSTEM, RunOptions.PROGRAM, RunOptions.IN, RunOptions.IMAGE, RunOptions.HOSTS);
 
   /**
-   * Returns the replay cases: open findings first, and among them the findings with the fewest
-   * replays in their latest night.
+   * Returns the replay cases: open findings first, then by fewest replays in the finding's latest
+   * night.
    */
   List<SuiteCase> of(FindingMemory memory, Optional<SuiteShard> shard)
       throws BadArguments, FileAccessException {
@@ -72,15 +72,16 @@ record ReplayCases(
     Deployment recorded = scenario.test().deployment();
     SuiteCase templateCase =
         casesOf(finding)
-            .filter(one -> one.option(SuiteCase.WORLD).equals(recorded.world().label()))
-            .max(Comparator.comparing(one -> flaws(one).equals(recorded.flaws())))
+            .filter(testCase -> testCase.option(SuiteCase.WORLD).equals(recorded.world().label()))
+            .max(Comparator.comparing(testCase -> flaws(testCase).equals(recorded.flaws())))
             .orElse(null);
-    if (templateCase == null || isInQuarantinedCases(finding)) {
+    if (templateCase == null || isQuarantinedByCase(finding)) {
       return List.of();
     }
     List<SuiteCase> cases = new ArrayList<>();
     cases.add(asCase(finding, scenario, templateCase, false).withAttempts(replayCount(finding)));
-    // A store that forgets everything at a restart also fails the scenario of a missing fsync.
+    // Also try plain kills: a store that loses all data on restart fails a missing-fsync scenario,
+    // too.
     FaultSelection faults = scenario.test().faults();
     Scenario weaker =
         scenario.with(
@@ -104,8 +105,8 @@ record ReplayCases(
   }
 
   /** A quarantine by case name would not match the replay, which would then fail the suite. */
-  private boolean isInQuarantinedCases(TrackedFinding finding) {
-    return quarantine.stream().anyMatch(finding::isCoveredByCasesOf);
+  private boolean isQuarantinedByCase(TrackedFinding finding) {
+    return quarantine.stream().anyMatch(finding::hasCaseQuarantine);
   }
 
   private static int replayCount(TrackedFinding finding) {
@@ -114,7 +115,7 @@ record ReplayCases(
     }
     return finding.isReproducible()
         ? Math.clamp(finding.replaysUntilGone(), 1, RUNS_MAX)
-        : RUNS_OF_UNCONFIRMED;
+        : UNCONFIRMED_RUNS;
   }
 
   private SuiteCase asCase(
@@ -122,7 +123,7 @@ record ReplayCases(
       throws BadArguments, FileAccessException {
     Test test = scenario.test();
     Deployment recorded = test.deployment();
-    Deployment bare =
+    Deployment stripped =
         new Deployment(
                 recorded.system(), recorded.world(), recorded.nodes(), flaws(templateCase), "")
             .apart(recorded.latency())
@@ -131,7 +132,7 @@ record ReplayCases(
             .with(recorded.roles(), Map.of());
     String name = "scenario of " + finding.fingerprint() + (isWeakened ? " with plain kills" : "");
     String file = name.replace(' ', '-') + ".json";
-    folder.folder().write(file, scenario.with(test.with(bare)).toJson());
+    folder.folder().write(file, scenario.with(test.with(stripped)).toJson());
     RunDescription run =
         RunDescription.EMPTY
             .with(RunOptions.FAULT_SCRIPT, folder.path().resolve(file))
@@ -161,7 +162,7 @@ record ReplayCases(
   }
 
   /**
-   * Returns the variables of the failed run, except where all current cases share another value, as
+   * Returns the failed run's variables, overridden by any value that all current cases share, as
    * with {@code --var}.
    */
   private Map<String, String> variables(
@@ -169,10 +170,11 @@ record ReplayCases(
     Map<String, String> common = new HashMap<>(templateCase.variables());
     Map<String, List<String>> varied = parser.suiteSettings(templateCase).variedVariables();
     common.keySet().removeAll(varied.keySet());
-    casesOf(finding).forEach(one -> common.entrySet().retainAll(one.variables().entrySet()));
+    casesOf(finding)
+        .forEach(testCase -> common.entrySet().retainAll(testCase.variables().entrySet()));
     Map<String, String> values = new TreeMap<>(recorded.variables());
     values.keySet().retainAll(parser.system(templateCase).variables().keySet());
-    // Dropping a value from those that the store offers also counts as a fix.
+    // Replace a value that the store no longer offers: dropping it counts as a fix.
     varied.forEach((name, offered) ->
         values.computeIfPresent(
             name, (any, value) -> offered.contains(value) ? value : offered.getFirst()));
@@ -182,13 +184,13 @@ record ReplayCases(
 
   private Stream<SuiteCase> casesOf(TrackedFinding finding) {
     return plan.cases().stream()
-        .filter(one ->
-            one.store().equals(finding.store())
-                && one.expectation() == SuiteCase.Expectation.VALID);
+        .filter(testCase ->
+            testCase.store().equals(finding.store())
+                && testCase.expectation() == SuiteCase.Expectation.VALID);
   }
 
-  private static List<String> flaws(SuiteCase one) {
-    String named = one.option(RunOptions.FLAW.name());
-    return named.isEmpty() ? List.of() : List.of(named.split(",", -1));
+  private static List<String> flaws(SuiteCase testCase) {
+    String flawList = testCase.option(RunOptions.FLAW.name());
+    return flawList.isEmpty() ? List.of() : List.of(flawList.split(",", -1));
   }
 }

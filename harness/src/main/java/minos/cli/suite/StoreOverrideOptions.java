@@ -48,35 +48,40 @@ final class StoreOverrideOptions {
    *
    * @throws BadArguments if the system does not exist, or its program cannot be read
    */
-  StoreOverride override(CaseParser parser) throws BadArguments {
+  StoreOverride toOverride(CaseParser parser) throws BadArguments {
     if (!isSet()) {
       return StoreOverride.NONE;
     }
-    RunDescription given = runOptions.values();
-    boolean isOtherSystem = given.has(RunOptions.SYSTEM);
+    RunDescription userOptions = runOptions.values();
+    boolean isOtherSystem = userOptions.has(RunOptions.SYSTEM);
     BadArguments.unless(
-        isOtherSystem || !given.has(RunOptions.PROGRAM),
+        isOtherSystem || !userOptions.has(RunOptions.PROGRAM),
         "--program needs the system that runs it; add --system exec, maelstrom or cs3700");
-    HostsOption.all(given);
-    given = given.world().isPresent() ? given.with(RunOptions.IN, given.world().get()) : given;
+    HostsOption.validated(userOptions);
+    userOptions =
+        userOptions.world().isPresent()
+            ? userOptions.with(RunOptions.IN, userOptions.world().get())
+            : userOptions;
     if (!isOtherSystem) {
       return new StoreOverride(
-          inOrder(given), Stream.of(World.values()).map(World::label).toList(), Optional.empty());
+          inOrder(userOptions),
+          Stream.of(World.values()).map(World::label).toList(),
+          Optional.empty());
     }
     SystemUnderTest system =
-        parser.system(given.get(RunOptions.SYSTEM), given.get(RunOptions.PROGRAM));
+        parser.system(userOptions.get(RunOptions.SYSTEM), userOptions.get(RunOptions.PROGRAM));
     BadArguments.unless(
-        !system.needsProgram() || given.has(RunOptions.PROGRAM),
+        !system.needsProgram() || userOptions.has(RunOptions.PROGRAM),
         "--program is missing; system %s runs %s".formatted(system.name(), system.summary()));
     Optional<World> unsupportedWorld =
-        given.world().filter(world -> !system.worlds().contains(world));
+        userOptions.world().filter(world -> !system.worlds().contains(world));
     if (unsupportedWorld.isPresent()) {
       throw new BadArguments(
           "%s does not run in %s; drop --in"
               .formatted(system.name(), unsupportedWorld.get().label()));
     }
-    Map<String, String> options = inOrder(given);
-    system.workload().ifPresent(usual -> options.putIfAbsent(SuiteCase.WORKLOAD, usual));
+    Map<String, String> options = inOrder(userOptions);
+    system.workload().ifPresent(workload -> options.putIfAbsent(SuiteCase.WORKLOAD, workload));
     List<String> worlds =
         WORLDS_BY_PREFERENCE.stream().filter(system.worlds()::contains).map(World::label).toList();
     return new StoreOverride(options, worlds, fixedNodeCount(system));
@@ -100,9 +105,10 @@ final class StoreOverrideOptions {
   }
 
   /** Returns the options in a fixed order, since case names depend on that order. */
-  private static Map<String, String> inOrder(RunDescription given) {
-    Map<String, String> texts = new LinkedHashMap<>();
-    OPTIONS.forEach(option -> given.text(option).ifPresent(text -> texts.put(option.name(), text)));
-    return texts;
+  private static Map<String, String> inOrder(RunDescription userOptions) {
+    Map<String, String> values = new LinkedHashMap<>();
+    OPTIONS.forEach(option ->
+        userOptions.findString(option).ifPresent(text -> values.put(option.name(), text)));
+    return values;
   }
 }

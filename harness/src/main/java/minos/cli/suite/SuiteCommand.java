@@ -71,7 +71,7 @@ import picocli.CommandLine.Spec;
       "  minos suite my.yaml --shard 2/4       on the second of four machines"
     })
 public final class SuiteCommand implements Callable<Integer> {
-  private static final Pattern ENGINE =
+  private static final Pattern ENGINE_URI =
       Pattern.compile("unix:///.+|tcp://[^/]+:\\d+|ssh://[^/]+(/.+)?");
 
   private final Console console;
@@ -84,7 +84,7 @@ public final class SuiteCommand implements Callable<Integer> {
               + " your store; smoke, nightly and others for the reference store.")
   private String file = "";
 
-  @Mixin private StoreOverrideOptions store = new StoreOverrideOptions();
+  @Mixin private StoreOverrideOptions storeOptions = new StoreOverrideOptions();
 
   @Option(
       names = "--list",
@@ -172,14 +172,14 @@ public final class SuiteCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, FileAccessException, ClusterFailed, IOException {
     ArgumentChecks.requirePositive("--parallel", parallel);
-    requireEngines();
+    validateEngines();
     CaseParser parser = new CaseParser(extensions);
-    SuiteLoader.Loaded loaded =
-        SuiteLoader.load(file, Optional.ofNullable(night), parser, store.override(parser));
-    if (kubernetesJob.submits()) {
+    SuiteLoader.LoadedSuite loaded =
+        SuiteLoader.load(file, Optional.ofNullable(night), parser, storeOptions.toOverride(parser));
+    if (kubernetesJob.shouldSubmit()) {
       return submit(loaded.plan());
     }
-    if (kubernetesJob.emits()) {
+    if (kubernetesJob.shouldEmit()) {
       console.print(
           kubernetesJob.jobYaml(file, loaded.plan(), spec.commandLine().getParseResult()));
       return ExitCode.VALID;
@@ -191,41 +191,43 @@ public final class SuiteCommand implements Callable<Integer> {
       return ExitCode.VALID;
     }
     loaded.seedsNote().ifPresent(console::say);
-    try (Knossos knossos = secondOpinion.start()) {
+    try (Knossos knossos = secondOpinion.startKnossos()) {
       return execute(loaded, plan, request(loaded, selectedShard), parser, knossos);
     }
   }
 
   private int submit(SuitePlan plan)
       throws BadArguments, FileAccessException, ClusterFailed, IOException {
-    Path local = Folders.createTemporary("minos-job-");
+    Path tempFolder = Folders.createTemporary("minos-job-");
     try {
       return new MergeCommand(
               console,
-              kubernetesJob.submit(file, plan, spec.commandLine().getParseResult(), local, console),
+              kubernetesJob.submit(
+                  file, plan, spec.commandLine().getParseResult(), tempFolder, console),
               reports,
               results,
               findings)
           .call();
     } finally {
-      Folders.deleteTemporary(local);
+      Folders.deleteTemporary(tempFolder);
     }
   }
 
   private void list(SuitePlan plan, CaseParser parser) throws BadArguments {
-    CasePrerequisiteCheck obstacles = new CasePrerequisiteCheck(parser);
+    CasePrerequisiteCheck prerequisites = new CasePrerequisiteCheck(parser);
     Map<String, Integer> skipCounts = new TreeMap<>();
-    for (SuiteCase one : plan.cases()) {
-      Optional<String> obstacle = store.isSet() ? obstacles.whyUnavailable(one) : Optional.empty();
+    for (SuiteCase testCase : plan.cases()) {
+      Optional<String> obstacle =
+          storeOptions.isSet() ? prerequisites.whyUnavailable(testCase) : Optional.empty();
       obstacle.ifPresentOrElse(
-          why -> skipCounts.merge(why, 1, Integer::sum), () -> console.say(one.command()));
+          why -> skipCounts.merge(why, 1, Integer::sum), () -> console.say(testCase.command()));
     }
     skipCounts.forEach((why, count) -> console.complain("skipped " + count + ": " + why));
   }
 
-  private void requireEngines() throws BadArguments {
+  private void validateEngines() throws BadArguments {
     for (String engine : engines) {
-      if (!ENGINE.matcher(engine).matches()) {
+      if (!ENGINE_URI.matcher(engine).matches()) {
         throw new BadArguments(
             "--engine %s: not the address of an engine; use unix:///path/to/docker.sock, tcp://host:port or ssh://host"
                 .formatted(engine));
@@ -234,13 +236,13 @@ public final class SuiteCommand implements Callable<Integer> {
   }
 
   private Optional<SuiteShard> shard() throws BadArguments {
-    return ArgumentChecks.parsed(
+    return ArgumentChecks.parseOrReject(
         "--shard: ",
         () -> Optional.ofNullable(shard).map(text -> SuiteShard.parse(text, System.getenv())));
   }
 
   private SuiteReport.Request request(
-      SuiteLoader.Loaded loaded, Optional<SuiteShard> selectedShard) {
+      SuiteLoader.LoadedSuite loaded, Optional<SuiteShard> selectedShard) {
     return new SuiteReport.Request(
         loaded.plan().suite(),
         loaded.file(),
@@ -251,7 +253,7 @@ public final class SuiteCommand implements Callable<Integer> {
   }
 
   private int execute(
-      SuiteLoader.Loaded loaded,
+      SuiteLoader.LoadedSuite loaded,
       SuitePlan plan,
       SuiteReport.Request request,
       CaseParser parser,
@@ -260,8 +262,8 @@ public final class SuiteCommand implements Callable<Integer> {
     reports.replaceOldReports();
     results.prepare(console);
     Optional<SuiteReport> baselineReport =
-        baseline == null ? Optional.empty() : Optional.of(baseline(baseline));
-    Optional<String> commit = CurrentCommit.of(loaded.plan());
+        baseline == null ? Optional.empty() : Optional.of(readBaseline(baseline));
+    Optional<String> commit = CurrentCommit.hashFor(loaded.plan());
     Optional<SuiteFolder> resumedFolder =
         resume
             ? SuiteFolder.findUnfinished(
@@ -287,21 +289,23 @@ public final class SuiteCommand implements Callable<Integer> {
                 ? folder.read().withBudget(Optional.ofNullable(budget))
                 : emptyReport(request, now))
             .with(
-                cases.stream().map(one -> CaseReport.notRun(one, "not started yet")).toList(),
+                cases.stream()
+                    .map(testCase -> CaseReport.notRun(testCase, "not started yet"))
+                    .toList(),
                 FindingSummary.of(commit, loaded.quarantine()));
-    CaseRunFactory runs =
+    CaseRunFactory runFactory =
         new CaseRunFactory(
             parser, secondOpinion, Optional.ofNullable(knossos), results.folder(), folder, engines);
-    runs.recall(memory);
+    runFactory.loadCoverage(memory);
     return folder.withLock(() -> {
-      List<AttemptJson.Line> lines = folder.readAttempts();
-      announce(initialReport, lines, resumedFolder);
-      folder.writeStart(initialReport);
+      List<AttemptJson.Line> attempts = folder.readAttempts();
+      printHeader(initialReport, attempts, resumedFolder);
+      folder.writeInitial(initialReport);
       SuiteRunner.Rules rules =
           rules(loaded.suite(), initialReport, findingsFolder.isExplicit(), memory);
       SuitePrinter printer = new SuitePrinter(console);
-      SuiteRunner runner = new SuiteRunner(rules, runs, folder, printer);
-      runner.resume(lines);
+      SuiteRunner runner = new SuiteRunner(rules, runFactory, folder, printer);
+      runner.resume(attempts);
       SuiteExecution execution =
           new SuiteExecution(
               rules,
@@ -314,7 +318,7 @@ public final class SuiteCommand implements Callable<Integer> {
     });
   }
 
-  private static SuiteReport baseline(Path folder) throws BadArguments {
+  private static SuiteReport readBaseline(Path folder) throws BadArguments {
     try {
       return new SuiteFolder(new RunFolder(folder)).read();
     } catch (FileAccessException e) {
@@ -341,22 +345,22 @@ public final class SuiteCommand implements Callable<Integer> {
         initialReport.cases().stream().map(CaseReport::testCase).toList(),
         initialReport.request().budget(),
         parallel == null ? Runtime.getRuntime().availableProcessors() : parallel,
-        RealTimeCapacity.ofThisMachine(realTimeRuns()),
+        RealTimeCapacity.ofThisMachine(realTimeLimit()),
         failFast,
         shrinks,
         new FindingMatcher(memory, initialReport));
   }
 
-  private OptionalInt realTimeRuns() {
+  private OptionalInt realTimeLimit() {
     if (!engines.isEmpty()) {
       return OptionalInt.of(engines.size());
     }
     return parallel == null ? OptionalInt.empty() : OptionalInt.of(parallel);
   }
 
-  private void announce(
+  private void printHeader(
       SuiteReport initialReport,
-      List<AttemptJson.Line> lines,
+      List<AttemptJson.Line> attempts,
       Optional<SuiteFolder> resumedFolder) {
     SuiteReport.Request request = initialReport.request();
     console.say(
@@ -364,12 +368,12 @@ public final class SuiteCommand implements Callable<Integer> {
             .formatted(
                 request.suite(),
                 initialReport.cases().size(),
-                request.shard().map(one -> ", shard " + one.label()).orElse(""),
+                request.shard().map(it -> ", shard " + it.label()).orElse(""),
                 request.budget().map(time -> ", at most " + Durations.label(time)).orElse("")));
     if (resumedFolder.isPresent()) {
       console.say(
           "resuming %s, where %,d runs have ended"
-              .formatted(resumedFolder.get().path(), lines.size()));
+              .formatted(resumedFolder.get().path(), attempts.size()));
     } else if (resume) {
       console.say("no interrupted suite found; starting over");
     }

@@ -24,12 +24,12 @@ record SuiteExecution(
   SuiteReport run(SuiteReport initial, Optional<SuiteReport> baseline)
       throws BadArguments, FileAccessException {
     List<CaseReport> cases = runner.run();
-    if (rules.shrinks()) {
+    if (rules.shouldShrink()) {
       cases = shrinker.shrink(cases, runner::elapsed);
     }
     SuiteReport report =
         findings.recordNight(
-            initial.ended(runner.elapsed(), !runner.wasInterrupted(), List.of(), cases));
+            initial.withResults(runner.elapsed(), !runner.wasInterrupted(), List.of(), cases));
     List<String> problems = new ArrayList<>();
     report.findingSummary().quarantine().stream()
         .filter(entry -> entry.isExpired(report.night().date()))
@@ -38,7 +38,7 @@ record SuiteExecution(
     problems.addAll(report.shortfall());
     baseline.ifPresent(it ->
         problems.addAll(BaselineComparison.regressions(report, it, rules.suite().tolerance())));
-    return report.ended(report.wallTime(), report.complete(), problems, report.cases());
+    return report.withResults(report.wallTime(), report.complete(), problems, report.cases());
   }
 
   /** Stops the cases and the shrinking. Thread-safe. */

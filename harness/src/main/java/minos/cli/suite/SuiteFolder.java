@@ -29,9 +29,9 @@ import minos.suite.report.SuiteJson;
  * in docs/reference/results.md.
  */
 record SuiteFolder(RunFolder folder) {
-  private static final String SUITE_JSON = StoredJsonFormat.SUITE.file();
+  private static final String SUITE_JSON = StoredJsonFormat.SUITE.fileName();
   private static final String SUITES = "suites";
-  private static final String RESULTS = "results.jsonl";
+  private static final String ATTEMPTS_FILE = "results.jsonl";
 
   static SuiteFolder create(Path results, String suite, Instant started)
       throws FileAccessException {
@@ -46,25 +46,25 @@ record SuiteFolder(RunFolder folder) {
   static Optional<SuiteFolder> findUnfinished(
       Path results, SuiteReport.Request request, Optional<String> commit, Optional<Duration> budget)
       throws FileAccessException {
-    for (SuiteFolder each : all(results, request.suite()).reversed()) {
-      Optional<SuiteReport> report = each.readIfPossible();
+    for (SuiteFolder candidate : all(results, request.suite()).reversed()) {
+      Optional<SuiteReport> report = candidate.readIfPossible();
       if (report.isPresent()
           && report.get().request().digest().equals(request.digest())
           && report.get().request().shard().equals(request.shard())
           && report.get().findingSummary().commit().or(() -> commit).equals(commit)) {
-        return !report.get().complete() || hasMoreTime(report.get(), budget)
-            ? Optional.of(each)
+        return !report.get().complete() || hasLargerBudget(report.get(), budget)
+            ? Optional.of(candidate)
             : Optional.empty();
       }
     }
     return Optional.empty();
   }
 
-  private static boolean hasMoreTime(SuiteReport report, Optional<Duration> budget) {
-    Optional<Duration> before = report.request().budget();
+  private static boolean hasLargerBudget(SuiteReport report, Optional<Duration> budget) {
+    Optional<Duration> oldBudget = report.request().budget();
     return report.count(CaseStatus.NOT_RUN) > 0
-        && before.isPresent()
-        && budget.filter(newBudget -> newBudget.compareTo(before.get()) > 0).isPresent();
+        && oldBudget.isPresent()
+        && budget.filter(newBudget -> newBudget.compareTo(oldBudget.get()) > 0).isPresent();
   }
 
   /** The folders of all suites with this name, the oldest first. */
@@ -81,7 +81,7 @@ record SuiteFolder(RunFolder folder) {
 
   SuiteReport read() throws FileAccessException {
     try {
-      return parsed();
+      return parse();
     } catch (UnreadableJsonException e) {
       throw new FileAccessException(String.valueOf(e.getMessage()));
     }
@@ -90,13 +90,13 @@ record SuiteFolder(RunFolder folder) {
   /** Reads the report; empty if a newer Minos wrote it, or it is damaged. */
   Optional<SuiteReport> readIfPossible() throws FileAccessException {
     try {
-      return Optional.of(parsed());
+      return Optional.of(parse());
     } catch (UnreadableJsonException e) {
       return Optional.empty();
     }
   }
 
-  private SuiteReport parsed() throws FileAccessException {
+  private SuiteReport parse() throws FileAccessException {
     Path file = path().resolve(SUITE_JSON);
     try {
       return SuiteJson.read(file.toString(), folder.read(SUITE_JSON));
@@ -107,7 +107,7 @@ record SuiteFolder(RunFolder folder) {
     }
   }
 
-  void writeStart(SuiteReport report) throws FileAccessException {
+  void writeInitial(SuiteReport report) throws FileAccessException {
     folder.write(SUITE_JSON, SuiteJson.of(report));
   }
 
@@ -121,7 +121,7 @@ record SuiteFolder(RunFolder folder) {
   }
 
   void append(AttemptJson.Line line) throws FileAccessException {
-    Path file = path().resolve(RESULTS);
+    Path file = path().resolve(ATTEMPTS_FILE);
     try {
       Files.writeString(
           file, AttemptJson.of(line), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -130,16 +130,16 @@ record SuiteFolder(RunFolder folder) {
     }
   }
 
-  /** Work on a suite during which its folder is locked. */
+  /** An action that runs with the folder locked, and returns an exit code. */
   interface Work {
     int execute() throws BadArguments, FileAccessException;
   }
 
   /**
-   * Does the work while no other process can change the folder: two processes that resume the same
-   * suite would run every case twice.
+   * Runs the action under the folder's lock: two processes that resume the same suite would run
+   * every case twice.
    *
-   * @throws FileAccessException if another process has the lock
+   * @throws FileAccessException if another process holds the lock
    */
   int withLock(Work work) throws BadArguments, FileAccessException {
     Path file = path().resolve("lock");
@@ -155,7 +155,7 @@ record SuiteFolder(RunFolder folder) {
     }
   }
 
-  /** Takes the lock if neither this process nor another has it. */
+  /** Takes the lock unless any process, including this one, holds it. */
   private static boolean tryLock(FileChannel channel) throws IOException {
     try {
       return channel.tryLock() != null;
@@ -170,8 +170,8 @@ record SuiteFolder(RunFolder folder) {
   List<AttemptJson.Line> readAttempts() throws FileAccessException {
     List<AttemptJson.Line> lines = new ArrayList<>();
     StringBuilder completeLines = new StringBuilder();
-    if (Files.exists(path().resolve(RESULTS))) {
-      for (String line : folder.read(RESULTS).lines().toList()) {
+    if (Files.exists(path().resolve(ATTEMPTS_FILE))) {
+      for (String line : folder.read(ATTEMPTS_FILE).lines().toList()) {
         try {
           lines.add(AttemptJson.readLine(line));
           completeLines.append(line).append('\n');
@@ -179,13 +179,13 @@ record SuiteFolder(RunFolder folder) {
           break;
         }
       }
-      folder.write(RESULTS, completeLines.toString());
+      folder.write(ATTEMPTS_FILE, completeLines.toString());
     }
     return lines;
   }
 
   /** The log file for a run in a process of its own. */
-  Path log(int index, int attempt) throws FileAccessException {
+  Path logFile(int index, int attempt) throws FileAccessException {
     Path logs = path().resolve("logs");
     FileAccessException.writeOrThrow(logs, Files::createDirectories);
     return logs.resolve(index + "-" + attempt + ".log");

@@ -37,7 +37,7 @@ final class SuiteLoader {
    *     user
    * @param quarantine the quarantine entries of the suite file and of the store descriptions
    */
-  record Loaded(
+  record LoadedSuite(
       String file,
       Suite suite,
       SuitePlan plan,
@@ -53,7 +53,7 @@ final class SuiteLoader {
    * @param override the store to test instead of the one in the file
    * @throws BadArguments with file, line, mistake and advice
    */
-  static Loaded load(
+  static LoadedSuite load(
       String fileOrName,
       Optional<Long> requestedNight,
       CaseParser caseParser,
@@ -82,12 +82,13 @@ final class SuiteLoader {
           requestedNight.isEmpty() && suite.seedsFromCommit()
               ? CurrentCommit.find(System.getenv(), Path.of(""))
               : Optional.empty();
-      Suite tonight = suite.forNight(commit.map(CurrentCommit::night).orElse(night));
-      SuitePlan overridden = withStoreNames(SuitePlan.of(tonight).withStore(override), caseParser);
-      return new Loaded(
+      Suite seededSuite = suite.forNight(commit.map(CurrentCommit::night).orElse(night));
+      SuitePlan overridden =
+          withStoreNames(SuitePlan.of(seededSuite).withStore(override), caseParser);
+      return new LoadedSuite(
           source.file(),
-          tonight,
-          suite.randomizesVariables() ? withDrawnVariables(overridden, caseParser) : overridden,
+          seededSuite,
+          suite.randomizesVariables() ? withRandomVariables(overridden, caseParser) : overridden,
           commit.map(CurrentCommit::describeSeeds),
           quarantine(suite, overridden, caseParser));
     } catch (MalformedYamlException | SuitePlan.DuplicateCase e) {
@@ -96,30 +97,29 @@ final class SuiteLoader {
   }
 
   /**
-   * Rejects mistakes in the file. A case is not a mistake if only the overriding store lacks
-   * support for it.
+   * Rejects invalid cases, except those that are invalid only for the overriding store.
    *
    * @param expectsSkips whether the file is meant for stores that lack some of its workloads
    */
   private static void requireRunnable(
       SuitePlan plan, boolean expectsSkips, StoreOverride override, CaseParser caseParser)
       throws BadArguments {
-    Optional<BadArguments> firstObstacle = Optional.empty();
+    Optional<BadArguments> firstError = Optional.empty();
     boolean canRun = false;
     for (SuiteCase original : plan.cases()) {
       Optional<SuiteCase> overridden = override.applyTo(original);
-      Optional<BadArguments> obstacle =
-          overridden.flatMap(testCase -> obstacle(testCase, caseParser));
-      if (obstacle.isPresent()
+      Optional<BadArguments> error =
+          overridden.flatMap(testCase -> parseError(testCase, caseParser));
+      if (error.isPresent()
           && !(expectsSkips && caseParser.lacksWorkload(original))
-          && (override.isNone() || obstacle(original, caseParser).isPresent())) {
-        throw obstacle.get();
+          && (override.isNone() || parseError(original, caseParser).isPresent())) {
+        throw error.get();
       }
-      canRun |= overridden.isPresent() && obstacle.isEmpty();
-      firstObstacle = firstObstacle.or(() -> obstacle);
+      canRun |= overridden.isPresent() && error.isEmpty();
+      firstError = firstError.or(() -> error);
     }
     if (!canRun) {
-      throw firstObstacle.orElseGet(() ->
+      throw firstError.orElseGet(() ->
           new BadArguments(
               "suite "
                   + plan.suite()
@@ -128,7 +128,7 @@ final class SuiteLoader {
     }
   }
 
-  private static Optional<BadArguments> obstacle(SuiteCase testCase, CaseParser caseParser) {
+  private static Optional<BadArguments> parseError(SuiteCase testCase, CaseParser caseParser) {
     try {
       ResolvedRun unused = caseParser.parse(testCase);
       return Optional.empty();
@@ -146,7 +146,7 @@ final class SuiteLoader {
     return new SuitePlan(plan.suite(), List.copyOf(cases));
   }
 
-  private static SuitePlan withDrawnVariables(SuitePlan plan, CaseParser caseParser)
+  private static SuitePlan withRandomVariables(SuitePlan plan, CaseParser caseParser)
       throws BadArguments {
     List<SuiteCase> cases = new ArrayList<>();
     for (SuiteCase testCase : plan.cases()) {
@@ -168,7 +168,7 @@ final class SuiteLoader {
       String file, Suite suite, SuitePlan original, SuitePlan overridden) throws BadArguments {
     List<SuiteCase> cases =
         Stream.concat(original.cases().stream(), overridden.cases().stream()).toList();
-    for (String namePattern : suite.mustRun().cases()) {
+    for (String namePattern : suite.mustRun().patterns()) {
       if (cases.stream().noneMatch(testCase -> testCase.matchesName(namePattern))) {
         throw new BadArguments(
             "%s: no case matches '%s' in 'must-run'; write '<classname> <name>' as in junit.xml, with * for any text"

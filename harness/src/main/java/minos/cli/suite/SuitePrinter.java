@@ -33,8 +33,8 @@ final class SuitePrinter {
   }
 
   /**
-   * Prints the result of a case, unless it is quarantined, or was simulated and passed: there are
-   * hundreds of those.
+   * Prints a case's result. Omits skipped and quarantined cases, and the hundreds of simulated
+   * passes.
    */
   void printResult(CaseReport report) {
     boolean quiet =
@@ -58,9 +58,9 @@ final class SuitePrinter {
     console.say("%-11s %s: %s".formatted("again", name(testCase), Paint.harmless(failed.reason())));
   }
 
-  /** A log gets a line only if more cases have ended without a line of their own. */
+  /** Outside a terminal, prints only if more cases have ended silently. */
   void printProgress(List<CaseReport> done, int cases, Duration elapsed) {
-    long ranCount = done.stream().filter(each -> !each.status().isLeftOut()).count();
+    long ranCount = done.stream().filter(each -> !each.status().isSkipped()).count();
     boolean hasChanged = ranCount > printedCount;
     if (elapsed.minus(printedAt).compareTo(PROGRESS_INTERVAL) >= 0
         && (hasChanged || console.live())) {
@@ -86,38 +86,42 @@ final class SuitePrinter {
     List<FailureGroup> failureGroups = FailureGroup.of(report.casesFailingSuite());
     for (FailureGroup group :
         failureGroups.subList(0, Math.min(FAILURE_GROUPS_MAX, failureGroups.size()))) {
-      CaseReport each = group.first();
+      CaseReport firstCase = group.first();
       console.say("");
-      console.say(each.status().label() + " " + name(each.testCase()));
+      console.say(firstCase.status().label() + " " + name(firstCase.testCase()));
       List<String> reasons =
-          each.allReasons().stream().limit(REASONS_MAX).map(Paint::harmless).toList();
+          firstCase.allReasons().stream().limit(REASONS_MAX).map(Paint::harmless).toList();
       TerminalReport.labelled("why", reasons, console.columns()).forEach(console::say);
-      console.say("  repeat  " + each.command());
-      each.folder().ifPresent(run -> console.say("  folder  " + results.resolve(run)));
-      each.finding()
-          .ifPresent(
-              found -> console.say("  finding " + found.fingerprint() + " " + found.inWords()));
-      group.othersInWords().ifPresent(others -> console.say("  also    " + Paint.harmless(others)));
+      console.say("  repeat  " + firstCase.command());
+      firstCase.folder().ifPresent(run -> console.say("  folder  " + results.resolve(run)));
+      firstCase
+          .finding()
+          .ifPresent(it -> console.say("  finding " + it.fingerprint() + " " + it.describe()));
+      group
+          .describeOthers()
+          .ifPresent(others -> console.say("  also    " + Paint.harmless(others)));
     }
     if (failureGroups.size() > FAILURE_GROUPS_MAX) {
       console.say(
           (failureGroups.size() - FAILURE_GROUPS_MAX) + " more are in " + folder + "/summary.md");
     }
     printNextSteps(report);
-    report.problems().forEach(finding -> console.say("problem: " + Paint.harmless(finding)));
+    report.problems().forEach(problem -> console.say("problem: " + Paint.harmless(problem)));
     countSkipReasons(report).forEach((why, count) -> console.say("skipped " + count + ": " + why));
     report
         .notTested()
-        .forEach((store, limits) ->
+        .forEach((store, entries) ->
             TerminalReport.notTested(
-                    "not tested in any case of " + Paint.harmless(store), limits, console.columns())
+                    "not tested in any case of " + Paint.harmless(store),
+                    entries,
+                    console.columns())
                 .forEach(console::say));
     console.say(
         "%s: %s: %s; %s; %s"
             .formatted(
                 report.request().suite(),
                 report.verdict().name(),
-                report.inWords(),
+                report.formatCounts(),
                 SuiteReport.formatDuration(report.wallTime()),
                 folder));
   }
@@ -125,19 +129,19 @@ final class SuitePrinter {
   private void printFindings(SuiteReport report) {
     FindingText.headline(report.findingSummary())
         .ifPresent(counts -> console.say("\nfindings: " + counts));
-    for (TrackedFinding each : report.findingSummary().findings()) {
-      FindingText findingText = new FindingText(each);
+    for (TrackedFinding finding : report.findingSummary().findings()) {
+      FindingText findingText = new FindingText(finding);
       console.say(
           Paint.harmless(
               "%-8s  %s  %s  %s %s, %s%s"
                   .formatted(
-                      each.status().label(),
-                      each.fingerprint(),
+                      finding.status().label(),
+                      finding.fingerprint(),
                       findingText.title(report),
                       findingText.sparkline(),
                       findingText.rate(),
                       findingText.commitRange(),
-                      each.quarantine().map(any -> ", quarantined").orElse(""))));
+                      finding.quarantine().map(any -> ", quarantined").orElse(""))));
     }
     report
         .findingSummary()
@@ -146,16 +150,16 @@ final class SuitePrinter {
   }
 
   private void printNextSteps(SuiteReport report) {
-    for (TrackedFinding each : report.findingSummary().findings()) {
-      Map<String, String> steps = new FindingText(each).nextSteps(report);
+    for (TrackedFinding finding : report.findingSummary().findings()) {
+      Map<String, String> steps = new FindingText(finding).nextSteps(report);
       if (steps.isEmpty()) {
         continue;
       }
       console.say(
           "\nfix %s, or add its line under 'quarantine:' in the description or the suite"
-              .formatted(each.fingerprint()));
+              .formatted(finding.fingerprint()));
       steps.values().forEach(line -> console.say("  " + line));
-      if (each.key().isProvisional()) {
+      if (finding.key().isProvisional()) {
         console.say(
             "  that line covers all bugs with this symptom; "
                 + (report.findingSummary().folder().isEmpty()
@@ -170,7 +174,7 @@ final class SuitePrinter {
         "%-11s %s, for at most %s"
             .formatted(
                 "shrinking",
-                Paint.harmless(symptom.store() + ": " + symptom.inWords()),
+                Paint.harmless(symptom.store() + ": " + symptom.describe()),
                 SuiteReport.formatDuration(time)));
   }
 

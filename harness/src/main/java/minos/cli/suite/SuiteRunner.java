@@ -35,12 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SuiteRunner {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-  private static final String FAILED_FAST = "an earlier case failed (--fail-fast)";
+  private static final String FAIL_FAST_REASON = "an earlier case failed (--fail-fast)";
 
-  /**
-   * Time after the end of the budget until clients are stopped, checks are stopped, and runs are
-   * aborted.
-   */
+  /** How long after the budget expires the runner stops clients, stops checks, and aborts runs. */
   private static final List<Duration> GRACE_PERIODS =
       List.of(Duration.ZERO, Duration.ofSeconds(45), Duration.ofSeconds(75));
 
@@ -60,7 +57,7 @@ final class SuiteRunner {
   /** The time used before the suite was interrupted. */
   private Duration elapsedBeforeResume = Duration.ZERO;
 
-  private int gracePeriod;
+  private int graceIndex;
   private volatile @Nullable String stopReason;
   private volatile boolean interrupted;
 
@@ -70,22 +67,22 @@ final class SuiteRunner {
    * @param suite the suite as in its file; replays run first, then the cases that must run
    * @param budget overrides the budget in the file
    * @param parallel the number of concurrent simulated runs
-   * @param realTime limits the number of concurrent real-time runs
-   * @param shrinks whether time must be reserved for shrinking
+   * @param capacity limits the number of concurrent real-time runs
+   * @param shouldShrink whether time must be reserved for shrinking
    */
   record Rules(
       Suite suite,
       List<SuiteCase> cases,
       Optional<Duration> budget,
       int parallel,
-      RealTimeCapacity realTime,
+      RealTimeCapacity capacity,
       boolean failFast,
-      boolean shrinks,
+      boolean shouldShrink,
       FindingMatcher matcher) {}
 
   /**
-   * @param effectiveCase the case with the seed, the faults and the time of this run
-   * @param replaced the indexes of the cases whose time it takes; see {@link LongerRuns}
+   * @param effectiveCase the case with this run's seed, faults and duration
+   * @param replaced the indexes of the cases that this longer run replaces; see {@link LongerRuns}
    */
   private record ActiveRun(
       int index, SuiteCase effectiveCase, CaseRun run, List<Integer> replaced) {}
@@ -113,7 +110,7 @@ final class SuiteRunner {
     for (int index : caseAttempts.attempted()) {
       if (!caseAttempts.shouldRetry(index)) {
         pending.remove(Integer.valueOf(index));
-        finish(index, caseAttempts.outcome(index));
+        finish(index, caseAttempts.report(index));
       }
     }
   }
@@ -126,14 +123,14 @@ final class SuiteRunner {
   List<CaseReport> run() throws FileAccessException, BadArguments {
     while (true) {
       startCases();
-      if (pool.active().isEmpty()) {
+      if (pool.activeJobs().isEmpty()) {
         break;
       }
       try {
         Optional<ParallelRuns.CompletedJob<ActiveRun, CaseRunResult>> endedRun =
-            pool.next(POLL_INTERVAL);
+            pool.awaitNext(POLL_INTERVAL);
         if (endedRun.isPresent()) {
-          handle(endedRun.get().job(), endedRun.get().result());
+          onRunEnded(endedRun.get().job(), endedRun.get().result());
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -156,7 +153,7 @@ final class SuiteRunner {
   /** Starts no further run, and stops the clients of active runs. Thread-safe. */
   void stop(String why) {
     stopReason = why;
-    pool.active().forEach(started -> started.run().stop());
+    pool.activeJobs().forEach(activeRun -> activeRun.run().stop());
   }
 
   /** Stops the suite because the user interrupted it; the user can resume it later. Thread-safe. */
@@ -171,25 +168,25 @@ final class SuiteRunner {
 
   /** Aborts all runs, before the program ends. Thread-safe. */
   void abandon() {
-    pool.active().forEach(started -> started.run().abandon());
+    pool.activeJobs().forEach(activeRun -> activeRun.run().abandon());
   }
 
   private void startCases() throws FileAccessException, BadArguments {
-    Iterator<Integer> next = pending.iterator();
-    while (next.hasNext() && stopReason == null && !stopsAfterFailure()) {
-      int index = next.next();
+    Iterator<Integer> iterator = pending.iterator();
+    while (iterator.hasNext() && stopReason == null && !shouldFailFast()) {
+      int index = iterator.next();
       SuiteCase testCase = rules.cases().get(index);
       if (isBeingReplaced(index)) {
         continue;
       }
       Optional<String> obstacle = runFactory.whyUnavailable(testCase);
       if (obstacle.isPresent()) {
-        next.remove();
+        iterator.remove();
         finish(index, reportUnavailable(testCase, obstacle.get()));
       } else if (!hasCapacity(testCase)) {
         return;
       } else if (fitsBudget(testCase)) {
-        next.remove();
+        iterator.remove();
         start(index);
       }
     }
@@ -208,21 +205,23 @@ final class SuiteRunner {
   private boolean hasCapacity(SuiteCase testCase) throws BadArguments {
     boolean simulated = testCase.isSimulated();
     boolean isSameTimeMode =
-        pool.active().stream()
+        pool.activeJobs().stream()
             .allMatch(other -> rules.cases().get(other.index()).isSimulated() == simulated);
     if (!isSameTimeMode || simulated) {
-      return isSameTimeMode && pool.active().size() < rules.parallel();
+      return isSameTimeMode && pool.activeJobs().size() < rules.parallel();
     }
     boolean canShare = runFactory.runsSideBySide(testCase);
-    for (ActiveRun other : pool.active()) {
+    for (ActiveRun other : pool.activeJobs()) {
       canShare &= runFactory.runsSideBySide(rules.cases().get(other.index()));
     }
-    return rules.realTime().tryAdmit(pool.active().stream().map(ActiveRun::run).toList(), canShare);
+    return rules
+        .capacity()
+        .tryAdmit(pool.activeJobs().stream().map(ActiveRun::run).toList(), canShare);
   }
 
   private boolean fitsBudget(SuiteCase testCase) {
     NightBudget budget = new NightBudget(rules.budget());
-    Duration end = elapsed().plus(forecast.of(testCase));
+    Duration end = elapsed().plus(forecast.estimate(testCase));
     return testCase.replay().isPresent()
         ? budget.allowsReplay(elapsed(), end)
         : budget.allowsCase(end, toShrink.size());
@@ -236,7 +235,7 @@ final class SuiteRunner {
   private void reserveTimeToShrink(SuiteCase testCase, CaseRunResult attempt) {
     boolean hasSpareTime = rules.suite().mustRun().share() < 0.5;
     FindingMatcher.occurrences(testCase, attempt).stream()
-        .filter(it -> rules.shrinks() && rules.matcher().needsShrinking(testCase, it))
+        .filter(it -> rules.shouldShrink() && rules.matcher().needsShrinking(testCase, it))
         .filter(it -> hasSpareTime || rules.matcher().quarantineOf(testCase, it).isEmpty())
         .forEach(it -> toShrink.add(it.symptom()));
   }
@@ -244,26 +243,26 @@ final class SuiteRunner {
   private void start(int index) throws FileAccessException, BadArguments {
     List<Integer> replaced = casesToReplace(index);
     SuiteCase testCase = LongerRuns.extended(withoutKnownTriggers(index), replaced.size());
-    CaseRun run = runFactory.start(index, testCase, caseAttempts.attempts(index).size() + 1);
+    CaseRun run = runFactory.create(index, testCase, caseAttempts.attempts(index).size() + 1);
     pool.start(new ActiveRun(index, testCase, run, replaced), run::execute);
   }
 
   private List<Integer> casesToReplace(int index) {
     LongerRuns longer = new LongerRuns(rules.suite().mustRun(), forecast);
-    SuiteCase one = rules.cases().get(index);
-    int count = longer.casesToReplace(one);
-    while (count > 0 && !fitsBudget(LongerRuns.extended(one, count))) {
+    SuiteCase testCase = rules.cases().get(index);
+    int count = longer.casesToReplace(testCase);
+    while (count > 0 && !fitsBudget(LongerRuns.extended(testCase, count))) {
       count--;
     }
     return pending.stream()
         .filter(other -> caseAttempts.attempts(other).isEmpty() && !isBeingReplaced(other))
-        .filter(other -> longer.canReplace(one, rules.cases().get(other)))
+        .filter(other -> longer.canReplace(testCase, rules.cases().get(other)))
         .limit(count)
         .toList();
   }
 
   private boolean isBeingReplaced(int index) {
-    return pool.active().stream().anyMatch(started -> started.replaced().contains(index));
+    return pool.activeJobs().stream().anyMatch(activeRun -> activeRun.replaced().contains(index));
   }
 
   private void skipReplacedCases(ActiveRun passed) {
@@ -279,7 +278,7 @@ final class SuiteRunner {
   }
 
   private SuiteCase withoutKnownTriggers(int index) {
-    SuiteCase next = caseAttempts.next(index);
+    SuiteCase next = caseAttempts.nextAttempt(index);
     return runFactory.withoutTriggers(rules.matcher().quarantinedTriggers(next.store()), next);
   }
 
@@ -288,15 +287,16 @@ final class SuiteRunner {
    * retry can avoid the bug.
    */
   private boolean canNowAvoidBug(ActiveRun ended) {
-    return caseAttempts.outcome(ended.index()).status() == CaseStatus.QUARANTINED
+    return caseAttempts.report(ended.index()).status() == CaseStatus.QUARANTINED
         && !withoutKnownTriggers(ended.index())
             .option(SuiteCase.FAULTS)
             .equals(ended.effectiveCase().option(SuiteCase.FAULTS));
   }
 
-  private void handle(ActiveRun ended, Attempt<CaseRunResult> result) throws FileAccessException {
+  private void onRunEnded(ActiveRun ended, Attempt<CaseRunResult> result)
+      throws FileAccessException {
     int index = ended.index();
-    runFactory.release(index);
+    runFactory.releaseEngine(index);
     if (result instanceof Attempt.Failed<CaseRunResult>) {
       stop("the results could not be written");
     }
@@ -311,8 +311,7 @@ final class SuiteRunner {
               : CaseReport.notRun(testCase, "stopped early: " + stopReason));
       return;
     }
-    // A run in real time ends at its first violation, and then says nothing about the length of
-    // others.
+    // A real-time run ends at its first violation, so its duration would skew the forecast.
     boolean endedEarly =
         !testCase.isSimulated()
             && attempt.ending() == CaseRunResult.Ending.INVALID
@@ -330,7 +329,7 @@ final class SuiteRunner {
     if (canNowAvoidBug(ended)) {
       pending.addFirst(index);
     } else if (!caseAttempts.shouldRetry(index)) {
-      finish(index, caseAttempts.outcome(index));
+      finish(index, caseAttempts.report(index));
     } else if (isReplay(index)) {
       // Scenarios run round-robin, since the time for replays may not suffice for all.
       pending.add((int) pending.stream().takeWhile(this::isReplay).count(), index);
@@ -338,9 +337,9 @@ final class SuiteRunner {
       printer.printRetry(ended.effectiveCase(), attempt);
       pending.addFirst(index);
     }
-    if (stopReason == null && stopsAfterFailure() && !testCase.isSimulated()) {
-      stopReason = FAILED_FAST;
-      pool.active().forEach(started -> started.run().cutOff());
+    if (stopReason == null && shouldFailFast() && !testCase.isSimulated()) {
+      stopReason = FAIL_FAST_REASON;
+      pool.activeJobs().forEach(activeRun -> activeRun.run().cancel());
     }
   }
 
@@ -351,11 +350,11 @@ final class SuiteRunner {
 
   private CaseReport reportUnstarted(int index) {
     if (!caseAttempts.attempts(index).isEmpty()) {
-      return caseAttempts.outcome(index);
+      return caseAttempts.report(index);
     }
     String why = stopReason;
     if (why == null) {
-      why = stopsAfterFailure() ? FAILED_FAST : "too little of the budget was left";
+      why = shouldFailFast() ? FAIL_FAST_REASON : "too little of the budget was left";
     }
     return CaseReport.notRun(rules.cases().get(index), why);
   }
@@ -363,12 +362,12 @@ final class SuiteRunner {
   /** Ends runs that exceed the budget: stops their clients, then their checks, then aborts them. */
   private void enforceBudget() {
     if (rules.budget().isEmpty()
-        || gracePeriod == GRACE_PERIODS.size()
-        || elapsed().compareTo(rules.budget().get().plus(GRACE_PERIODS.get(gracePeriod))) < 0) {
+        || graceIndex == GRACE_PERIODS.size()
+        || elapsed().compareTo(rules.budget().get().plus(GRACE_PERIODS.get(graceIndex))) < 0) {
       return;
     }
-    gracePeriod++;
-    if (gracePeriod < GRACE_PERIODS.size()) {
+    graceIndex++;
+    if (graceIndex < GRACE_PERIODS.size()) {
       stop("the budget was used up");
     } else {
       abandon();
@@ -376,7 +375,7 @@ final class SuiteRunner {
   }
 
   /** Whether a failure stops the suite because of {@code --fail-fast}. */
-  private boolean stopsAfterFailure() {
+  private boolean shouldFailFast() {
     return rules.failFast()
         && reports.values().stream()
             .anyMatch(report ->

@@ -62,7 +62,8 @@ final class SuiteShrinker {
     List<CaseReport> cases = new ArrayList<>(finished);
     List<Candidate> waiting = candidates(cases);
     while (!waiting.isEmpty()) {
-      int symptoms = (int) waiting.stream().map(it -> it.occurrence().symptom()).distinct().count();
+      int symptomCount =
+          (int) waiting.stream().map(it -> it.occurrence().symptom()).distinct().count();
       Candidate next = waiting.removeFirst();
       try {
         Occurrence shrunk =
@@ -70,15 +71,15 @@ final class SuiteShrinker {
                 next,
                 isStopped
                     ? Duration.ZERO
-                    : new NightBudget(rules.budget()).forShrinking(elapsed.get(), symptoms));
+                    : new NightBudget(rules.budget()).shrinkTime(elapsed.get(), symptomCount));
         CaseReport report = cases.get(next.index());
         cases.set(next.index(), report.withFinding(next.attempt(), it -> it.with(shrunk)));
         rules.matcher().add(shrunk);
       } catch (FileAccessException e) {
-        // The night's verdict and report are worth more than a scenario.
+        // Only warn: the verdict and the report matter more than a scenario.
         printer.warnNotShrunk(String.valueOf(e.getMessage()));
       }
-      // The trigger that is known now may explain other failures.
+      // The newly found trigger may explain other failures.
       waiting.removeIf(this::isExplained);
     }
     return cases;
@@ -98,11 +99,11 @@ final class SuiteShrinker {
   private List<Candidate> candidates(List<CaseReport> cases) {
     List<Candidate> all = new ArrayList<>();
     for (int index = 0; index < cases.size(); index++) {
-      CaseReport each = cases.get(index);
-      for (int attempt = 0; attempt < each.attempts().size(); attempt++) {
+      CaseReport caseReport = cases.get(index);
+      for (int attempt = 0; attempt < caseReport.attempts().size(); attempt++) {
         for (Occurrence occurrence :
-            FindingMatcher.occurrences(each.testCase(), each.attempts().get(attempt))) {
-          all.add(new Candidate(index, each, attempt, occurrence));
+            FindingMatcher.occurrences(caseReport.testCase(), caseReport.attempts().get(attempt))) {
+          all.add(new Candidate(index, caseReport, attempt, occurrence));
         }
       }
     }
@@ -122,12 +123,12 @@ final class SuiteShrinker {
     }
     SuiteCase testCase = candidate.report().testCase();
     ResolvedRun run = parser.parse(testCase);
-    ShrinkDeadline end = new ShrinkDeadline(new RealTime(), time);
-    deadline = end;
+    ShrinkDeadline runDeadline = new ShrinkDeadline(new RealTime(), time);
+    deadline = runDeadline;
     RecordedRun recorded =
         RecordedRun.read(new RunFolder(results.resolve(candidate.run().folder().orElseThrow())));
     Occurrence shrunk =
-        new OccurrenceShrinker(recorded, run.workload(), run.system(), end)
+        new OccurrenceShrinker(recorded, run.workload(), run.system(), runDeadline)
             .shrink(candidate.occurrence());
     // A failure under the trigger of another finding was probably that other finding.
     return shrunk
@@ -150,7 +151,7 @@ final class SuiteShrinker {
             .test()
             .with(
                 deployment
-                    .running(deployment.program().stream().map(FindingsFolder::relative).toList())
+                    .running(deployment.program().stream().map(FindingsFolder::relativize).toList())
                     .with(deployment.roles(), variables)));
   }
 }

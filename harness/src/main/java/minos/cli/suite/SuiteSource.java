@@ -73,6 +73,6 @@ record SuiteSource(String file, String text, SuiteParser.FileReader includeReade
   private static Optional<String> bundledText(String name) {
     String resource = "/minos/suites/" + name;
     return Optional.ofNullable(SuiteSource.class.getResource(resource))
-        .map(found -> BundledText.of(SuiteSource.class, resource));
+        .map(url -> BundledText.of(SuiteSource.class, resource));
   }
 }

@@ -40,10 +40,11 @@ public final class RunReportWriter {
         baseReport.withContext(NodeActivity.of(baseReport), EarlierOccurrences.of(baseReport));
     if (report.contradiction().isPresent()) {
       Contradiction contradiction = report.contradiction().get();
-      folder.write(RunReport.COUNTEREXAMPLE, TerminalReport.counterexample(report, contradiction));
+      folder.write(
+          RunReport.COUNTEREXAMPLE_FILE, TerminalReport.counterexample(report, contradiction));
       folder.write("counterexample.jsonl", jsonLines(contradiction, report.spans()));
       folder.write(
-          "counterexample.svg", ContradictionChart.image(contradiction, report.faultPeriods()));
+          "counterexample.svg", ContradictionChart.toSvg(contradiction, report.faultPeriods()));
     }
     folder.write(StatisticsJson.FILE, StatisticsJson.of(report));
     report = report.withFiles(filesToLink(folder.path()));

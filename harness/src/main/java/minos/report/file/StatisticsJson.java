@@ -26,17 +26,17 @@ final class StatisticsJson {
   private StatisticsJson() {}
 
   static String of(RunReport run) {
-    OperationStatistics figures = run.statistics();
+    OperationStatistics statistics = run.statistics();
     ObjectNode root = StoredJsonFormat.FIGURES.newObject();
-    root.put("ops", figures.ops())
-        .put("ok", figures.ok())
-        .put("fail", figures.fail())
-        .put("info", figures.info())
-        .put("nanos", figures.nanos())
-        .put("rate", figures.rate());
-    putAvailability(root, run.availability().share(0, run.end()));
-    root.put("p50Nanos", figures.overallLatency().p50())
-        .put("p99Nanos", figures.overallLatency().p99());
+    root.put("ops", statistics.ops())
+        .put("ok", statistics.ok())
+        .put("fail", statistics.fail())
+        .put("info", statistics.info())
+        .put("nanos", statistics.nanos())
+        .put("rate", statistics.rate());
+    putAvailability(root, run.availability().fraction(0, run.end()));
+    root.put("p50Nanos", statistics.overallLatency().p50())
+        .put("p99Nanos", statistics.overallLatency().p99());
     ReplicationStatistics replication = run.replication();
     root.put("okShare", replication.okShare());
     replication.messages().ifPresent(number -> root.put("messages", number));
@@ -51,7 +51,7 @@ final class StatisticsJson {
                 .put("p99Nanos", stable.p99())
                 .put("maxNanos", stable.max()));
     ObjectNode latencies = root.putObject("latencies");
-    figures
+    statistics
         .latencies()
         .forEach((f, latency) ->
             latencies
@@ -65,7 +65,7 @@ final class StatisticsJson {
         .forEach(
             fault -> writeFault(faults.addObject(), fault, run.availability().impactOf(fault)));
     run.contradiction()
-        .ifPresent(found -> writeContradiction(root.putObject(CONTRADICTION), found, run));
+        .ifPresent(violation -> writeContradiction(root.putObject(CONTRADICTION), violation, run));
     return JsonTrees.prettyPrint(root);
   }
 
@@ -82,11 +82,11 @@ final class StatisticsJson {
             nanos -> node.put("recoveryNanos", nanos), () -> node.putNull("recoveryNanos"));
   }
 
-  private static void writeContradiction(ObjectNode node, Contradiction found, RunReport run) {
-    node.put("rule", found.rule());
-    node.set("key", JsonTrees.tree(found.key()));
-    node.put("seenNanos", found.seenNanos());
-    node.put(SENTENCE, run.formatWithTimes(found.keyedSentence()));
+  private static void writeContradiction(ObjectNode node, Contradiction violation, RunReport run) {
+    node.put("rule", violation.anomaly());
+    node.set("key", JsonTrees.toTree(violation.key()));
+    node.put("seenNanos", violation.endNanos());
+    node.put(SENTENCE, run.formatWithTimes(violation.keyedSentence()));
   }
 
   /**

@@ -37,7 +37,7 @@ public final class TraceWriter {
   public static final String NDJSON_FILE = "trace.ndjson";
 
   private static final int REASONS_MAX = 2;
-  private static final int KEY_TIMES_MAX = 20;
+  private static final int ANCHOR_TIMES_MAX = 20;
 
   private TraceWriter() {}
 
@@ -50,7 +50,7 @@ public final class TraceWriter {
     if (events.isEmpty()) {
       events.addAll(LeadershipReader.of(folder, run.info(), run.history()));
     }
-    Path log = folder.nodes().resolve("messages.jsonl");
+    Path log = folder.nodesFolder().resolve("messages.jsonl");
     if (Files.exists(log)) {
       try (Stream<String> lines = Files.lines(log)) {
         RunTrace messages =
@@ -72,7 +72,7 @@ public final class TraceWriter {
       RecordedRun run, List<String> nodes, TraceWindow window, List<Traced> events)
       throws FileAccessException {
     return new RunTrace(
-        nodes, window.cut(run.history()), FaultsJson.readRecords(run.folder()), events);
+        nodes, window.restrict(run.history()), FaultsJson.readRecords(run.folder()), events);
   }
 
   /**
@@ -81,37 +81,38 @@ public final class TraceWriter {
    */
   public static TraceWindow window(RecordedRun run, long from, OptionalLong to)
       throws FileAccessException {
-    List<Long> keyTimes =
+    List<Long> anchorTimes =
         readCounterexample(run.folder()).stream()
             .flatMap(span -> Stream.of(span.from(), span.lastKnownTime()))
             .toList();
-    return TraceWindow.of(run.history().ops(), from, to, keyTimes);
+    return TraceWindow.of(run.history().ops(), from, to, anchorTimes);
   }
 
   /**
    * Writes {@code trace.html} and {@code trace.ndjson}.
    *
-   * @param from start of the part to show, in nanoseconds since the run began
+   * @param from start of the period to show, in nanoseconds since the run began
    * @param to its end
-   * @return how many log lines of that part are not in the page
+   * @return the number of log lines in that period that the page omits
    */
   public static int write(RecordedRun run, RunTrace trace, long from, long to)
       throws FileAccessException {
     RunFolder folder = run.folder();
-    Path lines = folder.path().resolve(NDJSON_FILE);
-    try (Writer out = Files.newBufferedWriter(lines)) {
-      for (Iterator<String> each = TraceJsonLines.of(trace).iterator(); each.hasNext(); ) {
-        out.append(each.next()).append('\n');
+    Path ndjsonFile = folder.path().resolve(NDJSON_FILE);
+    try (Writer out = Files.newBufferedWriter(ndjsonFile)) {
+      for (Iterator<String> jsonLines = TraceJsonLines.of(trace).iterator();
+          jsonLines.hasNext(); ) {
+        out.append(jsonLines.next()).append('\n');
       }
     } catch (IOException e) {
-      throw FileAccessException.writing(lines, e);
+      throw FileAccessException.writing(ndjsonFile, e);
     }
     List<OperationSpan> core = readCounterexample(folder);
     Set<Long> refused = new HashSet<>(VerdictJson.rejectedOpIndices(folder));
     refused.retainAll(core.stream().map(OperationSpan::index).toList()); // not of other objects
     TraceFocus focus = new TraceFocus(reasons(folder), core, refused, from, to);
-    List<NodeLogs.Line> all = logs(run).between(from, to);
-    List<NodeLogs.Line> shown = NodeActivity.nearestLines(all, keyTimes(trace, focus));
+    List<NodeLogs.Line> all = logs(run).linesBetween(from, to);
+    List<NodeLogs.Line> shown = NodeActivity.nearestLines(all, anchorTimes(trace, focus));
     folder.write(
         HTML_FILE,
         TracePage.of(
@@ -131,23 +132,25 @@ public final class TraceWriter {
     Optional<String> sentence = StatisticsJson.readSentence(folder);
     return sentence.isPresent()
         ? List.of(sentence.get())
-        : VerdictJson.reasons(folder).stream().limit(REASONS_MAX).toList();
+        : VerdictJson.readReasons(folder).stream().limit(REASONS_MAX).toList();
   }
 
   /**
-   * The times whose log lines matter: the contradiction and the faults shortly before it. Without a
-   * contradiction, the start of the shown part and the next faults.
+   * The times near which log lines are shown: the contradiction and the faults just before it;
+   * without a contradiction, the window's start and the next faults.
    */
-  private static List<Long> keyTimes(RunTrace trace, TraceFocus focus) {
+  private static List<Long> anchorTimes(RunTrace trace, TraceFocus focus) {
     long last =
         Math.clamp(
             focus.core().isEmpty() ? focus.to() : focus.focusNanos(), focus.from(), focus.to());
-    List<Long> keyTimes = NodeActivity.keyTimes(trace.faults(), focus.core(), focus.from(), last);
+    List<Long> anchorTimes =
+        NodeActivity.anchorTimes(trace.faults(), focus.core(), focus.from(), last);
     return focus.core().isEmpty()
-        ? Stream.concat(Stream.of(focus.from()), keyTimes.stream().filter(it -> it < last).sorted())
-            .limit(KEY_TIMES_MAX)
+        ? Stream.concat(
+                Stream.of(focus.from()), anchorTimes.stream().filter(it -> it < last).sorted())
+            .limit(ANCHOR_TIMES_MAX)
             .toList()
-        : keyTimes.stream().sorted(Comparator.reverseOrder()).limit(KEY_TIMES_MAX).toList();
+        : anchorTimes.stream().sorted(Comparator.reverseOrder()).limit(ANCHOR_TIMES_MAX).toList();
   }
 
   /** The operations of the counterexample in the run's folder. */

@@ -10,8 +10,8 @@ import minos.report.run.Timeline;
 
 /** Shows the charts of a timeline. */
 final class ChartSections {
-  /** A button: its action in the page's script, its label and its key. */
-  private record Button(String action, String label, String key) {}
+  /** A button: its action in the page's script, its label and its hotkey. */
+  private record Button(String action, String label, String hotkey) {}
 
   private static final List<Button> BUTTONS =
       List.of(
@@ -27,11 +27,11 @@ final class ChartSections {
   private ChartSections() {}
 
   /** Shows latencies, outcomes and faults over the whole timeline. */
-  static void overview(MarkupWriter markup, Timeline timeline) {
+  static void writeOverview(MarkupWriter markup, Timeline timeline) {
     if (timeline.spans().isEmpty()) {
       return;
     }
-    markup.leaf("h2", "The whole run");
+    markup.textTag("h2", "The whole run");
     markup.open("div", "class", "scroll");
     OverviewChart.draw(timeline, markup);
     markup.close();
@@ -47,22 +47,22 @@ final class ChartSections {
   }
 
   /** Shows one object in detail, with buttons to zoom and scroll. */
-  static void zoom(MarkupWriter markup, Timeline timeline) {
-    markup.leaf(
+  static void writeZoom(MarkupWriter markup, Timeline timeline) {
+    markup.textTag(
         "h2",
         "Operations in real time" + HtmlReport.keySuffix(ZoomWindow.of(timeline).key(timeline)));
     if (timeline.spans().isEmpty()) {
-      markup.leaf("p", "No operations to draw.");
+      markup.textTag("p", "No operations to draw.");
       return;
     }
     markup.open("div", "id", "tools", "hidden", "hidden");
     for (Button button : BUTTONS) {
-      String tooltip = button.action() + " (key " + button.key() + ")";
-      markup.leaf(
+      String tooltip = button.action() + " (key " + button.hotkey() + ")";
+      markup.textTag(
           "button", button.label(), "type", "button", "data-do", button.action(), "title", tooltip);
     }
-    markup.leaf("span", "", "id", "range", "class", "note").close();
+    markup.textTag("span", "", "id", "range", "class", "note").close();
     new ZoomChart(timeline, markup).draw();
-    markup.leaf("output", "", "id", "chosen", "aria-live", "polite");
+    markup.textTag("output", "", "id", "chosen", "aria-live", "polite");
   }
 }

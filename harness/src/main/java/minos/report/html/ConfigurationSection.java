@@ -14,12 +14,12 @@ final class ConfigurationSection {
   private ConfigurationSection() {}
 
   static void write(MarkupWriter markup, RunReport run) {
-    markup.leaf("h2", "Configuration");
+    markup.textTag("h2", "Configuration");
     HtmlReport.writeKeyValueTable(markup, settings(run));
-    markup.leaf("h2", "Files of this run");
+    markup.textTag("h2", "Files of this run");
     markup.open("ul");
-    for (String file : run.surroundings().files()) {
-      markup.open("li").leaf("a", file, "href", "./" + UrlPath.encode(file)).close();
+    for (String file : run.context().files()) {
+      markup.open("li").textTag("a", file, "href", "./" + UrlPath.encode(file)).close();
     }
     markup.close();
   }
@@ -41,7 +41,7 @@ final class ConfigurationSection {
     settings.put("concurrency", Integer.toString(test.clients().concurrency()));
     settings.put(
         "rate", test.clients().rate() == 0 ? "unlimited" : test.clients().rate() + " ops/s");
-    settings.put("keys", Integer.toString(test.clients().keys()));
+    settings.put("keys", Integer.toString(test.clients().keyCount()));
     if (!test.clients().settings().label().isEmpty()) {
       settings.put("set", test.clients().settings().label());
     }
@@ -49,7 +49,7 @@ final class ConfigurationSection {
     settings.put("minos", run.info().versions().minos());
     settings.put("java", run.info().versions().java());
     settings.put("os", run.info().versions().os());
-    run.info().cluster().forEach((name, value) -> settings.put("cluster: " + name, value));
+    run.info().clusterInfo().forEach((name, value) -> settings.put("cluster: " + name, value));
     return settings;
   }
 

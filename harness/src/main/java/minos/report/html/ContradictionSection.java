@@ -29,25 +29,25 @@ final class ContradictionSection {
    */
   static void write(
       MarkupWriter markup, Timeline timeline, Contradiction contradiction, Optional<String> file) {
-    markup.leaf("h2", "The smallest contradiction" + HtmlReport.keySuffix(contradiction.key()));
+    markup.textTag("h2", "The smallest contradiction" + HtmlReport.keySuffix(contradiction.key()));
     SequencedMap<Long, String> order = contradiction.details().order().get();
-    table(markup, contradiction, order, file);
-    faults(markup, timeline, contradiction);
+    writeTable(markup, contradiction, order, file);
+    writeFaults(markup, timeline, contradiction);
     new ContradictionChart(
             timeline.spansOf(contradiction.key()),
             contradiction.excerpt(ROWS_MAX).stream()
                 .map(OperationSpan::index)
                 .collect(Collectors.toSet()),
             order,
-            contradiction.refusedIndex(),
+            contradiction.illegalIndex(),
             timeline.faultPeriods())
         .draw(markup);
-    markup.leaf("h3", "Why no order is legal").open("ul");
+    markup.textTag("h3", "Why no order is legal").open("ul");
     Reasons.unwrap(contradiction.details().explanation().get())
-        .forEach(sentence -> markup.leaf("li", timeline.formatWithTimes(sentence)));
+        .forEach(sentence -> markup.textTag("li", timeline.formatWithTimes(sentence)));
     markup.close();
     writeExchanges(markup, contradiction);
-    file.ifPresent(name -> markup.open("p").leaf("a", name, "href", "./" + name).close());
+    file.ifPresent(name -> markup.open("p").textTag("a", name, "href", "./" + name).close());
   }
 
   private static void writeExchanges(MarkupWriter markup, Contradiction contradiction) {
@@ -56,26 +56,27 @@ final class ContradictionSection {
             .filter(span -> !span.exchange().isEmpty())
             .toList();
     if (!recorded.isEmpty()) {
-      markup.leaf("h3", "Requests and answers");
+      markup.textTag("h3", "Requests and answers");
     }
     for (OperationSpan span : recorded) {
       Html.note(
           markup,
           span.heading()
-              + (span.index() == contradiction.refusedIndex() ? " ← fits no order" : ""));
-      markup.leaf("pre", String.join("\n", span.exchange()), "class", "log", "tabindex", 0);
+              + (span.index() == contradiction.illegalIndex() ? " ← fits no order" : ""));
+      markup.textTag("pre", String.join("\n", span.exchange()), "class", "log", "tabindex", 0);
     }
   }
 
-  private static void faults(MarkupWriter markup, Timeline timeline, Contradiction contradiction) {
+  private static void writeFaults(
+      MarkupWriter markup, Timeline timeline, Contradiction contradiction) {
     if (timeline.faultPeriods().isEmpty() || Story.of(timeline, ROWS_MAX).hasSeveralFaults()) {
       return;
     }
     String nearbyFaults = timeline.faultsAround(contradiction);
-    markup.leaf("p", Character.toUpperCase(nearbyFaults.charAt(0)) + nearbyFaults.substring(1));
+    markup.textTag("p", Character.toUpperCase(nearbyFaults.charAt(0)) + nearbyFaults.substring(1));
   }
 
-  private static void table(
+  private static void writeTable(
       MarkupWriter markup,
       Contradiction contradiction,
       SequencedMap<Long, String> order,
@@ -85,7 +86,7 @@ final class ContradictionSection {
         List.of("order", "from", "to", "process", "node", "operation", "result", "state after");
     Html.headings(
         markup, (order.isEmpty() ? headings.subList(1, headings.size() - 1) : headings).stream());
-    contradiction.excerpt(ROWS_MAX).forEach(span -> row(markup, contradiction, span, order));
+    contradiction.excerpt(ROWS_MAX).forEach(span -> writeRow(markup, contradiction, span, order));
     markup.close().close();
     if (contradiction.core().size() > ROWS_MAX) {
       Html.note(
@@ -97,27 +98,28 @@ final class ContradictionSection {
     }
   }
 
-  private static void row(
+  private static void writeRow(
       MarkupWriter markup,
       Contradiction contradiction,
       OperationSpan span,
       SequencedMap<Long, String> order) {
-    boolean refused = contradiction.refusedIndex() == span.index();
+    boolean fitsNoOrder = contradiction.illegalIndex() == span.index();
     int step = List.copyOf(order.keySet()).indexOf(span.index()) + 1;
-    markup.open("tr", "class", refused ? "refused" : "agreed");
+    markup.open("tr", "class", fitsNoOrder ? "refused" : "agreed");
     if (!order.isEmpty()) {
-      markup.leaf("td", step == 0 ? refused ? "✗" : "" : step, "class", "number");
+      markup.textTag("td", step == 0 ? fitsNoOrder ? "✗" : "" : step, "class", "number");
     }
-    markup.leaf("td", seconds(span.from()), "class", "number");
+    markup.textTag("td", seconds(span.from()), "class", "number");
     String end = span.to() == Long.MAX_VALUE ? "open" : seconds(span.to());
     // Narrow screens show a row as a sentence, with these words before the values.
-    markup.leaf("td", end, "class", "number", "data-before", "to");
-    markup.leaf("td", span.process(), "class", "number", "data-before", "process");
-    markup.leaf("td", span.node(), "data-before", "node");
-    markup.leaf("td", span.call(), "class", "call");
-    markup.leaf("td", span.result() + (refused ? "  ← fits no order" : ""), "data-before", "→");
+    markup.textTag("td", end, "class", "number", "data-before", "to");
+    markup.textTag("td", span.process(), "class", "number", "data-before", "process");
+    markup.textTag("td", span.node(), "data-before", "node");
+    markup.textTag("td", span.callText(), "class", "call");
+    markup.textTag(
+        "td", span.resultText() + (fitsNoOrder ? "  ← fits no order" : ""), "data-before", "→");
     if (!order.isEmpty()) {
-      markup.leaf("td", order.getOrDefault(span.index(), ""), "data-before", "state after:");
+      markup.textTag("td", order.getOrDefault(span.index(), ""), "data-before", "state after:");
     }
     markup.close();
   }

@@ -11,10 +11,10 @@ final class FindingSection {
 
   static void write(MarkupWriter markup, RunReport run) {
     for (Finding finding : run.serverFindings()) {
-      markup.leaf(
+      markup.textTag(
           "h2", Character.toUpperCase(finding.title().charAt(0)) + finding.title().substring(1));
       if (!finding.evidence().report().isEmpty()) {
-        markup.leaf("pre", finding.evidence().report(), "class", "log", "tabindex", 0);
+        markup.textTag("pre", finding.evidence().report(), "class", "log", "tabindex", 0);
       }
       if (finding.kind() == Finding.Kind.HANG) {
         Html.note(markup, "The rarest stacks come first; all threads are in stacks-NODE.txt.");

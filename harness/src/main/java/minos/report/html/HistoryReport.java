@@ -59,24 +59,28 @@ public record HistoryReport(
   public String page() {
     Validity validity = summary.verdict().validity();
     String verdict = VerdictLine.verdict(validity, summary.property());
-    MarkupWriter markup = Html.page(verdict + " · " + summary.name(), PageScript.REPORT, "");
+    MarkupWriter markup = Html.openPage(verdict + " · " + summary.name(), PageScript.REPORT, "");
     markup.open("header", "class", "verdict " + validity.name().toLowerCase(Locale.ROOT));
-    markup.open("h1").leaf("span", verdict, "class", "word").text(" · " + summary.name()).close();
-    reasons.forEach(reason -> markup.leaf("p", reason));
-    markup.leaf("p", summary.checkDetails(), "class", "quiet");
-    notes.forEach(note -> markup.leaf("p", note, "class", "quiet"));
+    markup
+        .open("h1")
+        .textTag("span", verdict, "class", "word")
+        .text(" · " + summary.name())
+        .close();
+    reasons.forEach(reason -> markup.textTag("p", reason));
+    markup.textTag("p", summary.checkDetails(), "class", "quiet");
+    notes.forEach(note -> markup.textTag("p", note, "class", "quiet"));
     markup.close();
 
     timeline
         .contradiction()
         .ifPresent(contradiction ->
             ContradictionSection.write(markup, timeline, contradiction, Optional.empty()));
-    ChartSections.zoom(markup, timeline);
-    ChartSections.overview(markup, timeline);
+    ChartSections.writeZoom(markup, timeline);
+    ChartSections.writeOverview(markup, timeline);
     return markup.script(PageScript.REPORT.text()).close().close().document();
   }
 
-  /** Puts the contradiction in the middle if the page cannot hold the whole history. */
+  /** The first operation to draw, chosen to centre the contradiction in a long history. */
   private static int firstDrawn(Columns history, Contradiction contradiction, int drawnMax) {
     long index = contradiction.core().getFirst().index();
     int operation = 0;

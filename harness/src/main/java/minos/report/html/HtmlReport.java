@@ -23,38 +23,37 @@ public final class HtmlReport {
 
   public static String of(RunReport run) {
     String title = VerdictLine.verdict(run) + " · " + run.test().name();
-    MarkupWriter markup = Html.page(title, PageScript.REPORT, "");
+    MarkupWriter markup = Html.openPage(title, PageScript.REPORT, "");
     VerdictSection.write(markup, run);
     Timeline timeline = run.timeline();
     FindingSection.write(markup, run);
     StorySection.write(markup, run);
     Optional<String> file =
-        Optional.of(RunReport.COUNTEREXAMPLE).filter(run.surroundings().files()::contains);
-    run.contradiction()
-        .ifPresent(found -> ContradictionSection.write(markup, timeline, found, file));
+        Optional.of(RunReport.COUNTEREXAMPLE_FILE).filter(run.context().files()::contains);
+    run.contradiction().ifPresent(it -> ContradictionSection.write(markup, timeline, it, file));
     if (ZoomWindow.isAtFailure(timeline)) {
-      ChartSections.zoom(markup, timeline);
-      ChartSections.overview(markup, timeline);
+      ChartSections.writeZoom(markup, timeline);
+      ChartSections.writeOverview(markup, timeline);
     } else {
-      ChartSections.overview(markup, timeline);
-      ChartSections.zoom(markup, timeline);
+      ChartSections.writeOverview(markup, timeline);
+      ChartSections.writeZoom(markup, timeline);
     }
     FaultSection.write(markup, run);
-    clocks(markup, run);
+    writeClocks(markup, run);
     LogSection.write(markup, run);
     writeLatencies(markup, run);
-    replication(markup, run);
+    writeReplication(markup, run);
     ConfigurationSection.write(markup, run);
     return markup.script(PageScript.REPORT.text()).close().close().document();
   }
 
-  private static void clocks(MarkupWriter markup, RunReport run) {
+  private static void writeClocks(MarkupWriter markup, RunReport run) {
     List<ClockOffsets> offsets = ClockOffsets.of(run.finished().history());
     if (offsets.isEmpty()) {
       return;
     }
-    TimeAxis axis = TimeAxis.whole(0, run.end());
-    markup.leaf("h2", "Clocks");
+    TimeAxis axis = TimeAxis.uncut(0, run.end());
+    markup.textTag("h2", "Clocks");
     markup.open("div", "class", "scroll");
     new ClockChart(offsets, run.faultPeriods(), axis).draw(markup);
     markup.close();
@@ -65,24 +64,24 @@ public final class HtmlReport {
   }
 
   private static void writeLatencies(MarkupWriter markup, RunReport run) {
-    markup.leaf("h2", "Latency of successful operations");
+    markup.textTag("h2", "Latency of successful operations");
     markup.open("table");
     Html.headings(markup, Stream.of("operation", "ok", "p50", "p99", "max"));
     run.statistics()
         .latencies()
         .forEach((f, latency) -> {
-          markup.open("tr").leaf("td", f).leaf("td", latency.count(), "class", "number");
+          markup.open("tr").textTag("td", f).textTag("td", latency.count(), "class", "number");
           for (long nanos : new long[] {latency.p50(), latency.p99(), latency.max()}) {
-            markup.leaf("td", Durations.readable(nanos), "class", "number");
+            markup.textTag("td", Durations.readable(nanos), "class", "number");
           }
           markup.close();
         });
     markup.close();
   }
 
-  private static void replication(MarkupWriter markup, RunReport run) {
+  private static void writeReplication(MarkupWriter markup, RunReport run) {
     if (!run.replication().lines().isEmpty()) {
-      markup.leaf("h2", "Replication");
+      markup.textTag("h2", "Replication");
       writeKeyValueTable(markup, run.replication().lines());
     }
   }
@@ -94,7 +93,8 @@ public final class HtmlReport {
   /** Writes a table of names and values. */
   static void writeKeyValueTable(MarkupWriter markup, Map<String, String> values) {
     markup.open("table", "class", "pairs");
-    values.forEach((name, value) -> markup.open("tr").leaf("td", name).leaf("td", value).close());
+    values.forEach(
+        (name, value) -> markup.open("tr").textTag("td", name).textTag("td", value).close());
     markup.close();
   }
 }

@@ -13,17 +13,16 @@ final class LogSection {
   private LogSection() {}
 
   static void write(MarkupWriter markup, RunReport run) {
-    NodeActivity activity = run.surroundings().nodeActivity();
+    NodeActivity activity = run.context().nodeActivity();
     if (activity.log().isEmpty()) {
       return;
     }
-    long contradictionNanos =
-        run.contradiction().map(found -> found.seenNanos()).orElse(Long.MAX_VALUE);
-    markup.leaf(
+    long contradictionNanos = run.contradiction().map(it -> it.endNanos()).orElse(Long.MAX_VALUE);
+    markup.textTag(
         "h2", "Node logs" + (run.contradiction().isPresent() ? " around the contradiction" : ""));
     markup.open("p");
     String hint = "search the log";
-    markup.empty(
+    markup.emptyTag(
         "input",
         "id",
         "find",
@@ -37,20 +36,20 @@ final class LogSection {
         hint);
     markup
         .text(" ")
-        .leaf("span", "", "id", "found", "class", "note", "aria-live", "polite")
+        .textTag("span", "", "id", "found", "class", "note", "aria-live", "polite")
         .close();
     markup.open("div", "class", "log", "tabindex", 0).open("table", "id", "log");
-    boolean marked = false;
+    boolean hasMarker = false;
     for (NodeLogs.Line line : activity.log()) {
-      if (!marked && line.nanos() > contradictionNanos) {
-        marked = true;
+      if (!hasMarker && line.nanos() > contradictionNanos) {
+        hasMarker = true;
         markup.open("tr", "class", "moment");
-        markup.leaf("td", seconds(contradictionNanos), "class", "number");
-        markup.leaf("td", "end of the contradiction", "colspan", 2).close();
+        markup.textTag("td", seconds(contradictionNanos), "class", "number");
+        markup.textTag("td", "end of the contradiction", "colspan", 2).close();
       }
       markup.open("tr", "data-t", line.nanos() / 1_000);
-      markup.leaf("td", seconds(line.nanos()), "class", "number");
-      markup.leaf("td", line.node()).leaf("td", line.text()).close();
+      markup.textTag("td", seconds(line.nanos()), "class", "number");
+      markup.textTag("td", line.node()).textTag("td", line.text()).close();
     }
     markup.close().close();
     Html.note(

@@ -27,21 +27,21 @@ final class StorySection {
     if (!story.hasFault()) {
       return;
     }
-    markup.leaf("h2", "What happened");
+    markup.textTag("h2", "What happened");
     markup.open("div", "class", "scroll").open("table", "class", "story");
     Html.headings(markup, Stream.concat(Stream.of("at", "event"), story.nodes().stream()));
     List<Story.Event> events = story.events();
     for (int row = 0; row < events.size(); row++) {
       Story.Event event = events.get(row);
       markup.open("tr", "class", event.kind().name().toLowerCase(Locale.ROOT));
-      markup.leaf("td", seconds(event.nanos()), "class", "number");
-      markup.leaf(
+      markup.textTag("td", seconds(event.nanos()), "class", "number");
+      markup.textTag(
           "td",
           event.description()
               + (event.kind() == Story.Kind.REFUSED_OPERATION ? "  ← fits no order" : ""));
       for (int column = 0; column < story.nodes().size(); column++) {
         String state = event.states().get(column);
-        markup.open("td", "class", state.replace(",", "")).leaf("b", state);
+        markup.open("td", "class", state.replace(",", "")).textTag("b", state);
         writeLogLines(
             markup,
             run,
@@ -63,15 +63,15 @@ final class StorySection {
   private static void writeLogLines(
       MarkupWriter markup, RunReport run, String node, long from, long to) {
     List<String> lines =
-        run.surroundings().nodeActivity().log().stream()
+        run.context().nodeActivity().log().stream()
             .filter(line -> line.node().equals(node) && line.nanos() >= from && line.nanos() < to)
             .map(NodeLogs.Line::text)
             .toList();
     lines.stream()
         .limit(LINES_MAX)
-        .forEach(line -> markup.leaf("div", ChartFrame.shortened(line, LINE_LENGTH)));
+        .forEach(line -> markup.textTag("div", ChartFrame.truncate(line, LINE_LENGTH)));
     if (lines.size() > LINES_MAX) {
-      markup.leaf("div", "and more");
+      markup.textTag("div", "and more");
     }
   }
 }

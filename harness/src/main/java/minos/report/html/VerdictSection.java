@@ -33,35 +33,35 @@ final class VerdictSection {
     Validity validity = run.outcome().validity();
     String cssClass = validity.name().toLowerCase(Locale.ROOT);
     markup.open("header", "class", "verdict " + cssClass).open("h1");
-    markup.leaf("span", VerdictLine.verdict(run), "class", "word");
+    markup.textTag("span", VerdictLine.verdict(run), "class", "word");
     markup.text(VerdictLine.details(run)).close();
-    run.mainReasons().forEach(reason -> markup.leaf("p", reason));
-    run.info().knownBug().ifPresent(bug -> knownBug(markup, bug));
-    run.info().shrunk().ifPresent(shrinkNote -> markup.leaf("p", shrinkNote));
+    run.mainReasons().forEach(reason -> markup.textTag("p", reason));
+    run.info().knownBug().ifPresent(bug -> writeKnownBug(markup, bug));
+    run.info().shrunk().ifPresent(shrinkNote -> markup.textTag("p", shrinkNote));
     run.contradiction()
-        .ifPresent(found -> anomaly(markup, found.rule(), run.surroundings().earlierOccurrences()));
+        .ifPresent(it -> writeAnomaly(markup, it.anomaly(), run.context().earlierOccurrences()));
     if (!run.doubts().isEmpty()) {
-      markup.leaf("p", "Also: " + String.join(" ", run.doubts()), "class", "quiet");
+      markup.textTag("p", "Also: " + String.join(" ", run.doubts()), "class", "quiet");
     }
     if (validity != Validity.INVALID) {
-      run.undetectedFlaw().ifPresent(flaw -> markup.leaf("p", flaw));
-      markup.leaf("p", StatisticsText.allFaults(run));
+      run.missedFlawNote().ifPresent(flaw -> markup.textTag("p", flaw));
+      markup.textTag("p", StatisticsText.allFaults(run));
     }
     List<String> tested = CoverageText.of(run);
     if (!tested.isEmpty()) {
-      markup.leaf("p", "Tested: " + String.join(". ", tested));
+      markup.textTag("p", "Tested: " + String.join(". ", tested));
     }
     List<String> notTested = CoverageText.notTested(run);
     if (!notTested.isEmpty()) {
-      markup.leaf("p", "Not tested:").open("ul");
-      notTested.forEach(limit -> markup.leaf("li", limit));
+      markup.textTag("p", "Not tested:").open("ul");
+      notTested.forEach(entry -> markup.textTag("li", entry));
       markup.close();
     }
-    markup.leaf(
+    markup.textTag(
         "p",
         "started %s, %s in %s, checked in %s (checker: %s%s)"
             .formatted(
-                formatTime(run.info().started()),
+                formatTime(run.info().startTime()),
                 Durations.label(run.test().time()),
                 run.test().deployment().world().label(),
                 Durations.readable(run.finished().checkNanos()),
@@ -73,9 +73,9 @@ final class VerdictSection {
     markup.open("dl", "class", "commands");
     commands(run)
         .forEach((purpose, command) -> {
-          markup.leaf("dt", purpose).open("dd").leaf("code", command).text(" ");
+          markup.textTag("dt", purpose).open("dd").textTag("code", command).text(" ");
           String hint = "copy: " + command;
-          markup.leaf(
+          markup.textTag(
               "button",
               "copy",
               "class",
@@ -91,13 +91,14 @@ final class VerdictSection {
     markup.close();
   }
 
-  private static void knownBug(MarkupWriter markup, KnownBug bug) {
+  private static void writeKnownBug(MarkupWriter markup, KnownBug bug) {
     markup.open("p").text("Known bug: " + bug.violation() + ": ");
-    markup.leaf("a", bug.report(), "href", bug.report()).close();
+    markup.textTag("a", bug.report(), "href", bug.report()).close();
   }
 
   /** Names the anomaly and links to earlier runs that had it. */
-  private static void anomaly(MarkupWriter markup, String rule, EarlierOccurrences occurrences) {
+  private static void writeAnomaly(
+      MarkupWriter markup, String rule, EarlierOccurrences occurrences) {
     List<RunSummary> matchingRuns = occurrences.matching();
     if (matchingRuns.isEmpty()) {
       String notFoundNote =
@@ -107,7 +108,7 @@ final class VerdictSection {
             default ->
                 " Not found in the " + occurrences.examined() + " earlier runs of this test.";
           };
-      markup.leaf("p", "Anomaly: " + rule + "." + notFoundNote);
+      markup.textTag("p", "Anomaly: " + rule + "." + notFoundNote);
       return;
     }
     markup.open("p").text("Anomaly: " + rule + ", also found in " + matchingRuns.size() + " of ");
@@ -115,7 +116,7 @@ final class VerdictSection {
     markup.text(formatTime(Instant.parse(matchingRuns.getLast().started())) + ": ");
     for (RunSummary run : matchingRuns.subList(0, Math.min(matchingRuns.size(), LINKED_RUNS_MAX))) {
       markup
-          .leaf("a", "seed " + run.tested().seed(), "href", "../" + run.path() + "/report.html")
+          .textTag("a", "seed " + run.tested().seed(), "href", "../" + run.path() + "/report.html")
           .text(" ");
     }
     markup.close();

@@ -21,7 +21,7 @@ public record EarlierOccurrences(int examined, List<RunSummary> matching) {
     if (run.contradiction().isEmpty()) {
       return NONE;
     }
-    String rule = run.contradiction().get().rule();
+    String rule = run.contradiction().get().anomaly();
     String flaws = String.join(",", run.test().deployment().flaws());
     List<RunSummary> earlier = RunIndex.runsBefore(run.finished().folder(), RUNS_MAX);
     return new EarlierOccurrences(

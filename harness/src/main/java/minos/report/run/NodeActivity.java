@@ -41,43 +41,43 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
     FinishedRun finished = run.finished();
     List<String> names = run.test().nodeNames();
     List<TracedNodeEvent> leadership =
-        TracedNodeEvent.in(
+        TracedNodeEvent.extractFrom(
             LeadershipReader.of(finished.folder(), finished.info(), finished.history()));
     List<NodeStates> nodes =
         NodeStates.of(names, finished.faults(), leadership, run.spans(), run.end()).stream()
             .map(node ->
-                node.withCrashes(run.outcome().foundBy(RunCheck.NODES), run.spans(), run.end()))
+                node.withCrashes(run.outcome().findingsOf(RunCheck.NODES), run.spans(), run.end()))
             .toList();
     if (run.outcome().validity() == Validity.VALID) {
       return new NodeActivity(nodes, List.of(), 0);
     }
-    OptionalLong failure = StoreFailureTrace.startNanos(run);
-    long seenNanos = run.contradiction().map(Contradiction::seenNanos).orElse(run.end());
+    OptionalLong failureNanos = StoreFailureTrace.startNanos(run);
+    long seenNanos = run.contradiction().map(Contradiction::endNanos).orElse(run.end());
     long from = run.contradiction().map(Story::start).orElse(run.end());
     NodeLogs logs = NodeLogs.of(finished.folder(), finished.info(), finished.history());
     List<NodeLogs.Line> lines =
-        failure.isPresent()
-            ? logs.between(failure.getAsLong() - MARGIN_NANOS, run.end() + MARGIN_NANOS)
-            : logs.between(
+        failureNanos.isPresent()
+            ? logs.linesBetween(failureNanos.getAsLong() - MARGIN_NANOS, run.end() + MARGIN_NANOS)
+            : logs.linesBetween(
                 Math.max(from - MARGIN_NANOS, seenNanos - LOOKBACK_MAX_NANOS),
                 seenNanos + MARGIN_NANOS);
-    List<Long> keyTimes =
-        failure.isPresent()
-            ? List.of(failure.getAsLong())
-            : keyTimes(
+    List<Long> anchorTimes =
+        failureNanos.isPresent()
+            ? List.of(failureNanos.getAsLong())
+            : anchorTimes(
                 finished.faults(),
                 run.contradiction().map(Contradiction::core).orElse(List.of()),
                 from,
                 seenNanos);
-    List<NodeLogs.Line> shown = nearestLines(lines, keyTimes);
+    List<NodeLogs.Line> shown = nearestLines(lines, anchorTimes);
     return new NodeActivity(nodes, shown, lines.size() - shown.size());
   }
 
   /**
-   * Returns the key times of a period: its end, the ends of the given operations, and the starts
-   * and ends of faults.
+   * The times near which to show log lines: the period's end, the ends of the given operations, and
+   * fault starts and ends.
    */
-  public static List<Long> keyTimes(
+  public static List<Long> anchorTimes(
       List<FaultRecord> faults, List<OperationSpan> core, long from, long to) {
     return Stream.of(
             Stream.of(to),
@@ -85,22 +85,26 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
             faults.stream()
                 .flatMap(fault -> Stream.of(fault.appliedNanos(), fault.healedNanos()))
                 .filter(Objects::nonNull))
-        .<Long>flatMap(some -> some)
+        .<Long>flatMap(times -> times)
         .filter(nanos -> nanos >= from && nanos <= to)
         .toList();
   }
 
   /** Selects the lines nearest to the given times, about equally many for each time. */
-  public static List<NodeLogs.Line> nearestLines(List<NodeLogs.Line> lines, List<Long> keyTimes) {
+  public static List<NodeLogs.Line> nearestLines(
+      List<NodeLogs.Line> lines, List<Long> anchorTimes) {
     int[] lineIndexes =
-        keyTimes.stream()
+        anchorTimes.stream()
             .mapToInt(moment -> (int) lines.stream().filter(line -> line.nanos() <= moment).count())
             .toArray();
     return IntStream.range(0, lines.size())
         .boxed()
         .sorted(
             Comparator.comparingInt(line ->
-                IntStream.of(lineIndexes).map(place -> Math.abs(place - line)).min().orElse(line)))
+                IntStream.of(lineIndexes)
+                    .map(anchor -> Math.abs(anchor - line))
+                    .min()
+                    .orElse(line)))
         .limit(LINES_MAX)
         .sorted()
         .map(lines::get)

@@ -137,18 +137,18 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     long to = Objects.requireNonNullElse(fault.healedNanos(), end);
     String label = fault.fault().label();
     if (fault.value() instanceof FaultValue.CutLinks(Grudge grudge)) {
-      long reached =
+      long reachable =
           nodes.stream().filter(it -> !grudge.cuts(node, it) && !grudge.cuts(it, node)).count();
       return Optional.of(
               new StatePeriod(State.CUT_OFF, from, to, node + " reaches no majority: " + label))
-          .filter(any -> 2 * reached <= nodes.size());
+          .filter(any -> 2 * reachable <= nodes.size());
     }
-    boolean pauses = fault.fault().family() == Family.PAUSE;
-    String description = node + (pauses ? " is paused: " : " is down: ") + label;
+    boolean isPause = fault.fault().family() == Family.PAUSE;
+    String description = node + (isPause ? " is paused: " : " is down: ") + label;
     return Optional.of(
             new StatePeriod(
-                pauses ? State.PAUSED : State.DOWN, from, Math.max(to, from), description))
-        .filter(any -> pauses || KILLING_FAMILIES.contains(fault.fault().family()))
+                isPause ? State.PAUSED : State.DOWN, from, Math.max(to, from), description))
+        .filter(any -> isPause || KILLING_FAMILIES.contains(fault.fault().family()))
         .filter(any -> fault.nodes().contains(node));
   }
 

@@ -26,9 +26,8 @@ import minos.report.picture.RecordedTimes;
  */
 public record OperationTimes(List<OperationSpan> spans) {
   /**
-   * Returns the operation times for a reason about a recorded history; empty if the times do not
-   * distinguish the operations. A history from a file may have no times, and calls on an in-memory
-   * object take only microseconds.
+   * Returns the times of the operations that a reason cites; empty if the times are not distinct. A
+   * history from a file may have no times, and in-memory calls take only microseconds.
    *
    * @param history empty if only the contradiction is available
    * @param core the operations of the contradiction, with the times that the report shows
@@ -50,10 +49,11 @@ public record OperationTimes(List<OperationSpan> spans) {
   }
 
   public String format(Reason reason) {
-    return reason.text(reference -> name(reference).orElseGet(reference::byIndex));
+    return reason.render(
+        reference -> formatReference(reference).orElseGet(reference::formatByIndex));
   }
 
-  private Optional<String> name(Reference reference) {
+  private Optional<String> formatReference(Reference reference) {
     return switch (reference) {
       case Reference.Moment moment ->
           spans.stream()
@@ -72,12 +72,12 @@ public record OperationTimes(List<OperationSpan> spans) {
     };
   }
 
-  private static Optional<String> timeSuffix(OperationSpan span, OptionalLong completed) {
-    return completed.isEmpty()
+  private static Optional<String> timeSuffix(OperationSpan span, OptionalLong endIndex) {
+    return endIndex.isEmpty()
         ? Optional.of(", begun at " + seconds(span.from()))
         : Optional.ofNullable(span.completion())
-            .filter(ended -> ended.index() == completed.getAsLong())
-            .map(ended -> " at " + seconds(ended.time()));
+            .filter(completion -> completion.index() == endIndex.getAsLong())
+            .map(completion -> " at " + seconds(completion.time()));
   }
 
   /** The operation that has an event with this index. */

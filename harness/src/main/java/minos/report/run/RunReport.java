@@ -43,9 +43,9 @@ public record RunReport(
     OperationStatistics statistics,
     ReplicationStatistics replication,
     Availability availability,
-    Surroundings surroundings) {
+    FolderContext context) {
   /** The name of the file that describes the contradiction of a run. */
-  public static final String COUNTEREXAMPLE = "counterexample.txt";
+  public static final String COUNTEREXAMPLE_FILE = "counterexample.txt";
 
   /**
    * The context that the results folder provides, apart from the history.
@@ -54,7 +54,7 @@ public record RunReport(
    * @param nodeActivity states and log lines of the nodes
    * @param earlierOccurrences earlier runs with the same anomaly
    */
-  public record Surroundings(
+  public record FolderContext(
       List<String> files, NodeActivity nodeActivity, EarlierOccurrences earlierOccurrences) {}
 
   /** Creates the report without reading or writing a file. */
@@ -67,28 +67,27 @@ public record RunReport(
         finished.faults().stream().map(fault -> FaultPeriod.of(fault, end)).toList();
     return new RunReport(
         finished,
-        Contradiction.of(finished.outcome().history())
+        Contradiction.of(finished.outcome().historyVerdict())
             .or(() -> Contradiction.of(finished.verdict())),
         spans,
         periods,
         statistics,
         ReplicationStatistics.of(finished.info(), statistics, spans),
         new Availability(spans, periods),
-        new Surroundings(List.of(), NodeActivity.NONE, EarlierOccurrences.NONE));
+        new FolderContext(List.of(), NodeActivity.NONE, EarlierOccurrences.NONE));
   }
 
   /** A copy with links to these files of the run. */
   public RunReport withFiles(List<String> files) {
-    return with(
-        new Surroundings(files, surroundings.nodeActivity(), surroundings.earlierOccurrences()));
+    return with(new FolderContext(files, context.nodeActivity(), context.earlierOccurrences()));
   }
 
   /** A copy with the activity of the nodes and earlier occurrences. */
   public RunReport withContext(NodeActivity activity, EarlierOccurrences occurrences) {
-    return with(new Surroundings(surroundings.files(), activity, occurrences));
+    return with(new FolderContext(context.files(), activity, occurrences));
   }
 
-  private RunReport with(Surroundings others) {
+  private RunReport with(FolderContext newContext) {
     return new RunReport(
         finished,
         contradiction,
@@ -97,7 +96,7 @@ public record RunReport(
         statistics,
         replication,
         availability,
-        others);
+        newContext);
   }
 
   /** The folder of the run, as the user would type it. */
@@ -127,8 +126,8 @@ public record RunReport(
   }
 
   /**
-   * If there is a violation, returns the {@link #reasons reasons} that do not explain it but only
-   * cast doubt on the run, such as faults without evidence or failed servers.
+   * For an invalid run, the {@link #reasons reasons} other than violations, such as unproven faults
+   * or failed servers.
    */
   public List<String> doubts() {
     if (verdict().validity() != Validity.INVALID) {
@@ -153,10 +152,10 @@ public record RunReport(
   }
 
   /**
-   * Describes whether an undetected planted flaw was reached; empty if the run detected the flaw,
-   * had no flaw, or did not record whether it was reached.
+   * Says whether a planted but undetected flaw was reached; empty if there is no such flaw, or no
+   * record of it.
    */
-  public Optional<String> undetectedFlaw() {
+  public Optional<String> missedFlawNote() {
     OptionalLong deviations = info().flawDeviations();
     if (deviations.isEmpty() || verdict().validity() == Validity.INVALID) {
       return Optional.empty();
@@ -188,7 +187,7 @@ public record RunReport(
     long lastIndex = spans.isEmpty() ? -1 : spans.getLast().index();
     // Operations on ballast are not in the history.
     List<OperationSpan> drawn =
-        contradiction.isPresent() && !outcome().foundBy(RunCheck.BALLAST).isEmpty()
+        contradiction.isPresent() && !outcome().findingsOf(RunCheck.BALLAST).isEmpty()
             ? Stream.concat(
                     spans.stream(),
                     contradiction.get().core().stream().filter(span -> span.index() > lastIndex))
@@ -199,7 +198,7 @@ public record RunReport(
         drawn,
         contradiction(),
         faultPeriods,
-        surroundings.nodeActivity().nodes(),
+        context.nodeActivity().nodes(),
         test().clients().concurrency(),
         StoreFailureTrace.startNanos(this));
   }

@@ -50,22 +50,22 @@ public final class StoreFailureTrace {
     return finding
         .evidence()
         .node()
-        .map(node -> lastOk(run.spans().stream().filter(span -> span.node().equals(node))))
-        .orElseGet(() -> OptionalLong.of(lastServed(run)));
+        .map(node -> lastOkNanos(run.spans().stream().filter(span -> span.node().equals(node))))
+        .orElseGet(() -> OptionalLong.of(lastHealthyNanos(run)));
   }
 
   /**
-   * The time of the last success or the start of the last fault, whichever is earlier, because a
-   * store may recover for only some operations.
+   * min(last success, start of the last fault), because a store may recover for only some
+   * operations.
    */
-  private static long lastServed(RunReport run) {
-    long lastOk = lastOk(run.spans().stream()).orElse(0);
+  private static long lastHealthyNanos(RunReport run) {
+    long lastOk = lastOkNanos(run.spans().stream()).orElse(0);
     long lastFault =
         run.faultPeriods().stream().mapToLong(FaultPeriod::from).max().orElse(Long.MAX_VALUE);
     return Math.min(lastOk, lastFault);
   }
 
-  private static OptionalLong lastOk(Stream<OperationSpan> spans) {
+  private static OptionalLong lastOkNanos(Stream<OperationSpan> spans) {
     return spans.filter(span -> span.outcome() == Op.Type.OK).mapToLong(OperationSpan::to).max();
   }
 }

@@ -49,7 +49,7 @@ public record Story(
 
   /** When the story of a contradiction begins. */
   static long start(Contradiction contradiction) {
-    return Math.max(0, contradiction.from() - AFTERMATH_NANOS);
+    return Math.max(0, contradiction.startNanos() - AFTERMATH_NANOS);
   }
 
   /**
@@ -66,20 +66,20 @@ public record Story(
     if (contradiction.isEmpty() && timeline.failingSince().isEmpty()) {
       return new Story(List.of(), List.of(), 0, List.of());
     }
-    long since = timeline.failingSince().orElse(0);
-    long start = contradiction.map(Story::start).orElse(since - AFTERMATH_NANOS);
-    long end = contradiction.map(Contradiction::seenNanos).orElse(since + AFTERMATH_NANOS);
-    List<Event> all = new ArrayList<>();
+    long failureNanos = timeline.failingSince().orElse(0);
+    long start = contradiction.map(Story::start).orElse(failureNanos - AFTERMATH_NANOS);
+    long end = contradiction.map(Contradiction::endNanos).orElse(failureNanos + AFTERMATH_NANOS);
+    List<Event> candidates = new ArrayList<>();
     List<String> powerLossNotes = new ArrayList<>();
     Consumer<Event> addIfInRange =
         event -> {
           if (event.nanos() >= start && event.nanos() <= end) {
-            all.add(event);
+            candidates.add(event);
           }
         };
     for (FaultPeriod fault : timeline.faultPeriods()) {
       if (fault.proof().proven() && fault.overlaps(start, end)) {
-        all.add(event(timeline, Math.min(fault.from(), end), Kind.FAULT, fault.label()));
+        candidates.add(event(timeline, Math.min(fault.from(), end), Kind.FAULT, fault.label()));
         addIfInRange.accept(event(timeline, fault.to(), Kind.HEALING, "end of " + fault.kind()));
         fault.proof().lines().stream()
             .filter(DiskUse::namesFiles)
@@ -98,16 +98,17 @@ public record Story(
             operations.stream()
                 .mapToLong(it -> Math.abs(it.nanos() - event.nanos()))
                 .min()
-                .orElse(Math.abs(since - event.nanos()));
+                .orElse(Math.abs(failureNanos - event.nanos()));
     List<Event> kept =
-        Stream.concat(operations.stream(), all.stream().sorted(Comparator.comparingLong(distance)))
+        Stream.concat(
+                operations.stream(), candidates.stream().sorted(Comparator.comparingLong(distance)))
             .limit(eventsMax)
             .sorted(Comparator.comparingLong(Event::nanos))
             .toList();
     return new Story(
         timeline.nodes().stream().map(NodeStates::node).toList(),
         kept,
-        operations.size() + all.size() - kept.size(),
+        operations.size() + candidates.size() - kept.size(),
         powerLossNotes);
   }
 
@@ -115,10 +116,14 @@ public record Story(
     List<Event> events = new ArrayList<>();
     for (OperationSpan span : contradiction.excerpt(OPERATIONS_MAX)) {
       Kind kind =
-          span.index() == contradiction.refusedIndex() ? Kind.REFUSED_OPERATION : Kind.OPERATION;
-      String at = span.node().isEmpty() ? "" : " at " + span.node();
+          span.index() == contradiction.illegalIndex() ? Kind.REFUSED_OPERATION : Kind.OPERATION;
+      String nodeSuffix = span.node().isEmpty() ? "" : " at " + span.node();
       events.add(
-          event(timeline, span.lastKnownTime(), kind, span.call() + at + ": " + span.result()));
+          event(
+              timeline,
+              span.lastKnownTime(),
+              kind,
+              span.callText() + nodeSuffix + ": " + span.resultText()));
     }
     return events;
   }
@@ -135,7 +140,7 @@ public record Story(
     return events.stream().anyMatch(event -> event.kind() == Kind.FAULT);
   }
 
-  /** Whether the story has several faults, and so adds to the list of active faults. */
+  /** Whether the story has several faults; otherwise the list of active faults suffices. */
   public boolean hasSeveralFaults() {
     return events.stream().filter(event -> event.kind() == Kind.FAULT).count() > 1;
   }

@@ -44,23 +44,23 @@ public record Timeline(
   }
 
   /**
-   * Lists the faults that were active during the operation that fits no order. Separately lists the
-   * faults that were healed earlier, going back to shortly before the contradiction began.
+   * Lists the faults active during the operation that fits no order, then the faults healed between
+   * {@link Story#start} and that operation.
    */
-  public String faultsAround(Contradiction found) {
+  public String faultsAround(Contradiction violation) {
     long refusedStartNanos =
-        found.core().stream()
-            .filter(span -> span.index() == found.refusedIndex())
+        violation.core().stream()
+            .filter(span -> span.index() == violation.illegalIndex())
             .mapToLong(OperationSpan::from)
             .findFirst()
-            .orElse(found.from());
+            .orElse(violation.startNanos());
     List<String> active = new ArrayList<>();
     List<String> healed = new ArrayList<>();
     for (FaultPeriod fault : faultPeriods) {
-      if (fault.overlaps(Story.start(found), found.seenNanos())) {
+      if (fault.overlaps(Story.start(violation), violation.endNanos())) {
         // A fault may take effect before it is proven.
         String requestNote =
-            fault.from() > found.seenNanos()
+            fault.from() > violation.endNanos()
                 ? ", requested at " + seconds(fault.requestedNanos())
                 : "";
         (fault.to() < refusedStartNanos ? healed : active).add(labelWithTimes(fault) + requestNote);

@@ -44,7 +44,8 @@ public final class ViolationCircumstances {
     String fault =
         faults.stream()
             .filter(period ->
-                period.proven() && period.overlaps(contradiction.from(), contradiction.seenNanos()))
+                period.proven()
+                    && period.overlaps(contradiction.startNanos(), contradiction.endNanos()))
             .map(FaultPeriod::family)
             .min(
                 Comparator.comparingInt(family ->
@@ -54,7 +55,7 @@ public final class ViolationCircumstances {
             .orElse("without a fault");
     return contradiction.core().stream()
         .filter(operation ->
-            operation.index() == contradiction.refusedIndex() && !operation.node().isEmpty())
+            operation.index() == contradiction.illegalIndex() && !operation.node().isEmpty())
         .findFirst()
         .flatMap(operation -> role(operation.node(), operation.lastKnownTime(), nodes))
         .map(role -> fault + ", at " + role)

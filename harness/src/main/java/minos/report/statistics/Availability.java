@@ -19,7 +19,7 @@ public final class Availability {
 
   private final long[] okEnds;
 
-  /** For each successful operation, the earliest completion among itself and all later ones. */
+  /** The suffix minimum of the successful operations' end times. */
   private final long[] earliestEnd;
 
   private final long sliceNanos;
@@ -61,24 +61,24 @@ public final class Availability {
         i++) {
       ok += okEnds[i] <= fault.to() ? 1 : 0;
     }
-    int after = firstStartAtOrAfter(fault.to());
+    int firstAfter = firstStartAtOrAfter(fault.to());
     return new FaultImpact(
         ok,
-        after < okStarts.length
-            ? OptionalLong.of(faultFreeNanos(fault.to(), earliestEnd[after]))
+        firstAfter < okStarts.length
+            ? OptionalLong.of(faultFreeNanos(fault.to(), earliestEnd[firstAfter]))
             : OptionalLong.empty(),
-        share(fault.from(), fault.to()));
+        fraction(fault.from(), fault.to()));
   }
 
   /** The time within a period during which no fault was active. */
   private long faultFreeNanos(long from, long to) {
-    long free = 0;
-    long at = from;
+    long total = 0;
+    long cursor = from;
     for (FaultPeriod fault : faults) {
-      free += Math.clamp(fault.from() - at, 0, to - at);
-      at = Math.clamp(fault.to(), at, to);
+      total += Math.clamp(fault.from() - cursor, 0, to - cursor);
+      cursor = Math.clamp(fault.to(), cursor, to);
     }
-    return free + to - at;
+    return total + to - cursor;
   }
 
   /**
@@ -87,7 +87,7 @@ public final class Availability {
    *
    * @return empty if no operation was pending
    */
-  public OptionalDouble share(long from, long to) {
+  public OptionalDouble fraction(long from, long to) {
     int busyCount = 0;
     int servedCount = 0;
     long last = Math.min(to / sliceNanos, busySlices.length - 1L);
@@ -101,16 +101,16 @@ public final class Availability {
   }
 
   private boolean[] busySlices(List<OperationSpan> spans, int slices) {
-    int[] change = new int[slices + 1];
+    int[] deltas = new int[slices + 1];
     for (OperationSpan span : spans) {
-      change[(int) (span.from() / sliceNanos)]++;
-      change[(int) (span.lastKnownTime() / sliceNanos) + 1]--;
+      deltas[(int) (span.from() / sliceNanos)]++;
+      deltas[(int) (span.lastKnownTime() / sliceNanos) + 1]--;
     }
     boolean[] isBusy = new boolean[slices];
-    int open = 0;
+    int pending = 0;
     for (int i = 0; i < slices; i++) {
-      open += change[i];
-      isBusy[i] = open > 0;
+      pending += deltas[i];
+      isBusy[i] = pending > 0;
     }
     return isBusy;
   }

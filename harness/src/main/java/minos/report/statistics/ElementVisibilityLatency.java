@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How long an added or broadcast element was missing in some reads, as in Jepsen's {@code
  * set-full}: from the first operation that proves the element exists to the start of the last read
- * that lacks it. Elements that a later read lost, or that none found, do not count.
+ * that lacks it. Lost and never-read elements do not count.
  */
 final class ElementVisibilityLatency {
   private static final Set<String> ADDS = Set.of("add", "broadcast");
@@ -41,7 +41,7 @@ final class ElementVisibilityLatency {
             .filter(span -> !returnedLists(span).isEmpty())
             .sorted(Comparator.comparingLong(OperationSpan::from).reversed())
             .toList();
-    return Optional.of(Percentiles.of(latencies(reads, provenAt(spans, reads))))
+    return Optional.of(Percentiles.of(latencies(reads, firstKnownAt(spans, reads))))
         .filter(all -> all.count() > 0);
   }
 
@@ -54,20 +54,21 @@ final class ElementVisibilityLatency {
   }
 
   /** When each element was first acknowledged or read. */
-  private static Map<Object, Long> provenAt(List<OperationSpan> spans, List<OperationSpan> reads) {
-    Map<Object, Long> provenAtNanos = new HashMap<>();
+  private static Map<Object, Long> firstKnownAt(
+      List<OperationSpan> spans, List<OperationSpan> reads) {
+    Map<Object, Long> knownAtNanos = new HashMap<>();
     for (OperationSpan span : spans) {
       Object element = span.invocation().value();
       if (span.outcome() == Op.Type.OK && ADDS.contains(span.invocation().f()) && element != null) {
-        provenAtNanos.merge(element, span.to(), Math::min);
+        knownAtNanos.merge(element, span.to(), Math::min);
       }
     }
     for (OperationSpan read : reads) {
       returnedLists(read)
           .forEach(
-              list -> list.forEach(element -> provenAtNanos.merge(element, read.to(), Math::min)));
+              list -> list.forEach(element -> knownAtNanos.merge(element, read.to(), Math::min)));
     }
-    return provenAtNanos;
+    return knownAtNanos;
   }
 
   /**
@@ -75,8 +76,8 @@ final class ElementVisibilityLatency {
    *
    * @param reads sorted with the latest first
    */
-  private static List<Long> latencies(List<OperationSpan> reads, Map<Object, Long> provenAtNanos) {
-    Map<Object, Long> unmeasured = new HashMap<>(provenAtNanos);
+  private static List<Long> latencies(List<OperationSpan> reads, Map<Object, Long> knownAtNanos) {
+    Map<Object, Long> unmeasured = new HashMap<>(knownAtNanos);
     Set<Object> seenInLaterReads = new HashSet<>();
     List<Long> latencies = new ArrayList<>();
     for (OperationSpan read : reads) {

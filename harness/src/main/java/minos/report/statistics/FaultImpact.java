@@ -11,12 +11,12 @@ import minos.time.Durations;
  * @param okDuring operations that began and succeeded during the fault
  * @param nanosToFirstOk from the end of the fault to the first success of an operation that began
  *     after it, not counting time under other faults; empty if none succeeded
- * @param availability during the fault, see {@link Availability#share}
+ * @param availability during the fault, see {@link Availability#fraction}
  */
 public record FaultImpact(long okDuring, OptionalLong nanosToFirstOk, OptionalDouble availability) {
 
   /** Formats the time until the first success; {@code at once} if clients never waited for it. */
-  public String recovery() {
+  public String recoveryLabel() {
     if (nanosToFirstOk.isEmpty()) {
       return "never";
     }
@@ -24,7 +24,7 @@ public record FaultImpact(long okDuring, OptionalLong nanosToFirstOk, OptionalDo
     return nanos == 0 ? "at once" : Durations.readable(nanos);
   }
 
-  /** Formats a share: {@code 98 %}. Never rounds up to 100 %. */
+  /** Formats a fraction: {@code 98 %}. Never rounds up to 100 %. */
   public static String percent(OptionalDouble share) {
     if (share.isEmpty()) {
       return "";

@@ -16,7 +16,7 @@ public record OperationCounts(long ok, long fail, long info, long keys) {
         columns.count(Columns.OK),
         columns.count(Columns.FAIL),
         columns.count(Columns.INFO) + columns.count(Columns.OPEN),
-        Math.max(columns.keys(), new TransactionSteps(columns).keys()));
+        Math.max(columns.keys(), new TransactionSteps(columns).countKeys()));
   }
 
   public long ops() {
@@ -29,7 +29,7 @@ public record OperationCounts(long ok, long fail, long info, long keys) {
   }
 
   public static String formatOutcomes(long ok, long fail, long info) {
-    // A null locale gives the same string as Locale.ROOT, whose data Java would have to load first.
+    // A null locale formats like Locale.ROOT, but loads no locale data.
     return String.format(
         (Locale) null, "%,d ops (%,d ok, %,d fail, %,d info)", ok + fail + info, ok, fail, info);
   }

@@ -28,7 +28,7 @@ public record ReplicationStatistics(
 
   public static ReplicationStatistics of(
       RunInfo info, OperationStatistics operations, List<OperationSpan> spans) {
-    OptionalLong messages = info.messages();
+    OptionalLong messages = info.messageCount();
     return new ReplicationStatistics(
         operations.ops() == 0 ? 0 : (double) operations.ok() / operations.ops(),
         messages,

@@ -44,7 +44,7 @@ public final class CheckReportText {
       long nanos) {
     /** Describes how the history was checked, and which parts of it were ignored. */
     public String checkDetails() {
-      long skipped = omissions.lines();
+      long skipped = omissions.lineCount();
       String omitted = omissions.describe();
       return model
           + " · "

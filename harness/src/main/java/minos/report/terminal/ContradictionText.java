@@ -45,10 +45,10 @@ final class ContradictionText {
               columns));
     }
     for (OperationSpan span : shown) {
-      if (span.index() == contradiction.refusedIndex() && !span.exchange().isEmpty()) {
+      if (span.index() == contradiction.illegalIndex() && !span.exchange().isEmpty()) {
         lines.add("request and answer of the operation that fits no order");
         for (String entry : span.exchange()) {
-          String line = ChartFrame.shortened(entry.replaceAll("\\s+", " "), EXCHANGE_CHARS_MAX);
+          String line = ChartFrame.truncate(entry.replaceAll("\\s+", " "), EXCHANGE_CHARS_MAX);
           lines.addAll(WordWrap.hanging(INDENT, Paint.harmless(line), columns));
         }
       }
@@ -85,13 +85,14 @@ final class ContradictionText {
             + (contradiction.key() == null ? "" : ", key " + contradiction.key()));
     List<List<String>> rows = new ArrayList<>(List.of(HEADINGS));
     // Without times, the indices of the events show what was concurrent.
-    boolean hasTimes = !seconds(contradiction.from()).equals(seconds(contradiction.seenNanos()));
+    boolean hasTimes =
+        !seconds(contradiction.startNanos()).equals(seconds(contradiction.endNanos()));
     shown.forEach(span -> rows.add(row(span, hasTimes)));
     List<String> table = TextTable.lines(rows);
     lines.add(paint.quiet(INDENT + table.getFirst()));
     for (int i = 0; i < shown.size(); i++) {
       String line = INDENT + table.get(i + 1);
-      boolean fitsNoOrder = contradiction.refusedIndex() == shown.get(i).index();
+      boolean fitsNoOrder = contradiction.illegalIndex() == shown.get(i).index();
       lines.add(fitsNoOrder ? paint.refused(line + "   <- fits no order") : line);
     }
     return lines;
@@ -112,21 +113,21 @@ final class ContradictionText {
     return lines;
   }
 
-  private static String end(OperationSpan span, boolean hasTimes) {
-    Op ended = span.completion();
-    if (ended == null || ended.type() == Op.Type.INFO) {
+  private static String formatEnd(OperationSpan span, boolean hasTimes) {
+    Op completion = span.completion();
+    if (completion == null || completion.type() == Op.Type.INFO) {
       return "open";
     }
-    return hasTimes ? seconds(ended.time()) : "op " + ended.index();
+    return hasTimes ? seconds(completion.time()) : "op " + completion.index();
   }
 
   private static List<String> row(OperationSpan span, boolean hasTimes) {
     return List.of(
         hasTimes ? seconds(span.from()) : "op " + span.index(),
-        end(span, hasTimes),
+        formatEnd(span, hasTimes),
         Integer.toString(span.process()),
         Paint.harmless(span.node()),
-        Paint.harmless(span.call()),
-        Paint.harmless(span.result()));
+        Paint.harmless(span.callText()),
+        Paint.harmless(span.resultText()));
   }
 }

@@ -65,27 +65,30 @@ public final class CoverageText {
   }
 
   /**
-   * Lists what the run did not test. Empty if there is a finding, since a finding holds regardless
-   * of what was left out.
+   * Lists what the run did not test. Empty if there is a finding, which coverage gaps cannot
+   * invalidate.
    */
   public static List<String> notTested(RunReport run) {
     List<NotTested> entries = run.finished().coverage().notTested();
     return !run.outcome().findings().isEmpty()
         ? List.of()
-        : NotTestedText.brief(entries, "verdict.json");
+        : NotTestedText.briefLines(entries, "verdict.json");
   }
 
   /** Formats {@code 412 of 412 changed objects read back at n1, n2, n3}. */
-  private static String readBack(Coverage.ReadBack read) {
+  private static String readBack(Coverage.ReadBack counts) {
     List<String> nodes =
-        read.byNode().entrySet().stream()
-            .filter(node -> node.getValue() > 0 && node.getValue() == read.anywhere())
+        counts.byNode().entrySet().stream()
+            .filter(node -> node.getValue() > 0 && node.getValue() == counts.anywhere())
             .map(Map.Entry::getKey)
             .toList();
-    String where = nodes.size() > NODES_MAX ? nodes.size() + " nodes" : String.join(", ", nodes);
+    String nodeList = nodes.size() > NODES_MAX ? nodes.size() + " nodes" : String.join(", ", nodes);
     return String.format(
-            Locale.ROOT, "%,d of %,d changed objects read back", read.anywhere(), read.changed())
-        + (nodes.isEmpty() ? "" : " at " + where);
+            Locale.ROOT,
+            "%,d of %,d changed objects read back",
+            counts.anywhere(),
+            counts.changed())
+        + (nodes.isEmpty() ? "" : " at " + nodeList);
   }
 
   /** Formats {@code ballast: 8,120 changes, values up to 1 MB · 1,302 keys read back at n1, n2}. */
@@ -107,8 +110,8 @@ public final class CoverageText {
   /** Formats {@code snapshots: 41 taken, 2 installed · compactions: 9 · 3 replicas agree}. */
   private static String maintenance(Depth depth) {
     List<String> parts = new ArrayList<>();
-    long taken = depth.count(StoreEvent.Kind.SNAPSHOT);
-    long installed = depth.count(StoreEvent.Kind.SNAPSHOT_INSTALL);
+    long taken = depth.eventCount(StoreEvent.Kind.SNAPSHOT);
+    long installed = depth.eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL);
     if (taken + installed > 0) {
       parts.add(
           "snapshots: "
@@ -116,11 +119,11 @@ public final class CoverageText {
               + " taken"
               + (installed > 0 ? ", " + installed + " installed" : ""));
     }
-    if (depth.count(StoreEvent.Kind.LOG_ROLL) > 0) {
-      parts.add("new log files: " + depth.count(StoreEvent.Kind.LOG_ROLL));
+    if (depth.eventCount(StoreEvent.Kind.LOG_ROLL) > 0) {
+      parts.add("new log files: " + depth.eventCount(StoreEvent.Kind.LOG_ROLL));
     }
-    if (depth.count(StoreEvent.Kind.COMPACTION) > 0) {
-      parts.add("compactions: " + depth.count(StoreEvent.Kind.COMPACTION));
+    if (depth.eventCount(StoreEvent.Kind.COMPACTION) > 0) {
+      parts.add("compactions: " + depth.eventCount(StoreEvent.Kind.COMPACTION));
     }
     if (depth.agreeing().size() > 1) {
       parts.add(depth.agreeing().size() + " replicas agree");

@@ -45,7 +45,7 @@ public final class RunTable {
 
   /** The summary as one line of JSON. */
   public static String json(RunSummary run) {
-    ObjectNode node = (ObjectNode) JsonTrees.tree(run.fields());
+    ObjectNode node = (ObjectNode) JsonTrees.toTree(run.fields());
     node.remove("modified");
     return node.put("readable", run.isReadable()).toString();
   }
@@ -55,8 +55,8 @@ public final class RunTable {
     return nanos == null ? "" : Durations.readable(nanos);
   }
 
-  /** Formats a share; empty if unknown. */
-  public static String formatShare(@Nullable Double share) {
+  /** Formats a percentage; empty if unknown. */
+  public static String formatPercent(@Nullable Double share) {
     return share == null ? "" : FaultImpact.percent(OptionalDouble.of(share));
   }
 
@@ -67,7 +67,7 @@ public final class RunTable {
         run.isReadable() ? Long.toString(run.tested().seed()) : "",
         run.tested().flaws(),
         run.figures().ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.figures().ops()),
-        formatShare(run.figures().availability()),
+        formatPercent(run.figures().availability()),
         formatNanos(run.figures().p99Nanos()),
         formatNanos(run.figures().recoveryNanos()),
         run.path(),

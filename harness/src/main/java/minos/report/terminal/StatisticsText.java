@@ -65,17 +65,17 @@ public final class StatisticsText {
         proven.stream()
             .collect(
                 Collectors.groupingBy(FaultPeriod::family, TreeMap::new, Collectors.counting()));
-    StringJoiner commonest =
+    StringJoiner topFamilies =
         new StringJoiner(", ", " (", families.size() > FAMILIES_MAX ? ", ...)" : ")")
             .setEmptyValue("");
     families.entrySet().stream()
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .limit(FAMILIES_MAX)
-        .forEach(family -> commonest.add(family.getKey() + " " + family.getValue()));
+        .forEach(family -> topFamilies.add(family.getKey() + " " + family.getValue()));
     return Optional.of(
         proven.size()
             + " injected"
-            + commonest
+            + topFamilies
             + CoverageText.leaderChanges(run.finished().coverage()).map(" · "::concat).orElse(""));
   }
 

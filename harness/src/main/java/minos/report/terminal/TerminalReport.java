@@ -27,11 +27,11 @@ public final class TerminalReport {
 
   private static final String INDENT = "  ";
   private static final String WHERE_TO_FIND_ALL =
-      "all are in " + RunReport.COUNTEREXAMPLE + " in the run's folder";
-  private static final int LOSSES_MAX = 3;
+      "all are in " + RunReport.COUNTEREXAMPLE_FILE + " in the run's folder";
+  private static final int POWER_LOSSES_MAX = 3;
   private static final String LABEL_FORMAT = INDENT + "%-7s ";
   private static final int EVENTS_MAX = 16;
-  private static final int LANES_MAX = 7;
+  private static final int TABLE_NODES_MAX = 7;
   private static final int UNLIMITED_WIDTH = Integer.MAX_VALUE;
 
   private TerminalReport() {}
@@ -40,11 +40,11 @@ public final class TerminalReport {
    * Formats the report of a single run.
    *
    * @param columns maximum line width; paths and commands are never wrapped
-   * @param repeat the command that repeats the run; empty if the command line cannot
-   * @param isVerbose whether it also has the statistics, and all that was tested and was not
+   * @param repeatCommand the command that repeats the run; empty if there is none
+   * @param isVerbose whether to include statistics and full coverage
    */
   public static String of(
-      RunReport run, Paint paint, int columns, Optional<String> repeat, boolean isVerbose) {
+      RunReport run, Paint paint, int columns, Optional<String> repeatCommand, boolean isVerbose) {
     List<String> lines = new ArrayList<>();
     String headline = VerdictLine.verdict(run);
     lines.add(
@@ -68,13 +68,13 @@ public final class TerminalReport {
             () -> eventTable(run).forEach(line -> lines.add(INDENT + line)));
     lines.addAll(labelled("disk", powerLossDamage(run), columns));
     lines.addAll(labelled("also", run.doubts(), columns));
-    run.undetectedFlaw()
+    run.missedFlawNote()
         .ifPresent(message -> lines.addAll(labelled("flaw", List.of(message), columns)));
     run.secondOpinion()
         .ifPresent(message -> lines.addAll(labelled("checker", List.of(message), columns)));
     lines.addAll(isVerbose ? details(run, columns) : summary(run, columns));
-    lines.addAll(folderAndCommands(run, repeat));
-    if (repeat.isPresent()) {
+    lines.addAll(folderAndCommands(run, repeatCommand));
+    if (repeatCommand.isPresent()) {
       lines.addAll(labelled("next", nextCommand(run).stream().toList(), UNLIMITED_WIDTH));
     }
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
@@ -101,23 +101,24 @@ public final class TerminalReport {
       lines.addAll(
           notTested(
               "not tested",
-              NotTestedText.mostUseful(run.finished().coverage().notTested(), "report.html"),
+              NotTestedText.topCauses(run.finished().coverage().notTested(), "report.html"),
               columns));
     }
     return lines;
   }
 
-  /** After a failure, shrinking; after a pass of a described store, its gate. */
+  /** Suggests shrink after a failure, or store-gate after a described store passed. */
   private static Optional<String> nextCommand(RunReport run) {
     String minos = MinosCommandName.get();
     if (!run.outcome().findings().isEmpty() && run.info().shrunk().isEmpty()) {
       return Optional.of(minos + " shrink " + ShellText.quote(run.folder()));
     }
-    Deployment store = run.test().deployment();
+    Deployment deployment = run.test().deployment();
     return run.outcome().validity() == Validity.VALID
-            && store.system().equals("exec")
-            && !store.world().isRemote()
-        ? Optional.of(minos + " suite store-gate --program " + ShellText.quoteAll(store.program()))
+            && deployment.system().equals("exec")
+            && !deployment.world().isRemote()
+        ? Optional.of(
+            minos + " suite store-gate --program " + ShellText.quoteAll(deployment.program()))
         : Optional.empty();
   }
 
@@ -167,10 +168,10 @@ public final class TerminalReport {
         .toList();
   }
 
-  private static List<String> folderAndCommands(RunReport run, Optional<String> repeat) {
+  private static List<String> folderAndCommands(RunReport run, Optional<String> repeatCommand) {
     List<String> lines =
         new ArrayList<>(labelled("folder", List.of(run.folder()), UNLIMITED_WIDTH));
-    lines.addAll(labelled("repeat", repeat.stream().toList(), UNLIMITED_WIDTH));
+    lines.addAll(labelled("repeat", repeatCommand.stream().toList(), UNLIMITED_WIDTH));
     lines.addAll(
         labelled("logs", StoreFailureTrace.command(run).stream().toList(), UNLIMITED_WIDTH));
     return lines;
@@ -195,8 +196,8 @@ public final class TerminalReport {
   /** Formats what was not tested as a list below a heading; empty if the list is empty. */
   public static List<String> notTested(String heading, List<String> entries, int columns) {
     List<String> lines = new ArrayList<>(entries.isEmpty() ? List.of() : List.of(INDENT + heading));
-    entries.forEach(limit ->
-        lines.addAll(WordWrap.hanging(" ".repeat(8) + "- ", Paint.harmless(limit), columns)));
+    entries.forEach(entry ->
+        lines.addAll(WordWrap.hanging(" ".repeat(8) + "- ", Paint.harmless(entry), columns)));
     return lines;
   }
 
@@ -220,26 +221,27 @@ public final class TerminalReport {
   /** Lists the files that a power loss changed. They often show where an fsync is missing. */
   private static List<String> powerLossDamage(RunReport run) {
     List<String> all = Story.of(run, EVENTS_MAX).powerLossNotes();
-    Stream<String> more = all.size() > LOSSES_MAX ? Stream.of("more in faults.json") : Stream.of();
-    return Stream.concat(all.stream().limit(LOSSES_MAX).map(Paint::harmless), more).toList();
+    Stream<String> more =
+        all.size() > POWER_LOSSES_MAX ? Stream.of("more in faults.json") : Stream.of();
+    return Stream.concat(all.stream().limit(POWER_LOSSES_MAX).map(Paint::harmless), more).toList();
   }
 
   private static List<String> eventTable(RunReport run) {
     Story story = Story.of(run, EVENTS_MAX);
-    // Below a contradiction, a single fault is only named and needs no table.
+    // A contradiction with a single fault needs no table; the fault is just named.
     boolean needsTable =
         run.contradiction().isEmpty() ? story.hasFault() : story.hasSeveralFaults();
-    if (!needsTable || story.nodes().size() > LANES_MAX) {
+    if (!needsTable || story.nodes().size() > TABLE_NODES_MAX) {
       return List.of();
     }
     List<List<String>> rows = new ArrayList<>();
     rows.add(Stream.of(List.of("at"), story.nodes(), List.of("")).flatMap(List::stream).toList());
     for (Story.Event event : story.events()) {
-      String what =
+      String description =
           Paint.harmless(event.description())
               + (event.kind() == Story.Kind.REFUSED_OPERATION ? "   <- fits no order" : "");
       rows.add(
-          Stream.of(List.of(seconds(event.nanos())), event.states(), List.of(what))
+          Stream.of(List.of(seconds(event.nanos())), event.states(), List.of(description))
               .flatMap(List::stream)
               .toList());
     }

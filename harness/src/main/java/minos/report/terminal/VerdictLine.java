@@ -99,7 +99,7 @@ public final class VerdictLine {
   public static String systemLabel(Deployment deployment) {
     String program =
         deployment.program().stream()
-            .map(word -> word.substring(word.lastIndexOf('/') + 1))
+            .map(argument -> argument.substring(argument.lastIndexOf('/') + 1))
             .collect(Collectors.joining(" "));
     String shown =
         program.length() > PROGRAM_CHARS_MAX

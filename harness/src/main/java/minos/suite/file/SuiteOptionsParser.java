@@ -31,7 +31,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
   private static final String EXCLUDE = "exclude";
   private static final String INCLUDE = "include";
 
-  /** The options that come first, in this order, which the names of cases depend on. */
+  /** The options that come first; case names depend on this order. */
   private static final List<String> LEADING_OPTIONS =
       List.of(
           SuiteCase.SYSTEM,
@@ -76,9 +76,9 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
   }
 
   /** Parses a scenario into one case for each of its seeds. */
-  List<SuiteCase> scenario(YamlFields section, String suite) {
+  List<SuiteCase> parseScenario(YamlFields section, String suite) {
     section.requireKnownKeys(optionNamesPlus("name", EXPECT, ATTEMPTS, IF_AVAILABLE));
-    String name = section.required("name", "'stale reads of a deposed leader'");
+    String name = section.requiredString("name", "'stale reads of a deposed leader'");
     Map<String, List<String>> values = withDefaults(explicitOptions(section));
     for (Map.Entry<String, List<String>> option : values.entrySet()) {
       if (option.getValue().size() > 1 && !option.getKey().equals(SuiteCase.SEED)) {
@@ -95,7 +95,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
                   options,
                   expectation(section),
                   section.flag(IF_AVAILABLE),
-                  section.place())
+                  section.location())
               .withAttempts(attempts(section)));
     }
     return cases;
@@ -113,9 +113,9 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
     List<Map<String, List<String>>> includes = new ArrayList<>();
     for (YamlFields include : section.sections(INCLUDE)) {
       include.requireKnownKeys(names);
-      Map<String, List<String>> more = firstValues(values);
-      more.putAll(explicitOptions(include));
-      includes.add(ordered(more));
+      Map<String, List<String>> included = firstValues(values);
+      included.putAll(explicitOptions(include));
+      includes.add(ordered(included));
     }
     return new CaseMatrix(
         values, excludes, includes, base.expectation(), base.ifAvailable(), base.location());
@@ -149,7 +149,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
         List.of(),
         expectation(section),
         section.flag(IF_AVAILABLE),
-        section.place());
+        section.location());
   }
 
   private Map<String, List<String>> withDefaults(Map<String, List<String>> explicitOptions) {
@@ -180,22 +180,22 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
       if (!names.contains(option)) {
         continue;
       }
-      List<String> texts = section.strings(option);
+      List<String> strings = section.strings(option);
       if (option.equals(SuiteCase.SEED)) {
-        explicitOptions.put(option, seeds(section, texts));
+        explicitOptions.put(option, seeds(section, strings));
       } else if (option.equals(SCRIPT)) {
         explicitOptions.put(
-            option, texts.stream().map(file -> resolve(section.file(), file)).toList());
+            option, strings.stream().map(file -> resolve(section.file(), file)).toList());
       } else {
-        explicitOptions.put(option, texts);
+        explicitOptions.put(option, strings);
       }
     }
     return explicitOptions;
   }
 
-  private static List<String> seeds(YamlFields section, List<String> texts) {
+  private static List<String> seeds(YamlFields section, List<String> strings) {
     List<String> seeds = new ArrayList<>();
-    for (String text : texts) {
+    for (String text : strings) {
       Matcher range = RANGE.matcher(text);
       if (range.matches()) {
         long first = Long.parseLong(range.group(1));
@@ -221,14 +221,17 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
   private static SuiteCase.Expectation expectation(YamlFields section) {
     return SuiteCase.Expectation.valueOf(
         section
-            .matching(EXPECT, "valid|invalid", "expected valid, or invalid for a planted flaw")
+            .stringMatching(
+                EXPECT, "valid|invalid", "expected valid, or invalid for a planted flaw")
             .orElse("valid")
             .toUpperCase(Locale.ROOT));
   }
 
   private static int attempts(YamlFields section) {
     return Integer.parseInt(
-        section.matching(ATTEMPTS, "[1-9]\\d?", "expected a number from 1 to 99").orElse("1"));
+        section
+            .stringMatching(ATTEMPTS, "[1-9]\\d?", "expected a number from 1 to 99")
+            .orElse("1"));
   }
 
   private List<String> optionNamesPlus(String... more) {

@@ -68,13 +68,14 @@ public record SuiteParser(Options options, FileReader includeReader) {
    * @param file the file name for error messages
    */
   public Suite read(String file, String text) {
-    YamlFields root = root(file, text);
-    String name = root.required("suite", "nightly");
-    root.matching("suite", "[A-Za-z0-9_-]+", "use only letters, digits, - and _");
-    Content mainContent = content(root, name);
+    YamlFields root = parseRoot(file, text);
+    String name = root.requiredString("suite", "nightly");
+    root.stringMatching("suite", "[A-Za-z0-9_-]+", "use only letters, digits, - and _");
+    Content mainContent = parseContent(root, name);
     List<Content> all =
         Stream.concat(
-                root.strings(ALSO).stream().map(other -> parseIncluded(root, name, other)),
+                root.strings(ALSO).stream()
+                    .map(includeName -> parseIncluded(root, name, includeName)),
                 Stream.of(mainContent))
             .toList();
     List<SuiteCase> scenarios = all.stream().flatMap(it -> it.scenarios.stream()).toList();
@@ -89,18 +90,18 @@ public record SuiteParser(Options options, FileReader includeReader) {
         matrices,
         duration(root, "budget"),
         mustRun(root),
-        root.matching("retries", "0{0,2}\\d|0?10", "expected a number from 0 to 10")
+        root.stringMatching("retries", "0{0,2}\\d|0?10", "expected a number from 0 to 10")
             .map(Integer::parseInt)
             .orElse(1),
         tolerance(root),
         all.stream().flatMap(it -> it.quarantine.stream()).toList(),
-        root.matching("seeds", "file|commit", "expected file or commit")
+        root.stringMatching("seeds", "file|commit", "expected file or commit")
             .equals(Optional.of("commit")),
-        root.matching("variables", "first|vary", "expected first or vary")
+        root.stringMatching("variables", "first|vary", "expected first or vary")
             .equals(Optional.of("vary")));
   }
 
-  private YamlFields root(String file, String text) {
+  private YamlFields parseRoot(String file, String text) {
     YamlFields root =
         YamlFields.of(
             file,
@@ -111,26 +112,26 @@ public record SuiteParser(Options options, FileReader includeReader) {
     return root;
   }
 
-  private Content parseIncluded(YamlFields root, String suite, String other) {
-    String file = SuiteOptionsParser.resolve(root.file(), other);
+  private Content parseIncluded(YamlFields root, String suite, String includeName) {
+    String file = SuiteOptionsParser.resolve(root.file(), includeName);
     try {
-      YamlFields content = root(file, includeReader.read(file));
+      YamlFields content = parseRoot(file, includeReader.read(file));
       if (content.has(ALSO)) {
         throw content.error(
             ALSO,
             "is not allowed in a file that another suite includes; name these files there, too");
       }
-      return content(content, suite);
+      return parseContent(content, suite);
     } catch (IOException e) {
-      throw root.error(ALSO, "names " + other + ": " + e.getMessage());
+      throw root.error(ALSO, "names " + includeName + ": " + e.getMessage());
     }
   }
 
-  private Content content(YamlFields root, String suite) {
+  private Content parseContent(YamlFields root, String suite) {
     SuiteOptionsParser parser = SuiteOptionsParser.of(root, options);
     List<SuiteCase> scenarios = new ArrayList<>();
     root.sections("scenarios")
-        .forEach(section -> scenarios.addAll(parser.scenario(section, suite)));
+        .forEach(section -> scenarios.addAll(parser.parseScenario(section, suite)));
     List<CaseMatrix> matrices = new ArrayList<>();
     for (YamlFields section : root.sections("matrix")) {
       CaseMatrix matrix = parser.parseMatrix(section);
@@ -152,7 +153,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
     }
   }
 
-  /** A share such as {@code 80%}, names of cases, or both. */
+  /** Parses a percentage such as {@code 80%}, case names, or both. */
   private static RequiredCases mustRun(YamlFields root) {
     if (!root.has(MUST_RUN)) {
       return RequiredCases.ALL;
@@ -168,7 +169,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
   /** Returns 0 if the key is missing, so that only the named cases have to run. */
   private static double shareOfCases(YamlFields section, String key) {
     return section
-        .matching(key, "(100|\\d{1,2})%", "expected a share from 0% to 100%, such as 80%")
+        .stringMatching(key, "(100|\\d{1,2})%", "expected a share from 0% to 100%, such as 80%")
         .map(SuiteParser::fraction)
         .orElse(0.0);
   }
@@ -181,15 +182,15 @@ public record SuiteParser(Options options, FileReader includeReader) {
     YamlFields section = root.firstSection("tolerance");
     section.requireKnownKeys("availability", "recovery", "p99", "check");
     return new Tolerance(
-        share(section, "availability").orElse(defaults.availability()),
-        share(section, "recovery").orElse(defaults.recovery()),
-        share(section, "p99").orElse(defaults.p99()),
-        share(section, "check").orElse(defaults.check()));
+        percentage(section, "availability").orElse(defaults.availability()),
+        percentage(section, "recovery").orElse(defaults.recovery()),
+        percentage(section, "p99").orElse(defaults.p99()),
+        percentage(section, "check").orElse(defaults.check()));
   }
 
-  private static Optional<Double> share(YamlFields section, String key) {
+  private static Optional<Double> percentage(YamlFields section, String key) {
     return section
-        .matching(key, "\\d{1,5}%", "expected a share, such as 50%")
+        .stringMatching(key, "\\d{1,5}%", "expected a share, such as 50%")
         .map(SuiteParser::fraction);
   }
 

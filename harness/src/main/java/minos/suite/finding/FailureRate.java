@@ -25,7 +25,7 @@ public record FailureRate(int failed, int runs) {
     return ConfidenceInterval.of(failed, runs).missesToRuleOut(errorProbability);
   }
 
-  public String inWords() {
+  public String describe() {
     return String.format(Locale.ROOT, "%,d of %,d %s", failed, runs, runs == 1 ? "run" : "runs");
   }
 }

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The latest nights of a finding, the oldest first. Nights in which it stays gone are left out. */
+/** A finding's latest nights, the oldest first, without the nights after it was declared gone. */
 public record FindingHistory(List<Entry> nights) {
   public static final FindingHistory EMPTY = new FindingHistory(List.of());
 
@@ -43,9 +43,9 @@ public record FindingHistory(List<Entry> nights) {
         nights.stream().filter(it -> !it.night().started().equals(night.started())).toList());
   }
 
-  /** The nights from when the finding was last new or returned, up to its latest failure. */
-  public FindingHistory whileFailing() {
-    int first = Math.max(0, lastIndexOf(it -> it.status().hasAppeared()));
+  /** The nights from the finding's latest NEW or RETURNED status to its latest failure. */
+  public FindingHistory failingPeriod() {
+    int first = Math.max(0, lastIndexOf(it -> it.status().isNewOrReturned()));
     return new FindingHistory(
         nights.subList(Math.min(first, lastFailureIndex() + 1), lastFailureIndex() + 1));
   }
@@ -70,9 +70,9 @@ public record FindingHistory(List<Entry> nights) {
     return lastIndexOf(it -> it.totalRate().failed() > 0);
   }
 
-  private int lastIndexOf(Predicate<Entry> wanted) {
+  private int lastIndexOf(Predicate<Entry> predicate) {
     return IntStream.range(0, nights.size())
-        .filter(i -> wanted.test(nights.get(i)))
+        .filter(i -> predicate.test(nights.get(i)))
         .max()
         .orElse(-1);
   }

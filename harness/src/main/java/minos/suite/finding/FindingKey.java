@@ -34,8 +34,8 @@ public record FindingKey(Symptom symptom, Optional<List<String>> trigger) {
   }
 
   /** Describes the finding: {@code missing write after power-loss}. */
-  public String inWords() {
-    return symptom.inWords()
+  public String describe() {
+    return symptom.describe()
         + trigger
             .map(groups ->
                 groups.isEmpty()

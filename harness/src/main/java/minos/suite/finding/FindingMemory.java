@@ -13,15 +13,12 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
   public static final FindingMemory EMPTY = new FindingMemory(List.of(), List.of());
 
   /**
-   * The accepted probability of blaming a commit later than the guilty one, if the bug is as rare
-   * as its counts allow.
+   * The accepted risk of blaming too late a commit, at the lower confidence bound of the bug's
+   * failure rate.
    */
   private static final double BLAME_ERROR_PROBABILITY = 0.1;
 
-  /**
-   * Forgets the counts of a night, so that a night that is resumed or merged again counts only
-   * once.
-   */
+  /** Removes a night's counts, so that a resumed or re-merged night counts only once. */
   public FindingMemory without(Night night) {
     return new FindingMemory(
         findings.stream().map(it -> it.with(it.history().without(night))).toList(),
@@ -41,7 +38,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
         passedRuns.stream().filter(it -> !it.store().equals(tonight.store()));
     return new FindingMemory(
         findings,
-        Stream.concat(otherStoreRuns, Night.append(passedIn(tonight.store()), tonight).stream())
+        Stream.concat(otherStoreRuns, Night.append(passedRunsOf(tonight.store()), tonight).stream())
             .toList());
   }
 
@@ -50,11 +47,11 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
    * the bug. So for a bug that appears in 6 of 30 runs, the search goes back until 24 runs with its
    * faults have passed.
    */
-  public Optional<String> lastCommitWithout(TrackedFinding finding) {
+  public Optional<String> lastGoodCommit(TrackedFinding finding) {
     Night first = finding.span().first();
     Optional<Night> lastGoneNight =
         finding.history().lastGone().filter(it -> it.started().isBefore(first.started()));
-    List<PassedRuns> nights = passedIn(finding.store());
+    List<PassedRuns> nights = passedRunsOf(finding.store());
     long passesNeeded = finding.caseRate().passesToRuleOut(BLAME_ERROR_PROBABILITY);
     for (PassedRuns earlier : nights.reversed()) {
       Night night = earlier.night();
@@ -68,10 +65,10 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
     // The nights from which the stored commit was derived may have been dropped by now.
     return nights.size() < Night.NIGHTS_KEPT
         ? Optional.empty()
-        : finding.span().lastCommitWithout().or(() -> lastGoneNight.flatMap(Night::commit));
+        : finding.span().lastGoodCommit().or(() -> lastGoneNight.flatMap(Night::commit));
   }
 
-  private List<PassedRuns> passedIn(String store) {
+  private List<PassedRuns> passedRunsOf(String store) {
     return passedRuns.stream().filter(it -> it.store().equals(store)).toList();
   }
 }

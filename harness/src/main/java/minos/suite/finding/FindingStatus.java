@@ -10,7 +10,7 @@ public enum FindingStatus {
   KNOWN;
 
   /** Whether the bug is new or has returned since the previous night. */
-  public boolean hasAppeared() {
+  public boolean isNewOrReturned() {
     return this == NEW || this == RETURNED;
   }
 

@@ -42,15 +42,15 @@ public record FindingSummary(
                 && it.key().symptom().needsTrigger()
                 && it.quarantine().isPresent())
         .filter(it -> quarantine.stream().anyMatch(entry -> entry.covers(store, it.fingerprint())))
-        .map(FindingSummary::hiddenBy)
+        .map(FindingSummary::describeGap)
         .toList();
   }
 
-  private static String hiddenBy(TrackedFinding finding) {
+  private static String describeGap(TrackedFinding finding) {
     List<String> trigger = finding.key().trigger().orElse(List.of());
     return trigger.isEmpty()
         ? "other bugs that show as '%s': they would count as the quarantined %s"
-            .formatted(finding.key().symptom().inWords(), finding.fingerprint())
+            .formatted(finding.key().symptom().describe(), finding.fingerprint())
         : "%s: left out where a case has other faults, to look behind the quarantined %s"
             .formatted(
                 finding.example().triggers().stream()

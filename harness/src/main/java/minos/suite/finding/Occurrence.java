@@ -36,8 +36,8 @@ public record Occurrence(
   }
 
   /** Describes the occurrence: {@code missing write after network faults, or kill}. */
-  public String inWords() {
-    return key().inWords()
+  public String describe() {
+    return key().describe()
         + otherTriggers.stream()
             .map(it -> ", or " + FaultGroups.displayName(it))
             .collect(Collectors.joining());
@@ -53,8 +53,8 @@ public record Occurrence(
         scenario);
   }
 
-  public Occurrence withReason(String other) {
-    return new Occurrence(symptom, other, faultGroups, isMinimal, otherTriggers, scenario);
+  public Occurrence withReason(String newReason) {
+    return new Occurrence(symptom, newReason, faultGroups, isMinimal, otherTriggers, scenario);
   }
 
   public FindingKey key() {
@@ -65,7 +65,7 @@ public record Occurrence(
   /** The fault groups of this occurrence, and the weaker groups that they include. */
   public List<String> possibleCauses() {
     return faultGroups.stream()
-        .flatMap(group -> FaultGroups.withWeaker(group).stream())
+        .flatMap(group -> FaultGroups.selfAndWeaker(group).stream())
         .distinct()
         .sorted()
         .toList();
@@ -76,7 +76,7 @@ public record Occurrence(
     return scenario.map(it -> new FailureRate(it.failedRuns(), it.runs())).orElse(FailureRate.NONE);
   }
 
-  public Occurrence with(Optional<Scenario> other) {
-    return new Occurrence(symptom, reason, faultGroups, isMinimal, otherTriggers, other);
+  public Occurrence with(Optional<Scenario> newScenario) {
+    return new Occurrence(symptom, reason, faultGroups, isMinimal, otherTriggers, newScenario);
   }
 }

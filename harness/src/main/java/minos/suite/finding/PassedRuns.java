@@ -6,18 +6,17 @@ import java.util.TreeMap;
 import minos.fault.FaultGroups;
 
 /**
- * The valid runs of a store in one night. They tell which commits were free of a bug that is found
- * later.
+ * The valid runs of a store in one night, used to find the last good commit of a later bug.
  *
- * @param countsByFaultGroup how many of them had each group of faults
- * @param reached how often they reached each {@link minos.fault.Situation}, by its label
+ * @param countsByFaultGroup the number of runs with each fault group
+ * @param situations how often the runs reached each {@link minos.fault.Situation}, by its label
  */
 public record PassedRuns(
     Night night,
     String store,
     int total,
     Map<String, Integer> countsByFaultGroup,
-    Map<String, Integer> reached) {
+    Map<String, Integer> situations) {
 
   /**
    * Counts the valid runs of a night.
@@ -28,14 +27,14 @@ public record PassedRuns(
     Map<String, Integer> counts = new TreeMap<>();
     for (List<String> groups : runs) {
       groups.stream()
-          .flatMap(group -> FaultGroups.withWeaker(group).stream())
+          .flatMap(group -> FaultGroups.selfAndWeaker(group).stream())
           .distinct()
           .forEach(group -> counts.merge(group, 1, Integer::sum));
     }
     return new PassedRuns(night, store, runs.size(), counts, Map.of());
   }
 
-  public PassedRuns withReached(Map<String, Integer> counts) {
+  public PassedRuns withSituations(Map<String, Integer> counts) {
     return new PassedRuns(night, store, total, countsByFaultGroup, counts);
   }
 

@@ -28,7 +28,7 @@ public record Symptom(String store, Finding.Kind kind, Signature signature, bool
    * hang in {@code a, b} matches a hang in {@code a, b, put}. A single common function is not
    * enough, since it may belong to such an unrelated thread.
    */
-  public boolean isLike(Symptom other) {
+  public boolean matches(Symptom other) {
     List<String> frames = signature.frames();
     List<String> otherFrames = other.signature.frames();
     return equals(other)
@@ -39,7 +39,7 @@ public record Symptom(String store, Finding.Kind kind, Signature signature, bool
             && (frames.containsAll(otherFrames) || otherFrames.containsAll(frames)));
   }
 
-  public String inWords() {
+  public String describe() {
     return needsTrigger ? signature.describe() : kind.displayName() + ": " + signature.describe();
   }
 }

@@ -24,10 +24,10 @@ public record TrackedFinding(
    * The period in which a bug was present; for a bug that has returned, the period since its
    * return.
    *
-   * @param lastCommitWithout the last commit known to be free of the bug; empty if too few earlier
+   * @param lastGoodCommit the last commit known to be free of the bug; empty if too few earlier
    *     runs passed
    */
-  public record Span(Optional<String> lastCommitWithout, Night first, Night last) {}
+  public record Span(Optional<String> lastGoodCommit, Night first, Night last) {}
 
   public FindingKey key() {
     return example.key();
@@ -46,14 +46,13 @@ public record TrackedFinding(
   }
 
   /**
-   * Whether the given entry quarantines by {@code cases}, and covered this finding in its latest
-   * night.
+   * Whether the entry is a {@code cases} quarantine that covered this finding in its latest night.
    */
-  public boolean isCoveredByCasesOf(Quarantine entry) {
-    return entry.cases().isPresent() && quarantine.equals(Optional.of(entry.description()));
+  public boolean hasCaseQuarantine(Quarantine entry) {
+    return entry.casePattern().isPresent() && quarantine.equals(Optional.of(entry.description()));
   }
 
-  /** Whether its scenario has ever failed when it was repeated. */
+  /** Whether a replay of the scenario has ever failed. */
   public boolean isReproducible() {
     return example.scenario().isPresent() && scenarioRate().failed() > 0;
   }
@@ -70,7 +69,7 @@ public record TrackedFinding(
 
   /** How often the finding occurs in the cases of the suite. */
   public FailureRate caseRate() {
-    return history.whileFailing().sum(Entry::cases);
+    return history.failingPeriod().sum(Entry::cases);
   }
 
   /**
@@ -88,7 +87,7 @@ public record TrackedFinding(
   }
 
   private FailureRate scenarioRate() {
-    return example.scenarioRate().plus(history.whileFailing().sum(Entry::replays));
+    return example.scenarioRate().plus(history.failingPeriod().sum(Entry::replays));
   }
 
   public TrackedFinding with(FindingHistory other) {

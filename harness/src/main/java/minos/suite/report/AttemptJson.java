@@ -39,7 +39,7 @@ public final class AttemptJson {
 
   /** Formats the line, including its line end. */
   public static String of(Line line) {
-    ObjectNode node = JsonTrees.object();
+    ObjectNode node = JsonTrees.newObject();
     node.put(CASE, line.index()).put(ELAPSED, line.elapsed().toMillis());
     writeFields(node, line.attempt());
     return node + "\n";
@@ -96,7 +96,9 @@ public final class AttemptJson {
     ObjectNode recovery = node.putObject("recoveryMillis");
     figures.recoveryMillis().forEach(recovery::put);
     figures.faultGroups().forEach(group -> node.withArray(FAULT_GROUPS).add(group));
-    figures.reached().forEach((label, count) -> node.withObjectProperty(REACHED).put(label, count));
+    figures
+        .situations()
+        .forEach((label, count) -> node.withObjectProperty(REACHED).put(label, count));
     NotTestedJson.write(attempt.notTested(), node);
   }
 
@@ -107,18 +109,21 @@ public final class AttemptJson {
             : CaseRunResult.Ending.valueOf(
                 JsonTrees.requiredString(node, "ending").toUpperCase(Locale.ROOT)),
         JsonTrees.strings(node.path("why")),
-        SuiteJson.optional(node, "command"),
-        SuiteJson.optional(node, "folder"),
-        SuiteJson.optional(node, "fingerprint")
+        SuiteJson.optionalString(node, "command"),
+        SuiteJson.optionalString(node, "folder"),
+        SuiteJson.optionalString(node, "fingerprint")
             .map(fingerprint ->
                 new CaseRunResult.Finding(
-                    SuiteJson.optional(node, "anomaly").orElse(""),
-                    SuiteJson.optional(node, CIRCUMSTANCES).orElse(""),
+                    SuiteJson.optionalString(node, "anomaly").orElse(""),
+                    SuiteJson.optionalString(node, CIRCUMSTANCES).orElse(""),
                     fingerprint,
-                    SuiteJson.optional(node, "firstSeen").map(Instant::parse),
-                    SuiteJson.optional(node, KNOWN_BUG),
-                    node.path(OCCURRENCES).valueStream().map(FindingJson::occurrence).toList())),
-        SuiteJson.optional(node, SECOND_OPINION),
+                    SuiteJson.optionalString(node, "firstSeen").map(Instant::parse),
+                    SuiteJson.optionalString(node, KNOWN_BUG),
+                    node.path(OCCURRENCES)
+                        .valueStream()
+                        .map(FindingJson::readOccurrence)
+                        .toList())),
+        SuiteJson.optionalString(node, SECOND_OPINION),
         new CaseRunResult.Times(
             Instant.parse(JsonTrees.requiredString(node, "ended")),
             Duration.ofMillis(node.path("wallMillis").asLong()),
@@ -146,6 +151,6 @@ public final class AttemptJson {
         faults(node.path("faults")),
         recovery,
         JsonTrees.strings(node.path(FAULT_GROUPS)),
-        JsonTrees.counts(node.path(REACHED)));
+        JsonTrees.intFields(node.path(REACHED)));
   }
 }

@@ -75,7 +75,7 @@ public final class BaselineComparison {
     for (CaseReport each : report.cases()) {
       if (each.status() == CaseStatus.PASSED
           && each.attempts().getLast().ending() == CaseRunResult.Ending.VALID) {
-        String group = each.testCase().classname() + " " + each.testCase().group();
+        String group = each.testCase().classname() + " " + each.testCase().groupName();
         groups.computeIfAbsent(group, any -> new ArrayList<>()).add(each.attempts().getLast());
       }
     }

@@ -51,7 +51,7 @@ final class CaseReportDetails {
    * first seen 2026-11-20}.
    */
   static String describeFinding(CaseRunResult.Finding finding) {
-    return finding.inWords()
+    return finding.describe()
         + ", fingerprint "
         + finding.fingerprint()
         + finding

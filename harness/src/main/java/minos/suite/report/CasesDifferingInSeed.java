@@ -16,7 +16,7 @@ import minos.suite.SuiteReport;
  * The cases that differ only in their seeds; reports show them in one row.
  *
  * @param title describes what the cases test
- * @param ran the number of cases that ran
+ * @param casesRun the number of cases that ran
  * @param otherResults the results of the cases that did not pass: {@code 1 unknown, 2 not run}
  * @param faults the fault counts, summed over the last attempt of each case
  * @param recoveryMillis the median of each run's slowest recovery, in milliseconds; empty if no run
@@ -27,7 +27,7 @@ record CasesDifferingInSeed(
     String store,
     String title,
     long passed,
-    long ran,
+    long casesRun,
     String otherResults,
     CaseRunResult.Faults faults,
     OptionalLong recoveryMillis) {
@@ -35,7 +35,7 @@ record CasesDifferingInSeed(
   static List<CasesDifferingInSeed> of(List<CaseReport> cases) {
     Map<List<String>, List<CaseReport>> groups = new LinkedHashMap<>();
     for (CaseReport each : cases) {
-      List<String> group = List.of(each.testCase().classname(), each.testCase().group());
+      List<String> group = List.of(each.testCase().classname(), each.testCase().groupName());
       groups.computeIfAbsent(group, any -> new ArrayList<>()).add(each);
     }
     return groups.values().stream().map(CasesDifferingInSeed::row).toList();
@@ -53,8 +53,8 @@ record CasesDifferingInSeed(
         cases.getFirst().testCase().store(),
         cases.getFirst().testCase().groupTitle(),
         statuses.stream().filter(each -> each == CaseStatus.PASSED).count(),
-        statuses.stream().filter(each -> !each.isLeftOut()).count(),
-        SuiteReport.inWords(statuses.stream().filter(each -> each != CaseStatus.PASSED)),
+        statuses.stream().filter(each -> !each.isSkipped()).count(),
+        SuiteReport.formatCounts(statuses.stream().filter(each -> each != CaseStatus.PASSED)),
         figures.stream()
             .map(CaseRunResult.Figures::faults)
             .reduce(CaseRunResult.Faults.NONE, CaseRunResult.Faults::plus),

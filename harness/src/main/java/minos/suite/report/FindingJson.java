@@ -1,7 +1,7 @@
 package minos.suite.report;
 
 import static minos.json.JsonTrees.requiredString;
-import static minos.suite.report.SuiteJson.optional;
+import static minos.suite.report.SuiteJson.optionalString;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -51,13 +51,13 @@ public final class FindingJson {
       ObjectNode node =
           addNight(all, each.night()).put("store", each.store()).put("passed", each.total());
       each.countsByFaultGroup().forEach(node.putObject("passedWith")::put);
-      each.reached()
+      each.situations()
           .forEach((label, count) -> node.withObjectProperty("reached").put(label, count));
     }
     return JsonTrees.prettyPrint(root);
   }
 
-  public static List<PassedRuns> nights(JsonNode root) {
+  public static List<PassedRuns> readNights(JsonNode root) {
     return root.path("nights").valueStream().map(FindingJson::passedRuns).toList();
   }
 
@@ -67,19 +67,19 @@ public final class FindingJson {
         night(node, "started", "commit"),
         requiredString(node, "store"),
         node.path("passed").asInt(),
-        JsonTrees.counts(node.path("passedWith")),
-        JsonTrees.counts(node.path("reached")));
+        JsonTrees.intFields(node.path("passedWith")),
+        JsonTrees.intFields(node.path("reached")));
   }
 
   /** Writes a finding without its scenario, which has its own file. */
   static void writeFields(ObjectNode node, TrackedFinding finding) {
     node.put("fingerprint", finding.fingerprint())
         .put("status", finding.status().label())
-        .put("title", finding.example().inWords());
+        .put("title", finding.example().describe());
     finding.formerFingerprint().ifPresent(old -> node.put("formerly", old));
     finding.quarantine().ifPresent(description -> node.put("quarantine", description));
     writeFields(node, finding.example().with(Optional.empty()));
-    finding.span().lastCommitWithout().ifPresent(commit -> node.put("lastCommitWithout", commit));
+    finding.span().lastGoodCommit().ifPresent(commit -> node.put("lastCommitWithout", commit));
     putNight(node, "firstSeen", "firstCommit", finding.span().first());
     putNight(node, "lastSeen", "lastCommit", finding.span().last());
     ArrayNode nights = node.putArray("nights");
@@ -93,20 +93,20 @@ public final class FindingJson {
     }
   }
 
-  public static TrackedFinding finding(JsonNode node) {
+  public static TrackedFinding readFinding(JsonNode node) {
     if (node.path("nights").isEmpty()) {
       throw new IllegalArgumentException("'nights' is missing");
     }
     return new TrackedFinding(
         requiredString(node, "fingerprint"),
-        optional(node, "formerly"),
-        occurrence(node),
+        optionalString(node, "formerly"),
+        readOccurrence(node),
         new TrackedFinding.Span(
-            optional(node, "lastCommitWithout"),
+            optionalString(node, "lastCommitWithout"),
             night(node, "firstSeen", "firstCommit"),
             night(node, "lastSeen", "lastCommit")),
         new FindingHistory(node.path("nights").valueStream().map(FindingJson::entry).toList()),
-        optional(node, "quarantine"));
+        optionalString(node, "quarantine"));
   }
 
   private static FindingHistory.Entry entry(JsonNode node) {
@@ -118,7 +118,7 @@ public final class FindingJson {
             node.path("runs").asInt() - replays.runs());
     return new FindingHistory.Entry(
         night(node, "started", "commit"),
-        oneOf(node, "status", FindingStatus.values(), FindingStatus::label),
+        readEnum(node, "status", FindingStatus.values(), FindingStatus::label),
         cases,
         replays);
   }
@@ -139,11 +139,11 @@ public final class FindingJson {
         .ifPresent(it -> node.set("scenario", JsonTrees.parseTrusted(it.toJson())));
   }
 
-  static Occurrence occurrence(JsonNode node) {
+  static Occurrence readOccurrence(JsonNode node) {
     Symptom symptom =
         new Symptom(
             requiredString(node, "store"),
-            oneOf(node, "kind", Finding.Kind.values(), Finding.Kind::displayName),
+            readEnum(node, "kind", Finding.Kind.values(), Finding.Kind::displayName),
             new Signature(node.path("reason").asText(), JsonTrees.strings(node.path("frames"))),
             node.path("needsTrigger").asBoolean());
     return new Occurrence(
@@ -162,7 +162,7 @@ public final class FindingJson {
     summary.warnings().forEach(each -> root.withArray("warnings").add(each));
     for (Quarantine entry : summary.quarantine()) {
       ObjectNode node = root.withArray("quarantine").addObject();
-      entry.cases().ifPresent(pattern -> node.put("cases", pattern));
+      entry.casePattern().ifPresent(pattern -> node.put("cases", pattern));
       if (entry.target() instanceof Quarantine.OneFinding target) {
         node.put("finding", target.fingerprint());
         target.store().ifPresent(store -> node.put("store", store));
@@ -174,12 +174,12 @@ public final class FindingJson {
     }
   }
 
-  static FindingSummary summary(JsonNode root) {
+  static FindingSummary readSummary(JsonNode root) {
     return new FindingSummary(
-        optional(root, "commit"),
+        optionalString(root, "commit"),
         root.path("quarantine").valueStream().map(FindingJson::quarantine).toList(),
         Optional.empty(),
-        root.path("tracked").valueStream().map(FindingJson::finding).toList(),
+        root.path("tracked").valueStream().map(FindingJson::readFinding).toList(),
         JsonTrees.strings(root.path("warnings")));
   }
 
@@ -187,7 +187,8 @@ public final class FindingJson {
     return new Quarantine(
         node.has("cases")
             ? new Quarantine.Cases(requiredString(node, "cases"))
-            : new Quarantine.OneFinding(requiredString(node, "finding"), optional(node, "store")),
+            : new Quarantine.OneFinding(
+                requiredString(node, "finding"), optionalString(node, "store")),
         requiredString(node, "owner"),
         requiredString(node, "reason"),
         LocalDate.parse(requiredString(node, "expires")),
@@ -206,10 +207,12 @@ public final class FindingJson {
   }
 
   private static Night night(JsonNode node, String timeField, String commitField) {
-    return new Night(Instant.parse(requiredString(node, timeField)), optional(node, commitField));
+    return new Night(
+        Instant.parse(requiredString(node, timeField)), optionalString(node, commitField));
   }
 
-  private static <T> T oneOf(JsonNode node, String field, T[] values, Function<T, String> label) {
+  private static <T> T readEnum(
+      JsonNode node, String field, T[] values, Function<T, String> label) {
     String text = requiredString(node, field);
     return Stream.of(values)
         .filter(it -> label.apply(it).equals(text))

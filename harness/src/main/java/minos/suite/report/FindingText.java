@@ -34,7 +34,7 @@ public record FindingText(TrackedFinding finding) {
     }
     List<FindingStatus> statuses = summary.findings().stream().map(TrackedFinding::status).toList();
     StringJoiner counts = new StringJoiner(", ");
-    if (statuses.stream().noneMatch(FindingStatus::hasAppeared)) {
+    if (statuses.stream().noneMatch(FindingStatus::isNewOrReturned)) {
       counts.add("nothing new");
     }
     statuses.stream()
@@ -45,7 +45,8 @@ public record FindingText(TrackedFinding finding) {
 
   /** The title of the finding, which names the store only if the suite has several stores. */
   public String title(SuiteReport report) {
-    return (report.stores().size() > 1 ? finding.store() + ": " : "") + finding.example().inWords();
+    return (report.stores().size() > 1 ? finding.store() + ": " : "")
+        + finding.example().describe();
   }
 
   /**
@@ -77,7 +78,7 @@ public record FindingText(TrackedFinding finding) {
         finding.isOpen()
             ? history.nights().getLast().totalRate()
             : history.sinceLastFailure().sum(FindingHistory.Entry::totalRate);
-    return rate.runs() == 0 ? "not tested" : rate.inWords();
+    return rate.runs() == 0 ? "not tested" : rate.describe();
   }
 
   /**
@@ -91,16 +92,15 @@ public record FindingText(TrackedFinding finding) {
           .map("fixed in "::concat)
           .orElse("last seen " + span.last().date());
     }
-    return range(span.lastCommitWithout(), span.first().commit())
+    return range(span.lastGoodCommit(), span.first().commit())
         .map("introduced in "::concat)
         .or(() -> span.first().commit().map(first -> "since " + abbreviated(first) + " or earlier"))
         .orElse("since " + span.first().date());
   }
 
-  private static Optional<String> range(Optional<String> after, Optional<String> last) {
-    return after
-        .filter(any -> !after.equals(last))
-        .flatMap(from -> last.map(to -> abbreviated(from) + ".." + abbreviated(to)));
+  private static Optional<String> range(Optional<String> base, Optional<String> head) {
+    return base.filter(any -> !base.equals(head))
+        .flatMap(from -> head.map(to -> abbreviated(from) + ".." + abbreviated(to)));
   }
 
   static String abbreviated(String commit) {

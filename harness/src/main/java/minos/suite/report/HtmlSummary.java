@@ -85,7 +85,7 @@ public final class HtmlSummary {
     add(
         "<p>Suite <b>%s</b>: %s.<br><span class=\"soft\">%s, %s%s, Minos %s</span></p>\n",
         report.request().suite(),
-        report.inWords(),
+        report.formatCounts(),
         report.started().toString().replaceFirst("T(..:..).*", " $1 UTC"),
         SuiteReport.formatDuration(report.wallTime()),
         report.request().shard().map(shard -> ", shard " + shard.label()).orElse(""),
@@ -97,8 +97,8 @@ public final class HtmlSummary {
     if (!report.complete()) {
       add("<section class=\"doubt\">The suite was interrupted before it finished.</section>\n");
     }
-    for (String finding : report.problems()) {
-      add("<section class=\"bad\">%s</section>\n", finding);
+    for (String problem : report.problems()) {
+      add("<section class=\"bad\">%s</section>\n", problem);
     }
   }
 
@@ -181,7 +181,7 @@ public final class HtmlSummary {
         .finding()
         .ifPresent(finding ->
             add("<p class=\"soft\">%s</p>\n", CaseReportDetails.describeFinding(finding)));
-    group.othersInWords().ifPresent(others -> add("<p class=\"soft\">%s</p>\n", others));
+    group.describeOthers().ifPresent(others -> add("<p class=\"soft\">%s</p>\n", others));
     caseReport
         .folder()
         .ifPresent(run ->
@@ -207,11 +207,9 @@ public final class HtmlSummary {
         : "a server failed";
   }
 
-  /**
-   * The failure of the store that the last attempt found, unless it is a violation of its model.
-   */
+  /** The last attempt's store failure; empty for a consistency violation. */
   private static Optional<StoreFailure> failure(CaseReport caseReport) {
-    return caseReport.finding().flatMap(finding -> StoreFailure.named(finding.anomaly()));
+    return caseReport.finding().flatMap(finding -> StoreFailure.byDisplayName(finding.anomaly()));
   }
 
   private static boolean isLogReport(CaseReport caseReport) {
@@ -247,9 +245,9 @@ public final class HtmlSummary {
   private void addNotTested() {
     report
         .notTested()
-        .forEach((store, limits) -> {
+        .forEach((store, gaps) -> {
           add("<h2>Not tested in any case of %s</h2>\n<ul>\n", store);
-          limits.forEach(limit -> add("<li>%s\n", limit));
+          gaps.forEach(gap -> add("<li>%s\n", gap));
           add("</ul>\n");
         });
   }
@@ -258,13 +256,13 @@ public final class HtmlSummary {
     add("<h2>All tests</h2>\n<div class=\"scroll\"><table>\n");
     add("<tr><th>store<th>test<th>passed<th>other results<th>faults proven</tr>\n");
     for (CasesDifferingInSeed row : CasesDifferingInSeed.of(report.cases())) {
-      if (row.ran() > 0) {
+      if (row.casesRun() > 0) {
         add(
             "<tr><td>%s<td>%s<td>%s of %s<td>%s<td>%s of %s</tr>\n",
             row.store(),
             row.title(),
             row.passed(),
-            row.ran(),
+            row.casesRun(),
             row.otherResults(),
             row.faults().proven(),
             row.faults().injected());

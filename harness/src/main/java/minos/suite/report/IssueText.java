@@ -25,7 +25,7 @@ public final class IssueText {
         codeBlock(
             finding.store()
                 + ": "
-                + finding.example().inWords()
+                + finding.example().describe()
                 + "\n\n"
                 + finding.example().reason()));
     page.append(
@@ -50,7 +50,7 @@ public final class IssueText {
                 .append(codeBlock(text.replayCommand("minos", folder).orElseThrow()))
                 .append(
                     scenario.failedRuns() > 0
-                        ? "This scenario failed in " + finding.example().scenarioRate().inWords()
+                        ? "This scenario failed in " + finding.example().scenarioRate().describe()
                         : "The failed run could not be shrunk yet, and may pass when it is"
                             + " repeated")
                 .append(":\n\n")

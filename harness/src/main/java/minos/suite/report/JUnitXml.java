@@ -74,15 +74,15 @@ public final class JUnitXml {
     open(0, "testsuites");
     open(1, "testsuite", "name", report.request().suite());
     long failures = report.count(CaseStatus.VIOLATION) + report.count(CaseStatus.MISSED);
-    attributes("tests", report.cases().size() + suiteProblems.size());
-    attributes("failures", failures + suiteProblems.size());
-    attributes("errors", report.count(CaseStatus.UNKNOWN) + report.count(CaseStatus.ERROR));
-    attributes("skipped", report.count(CaseStatus.QUARANTINED) + report.skippedCases().size());
-    attributes("time", seconds(report.wallTime()));
-    attributes("timestamp", report.started().toString().replaceAll("\\.\\d+Z$|Z$", ""));
+    writeAttributes("tests", report.cases().size() + suiteProblems.size());
+    writeAttributes("failures", failures + suiteProblems.size());
+    writeAttributes("errors", report.count(CaseStatus.UNKNOWN) + report.count(CaseStatus.ERROR));
+    writeAttributes("skipped", report.count(CaseStatus.QUARANTINED) + report.skippedCases().size());
+    writeAttributes("time", seconds(report.wallTime()));
+    writeAttributes("timestamp", report.started().toString().replaceAll("\\.\\d+Z$|Z$", ""));
     open(3, "properties");
     for (Map.Entry<String, String> version : report.versions().entrySet()) {
-      empty(4, "property", "name", version.getKey(), "value", version.getValue());
+      emptyElement(4, "property", "name", version.getKey(), "value", version.getValue());
     }
     close(3);
     for (CaseReport caseReport : report.cases()) {
@@ -110,14 +110,16 @@ public final class JUnitXml {
       case VIOLATION, MISSED -> writeProblem("failure", caseReport);
       case UNKNOWN, ERROR -> writeProblem("error", caseReport);
       case QUARANTINED, UNAVAILABLE, NOT_RUN ->
-          empty(3, "skipped", "message", caseReport.status().label() + ": " + caseReport.reason());
+          emptyElement(
+              3, "skipped", "message", caseReport.status().label() + ": " + caseReport.reason());
     }
     writeFacts(CaseReportDetails.of(caseReport));
     close(2);
   }
 
-  private void openCase(String classname, String name, Duration wall) throws XMLStreamException {
-    open(2, "testcase", "classname", classname, "name", name, "time", seconds(wall));
+  private void openCase(String classname, String name, Duration wallTime)
+      throws XMLStreamException {
+    open(2, "testcase", "classname", classname, "name", name, "time", seconds(wallTime));
   }
 
   /** Puts the reason and the command first, since CI systems show only the first lines. */
@@ -138,8 +140,8 @@ public final class JUnitXml {
   }
 
   /**
-   * Writes facts to the output of the case in a form that several CI systems parse: strict readers
-   * reject properties of a case.
+   * Writes facts to {@code system-out} in a form that several CI systems parse: strict parsers
+   * reject per-case properties.
    */
   private void writeFacts(Map<String, String> facts) throws XMLStreamException {
     open(3, "system-out");
@@ -163,13 +165,14 @@ public final class JUnitXml {
   private void open(int depth, String element, Object... attributes) throws XMLStreamException {
     newLine(depth);
     xml.writeStartElement(element);
-    attributes(attributes);
+    writeAttributes(attributes);
   }
 
-  private void empty(int depth, String element, Object... attributes) throws XMLStreamException {
+  private void emptyElement(int depth, String element, Object... attributes)
+      throws XMLStreamException {
     newLine(depth);
     xml.writeEmptyElement(element);
-    attributes(attributes);
+    writeAttributes(attributes);
   }
 
   private void close(int depth) throws XMLStreamException {
@@ -177,7 +180,7 @@ public final class JUnitXml {
     xml.writeEndElement();
   }
 
-  private void attributes(Object... namesAndValues) throws XMLStreamException {
+  private void writeAttributes(Object... namesAndValues) throws XMLStreamException {
     for (int i = 0; i < namesAndValues.length; i += 2) {
       xml.writeAttribute(namesAndValues[i].toString(), sanitize(namesAndValues[i + 1].toString()));
     }

@@ -51,7 +51,7 @@ public final class MarkdownSummary {
             + " "
             + escape(request.suite())
             + ": "
-            + report.inWords()
+            + report.formatCounts()
             + "\n\n");
     add(
         "%s%s%s, Minos %s\n\n"
@@ -63,8 +63,8 @@ public final class MarkdownSummary {
                     .orElse(""),
                 request.shard().map(shard -> ", shard " + shard.label()).orElse(""),
                 escape(report.versions().getOrDefault("minos", ""))));
-    for (String finding : report.problems()) {
-      add("- **" + escape(finding) + "**\n");
+    for (String problem : report.problems()) {
+      add("- **" + escape(problem) + "**\n");
     }
   }
 
@@ -81,9 +81,11 @@ public final class MarkdownSummary {
 
   private static String row(TrackedFinding finding, SuiteReport report) {
     FindingText findingText = new FindingText(finding);
-    StringJoiner next = new StringJoiner("<br>");
-    finding.quarantine().map(MarkdownSummary::escape).ifPresent(next::add);
-    findingText.nextSteps(report).forEach((label, line) -> next.add(label + ": " + code(line)));
+    StringJoiner nextSteps = new StringJoiner("<br>");
+    finding.quarantine().map(MarkdownSummary::escape).ifPresent(nextSteps::add);
+    findingText
+        .nextSteps(report)
+        .forEach((label, line) -> nextSteps.add(label + ": " + code(line)));
     return "| %s | %s %s | %s %s | %s | %s |\n"
         .formatted(
             finding.status().label(),
@@ -92,7 +94,7 @@ public final class MarkdownSummary {
             code(findingText.sparkline()),
             findingText.rate(),
             escape(findingText.commitRange()),
-            next);
+            nextSteps);
   }
 
   private void addFailures(SuiteReport report) {
@@ -102,19 +104,20 @@ public final class MarkdownSummary {
     }
     List<String> rows = new ArrayList<>();
     for (FailureGroup group : FailureGroup.of(failedCases)) {
-      CaseReport each = group.first();
+      CaseReport firstCase = group.first();
       rows.add(
           "| %s | %s<br>%s | %s%s%s | %s |\n"
               .formatted(
-                  each.status().label(),
-                  escape(each.testCase().storeClassname()),
-                  escape(each.testCase().title()),
-                  escape(String.join(" ", each.allReasons())),
-                  each.finding()
+                  firstCase.status().label(),
+                  escape(firstCase.testCase().storeClassname()),
+                  escape(firstCase.testCase().title()),
+                  escape(String.join(" ", firstCase.allReasons())),
+                  firstCase
+                      .finding()
                       .map(finding -> "<br>" + escape(CaseReportDetails.describeFinding(finding)))
                       .orElse(""),
-                  group.othersInWords().map(others -> "<br>" + escape(others)).orElse(""),
-                  code(each.command())));
+                  group.describeOthers().map(others -> "<br>" + escape(others)).orElse(""),
+                  code(firstCase.command())));
     }
     addTable("| | case | why | again |\n|---|---|---|---|\n", rows);
   }
@@ -122,10 +125,10 @@ public final class MarkdownSummary {
   private void addNotTested(SuiteReport report) {
     report
         .notTested()
-        .forEach((store, limits) ->
+        .forEach((store, gaps) ->
             addTable(
                 "Not tested in any case of " + escape(store) + ":\n\n",
-                limits.stream().map(limit -> "- " + escape(limit) + "\n").toList()));
+                gaps.stream().map(gap -> "- " + escape(gap) + "\n").toList()));
   }
 
   private void addTestTable(SuiteReport report) {
@@ -137,10 +140,10 @@ public final class MarkdownSummary {
                         escape(row.classname()),
                         escape(row.title()),
                         row.passed(),
-                        row.ran(),
+                        row.casesRun(),
                         row.otherResults(),
-                        share(row.faults().proven(), row.faults().injected()),
-                        share(row.faults().healed(), row.faults().injected()),
+                        formatRatio(row.faults().proven(), row.faults().injected()),
+                        formatRatio(row.faults().healed(), row.faults().injected()),
                         row.recoveryMillis().isPresent()
                             ? row.recoveryMillis().getAsLong() + " ms"
                             : ""))
@@ -153,7 +156,7 @@ public final class MarkdownSummary {
         rows);
   }
 
-  private static String share(long part, long all) {
+  private static String formatRatio(long part, long all) {
     return all == 0 ? "" : part + " of " + all;
   }
 
@@ -173,7 +176,7 @@ public final class MarkdownSummary {
     }
   }
 
-  /** Adds the rows that fit, and the number of those that do not. */
+  /** Adds the rows that fit, and a count of the rest. */
   private void addTable(String head, List<String> rows) {
     if (!fits(head)) {
       return;
@@ -189,15 +192,15 @@ public final class MarkdownSummary {
   }
 
   private boolean fits(String markdown) {
-    return bytes + length(markdown) + CELL_CHARS_MAX <= bytesMax;
+    return bytes + utf8Length(markdown) + CELL_CHARS_MAX <= bytesMax;
   }
 
   private void add(String markdown) {
     page.append(markdown);
-    bytes += length(markdown);
+    bytes += utf8Length(markdown);
   }
 
-  private static int length(String text) {
+  private static int utf8Length(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 

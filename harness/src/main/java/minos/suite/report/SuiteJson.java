@@ -77,7 +77,7 @@ public final class SuiteJson {
             suite,
             JsonTrees.requiredString(root, "file"),
             JsonTrees.requiredString(root, "digest"),
-            optional(root, "shard").map(shard -> SuiteShard.parse(shard, Map.of())),
+            optionalString(root, "shard").map(shard -> SuiteShard.parse(shard, Map.of())),
             Optional.of(root.path("budgetMillis"))
                 .filter(JsonNode::isNumber)
                 .map(millis -> Duration.ofMillis(millis.asLong())),
@@ -88,12 +88,12 @@ public final class SuiteJson {
         JsonTrees.stringFields(root.path("versions")),
         JsonTrees.strings(root.path("findings")),
         cases,
-        FindingJson.summary(root));
+        FindingJson.readSummary(root));
   }
 
   private static void writeFields(ObjectNode node, RequiredCases mustRun) {
     node.put("share", mustRun.share());
-    mustRun.cases().forEach(node.putArray("cases")::add);
+    mustRun.patterns().forEach(node.putArray("cases")::add);
   }
 
   private static RequiredCases mustRun(JsonNode node) {
@@ -112,7 +112,7 @@ public final class SuiteJson {
     SuiteCase testCase = report.testCase();
     node.put("classname", testCase.classname())
         .put("name", testCase.name())
-        .put("group", testCase.group())
+        .put("group", testCase.groupName())
         .put("store", testCase.store())
         .put("title", testCase.title())
         .put("where", testCase.location());
@@ -125,8 +125,8 @@ public final class SuiteJson {
     testCase
         .replay()
         .ifPresent(it -> node.put("replays", it.fingerprint()).put("weakened", it.isWeakened()));
-    if (testCase.attempts() > 1) {
-      node.put(ATTEMPTS_MAX, testCase.attempts());
+    if (testCase.attemptLimit() > 1) {
+      node.put(ATTEMPTS_MAX, testCase.attemptLimit());
     }
     if (!report.reason().isEmpty()) {
       node.put("reason", report.reason());
@@ -147,19 +147,20 @@ public final class SuiteJson {
                 JsonTrees.requiredString(node, "where"))
             .withAttempts(node.path(ATTEMPTS_MAX).asInt(1))
             .withReplay(
-                optional(node, "replays")
+                optionalString(node, "replays")
                     .map(it -> new SuiteCase.Replay(it, node.path("weakened").asBoolean())));
-    SuiteCase testCase = optional(node, "store").map(baseCase::withStoreName).orElse(baseCase);
+    SuiteCase testCase =
+        optionalString(node, "store").map(baseCase::withStoreName).orElse(baseCase);
     List<CaseRunResult> attempts = new ArrayList<>();
     node.path("attempts").forEach(attempt -> attempts.add(AttemptJson.read(attempt)));
     return new CaseReport(
         testCase,
         CaseStatus.fromLabel(JsonTrees.requiredString(node, "standing")),
-        optional(node, "reason").orElse(""),
+        optionalString(node, "reason").orElse(""),
         attempts);
   }
 
-  static Optional<String> optional(JsonNode node, String field) {
+  static Optional<String> optionalString(JsonNode node, String field) {
     return Optional.of(node.path(field)).filter(JsonNode::isTextual).map(JsonNode::textValue);
   }
 }

@@ -30,9 +30,7 @@ import minos.suite.finding.TrackedFinding;
  * thread-safe.
  */
 public final class FindingMatcher {
-  /**
-   * The maximum number of fault groups in a trigger that is recognized by its fingerprint alone.
-   */
+  /** The maximum size, in fault groups, of a trigger that is guessed from a fingerprint. */
   private static final int GUESSED_GROUPS_MAX = 3;
 
   private final FindingMemory memory;
@@ -64,7 +62,7 @@ public final class FindingMatcher {
   }
 
   public void add(SuiteCase testCase, CaseRunResult run) {
-    boolean hasFailed = showsReplayedFinding(testCase, run);
+    boolean hasFailed = reproducesFinding(testCase, run);
     if (hasFailed || run.ending() == CaseRunResult.Ending.VALID) {
       replayedFinding(testCase)
           .ifPresent(key ->
@@ -118,21 +116,21 @@ public final class FindingMatcher {
         .map(TrackedFinding::key);
   }
 
-  public boolean showsReplayedFinding(SuiteCase testCase, CaseRunResult run) {
+  public boolean reproducesFinding(SuiteCase testCase, CaseRunResult run) {
     return replayedFinding(testCase)
         .filter(
-            key -> run.occurrences().stream().anyMatch(it -> it.symptom().isLike(key.symptom())))
+            key -> run.occurrences().stream().anyMatch(it -> it.symptom().matches(key.symptom())))
         .isPresent();
   }
 
   /**
-   * Returns the key of the finding that an occurrence belongs to. An occurrence that was not shrunk
-   * belongs to a still present finding if it has the symptom and the trigger of that finding.
+   * Returns the key of an occurrence's finding. An unshrunk occurrence belongs to an unfixed
+   * finding with the same symptom and a matching trigger.
    */
   FindingKey keyOf(SuiteCase testCase, Occurrence occurrence) {
     if (!occurrence.symptom().needsTrigger()) {
       return fingerprints.keySet().stream()
-          .filter(key -> key.symptom().isLike(occurrence.symptom()))
+          .filter(key -> key.symptom().matches(occurrence.symptom()))
           .min(
               Comparator.comparing((FindingKey key) -> memory.find(key).isEmpty())
                   .thenComparingInt(key -> key.symptom().signature().frames().size()))
@@ -192,13 +190,13 @@ public final class FindingMatcher {
    * unless shrinking has found it again.
    */
   private boolean isStillPresent(FindingKey key) {
-    TrackedFinding known = memory.find(key).orElse(null);
-    if (known == null || shrunkOccurrences.containsKey(key)) {
+    TrackedFinding tracked = memory.find(key).orElse(null);
+    if (tracked == null || shrunkOccurrences.containsKey(key)) {
       return true;
     }
-    return known.isOpen()
+    return tracked.isOpen()
         && (isConfirmed(key)
-            || replayRates.getOrDefault(key, FailureRate.NONE).runs() < known.replaysUntilGone());
+            || replayRates.getOrDefault(key, FailureRate.NONE).runs() < tracked.replaysUntilGone());
   }
 
   /**
@@ -220,8 +218,8 @@ public final class FindingMatcher {
   }
 
   /**
-   * Returns the entry that quarantines a finding. A finding that returns is reported, even if its
-   * old entry is still in the file.
+   * Returns the entry that quarantines a finding. A regression is reported even if its old entry is
+   * still in the file.
    */
   Optional<Quarantine> quarantineOf(FindingKey key) {
     boolean wasGone = memory.find(key).filter(it -> !it.isOpen()).isPresent();

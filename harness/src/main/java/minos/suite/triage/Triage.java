@@ -28,8 +28,8 @@ import minos.suite.finding.TrackedFinding;
 import minos.suite.finding.TrackedFinding.Span;
 
 /**
- * Adds a night to the memory: which findings are new, known, gone or have returned. It needs only
- * the report, so the merged reports of shards give the same result as a single suite.
+ * Updates the stored findings with a night's results: new, known, gone or returned. Needs only the
+ * report, so merged shards give the same result as a single suite.
  */
 public final class Triage {
   private final SuiteReport report;
@@ -48,9 +48,9 @@ public final class Triage {
     this.night = report.night();
     this.previousMemory = memory.without(night);
     this.matcher = new FindingMatcher(memory, report);
-    for (CaseReport each : report.cases()) {
-      SuiteCase testCase = each.testCase();
-      each.attempts().stream()
+    for (CaseReport caseReport : report.cases()) {
+      SuiteCase testCase = caseReport.testCase();
+      caseReport.attempts().stream()
           .flatMap(run -> FindingMatcher.occurrences(testCase, run).stream())
           .forEach(it ->
               failures
@@ -117,10 +117,10 @@ public final class Triage {
     FindingStatus status = history.statusIfSeen();
     Span span =
         known
-            .filter(any -> !status.hasAppeared())
+            .filter(any -> !status.isNewOrReturned())
             .map(TrackedFinding::span)
             .orElse(new Span(Optional.empty(), night, night));
-    Occurrence example = example(key, matchingFailures);
+    Occurrence example = chooseExample(key, matchingFailures);
     TrackedFinding finding =
         new TrackedFinding(
             matcher.fingerprint(key),
@@ -129,10 +129,10 @@ public final class Triage {
                 .or(() -> known.flatMap(TrackedFinding::formerFingerprint)),
             example,
             span,
-            history.plus(entry(example, status, matchingFailures)),
+            history.plus(nightEntry(example, status, matchingFailures)),
             matcher
                 .quarantineOf(key)
-                .or(() -> quarantineOfCases(matchingFailures))
+                .or(() -> findCaseQuarantine(matchingFailures))
                 .map(Quarantine::description));
     // While a bug with a weaker trigger also fails this scenario, a fix of this bug would go
     // unnoticed.
@@ -141,16 +141,14 @@ public final class Triage {
             .anyMatch(other -> !other.equals(key) && matcher.canCause(other, example));
     return finding.with(
         new Span(
-            previousMemory.lastCommitWithout(finding),
-            span.first(),
-            isMasked ? span.last() : night));
+            previousMemory.lastGoodCommit(finding), span.first(), isMasked ? span.last() : night));
   }
 
   private TrackedFinding trackNotSeen(TrackedFinding known) {
     Function<FindingStatus, TrackedFinding> withStatus =
-        status -> known.with(known.history().plus(entry(known.example(), status, List.of())));
+        status -> known.with(known.history().plus(nightEntry(known.example(), status, List.of())));
     Optional<Quarantine> caseQuarantine =
-        report.findingSummary().quarantine().stream().filter(known::isCoveredByCasesOf).findFirst();
+        report.findingSummary().quarantine().stream().filter(known::hasCaseQuarantine).findFirst();
     return withStatus.apply(FindingStatus.KNOWN).isRuledOut()
         ? withStatus.apply(FindingStatus.GONE).withQuarantine(Optional.empty())
         : withStatus
@@ -163,9 +161,8 @@ public final class Triage {
   }
 
   /**
-   * Returns the finding that a provisional finding has become through shrinking. A provisional
-   * finding that has not failed lately gets no successor: it is rare, and so probably not the bug
-   * that could be shrunk.
+   * Returns the shrunk finding that replaces a provisional one. Empty if the provisional finding
+   * has not failed lately: such a rare bug is probably not the bug that was shrunk.
    */
   private Optional<FindingKey> successorOf(TrackedFinding known) {
     boolean canMerge =
@@ -181,7 +178,7 @@ public final class Triage {
    * Chooses the example occurrence of a finding. A new scenario replaces the stored one only if it
    * failed again when it was repeated.
    */
-  private Occurrence example(FindingKey key, List<Failure> matchingFailures) {
+  private Occurrence chooseExample(FindingKey key, List<Failure> matchingFailures) {
     Occurrence best =
         matchingFailures.stream()
             .map(Failure::occurrence)
@@ -207,7 +204,7 @@ public final class Triage {
                     best.scenario()));
   }
 
-  private FindingHistory.Entry entry(
+  private FindingHistory.Entry nightEntry(
       Occurrence example, FindingStatus status, List<Failure> matchingFailures) {
     Predicate<SuiteCase> isOwnReplay =
         testCase -> matcher.replayedFinding(testCase).equals(Optional.of(example.key()));
@@ -227,14 +224,14 @@ public final class Triage {
   private PassedRuns passedRuns(String store) {
     List<CaseRunResult> valid =
         validRuns(testCase -> testCase.store().equals(store) && testCase.replay().isEmpty());
-    Map<String, Integer> reached = new TreeMap<>();
+    Map<String, Integer> situations = new TreeMap<>();
     valid.forEach(run ->
         run.figures()
-            .reached()
-            .forEach((label, count) -> reached.merge(label, count, Integer::sum)));
+            .situations()
+            .forEach((label, count) -> situations.merge(label, count, Integer::sum)));
     return PassedRuns.of(
             night, store, valid.stream().map(run -> run.figures().faultGroups()).toList())
-        .withReached(reached);
+        .withSituations(situations);
   }
 
   private List<CaseRunResult> validRuns(Predicate<SuiteCase> caseFilter) {
@@ -249,7 +246,7 @@ public final class Triage {
    * Returns the entry that quarantines the case of the first failure; empty unless all the failures
    * are in quarantined cases.
    */
-  private Optional<Quarantine> quarantineOfCases(List<Failure> matchingFailures) {
+  private Optional<Quarantine> findCaseQuarantine(List<Failure> matchingFailures) {
     List<Quarantine> entries =
         matchingFailures.stream()
             .flatMap(it ->
@@ -267,15 +264,15 @@ public final class Triage {
     String fingerprint = finding.fingerprint();
     if (previousMemory.find(finding.key()).flatMap(TrackedFinding::quarantine).isEmpty()
         && matcher.quarantineOf(finding.key()).isEmpty()) {
-      quarantineOfCases(failures.getOrDefault(finding.key(), List.of()))
+      findCaseQuarantine(failures.getOrDefault(finding.key(), List.of()))
           .ifPresent(entry ->
               warnings.add(
                   "%s: the quarantine of '%s' hides %s (%s), which it has not covered before; replace 'cases' by the 'finding' that you mean."
                       .formatted(
                           entry.location(),
-                          entry.cases().orElseThrow(),
+                          entry.casePattern().orElseThrow(),
                           fingerprint,
-                          finding.example().inWords())));
+                          finding.example().describe())));
     }
     for (Quarantine entry : report.findingSummary().quarantine()) {
       if (!finding.isOpen() && entry.covers(finding.store(), fingerprint)) {
@@ -296,8 +293,8 @@ public final class Triage {
   /** Re-evaluates a failed case, now that all runs of the night are known. */
   private CaseReport reevaluate(CaseReport caseReport, FindingSummary summary) {
     SuiteCase testCase = caseReport.testCase();
-    // A case continues after a failure that seems quarantined. If the failure turns out not to be,
-    // that attempt must count.
+    // A case is retried after a seemingly quarantined failure. If it was not quarantined after all,
+    // sort that attempt last, so that it counts.
     List<CaseRunResult> attempts =
         caseReport.attempts().stream()
             .sorted(Comparator.comparing(run -> hasUnquarantinedFailure(testCase, run)))

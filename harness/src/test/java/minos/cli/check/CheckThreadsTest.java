@@ -33,11 +33,13 @@ class CheckThreadsTest {
 
   /** Each kind of object; unique and reused values; crashes; valid, and with a lie. */
   static Stream<HistoryShape> shapes() {
-    HistoryShape register = HistoryShape.of(HistoryShape.Kind.REGISTER, OPERATIONS, 20).keys(KEYS);
-    HistoryShape queue = HistoryShape.of(HistoryShape.Kind.QUEUE, OPERATIONS, 20).keys(KEYS);
-    HistoryShape set = HistoryShape.of(HistoryShape.Kind.SET, OPERATIONS, 20).keys(KEYS);
+    HistoryShape register =
+        HistoryShape.of(HistoryShape.Kind.REGISTER, OPERATIONS, 20).withKeyCount(KEYS);
+    HistoryShape queue =
+        HistoryShape.of(HistoryShape.Kind.QUEUE, OPERATIONS, 20).withKeyCount(KEYS);
+    HistoryShape set = HistoryShape.of(HistoryShape.Kind.SET, OPERATIONS, 20).withKeyCount(KEYS);
     HistoryShape growing =
-        HistoryShape.of(HistoryShape.Kind.GROWING_SET, OPERATIONS, 20).keys(KEYS);
+        HistoryShape.of(HistoryShape.Kind.GROWING_SET, OPERATIONS, 20).withKeyCount(KEYS);
     return Stream.of(
         register.withCrashRate(0.01),
         register.falsified(),

@@ -103,7 +103,8 @@ class MutatedHistoriesTest {
               case 3 ->
                   List.of(
                       "--checks",
-                      HistoryMutator.pick(List.copyOf(AggregateChecks.all().keySet()), random));
+                      HistoryMutator.pick(
+                          List.copyOf(AggregateChecks.summaries().keySet()), random));
               default -> List.<String>of();
             });
     Stream.of("--lenient", "--lenient", "--explain", "--json", "--initial=0", "--nil-reads=any")

@@ -58,7 +58,7 @@ class CaseAttemptsTest {
                 false,
                 new FindingMatcher(FindingMemory.EMPTY, SampleCases.suite())));
     for (CaseRunResult result : results) {
-      attempts.attempted(0, result);
+      attempts.add(0, result);
     }
     return attempts.shouldRetry(0);
   }

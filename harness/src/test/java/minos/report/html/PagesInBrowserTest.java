@@ -68,8 +68,7 @@ class PagesInBrowserTest {
             new NodeLogs.Line(1, "n1", "elected"),
             new NodeLogs.Line(20_000_000_000L, "n2", "voted"));
     RunReport withLog =
-        run.withContext(
-            new NodeActivity(List.of(), log, 0), run.surroundings().earlierOccurrences());
+        run.withContext(new NodeActivity(List.of(), log, 0), run.context().earlierOccurrences());
     return new Page(name, HtmlReport.of(withLog), "zoom search selection");
   }
 

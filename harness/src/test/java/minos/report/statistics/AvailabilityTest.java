@@ -31,9 +31,9 @@ class AvailabilityTest {
 
     Availability progress = progress();
 
-    assertEquals(OptionalDouble.of(0.25), progress.share(0, 999 * MILLI));
-    assertEquals(OptionalDouble.of(1.0), progress.share(0, 249 * MILLI));
-    assertEquals(OptionalDouble.of(0.0), progress.share(250 * MILLI, 999 * MILLI));
+    assertEquals(OptionalDouble.of(0.25), progress.fraction(0, 999 * MILLI));
+    assertEquals(OptionalDouble.of(1.0), progress.fraction(0, 249 * MILLI));
+    assertEquals(OptionalDouble.of(0.0), progress.fraction(250 * MILLI, 999 * MILLI));
   }
 
   @Test
@@ -41,8 +41,8 @@ class AvailabilityTest {
     add(0, 10, Op.Type.OK);
     add(5_000, 5_010, Op.Type.OK);
 
-    assertEquals(OptionalDouble.empty(), progress().share(1_000 * MILLI, 2_000 * MILLI));
-    assertEquals(OptionalDouble.of(1.0), progress().share(0, 6_000 * MILLI));
+    assertEquals(OptionalDouble.empty(), progress().fraction(1_000 * MILLI, 2_000 * MILLI));
+    assertEquals(OptionalDouble.of(1.0), progress().fraction(0, 6_000 * MILLI));
     assertEquals("> 99 %", FaultImpact.percent(OptionalDouble.of(0.999)));
   }
 
@@ -59,9 +59,9 @@ class AvailabilityTest {
   @Test
   void recovered_at_once_if_the_first_success_after_a_fault_came_under_the_next_one() {
     assertEquals(
-        "at once", new FaultImpact(1, OptionalLong.of(0), OptionalDouble.empty()).recovery());
+        "at once", new FaultImpact(1, OptionalLong.of(0), OptionalDouble.empty()).recoveryLabel());
     assertEquals(
-        "never", new FaultImpact(1, OptionalLong.empty(), OptionalDouble.empty()).recovery());
+        "never", new FaultImpact(1, OptionalLong.empty(), OptionalDouble.empty()).recoveryLabel());
   }
 
   @Test

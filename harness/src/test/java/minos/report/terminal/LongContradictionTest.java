@@ -35,7 +35,7 @@ class LongContradictionTest {
     Contradiction found = run.contradiction().orElseThrow();
 
     assertEquals(BEFORE + 1, found.core().size());
-    assertEquals(found.refusedIndex(), found.core().getLast().index());
+    assertEquals(found.illegalIndex(), found.core().getLast().index());
   }
 
   @Test

@@ -157,8 +157,8 @@ class OperationTimesTest {
     return new Contradiction(
         found.key(),
         core,
-        found.refusedIndex(),
-        found.rule(),
+        found.illegalIndex(),
+        found.anomaly(),
         found.sentence(),
         found.keyedSentence(),
         found.details());

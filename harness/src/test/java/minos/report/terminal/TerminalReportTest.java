@@ -115,7 +115,7 @@ class TerminalReportTest {
     FaultRecord missed =
         StoredFaults.record(
             Fault.byLabel("kill-one").orElseThrow(),
-            FaultValue.Nodes.NOBODY,
+            FaultValue.Nodes.EMPTY,
             1,
             1L,
             List.of(),

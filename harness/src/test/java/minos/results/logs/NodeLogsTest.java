@@ -41,7 +41,7 @@ class NodeLogsTest {
 
     List<NodeLogs.Line> lines =
         new NodeLogs(new RunFolder(folder), SampleReports.INFO, RIGHT)
-            .between(SECOND / 2, 3 * SECOND);
+            .linesBetween(SECOND / 2, 3 * SECOND);
 
     assertEquals(
         List.of("n1 first", "n2 second", "n2        of two lines", "n1 third"), words(lines));
@@ -55,7 +55,7 @@ class NodeLogsTest {
     write("n2", "other.log", "2026-11-21 07:00:03,000 by its comma\nno time 2026-99-99T07:00:03Z");
 
     List<NodeLogs.Line> lines =
-        new NodeLogs(new RunFolder(folder), inContainers(), RIGHT).between(0, 5 * SECOND);
+        new NodeLogs(new RunFolder(folder), inContainers(), RIGHT).linesBetween(0, 5 * SECOND);
 
     assertEquals(
         List.of(
@@ -74,7 +74,7 @@ class NodeLogsTest {
         "  1.000000  \u00ff\u00fe<b>\n".getBytes(StandardCharsets.ISO_8859_1));
 
     List<NodeLogs.Line> lines =
-        new NodeLogs(new RunFolder(folder), SampleReports.INFO, RIGHT).between(0, 5 * SECOND);
+        new NodeLogs(new RunFolder(folder), SampleReports.INFO, RIGHT).linesBetween(0, 5 * SECOND);
 
     assertEquals(List.of("n1 \uFFFD\uFFFD<b>"), words(lines));
   }
@@ -105,7 +105,7 @@ class NodeLogsTest {
 
     assertTrue(
         new NodeLogs(new RunFolder(folder), began.withCluster(Map.of()), RIGHT)
-            .between(-SECOND, Long.MAX_VALUE)
+            .linesBetween(-SECOND, Long.MAX_VALUE)
             .isEmpty());
   }
 
@@ -117,7 +117,7 @@ class NodeLogsTest {
     arrived("n2", "stdout", "07:00:03", 40);
 
     List<NodeLogs.Line> lines =
-        new NodeLogs(new RunFolder(folder), inContainers(), RIGHT).between(0, 5 * SECOND);
+        new NodeLogs(new RunFolder(folder), inContainers(), RIGHT).linesBetween(0, 5 * SECOND);
 
     assertEquals(
         List.of(
@@ -153,7 +153,7 @@ class NodeLogsTest {
                 new RunFolder(folder),
                 inContainers(),
                 ClockOffsetCorrection.of(new History(List.of(measured))))
-            .between(0, 5 * SECOND);
+            .linesBetween(0, 5 * SECOND);
 
     assertEquals(
         List.of(
@@ -191,7 +191,7 @@ class NodeLogsTest {
             SampleReports.TEST.seed()),
         false,
         Limits.DEFAULT,
-        SampleReports.INFO.started(),
+        SampleReports.INFO.startTime(),
         SampleReports.INFO.versions(),
         Map.of("began", "2026-11-21T07:00:00Z"),
         Optional.empty());

@@ -158,7 +158,7 @@ class SuiteReportFormatsTest {
 
   @Test
   void by_JUnit_XML_that_is_red_if_the_suite_was_interrupted() throws Exception {
-    SuiteReport cut = NIGHT.ended(NIGHT.wallTime(), false, List.of(), List.of(FLAKY));
+    SuiteReport cut = NIGHT.withResults(NIGHT.wallTime(), false, List.of(), List.of(FLAKY));
 
     Element failure = (Element) parsed(JUnitXml.of(cut)).getElementsByTagName("failure").item(0);
 

@@ -33,7 +33,7 @@ public final class SampleNights {
   private SampleNights() {}
 
   public static Occurrence seen(Symptom symptom, String... faults) {
-    return new Occurrence(symptom, "It had a " + symptom.inWords(), List.of(faults));
+    return new Occurrence(symptom, "It had a " + symptom.describe(), List.of(faults));
   }
 
   /** Its scenario has failed in 10 of 10 runs. */

@@ -67,7 +67,7 @@ class TriageTest {
     memory = result.memory();
     last = result.report();
     return last.findingSummary().findings().stream()
-        .map(it -> it.status().label() + " " + it.key().inWords())
+        .map(it -> it.status().label() + " " + it.key().describe())
         .collect(Collectors.joining("; "));
   }
 

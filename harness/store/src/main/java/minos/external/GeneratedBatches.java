@@ -44,7 +44,7 @@ final class GeneratedBatches {
    *
    * @throws ClientContractViolationException if the program fails, now or for a later batch
    */
-  Generator load() {
+  Generator loadGenerator() {
     Batch first = awaitBatch(0);
     return generatorAt(0, first.load, 0);
   }
@@ -86,7 +86,7 @@ final class GeneratedBatches {
 
   private Batch generate(long batchNumber) {
     String request =
-        JsonTrees.object()
+        JsonTrees.newObject()
             .put(
                 "seed",
                 new Seed(options.seed()).child("batch " + batchNumber).below(Integer.MAX_VALUE))
@@ -117,16 +117,16 @@ final class GeneratedBatches {
 
   private void read(RunningUserProgram running, String request, Batch batch) throws IOException {
     try {
-      running.write(request);
-      running.endInput();
+      running.writeLine(request);
+      running.closeStdin();
     } catch (
         IOException
-            e) { // It has ended without reading; its exit code tells whether that is a failure.
+            e) { // The program exited without reading; its exit code shows whether it failed.
     }
-    for (Optional<String> line = running.read(); line.isPresent(); line = running.read()) {
-      JsonNode fields = program.json(line.get());
+    for (Optional<String> line = running.readLine(); line.isPresent(); line = running.readLine()) {
+      JsonNode fields = program.parseJson(line.get());
       if (!fields.path("f").isTextual()) {
-        throw program.wrongLine(line.get(), "which has no \"f\", the name of the operation");
+        throw program.badLineError(line.get(), "which has no \"f\", the name of the operation");
       }
       if (batch.load.size() + batch.finalReads.size() > 10 * BATCH_SIZE) {
         throw program.failure(
@@ -136,10 +136,10 @@ final class GeneratedBatches {
           .add(
               new Invocation(
                   fields.get("f").asText(),
-                  UserProgram.value(fields.path("key")),
-                  UserProgram.value(fields.path("value")),
+                  UserProgram.toValue(fields.path("key")),
+                  UserProgram.toValue(fields.path("value")),
                   Map.of("object", fields.path("object").asText(workload))));
     }
-    running.requireSuccess();
+    running.awaitSuccess();
   }
 }

@@ -22,15 +22,12 @@ final class ModelProcess<T> {
 
   private final UserProgram program;
   private final Function<String, T> parser;
-  private @Nullable RunningUserProgram running;
+  private @Nullable RunningUserProgram process;
   private boolean wasUsedRecently;
   private boolean hasAnswered;
   private boolean supportsBatches = true;
 
-  /**
-   * The failure is remembered, since a hanging program would otherwise cost one timeout for each
-   * object.
-   */
+  /** Cached, since a hanging program would otherwise cost one timeout per object. */
   private @Nullable String failure;
 
   /**
@@ -49,7 +46,7 @@ final class ModelProcess<T> {
    *
    * @throws IllegalArgumentException if the program fails, or has failed earlier
    */
-  synchronized List<T> ask(List<String> requests) {
+  synchronized List<T> query(List<String> requests) {
     List<T> answers = new ArrayList<>();
     while (answers.size() < requests.size()) {
       if (failure != null) {
@@ -82,18 +79,18 @@ final class ModelProcess<T> {
   }
 
   private List<T> exchange(List<String> batch) {
-    if (running == null) {
-      running = program.start();
-      scheduleIdleCheck(running);
+    if (process == null) {
+      process = program.start();
+      scheduleIdleCheck(process);
     }
     wasUsedRecently = true;
     List<T> answers =
-        running.exchangeWithin(
+        process.exchangeWithin(
             ANSWER_TIMEOUT,
             batch.getFirst(),
             it -> {
               for (String request : batch) {
-                it.write(request);
+                it.writeLine(request);
               }
               it.flush();
               List<T> parsedAnswers = new ArrayList<>();
@@ -106,35 +103,34 @@ final class ModelProcess<T> {
     return answers;
   }
 
-  private void scheduleIdleCheck(RunningUserProgram started) {
+  private void scheduleIdleCheck(RunningUserProgram watched) {
     // Uses a separate thread, since the timer must not block on a model step that it has to time
     // out.
     Future<?> unused =
         RunningUserProgram.TIMERS.schedule(
-            () -> Thread.startVirtualThread(() -> finishIfIdle(started)),
+            () -> Thread.startVirtualThread(() -> finishIfIdle(watched)),
             IDLE_SECONDS,
             TimeUnit.SECONDS);
   }
 
-  private synchronized void finishIfIdle(RunningUserProgram started) {
-    if (!started.equals(running)) {
+  private synchronized void finishIfIdle(RunningUserProgram watched) {
+    if (!watched.equals(process)) {
       return;
     }
     if (wasUsedRecently) {
       wasUsedRecently = false;
-      scheduleIdleCheck(started);
+      scheduleIdleCheck(watched);
     } else {
       Optional<String> unused = finish();
     }
   }
 
   /**
-   * Stops the program, and returns the reason if its answers cannot be trusted. Answers do not name
-   * their request, so only the end of the output reveals an extra line, after which every answer
-   * was matched with the wrong step.
+   * Stops the program, and returns the reason if its answers cannot be trusted. Answers carry no
+   * request id, so an extra line shifts all later answers and is detected only at EOF.
    */
   synchronized Optional<String> finish() {
-    if (running != null && running.hasMoreLines(ANSWER_TIMEOUT)) {
+    if (process != null && process.hasMoreLines(ANSWER_TIMEOUT)) {
       failure =
           program.title()
               + " wrote more lines than it was asked for; answer each line with exactly one, and"
@@ -145,9 +141,9 @@ final class ModelProcess<T> {
   }
 
   private void kill() {
-    if (running != null) {
-      running.close();
-      running = null;
+    if (process != null) {
+      process.close();
+      process = null;
     }
   }
 }

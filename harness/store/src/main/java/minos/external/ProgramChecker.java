@@ -23,7 +23,7 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
   @Override
   public Verdict check(Columns history, Budget budget) {
     try (RunningUserProgram running = program.start()) {
-      return verdict(
+      return parseVerdict(
           history,
           running.exchangeWithin(
               budget.time(),
@@ -31,11 +31,11 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
               it -> {
                 send(history, it);
                 String line = it.readAnswer();
-                Optional<String> extraLine = it.read();
+                Optional<String> extraLine = it.readLine();
                 if (extraLine.isPresent()) {
-                  throw program.wrongLine(extraLine.get(), "after its verdict; write one line");
+                  throw program.badLineError(extraLine.get(), "after its verdict; write one line");
                 }
-                it.requireSuccess();
+                it.awaitSuccess();
                 return line;
               }));
     } catch (IllegalArgumentException e) {
@@ -54,17 +54,17 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
           try {
             history.forEachOp(op -> {
               if (!op.isByNemesis()) {
-                running.write(JsonLines.line(op));
+                running.writeLine(JsonLines.line(op));
               }
             });
-            running.endInput();
+            running.closeStdin();
           } catch (IOException e) { // The program has exited; its output shows why.
           }
         });
   }
 
-  private Verdict verdict(Columns history, String line) {
-    JsonNode answer = program.json(line);
+  private Verdict parseVerdict(Columns history, String line) {
+    JsonNode answer = program.parseJson(line);
     JsonNode valid = answer.path("valid");
     String reason = answer.path("reason").asText("The checker gave no reason.");
     if (valid.isBoolean()) {
@@ -75,7 +75,7 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
     if ("unknown".equals(valid.textValue())) {
       return Verdict.unknown(name, reason);
     }
-    throw program.wrongLine(line, "whose \"valid\" must be true, false or \"unknown\"");
+    throw program.badLineError(line, "whose \"valid\" must be true, false or \"unknown\"");
   }
 
   /**

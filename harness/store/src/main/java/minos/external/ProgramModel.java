@@ -16,7 +16,7 @@ import minos.model.NondeterministicModel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A model that asks a program for its steps, and remembers the answers. Thread-safe.
+ * A model that queries a program for its steps, and caches the answers. Thread-safe.
  *
  * <p>States are JSON with sorted keys, so that equal states are equal strings.
  */
@@ -36,7 +36,7 @@ public final class ProgramModel
    * Caches the part of a request that describes the call, since the search asks about each call in
    * many states.
    */
-  private final IdentityHashMap<Call, String> printedCalls = new IdentityHashMap<>();
+  private final IdentityHashMap<Call, String> jsonByCall = new IdentityHashMap<>();
 
   private long cachedCharacters;
 
@@ -66,7 +66,7 @@ public final class ProgramModel
   public synchronized Next<String> next(String state, Call call) {
     String request = request(state, call);
     Next<String> cached = stepsByRequest.get(request);
-    return cached != null ? cached : ask(List.of(request)).getFirst();
+    return cached != null ? cached : query(List.of(request)).getFirst();
   }
 
   @Override
@@ -78,11 +78,11 @@ public final class ProgramModel
       }
     }
     requests.removeIf(stepsByRequest::containsKey);
-    List<Next<String>> unused = ask(requests);
+    List<Next<String>> unused = query(requests);
   }
 
-  private List<Next<String>> ask(List<String> requests) {
-    List<Next<String>> answers = process.ask(requests);
+  private List<Next<String>> query(List<String> requests) {
+    List<Next<String>> answers = process.query(requests);
     for (int i = 0; i < requests.size(); i++) {
       stepsByRequest.put(requests.get(i), answers.get(i));
       cachedCharacters += requests.get(i).length();
@@ -92,17 +92,17 @@ public final class ProgramModel
 
   private String request(String state, Call call) {
     if (cachedCharacters > CACHED_CHARACTERS_MAX) {
-      List.of(stepsByRequest, stepsByAnswer, printedCalls).forEach(Map::clear);
+      List.of(stepsByRequest, stepsByAnswer, jsonByCall).forEach(Map::clear);
       cachedCharacters = 0;
     }
-    return "{\"state\":" + state + printedCalls.computeIfAbsent(call, this::print);
+    return "{\"state\":" + state + jsonByCall.computeIfAbsent(call, this::serialize);
   }
 
-  private String print(Call call) {
-    // Operations that are tried out before a run have no process yet.
+  private String serialize(Call call) {
+    // Operations of the dry run have no process yet.
     Call.ByProcess byProcess =
-        call.argument() instanceof Call.ByProcess given
-            ? given
+        call.argument() instanceof Call.ByProcess wrapped
+            ? wrapped
             : new Call.ByProcess(0, call.argument());
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put("process", (long) byProcess.process());
@@ -111,27 +111,27 @@ public final class ProgramModel
     if (call.known()) {
       fields.put("result", call.result());
     }
-    String printed = "," + JsonLines.value(fields).substring(1);
-    cachedCharacters += printed.length();
-    return printed;
+    String json = "," + JsonLines.toJson(fields).substring(1);
+    cachedCharacters += json.length();
+    return json;
   }
 
   private Next<String> parse(String line) {
-    Object answer = program.value(line);
+    Object answer = program.toValue(line);
     if (IMPOSSIBLE.equals(answer)) {
       return Next.impossible("");
     }
     Map<?, ?> field = answer instanceof Map<?, ?> map && map.size() == 1 ? map : Map.of();
     if (field.containsKey("state")) {
-      return Next.state(JsonLines.value(field.get("state")));
+      return Next.state(JsonLines.toJson(field.get("state")));
     }
     if (field.get("states") instanceof List<?> states) {
-      return Next.anyOf(states.stream().map(JsonLines::value).toList());
+      return Next.anyOf(states.stream().map(JsonLines::toJson).toList());
     }
     if (field.get(IMPOSSIBLE) instanceof String reason) {
       return Next.impossible(reason);
     }
-    throw program.wrongLine(
+    throw program.badLineError(
         line,
         "not {\"state\": ...} or \"impossible\", nor {\"states\": [...]} or {\"impossible\":"
             + " \"why\"}");

@@ -19,7 +19,7 @@ public final class ProgramWorkload implements Workload {
    * How many operations are tried on a model before the run, so that most of its mistakes surface
    * early.
    */
-  private static final int TRIAL_OPERATIONS = 20;
+  private static final int DRY_RUN_OPS = 20;
 
   private final String name;
   private final UserProgram generator;
@@ -44,7 +44,7 @@ public final class ProgramWorkload implements Workload {
 
   @Override
   public Generator generator(Options options) {
-    return batches(options).load();
+    return batches(options).loadGenerator();
   }
 
   @Override
@@ -59,16 +59,16 @@ public final class ProgramWorkload implements Workload {
   @Override
   public Checker checker(Options options) {
     if (checker instanceof Linearizability linear) {
-      tryOut(linear.model(), generator(options));
+      dryRun(linear.model(), generator(options));
     }
     return checker;
   }
 
-  private static <S> void tryOut(Model<S> model, Generator operations) {
-    Generator next = operations;
+  private static <S> void dryRun(Model<S> model, Generator operations) {
+    Generator current = operations;
     for (int tried = 0;
-        tried < TRIAL_OPERATIONS
-            && next.next(new Generator.Context(0, 0))
+        tried < DRY_RUN_OPS
+            && current.next(new Generator.Context(0, 0))
                 instanceof Generator.Next.Invoke(Generator.Invocation invocation, Generator rest);
         tried++) {
       try {
@@ -77,7 +77,7 @@ public final class ProgramWorkload implements Workload {
       } catch (IllegalArgumentException e) {
         throw new ClientContractViolationException(String.valueOf(e.getMessage()));
       }
-      next = rest;
+      current = rest;
     }
     Optional<String> failure = ExternalModel.failureOf(model);
     if (failure.isPresent()) {

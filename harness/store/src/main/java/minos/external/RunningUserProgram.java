@@ -28,12 +28,12 @@ final class RunningUserProgram implements AutoCloseable {
 
   private final UserProgram program;
   private final Process process;
-  private final Reader output;
+  private final Reader stdout;
   private final CompletableFuture<String> stderrTail = new CompletableFuture<>();
 
   /**
-   * The watchdog ticks until the current exchange times out. Scheduling a timer per exchange would
-   * take longer than most exchanges.
+   * Watchdog ticks left before the current exchange times out. A timer per exchange would cost more
+   * than most exchanges.
    */
   private final AtomicLong ticksLeft = new AtomicLong(Long.MAX_VALUE);
 
@@ -57,7 +57,7 @@ final class RunningUserProgram implements AutoCloseable {
   RunningUserProgram(UserProgram program, Process process) {
     this.program = program;
     this.process = process;
-    this.output = new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8);
+    this.stdout = new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8);
     Thread.ofPlatform().daemon().name("errors of a program").start(this::captureStderr);
     watchdog =
         TIMERS.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
@@ -98,15 +98,15 @@ final class RunningUserProgram implements AutoCloseable {
    * @param request describes the request, for error messages
    * @throws IllegalArgumentException if the program exits before it has answered, or takes too long
    */
-  <T> T exchangeWithin(Duration limit, String request, Exchange<T> exchange) {
-    ticksLeft.set(limit.toMillis() / TICK_MILLIS);
+  <T> T exchangeWithin(Duration timeout, String request, Exchange<T> exchange) {
+    ticksLeft.set(timeout.toMillis() / TICK_MILLIS);
     try {
       return exchange.perform(this);
     } catch (IOException e) {
       throw program.failure(
           hasTimedOut
               ? "did not answer %s within %d s; does it flush its output?"
-                  .formatted(UserProgram.abbreviate(request), limit.toSeconds())
+                  .formatted(UserProgram.abbreviate(request), timeout.toSeconds())
               : "%s before it answered %s%s"
                   .formatted(describeExit(), UserProgram.abbreviate(request), lastError()));
     } finally {
@@ -128,7 +128,7 @@ final class RunningUserProgram implements AutoCloseable {
     return reason.isEmpty() ? "" : ": " + reason;
   }
 
-  void write(String line) throws IOException {
+  void writeLine(String line) throws IOException {
     process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
@@ -136,12 +136,12 @@ final class RunningUserProgram implements AutoCloseable {
     process.getOutputStream().flush();
   }
 
-  void endInput() throws IOException {
+  void closeStdin() throws IOException {
     process.getOutputStream().close();
   }
 
   /** The next line that is not blank; empty at the end of the output. */
-  Optional<String> read() throws IOException {
+  Optional<String> readLine() throws IOException {
     StringBuilder line = new StringBuilder();
     while (fill()) {
       int from = bufferPosition;
@@ -164,38 +164,38 @@ final class RunningUserProgram implements AutoCloseable {
   /** Waits until the buffer has a character; false at the end of the output. */
   private boolean fill() throws IOException {
     if (bufferPosition >= bufferLimit) {
-      bufferLimit = output.read(buffer);
+      bufferLimit = stdout.read(buffer);
       bufferPosition = 0;
     }
     return bufferLimit > 0;
   }
 
   String readAnswer() throws IOException {
-    return read().orElseThrow(EOFException::new);
+    return readLine().orElseThrow(EOFException::new);
   }
 
   /**
    * Closes the program's input, and returns whether any unread output follows before the timeout.
    */
-  boolean hasMoreLines(Duration limit) {
+  boolean hasMoreLines(Duration timeout) {
     return exchangeWithin(
-        limit,
+        timeout,
         "the end of its input",
         it -> {
           try {
-            endInput();
+            closeStdin();
             while (fill() && Character.isWhitespace(buffer[bufferPosition])) {
               bufferPosition++;
             }
             return bufferPosition < bufferLimit;
-          } catch (IOException e) { // It was killed at the limit, which is no mistake here.
+          } catch (IOException e) { // The watchdog killed the program, which is fine here.
             return false;
           }
         });
   }
 
   /** Waits for the program to exit, and throws unless its exit code is 0. */
-  void requireSuccess() throws IOException {
+  void awaitSuccess() throws IOException {
     if (process.onExit().join().exitValue() != 0) {
       throw new EOFException();
     }

@@ -42,15 +42,15 @@ public record UserProgram(String title, LocalProgram command) {
    *
    * @throws IllegalArgumentException if the line is not JSON
    */
-  JsonNode json(String line) {
+  JsonNode parseJson(String line) {
     try {
       return JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(line);
     } catch (JsonProcessingException e) {
-      throw wrongLine(line, "which is not JSON; log to standard error");
+      throw badLineError(line, "which is not JSON; log to standard error");
     }
   }
 
-  IllegalArgumentException wrongLine(String line, String why) {
+  IllegalArgumentException badLineError(String line, String why) {
     return failure("wrote '%s', %s".formatted(abbreviate(line), why));
   }
 
@@ -59,19 +59,19 @@ public record UserProgram(String title, LocalProgram command) {
   }
 
   /** Converts JSON to a value for the history. */
-  public static @Nullable Object value(JsonNode node) {
-    return JsonValueNormalizer.canonical(JsonTrees.value(node));
+  public static @Nullable Object toValue(JsonNode node) {
+    return JsonValueNormalizer.canonical(JsonTrees.toJava(node));
   }
 
   /**
    * Converts a line of JSON to a value for the history. Avoids Jackson's mapper, which is slow to
    * load.
    */
-  @Nullable Object value(String line) {
+  @Nullable Object toValue(String line) {
     try {
-      return JsonValueNormalizer.canonical(JsonOpParser.value(line));
+      return JsonValueNormalizer.canonical(JsonOpParser.parseValue(line));
     } catch (IOException e) {
-      return value(json(line)); // which allows more, and has the message
+      return toValue(parseJson(line)); // Jackson is more lenient, and reports errors.
     }
   }
 }

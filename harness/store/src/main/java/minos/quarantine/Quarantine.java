@@ -50,24 +50,25 @@ public record Quarantine(
       throw entry.error(CASES, "cannot be combined with 'finding'; drop it");
     }
     entry.requireKnownKeys(CASES, "owner", "reason", "expires");
-    return parse(entry, new Cases(entry.required(CASES, "'*.lock *'")));
+    return parse(entry, new Cases(entry.requiredString(CASES, "'*.lock *'")));
   }
 
   private static Quarantine ofFinding(YamlFields entry, Optional<String> store) {
     entry.requireKnownKeys(FINDING, "owner", "reason", "expires");
-    entry.matching(FINDING, "[0-9a-f]{8}", "expected the eight hex digits that a suite prints");
-    return parse(entry, new OneFinding(entry.required(FINDING, "03bcd4a4"), store));
+    entry.stringMatching(
+        FINDING, "[0-9a-f]{8}", "expected the eight hex digits that a suite prints");
+    return parse(entry, new OneFinding(entry.requiredString(FINDING, "03bcd4a4"), store));
   }
 
   private static Quarantine parse(YamlFields entry, Target target) {
-    String expires = entry.required("expires", "2027-01-31");
+    String expires = entry.requiredString("expires", "2027-01-31");
     try {
       return new Quarantine(
           target,
-          entry.required("owner", "storage"),
-          entry.required("reason", "'#123: leases'"),
+          entry.requiredString("owner", "storage"),
+          entry.requiredString("reason", "'#123: leases'"),
           LocalDate.parse(expires),
-          entry.place());
+          entry.location());
     } catch (DateTimeParseException e) {
       throw entry.error("expires", "is '" + expires + "'; write a date like 2027-01-31");
     }
@@ -83,7 +84,7 @@ public record Quarantine(
   }
 
   /** The pattern for the names of the covered cases; empty if the entry names a finding. */
-  public Optional<String> cases() {
+  public Optional<String> casePattern() {
     return target instanceof Cases(String pattern) ? Optional.of(pattern) : Optional.empty();
   }
 
@@ -102,7 +103,7 @@ public record Quarantine(
     return "quarantined until " + expires + " for " + owner + ": " + reason;
   }
 
-  /** Says what to do once it has expired. */
+  /** The message for an expired entry. */
   public String expirySentence() {
     String covered =
         switch (target) {

@@ -1,4 +1,4 @@
-/** Failures that people have accepted for a time, in a suite or in a store description. */
+/** Temporarily accepted failures, listed in a suite or a store description. */
 @NullMarked
 package minos.quarantine;
 

@@ -31,7 +31,7 @@ final class AttachedCluster extends ServerCluster {
       StartProgress progress)
       throws ClusterFailed {
     super(prepared.servers(), adapter, time, progress);
-    this.placeholders = prepared.cluster();
+    this.placeholders = prepared.placeholders();
     this.keys = keys;
   }
 
@@ -57,20 +57,20 @@ final class AttachedCluster extends ServerCluster {
 
   private String removeByRequests() {
     String leftoverMessage = "the keys of this run, from %d on, remain".formatted(keys.firstKey());
-    if (keys.hasOtherObjects()) {
+    if (keys.hasUndeletables()) {
       return leftoverMessage + ": only registers can be deleted";
     }
     if (!placeholders.store().clients().operations().contains("delete")) {
       return leftoverMessage + "; add the operation 'delete' to remove them";
     }
-    Optional<String> obstacle = placeholders.store().whyUnconfined(RunKeys.removal(0));
+    Optional<String> obstacle = placeholders.store().whyUnconfined(RunKeys.deleteOp(0));
     if (obstacle.isPresent()) {
       return leftoverMessage + "; " + obstacle.get();
     }
-    Deque<Op> pendingRemovals = new ArrayDeque<>(keys.removals());
+    Deque<Op> pendingRemovals = new ArrayDeque<>(keys.deleteOps());
     placeholders.clientFacingServers().forEach(server -> removeAt(server, pendingRemovals));
     return pendingRemovals.isEmpty()
-        ? "removed the %,d keys of this run".formatted(keys.removals().size())
+        ? "removed the %,d keys of this run".formatted(keys.deleteOps().size())
         : leftoverMessage + ": no server deleted " + pendingRemovals.getFirst().key();
   }
 

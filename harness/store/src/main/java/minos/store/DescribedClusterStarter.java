@@ -31,14 +31,14 @@ final class DescribedClusterStarter {
    * @param addressListener receives the addresses of the servers
    */
   static Cluster start(
-      StoreDescription described,
+      StoreDescription description,
       boolean runsClientPrograms,
       RunKeys keys,
       Setup setup,
       Time time,
       Consumer<ClusterPlaceholders> addressListener)
       throws ClusterFailed {
-    StoreDescription store = described.withNodes(setup.nodes());
+    StoreDescription store = description.withNodes(setup.nodes());
     if (store.clients().driver().isPresent()) {
       store.clients().driver().get().requireAvailable();
     }
@@ -54,10 +54,10 @@ final class DescribedClusterStarter {
       try {
         StoreWorld.PreparedServers prepared = world.prepare(store, setup, time);
         servers = Optional.of(prepared.servers());
-        addressListener.accept(prepared.cluster());
+        addressListener.accept(prepared.placeholders());
         Supplier<StoreAdapter> adapter =
             () -> new DescribedStoreAdapter(setup, prepared, programs, keys, time);
-        return store.attached().isPresent()
+        return store.attachment().isPresent()
             ? new AttachedCluster(prepared, adapter, keys, time, setup.progress())
             : new ServerCluster(prepared.servers(), adapter, time, setup.progress());
       } catch (ClusterFailed e) {
@@ -65,7 +65,7 @@ final class DescribedClusterStarter {
         Optional<StoreWorld> fallback =
             servers.isEmpty() ? Optional.empty() : world.fallback(servers.get(), e);
         if (fallback.isEmpty()) {
-          throw world.explain(e, store, setup);
+          throw world.explainFailure(e, store, setup);
         }
         setup
             .progress()

@@ -13,12 +13,12 @@ import minos.store.description.MembershipRequests.Change;
 import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
 
-/** The faults that are unavailable because a store description lacks the keys for them. */
+/** The faults that are unavailable because the store description does not configure them. */
 record DescribedFaultLimits(StoreDescription store) {
 
   /**
-   * Adjusts the capabilities that a world lacks in general to this store: a fault is available if
-   * at least one role supports it.
+   * Adjusts a world's missing capabilities to this store: a fault is available if at least one role
+   * supports it.
    */
   Map<Capability, String> adjustForStore(Map<Capability, String> missing) {
     List.of(
@@ -47,7 +47,7 @@ record DescribedFaultLimits(StoreDescription store) {
     return missing;
   }
 
-  /** Whether a role has the keys that only faults of this family need. */
+  /** Whether any role defines the description keys specific to this fault family. */
   boolean describes(Fault.Family family) {
     Predicate<Capability> isDescribed =
         capability ->
@@ -67,7 +67,7 @@ record DescribedFaultLimits(StoreDescription store) {
     String subject =
         store.source().file() + (store.hasRoles() ? ", in the role " + role.name() + "," : "");
     Optional<MembershipRequests> members = role.requests().members();
-    if (members.map(MembershipRequests::areAutomatic).orElse(true)) {
+    if (members.map(MembershipRequests::isAutoJoin).orElse(true)) {
       missing.put(Capability.MEMBERSHIP, subject + " defines no requests in 'members'");
     }
     Map.of(Change.ADD_LEARNER, Capability.LEARNERS, Change.TRANSFER, Capability.TRANSFER)
@@ -90,7 +90,7 @@ record DescribedFaultLimits(StoreDescription store) {
     if (role.requests().faults().isEmpty()) {
       missing.put(Capability.CUSTOM_FAULTS, subject + " defines no 'faults'");
     }
-    if (!role.versions().areSeveral()) {
+    if (!role.versions().canUpgrade()) {
       missing.put(Capability.UPGRADE, subject + " defines no 'versions'");
     }
     Map.of(
@@ -99,7 +99,7 @@ record DescribedFaultLimits(StoreDescription store) {
             StoredFiles.Kind.SNAPSHOT,
             Capability.SNAPSHOT_FILES)
         .forEach((kind, files) -> {
-          if (!role.server().files().stored().containsKey(kind)) {
+          if (!role.server().files().globsByKind().containsKey(kind)) {
             missing.put(files, "%s names no '%s' in 'files'".formatted(subject, kind.label()));
           }
         });

@@ -74,12 +74,12 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   }
 
   @Override
-  public boolean describes(Fault.Family family) {
+  public boolean hasKeysFor(Fault.Family family) {
     return new DescribedFaultLimits(store).describes(family);
   }
 
   @Override
-  public BallastLimits ballast(Test test) {
+  public BallastLimits ballastLimits(Test test) {
     StoreClients clients = store.clients();
     String workload = test.clients().workload();
     if (!clients.supportsOnRegister("read") || !clients.supportsOnRegister("write")) {
@@ -98,7 +98,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   }
 
   @Override
-  public List<NotTested> leftOutBy(Test test) {
+  public List<NotTested> untestedParts(Test test) {
     return new UnusedDescription(store, test.clients().workload()).entries();
   }
 
@@ -117,12 +117,12 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   /** The workloads that the store supports. */
   public List<String> workloads() {
-    return new StoreWorkloads(store).names().toList();
+    return new StoreWorkloads(store).runnableNames().toList();
   }
 
   @Override
-  public List<Workload> ownWorkloads() {
-    return store.clients().ownWorkloads();
+  public List<Workload> providedWorkloads() {
+    return store.clients().customWorkloads();
   }
 
   @Override
@@ -137,13 +137,13 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public boolean hasCostlyClients() {
-    return store.clients().arePrograms();
+    return store.clients().spawnsProcesses();
   }
 
   @Override
   public Map<String, String> defaultOptions() {
     boolean allowsNoFaults =
-        store.attached().isPresent()
+        store.attachment().isPresent()
             && store.promises().faults().equals(List.of(Fault.Family.CUSTOM.label()))
             && customFaults().isEmpty();
     return allowsNoFaults ? Map.of("faults", "none") : super.defaultOptions();
@@ -157,7 +157,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   @Override
   public Optional<String> promisesNothingUnder(String family) {
     String why =
-        store.attached().isPresent()
+        store.attachment().isPresent()
             ? " is attached, and 'promises' does not allow the fault "
             : " promises nothing under the fault ";
     return store.promises().faults().contains(family)
@@ -176,7 +176,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
     int services =
         store.hasRoles()
             ? 0
-            : store.attached().map(Attachment::count).orElse(store.mainRole().services().size());
+            : store.attachment().map(Attachment::count).orElse(store.mainRole().services().size());
     return services == 0 ? OptionalInt.empty() : OptionalInt.of(services);
   }
 
@@ -187,12 +187,12 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public boolean isAttached() {
-    return store.attached().isPresent();
+    return store.attachment().isPresent();
   }
 
   @Override
   public boolean runsSideBySide(World world) {
-    return StoreWorld.of(world).runsSideBySide(store);
+    return StoreWorld.of(world).canRunInParallel(store);
   }
 
   @Override

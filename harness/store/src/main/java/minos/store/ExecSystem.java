@@ -85,12 +85,12 @@ public class ExecSystem implements SystemUnderTest {
 
   @Override
   public Map<Capability, String> means(World world) {
-    return StoreWorld.of(world).means();
+    return StoreWorld.of(world).faultMechanisms();
   }
 
   @Override
   public Optional<String> unavailable(World world) {
-    return StoreWorld.of(world).unavailable();
+    return StoreWorld.of(world).unavailableReason();
   }
 
   @Override
@@ -121,9 +121,9 @@ public class ExecSystem implements SystemUnderTest {
   }
 
   static Map<Capability, String> lacks(World world, Optional<StoreDescription> store) {
-    Map<Capability, String> lacks = StoreWorld.of(world).lacks(store);
-    lacks.put(Capability.SPARES, "the store has no spare nodes");
-    return lacks;
+    Map<Capability, String> missing = StoreWorld.of(world).unavailableFaults(store);
+    missing.put(Capability.SPARES, "the store has no spare nodes");
+    return missing;
   }
 
   @Override

@@ -64,16 +64,16 @@ public record StoreTrial(StoreDescription store) {
      * @param command the server's command, or a note that its image starts it
      * @param address such as {@code client 127.0.0.1:10022}
      */
-    void started(String node, String command, String address);
+    void onStarted(String node, String command, String address);
 
-    void tried(Step step);
+    void onStep(Step step);
 
     /**
      * Called at the end if an answer was not as expected.
      *
      * @param output the last output of the server that answered, or a note that there was none
      */
-    void logged(String node, String output);
+    void onServerLog(String node, String output);
   }
 
   /**
@@ -100,7 +100,7 @@ public record StoreTrial(StoreDescription store) {
 
   /** The workloads that the store supports. */
   public List<String> workloads() {
-    return new StoreWorkloads(store).names().toList();
+    return new StoreWorkloads(store).runnableNames().toList();
   }
 
   /**
@@ -108,7 +108,7 @@ public record StoreTrial(StoreDescription store) {
    *
    * @throws IllegalArgumentException with the reason if that is not possible
    */
-  public World world(Optional<World> requested) {
+  public World chooseWorld(Optional<World> requested) {
     DescribedStoreSystem system = new DescribedStoreSystem(store);
     World world = requested.orElseGet(() -> defaultWorld(system));
     if (!system.worlds().contains(world)) {
@@ -132,7 +132,7 @@ public record StoreTrial(StoreDescription store) {
    *
    * @throws IllegalArgumentException if the store cannot have as many as asked for
    */
-  public int nodes(RunDescription options) {
+  public int nodeCount(RunDescription options) {
     if (store.hasRoles()) {
       return store.nodeRoles().nodeCount();
     }
@@ -163,7 +163,7 @@ public record StoreTrial(StoreDescription store) {
   /**
    * Starts the cluster and tries all operations.
    *
-   * @param world see {@link #world}
+   * @param world see {@link #chooseWorld}
    * @param hosts see {@link Deployment#hosts}
    * @return whether every operation had the expected result
    */
@@ -187,9 +187,9 @@ public record StoreTrial(StoreDescription store) {
     List<StoreTrialStep> steps = StoreTrialStep.of(new StoreWorkloads(store));
     store
         .clients()
-        .ownWorkloads()
-        .forEach(workload -> workload.checker(new Workload.Options(1, 1, 1))); // tries its model
-    NotTestedText.sentences(store.leftOut()).forEach(line -> listener.at(line, ""));
+        .customWorkloads()
+        .forEach(workload -> workload.checker(new Workload.Options(1, 1, 1))); // dry-runs the model
+    NotTestedText.sentences(store.unusedParts()).forEach(line -> listener.at(line, ""));
     new StoreWorkloads(store)
         .unconfinedReasons()
         .forEach(why -> listener.notice("not tried: " + why));
@@ -225,7 +225,7 @@ public record StoreTrial(StoreDescription store) {
         throw new ClusterFailed(deaths.getFirst());
       }
       if (!asExpected) {
-        listener.logged(
+        listener.onServerLog(
             targetNode, masked(cluster.nodes().get(setup.nodes().indexOf(targetNode)).lastWords()));
       }
       return asExpected;
@@ -234,16 +234,12 @@ public record StoreTrial(StoreDescription store) {
 
   private void reportStarted(Listener listener, ClusterPlaceholders placeholders, String node) {
     RoleDescription role = placeholders.store().roleOf(node);
-    listener.started(
+    listener.onStarted(
         store.hasRoles() ? node + " (" + role.name() + ")" : node,
         (role.hasImage() && !role.hasCommand() ? "started by its image " : "")
             + masked(
-                role
-                    .initialVersion(node)
-                    .server()
-                    .commandWords(placeholders.ofServer(node))
-                    .stream()
-                    .map(word -> word.isEmpty() ? "''" : word)
+                role.initialVersion(node).server().argv(placeholders.ofServer(node)).stream()
+                    .map(argument -> argument.isEmpty() ? "''" : argument)
                     .collect(Collectors.joining(" "))),
         addresses(placeholders.external(node)));
   }

@@ -63,15 +63,15 @@ interface StoreTrialClient extends AutoCloseable {
       throws ClusterFailed {
     StoreDescription store = cluster.store();
     if (store.clients().driver().isPresent()) {
-      return new ByDriver(cluster, store.clients().driver().get(), server, prefix);
+      return new DriverClient(cluster, store.clients().driver().get(), server, prefix);
     }
     return store.clients().program().isPresent()
-        ? new ByProgram(store.clients().program().get(), cluster, server)
-        : new ByRequest(store, server);
+        ? new ProgramClient(store.clients().program().get(), cluster, server)
+        : new RequestClient(store, server);
   }
 
   /** Sends the request like {@link DescribedStoreClient}. */
-  final class ByRequest implements StoreTrialClient {
+  final class RequestClient implements StoreTrialClient {
     private static final int SHOWN_LENGTH = 4_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -79,7 +79,7 @@ interface StoreTrialClient extends AutoCloseable {
     private final ServerLocation server;
     private final RequestSender sender;
 
-    ByRequest(StoreDescription store, ServerLocation server) {
+    RequestClient(StoreDescription store, ServerLocation server) {
       this.store = store;
       this.server = server;
       this.sender = new RequestSender(store.source().folder(), store.clients().connection().tls());
@@ -92,7 +92,7 @@ interface StoreTrialClient extends AutoCloseable {
           DescribedStoreClient.placeholderValues(server, call.request(), op);
       ExchangeLog log = new ExchangeLog(SHOWN_LENGTH);
       RequestResult result =
-          sender.askForCompleteAnswer(
+          sender.sendAndVerify(
               call, values, store.clients().connection().timeout().orElse(TIMEOUT), log);
       return new Exchange(
           log.entries().getFirst(),
@@ -107,7 +107,7 @@ interface StoreTrialClient extends AutoCloseable {
   }
 
   /** Uses a built-in client of Minos. */
-  final class ByDriver implements StoreTrialClient {
+  final class DriverClient implements StoreTrialClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final String name;
@@ -115,7 +115,7 @@ interface StoreTrialClient extends AutoCloseable {
     private final StoreDriver driver;
     private final Client client;
 
-    ByDriver(
+    DriverClient(
         ClusterPlaceholders cluster,
         BuiltInClientDescription description,
         ServerLocation server,
@@ -134,7 +134,7 @@ interface StoreTrialClient extends AutoCloseable {
               ? results.getFirst()
               : new Completion(Op.Type.INFO, op.value(), Map.of("error", "no answer within 10 s"));
       return new Exchange(
-          "%s of a %s by the %s client".formatted(op.f(), StoreOperations.object(op), name),
+          "%s of a %s by the %s client".formatted(op.f(), StoreOperations.objectKind(op), name),
           String.valueOf(
               completion
                   .extra()
@@ -150,7 +150,7 @@ interface StoreTrialClient extends AutoCloseable {
   }
 
   /** Sends the request like {@link ExternalProgramClient}. */
-  final class ByProgram implements StoreTrialClient, ClientProgram.Listener {
+  final class ProgramClient implements StoreTrialClient, ClientProgram.Listener {
     private static final String NAME = "client";
     private static final long TIMEOUT_SECONDS = 20;
 
@@ -162,7 +162,8 @@ interface StoreTrialClient extends AutoCloseable {
     private volatile String exitReason = "";
     private long lastId;
 
-    ByProgram(ClientProgramDescription command, ClusterPlaceholders cluster, ServerLocation server)
+    ProgramClient(
+        ClientProgramDescription command, ClusterPlaceholders cluster, ServerLocation server)
         throws ClusterFailed {
       this.server = server;
       this.location = command.place();
@@ -175,21 +176,21 @@ interface StoreTrialClient extends AutoCloseable {
     }
 
     @Override
-    public void received(String line) {
+    public void onLine(String line) {
       if (!line.isBlank()) {
         lines.add(line);
       }
     }
 
     @Override
-    public void ended(String reason) {
+    public void onExit(String reason) {
       exitReason = reason;
       lines.add("");
     }
 
     @Override
     public Exchange perform(Op op) throws ClusterFailed {
-      String request = ClientProgramProtocol.request(++lastId, op);
+      String request = ClientProgramProtocol.encodeRequest(++lastId, op);
       program.send(request);
       String line = awaitLine();
       if (line.isEmpty() && !exitReason.isEmpty()) {

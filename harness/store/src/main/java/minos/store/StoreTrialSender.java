@@ -28,7 +28,7 @@ record StoreTrialSender(
     List<String> serving = new ArrayList<>();
     boolean unused =
         Polling.untilAnswered(
-            placeholders.store().takeover().multipliedBy(ELECTION_ROUNDS_MAX),
+            placeholders.store().failoverTime().multipliedBy(ELECTION_ROUNDS_MAX),
             () -> {
               for (String node : nodes) {
                 if (attemptAt(node, probe).problem().isEmpty()) {
@@ -48,7 +48,7 @@ record StoreTrialSender(
         if (asExpected && !result.problem().isEmpty() && step.op().f().equals("read")) {
           result = retryRead(client, step).orElse(result);
         }
-        listener.tried(result);
+        listener.onStep(result);
         asExpected &= result.problem().isEmpty();
       }
     }
@@ -61,15 +61,15 @@ record StoreTrialSender(
    */
   private Optional<Step> retryRead(StoreTrialClient client, StoreTrialStep read)
       throws ClusterFailed {
-    List<Step> repeats = new ArrayList<>();
+    List<Step> retries = new ArrayList<>();
     boolean isRight =
         Polling.untilAnswered(
-            placeholders.store().takeover(),
+            placeholders.store().failoverTime(),
             () -> {
-              repeats.add(attempt(client, read));
-              return repeats.getLast().problem().isEmpty();
+              retries.add(attempt(client, read));
+              return retries.getLast().problem().isEmpty();
             });
-    Optional<Step> correctRead = isRight ? Optional.of(repeats.getLast()) : Optional.empty();
+    Optional<Step> correctRead = isRight ? Optional.of(retries.getLast()) : Optional.empty();
     correctRead.ifPresent(any ->
         listener.notice(
             "the next read was right only when repeated; a run takes an old value for a"
@@ -86,9 +86,9 @@ record StoreTrialSender(
       Polling.Condition<ClusterFailed> hasProbeKey =
           () -> !attemptAt(node, StoreTrialStep.PROBE_READ).isNil();
       if (!Polling.untilAnswered(
-          placeholders.store().takeover().multipliedBy(ELECTION_ROUNDS_MAX), hasProbeKey)) {
+          placeholders.store().failoverTime().multipliedBy(ELECTION_ROUNDS_MAX), hasProbeKey)) {
         Step read = attemptAt(node, StoreTrialStep.PROBE_READ);
-        listener.tried(
+        listener.onStep(
             new Step(
                 read.operation() + " at " + node,
                 read.request(),

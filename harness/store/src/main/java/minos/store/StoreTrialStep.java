@@ -31,20 +31,21 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
   /** A key that no other step uses. */
   private static final long PROBE_KEY = 9;
 
-  static final StoreTrialStep PROBE_READ = ok("", "read", PROBE_KEY, null, ANY);
+  static final StoreTrialStep PROBE_READ = expectOk("", "read", PROBE_KEY, null, ANY);
 
-  /** A change that may be repeated until the cluster serves, without disturbing these steps. */
+  /** A write that can be retried until the cluster serves, on a key that no step uses. */
   static Optional<StoreTrialStep> probe(List<StoreTrialStep> steps) {
     return steps.stream()
         .filter(step ->
             !ANY.equals(step.expectedValue) && step.op.key() != null && step.op.value() != null)
         .map(StoreTrialStep::op)
         .map(op ->
-            ok((String) op.extra().getOrDefault("object", ""), op.f(), PROBE_KEY, op.value(), ANY))
+            expectOk(
+                (String) op.extra().getOrDefault("object", ""), op.f(), PROBE_KEY, op.value(), ANY))
         .findFirst();
   }
 
-  private static StoreTrialStep ok(
+  private static StoreTrialStep expectOk(
       String object, String f, long key, @Nullable Object value, @Nullable Object expectedValue) {
     return new StoreTrialStep(op(object, f, key, value), Set.of(Op.Type.OK), expectedValue);
   }
@@ -54,43 +55,40 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
     return new Invocation(f, f.equals("txn") ? null : key, value, extra).op(0, 0, 0);
   }
 
-  /**
-   * Returns a list with each operation at least once, and with reads that show the effects of
-   * changes.
-   */
+  /** Returns steps that cover each operation, with reads that verify the writes. */
   static List<StoreTrialStep> of(StoreWorkloads workloads) {
     List<StoreTrialStep> steps = new ArrayList<>();
     if (workloads.canRun("read-write")) {
       steps.addAll(registerSteps(workloads));
     }
     if (workloads.canRun("set")) {
-      steps.add(ok("set", "add", 2, 5L, null));
-      steps.add(ok("set", "read", 2, null, List.of(5L)));
+      steps.add(expectOk("set", "add", 2, 5L, null));
+      steps.add(expectOk("set", "read", 2, null, List.of(5L)));
     }
     if (workloads.canRun("list-append")) {
-      steps.add(ok("list", "append", 3, 5L, null));
-      steps.add(ok("list", "append", 3, 6L, null));
-      steps.add(ok("list", "read", 3, null, List.of(5L, 6L)));
+      steps.add(expectOk("list", "append", 3, 5L, null));
+      steps.add(expectOk("list", "append", 3, 6L, null));
+      steps.add(expectOk("list", "read", 3, null, List.of(5L, 6L)));
     }
     if (workloads.canRun("queue")) {
-      steps.add(ok("queue", "dequeue", 4, null, null));
-      steps.add(ok("queue", "enqueue", 4, 5L, null));
-      steps.add(ok("queue", "enqueue", 4, 6L, null));
-      steps.add(ok("queue", "dequeue", 4, null, 5L));
+      steps.add(expectOk("queue", "dequeue", 4, null, null));
+      steps.add(expectOk("queue", "enqueue", 4, 5L, null));
+      steps.add(expectOk("queue", "enqueue", 4, 6L, null));
+      steps.add(expectOk("queue", "dequeue", 4, null, 5L));
     }
     if (workloads.canRun("txn-list-append")) {
       List<Object> requested = List.of(List.of("append", 6L, 5L), Arrays.asList("r", 6L, null));
       List<Object> completed = List.of(List.of("append", 6L, 5L), List.of("r", 6L, List.of(5L)));
-      steps.add(ok("list", "txn", 6, requested, completed));
+      steps.add(expectOk("list", "txn", 6, requested, completed));
     }
     if (workloads.canRun("txn-rw-register")) {
       List<Object> requested = List.of(List.of("w", 7L, 5L), Arrays.asList("r", 7L, null));
       List<Object> completed = List.of(List.of("w", 7L, 5L), List.of("r", 7L, 5L));
-      steps.add(ok("register", "txn", 7, requested, completed));
+      steps.add(expectOk("register", "txn", 7, requested, completed));
     }
     // A built-in client needs no trial of its other operations.
     if (workloads.store().clients().driver().isEmpty() || steps.isEmpty()) {
-      workloads.names().forEach(workload -> addSamples(workloads, workload, steps));
+      workloads.runnableNames().forEach(workload -> addSamples(workloads, workload, steps));
     }
     return steps;
   }
@@ -101,11 +99,11 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
    */
   private static void addSamples(
       StoreWorkloads workloads, String workload, List<StoreTrialStep> steps) {
-    List<Op> sample = workloads.operations(workload);
-    Set<String> tried =
+    List<Op> sample = workloads.sampleOps(workload);
+    Set<String> covered =
         steps.stream().map(step -> StoreOperations.name(step.op)).collect(Collectors.toSet());
     if (workloads.userDefined(workload).isPresent()
-        || !sample.stream().map(StoreOperations::name).allMatch(tried::contains)) {
+        || !sample.stream().map(StoreOperations::name).allMatch(covered::contains)) {
       sample.forEach(op ->
           steps.add(
               new StoreTrialStep(
@@ -121,22 +119,25 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
 
   private static List<StoreTrialStep> registerSteps(StoreWorkloads workloads) {
     RequestDescription read = workloads.store().clients().requests().get("read");
-    Op.Type absentKeyOutcome = read != null && read.hidesAbsence() ? Op.Type.FAIL : Op.Type.OK;
+    Op.Type absentKeyOutcome = read != null && read.failsIfAbsent() ? Op.Type.FAIL : Op.Type.OK;
     StoreTrialStep absentKeyRead =
         new StoreTrialStep(op("", "read", 1, null), Set.of(absentKeyOutcome), null);
     List<StoreTrialStep> steps =
         new ArrayList<>(
-            List.of(absentKeyRead, ok("", "write", 1, 7L, null), ok("", "read", 1, null, 7L)));
+            List.of(
+                absentKeyRead,
+                expectOk("", "write", 1, 7L, null),
+                expectOk("", "read", 1, null, 7L)));
     if (workloads.canRun("register")) {
-      steps.add(ok("", "cas", 1, List.of(7L, 8L), null));
+      steps.add(expectOk("", "cas", 1, List.of(7L, 8L), null));
       steps.add(new StoreTrialStep(op("", "cas", 1, List.of(7L, 9L)), Set.of(Op.Type.FAIL), null));
-      steps.add(ok("", "read", 1, null, 8L));
+      steps.add(expectOk("", "read", 1, null, 8L));
     }
-    boolean deletes =
+    boolean canDelete =
         workloads.store().clients().operations().contains("delete")
-            && workloads.store().whyUnconfined(RunKeys.removal(1)).isEmpty();
-    if (workloads.canRun("key-value") || deletes) {
-      steps.add(ok("", "delete", 1, null, null));
+            && workloads.store().whyUnconfined(RunKeys.deleteOp(1)).isEmpty();
+    if (workloads.canRun("key-value") || canDelete) {
+      steps.add(expectOk("", "delete", 1, null, null));
       steps.add(absentKeyRead);
     }
     return steps;

@@ -20,7 +20,11 @@ import minos.untested.NotTested.Kind;
 record UnusedDescription(StoreDescription store, String workload) {
   List<NotTested> entries() {
     return Stream.of(
-            openQuestions(), operations(), store.leftOut().stream(), lateRepeats(), otherSettings())
+            openQuestions(),
+            operations(),
+            store.unusedParts().stream(),
+            lateRetries(),
+            unusedSettings())
         .flatMap(entries -> entries)
         .toList();
   }
@@ -44,7 +48,7 @@ record UnusedDescription(StoreDescription store, String workload) {
     Set<String> sent = operations(workloads, workload);
     Map<String, String> workloadByOperation = new LinkedHashMap<>();
     workloads
-        .names()
+        .runnableNames()
         .forEach(other ->
             operations(workloads, other)
                 .forEach(name -> workloadByOperation.putIfAbsent(name, other)));
@@ -62,16 +66,16 @@ record UnusedDescription(StoreDescription store, String workload) {
                         name,
                         "not in the workload " + workload,
                         "use --workload " + workloadByOperation.get(name))
-                    : unusable(name, workloads));
+                    : neverSentEntry(name, workloads));
   }
 
   /**
    * Reports an operation that no workload sends. That is uncertain with a user-defined workload,
    * whose sample may miss a rare operation.
    */
-  private NotTested unusable(String operation, StoreWorkloads workloads) {
+  private NotTested neverSentEntry(String operation, StoreWorkloads workloads) {
     boolean isCertain =
-        store.clients().ownWorkloads().isEmpty()
+        store.clients().customWorkloads().isEmpty()
             && workloads.defaultWorkload().equals(Optional.of(workload));
     return new NotTested(
         Kind.OPERATIONS,
@@ -82,14 +86,14 @@ record UnusedDescription(StoreDescription store, String workload) {
   }
 
   private static Set<String> operations(StoreWorkloads workloads, String workload) {
-    return workloads.operations(workload).stream()
+    return workloads.sampleOps(workload).stream()
         .map(StoreOperations::name)
         .collect(Collectors.toSet());
   }
 
-  private Stream<NotTested> lateRepeats() {
+  private Stream<NotTested> lateRetries() {
     return store.clients().requests().values().stream()
-            .noneMatch(call -> call.request().isRepeatable())
+            .noneMatch(call -> call.request().isRetryable())
         ? Stream.empty()
         : Stream.of(
             new NotTested(
@@ -104,7 +108,7 @@ record UnusedDescription(StoreDescription store, String workload) {
    * Returns one entry for each unused value, so that a suite can list the values that none of its
    * runs used.
    */
-  private Stream<NotTested> otherSettings() {
+  private Stream<NotTested> unusedSettings() {
     List<String> settings = new ArrayList<>();
     store
         .suiteSettings()

@@ -62,8 +62,8 @@ public final class ContainerStore<D> implements SystemUnderTest {
   @FunctionalInterface
   public interface Read<D> {
     /**
-     * Returns a number, also as a string, or null if the key has no value; for a set or a list,
-     * returns a collection of such numbers.
+     * Returns a number or numeric string, or null if the key has no value; for a set or a list,
+     * returns a collection of them.
      */
     @Nullable Object read(D driver, String key) throws Exception;
   }
@@ -189,7 +189,7 @@ public final class ContainerStore<D> implements SystemUnderTest {
 
   @Override
   public Optional<String> workload() {
-    return Optional.of(calls.has("cas") ? "register" : "read-write");
+    return Optional.of(calls.supports("cas") ? "register" : "read-write");
   }
 
   @Override
@@ -204,14 +204,17 @@ public final class ContainerStore<D> implements SystemUnderTest {
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    Map<Capability, String> lacks = EngineFaultLimits.of(ToolsImage.NAME);
-    for (Capability each : Capability.values()) {
-      if (each.needsHelp() || each == Capability.CPU || each == Capability.MEMORY) {
-        lacks.put(
-            each, "Minos did not create these containers; use a store description for this fault");
+    Map<Capability, String> missing = EngineFaultLimits.of(ToolsImage.NAME);
+    for (Capability capability : Capability.values()) {
+      if (capability.needsHelp()
+          || capability == Capability.CPU
+          || capability == Capability.MEMORY) {
+        missing.put(
+            capability,
+            "Minos did not create these containers; use a store description for this fault");
       }
     }
-    return lacks;
+    return missing;
   }
 
   @Override
@@ -226,7 +229,7 @@ public final class ContainerStore<D> implements SystemUnderTest {
 
   @Override
   public Cluster start(Setup setup, Time time) throws ClusterFailed {
-    if (!calls.has("read")) {
+    if (!calls.supports("read")) {
       throw new ClusterFailed("the ContainerStore cannot read; add .read((driver, key) -> ...)");
     }
     List<Runnable> cleanUps = new CopyOnWriteArrayList<>();

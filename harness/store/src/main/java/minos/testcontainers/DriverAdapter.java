@@ -18,12 +18,12 @@ import minos.store.driver.DriverSettings;
 import minos.store.driver.StoreConnection;
 import minos.time.Time;
 
-/** Opens the clients of a {@link ContainerStore}, and finds out when its nodes serve. */
+/** Opens the clients of a {@link ContainerStore}, and probes its nodes for readiness. */
 final class DriverAdapter implements StoreAdapter {
   /** The store is unknown, so it may have slow elections. */
-  private static final Duration TAKEOVER = Duration.ofSeconds(10);
+  private static final Duration FAILOVER_TIME = Duration.ofSeconds(10);
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
   private static final Op PROBE = new Op(0, 0, 0, Op.Type.INVOKE, "read", "probe", null, Map.of());
 
@@ -101,12 +101,12 @@ final class DriverAdapter implements StoreAdapter {
 
   @Override
   public Duration startLimit() {
-    return START_LIMIT;
+    return START_TIMEOUT;
   }
 
   @Override
   public Duration takeover() {
-    return TAKEOVER;
+    return FAILOVER_TIME;
   }
 
   @Override

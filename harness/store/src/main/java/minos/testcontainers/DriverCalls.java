@@ -25,7 +25,7 @@ record DriverCalls<D>(
     return new DriverCalls<>(connector, all);
   }
 
-  boolean has(String name) {
+  boolean supports(String name) {
     return calls.containsKey(name);
   }
 

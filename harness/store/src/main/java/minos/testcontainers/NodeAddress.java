@@ -3,8 +3,8 @@ package minos.testcontainers;
 import java.util.List;
 
 /**
- * Where a driver finds a node now. Use it instead of {@code getMappedPort}, which does not know
- * that a container has restarted.
+ * A node's current address. Use it instead of {@code getMappedPort}, whose result is stale after a
+ * container restarts.
  */
 public interface NodeAddress {
   /** {@code n1} for the first container, {@code n2} for the second. */

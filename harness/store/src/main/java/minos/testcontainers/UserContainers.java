@@ -28,7 +28,7 @@ sealed interface UserContainers {
    */
   List<String> start(List<Runnable> cleanUps) throws ClusterFailed;
 
-  /** Containers that each are one node. */
+  /** Separate containers, one per node. */
   record Individual(List<GenericContainer<?>> containers) implements UserContainers {
     @Override
     public int count() {
@@ -39,9 +39,9 @@ sealed interface UserContainers {
     public List<String> start(List<Runnable> cleanUps) {
       List<GenericContainer<?>> unstarted =
           containers.stream().filter(it -> it.getContainerId() == null).toList();
-      Set<GenericContainer<?>> started = new LinkedHashSet<>();
-      unstarted.forEach(node -> addUnstarted(node, started));
-      cleanUps.add(() -> stop(List.copyOf(started)));
+      Set<GenericContainer<?>> toStart = new LinkedHashSet<>();
+      unstarted.forEach(node -> addUnstarted(node, toStart));
+      cleanUps.add(() -> stop(List.copyOf(toStart)));
       // Start all in one call: a server may not be ready before its peers are, and each container's
       // own start() would create another copy of a shared dependency.
       Startables.deepStart(unstarted.stream()).join();
@@ -83,7 +83,7 @@ sealed interface UserContainers {
     }
   }
 
-  /** Services of a compose file, of which each is one node. */
+  /** Services of a compose file, one per node. */
   record ComposeServices(ComposeContainer compose, List<String> services)
       implements UserContainers {
     @Override
@@ -93,14 +93,14 @@ sealed interface UserContainers {
 
     @Override
     public List<String> start(List<Runnable> cleanUps) throws ClusterFailed {
-      if (services.stream().allMatch(service -> running(service).isEmpty())) {
+      if (services.stream().allMatch(service -> findRunning(service).isEmpty())) {
         cleanUps.add(compose::stop);
         compose.start();
       }
       List<String> ids = new ArrayList<>();
       for (String service : services) {
         ids.add(
-            running(service)
+            findRunning(service)
                 .orElseThrow(() ->
                     new ClusterFailed(
                         "the compose file has no running service '%s'; name a service, or one of its containers such as '%<s-2'"
@@ -110,7 +110,7 @@ sealed interface UserContainers {
       return ids;
     }
 
-    private Optional<ContainerState> running(String service) {
+    private Optional<ContainerState> findRunning(String service) {
       return compose
           .getContainerByServiceName(service)
           .or(() -> compose.getContainerByServiceName(service + "-1"))

@@ -23,7 +23,7 @@ public record YamlFields(
   public static YamlFields of(
       String file,
       YamlNode node,
-      String what,
+      String subject,
       BiFunction<String, Collection<String>, String> unknownKeyMessage) {
     if (node instanceof YamlNode.Mapping mapping) {
       return new YamlFields(file, mapping, unknownKeyMessage);
@@ -31,15 +31,15 @@ public record YamlFields(
     throw new MalformedYamlException(
         file,
         node.line(),
-        what + " is " + node.kind() + "; expected keys and values, as in '{key: value}'");
+        subject + " is " + node.kind() + "; expected keys and values, as in '{key: value}'");
   }
 
   /** Rejects unknown keys. */
   public void requireKnownKeys(Collection<String> known) {
-    for (Map.Entry<String, YamlNode.Entry> key : mapping.keys().entrySet()) {
-      if (!known.contains(key.getKey())) {
+    for (Map.Entry<String, YamlNode.Entry> entry : mapping.entries().entrySet()) {
+      if (!known.contains(entry.getKey())) {
         throw new MalformedYamlException(
-            file, key.getValue().line(), unknownKeyMessage.apply(key.getKey(), known));
+            file, entry.getValue().line(), unknownKeyMessage.apply(entry.getKey(), known));
       }
     }
   }
@@ -50,11 +50,11 @@ public record YamlFields(
 
   /** The keys, in the order of the file. */
   public Set<String> keys() {
-    return mapping.keys().keySet();
+    return mapping.entries().keySet();
   }
 
   public boolean has(String key) {
-    return mapping.keys().containsKey(key);
+    return mapping.entries().containsKey(key);
   }
 
   public boolean hasMapping(String key) {
@@ -62,11 +62,11 @@ public record YamlFields(
   }
 
   public Optional<YamlNode> node(String key) {
-    return Optional.ofNullable(mapping.keys().get(key)).map(YamlNode.Entry::value);
+    return Optional.ofNullable(mapping.entries().get(key)).map(YamlNode.Entry::value);
   }
 
   public int line(String key) {
-    YamlNode.Entry entry = mapping.keys().get(key);
+    YamlNode.Entry entry = mapping.entries().get(key);
     return entry == null ? mapping.line() : entry.line();
   }
 
@@ -84,7 +84,7 @@ public record YamlFields(
    *
    * @param advice tells the user what to write if the value does not match
    */
-  public Optional<String> matching(String key, String regex, String advice) {
+  public Optional<String> stringMatching(String key, String regex, String advice) {
     Optional<String> text = string(key);
     if (text.isPresent() && !text.get().matches(regex)) {
       throw error(key, "is '" + text.get() + "'; " + advice);
@@ -92,14 +92,15 @@ public record YamlFields(
     return text;
   }
 
-  public String required(String key, String example) {
+  public String requiredString(String key, String example) {
     return string(key)
         .orElseThrow(
             () -> error("'%s' is missing; add it, such as '%1$s: %2$s'".formatted(key, example)));
   }
 
   public boolean flag(String key) {
-    return Boolean.parseBoolean(matching(key, "true|false", "expected true or false").orElse(""));
+    return Boolean.parseBoolean(
+        stringMatching(key, "true|false", "expected true or false").orElse(""));
   }
 
   /** The value of a key, or its list of values, as strings; empty if the key is missing. */
@@ -120,8 +121,8 @@ public record YamlFields(
     return strings;
   }
 
-  /** Like {@link #matching}, for each of the {@link #strings} of a key. */
-  public List<String> allMatching(String key, String regex, String advice) {
+  /** Like {@link #stringMatching}, for each of the {@link #strings} of a key. */
+  public List<String> stringsMatching(String key, String regex, String advice) {
     List<String> strings = strings(key);
     for (String text : strings) {
       if (!text.matches(regex)) {
@@ -131,11 +132,12 @@ public record YamlFields(
     return strings;
   }
 
-  public Pattern pattern(String key, String text, int flags) {
+  public Pattern pattern(String key, String regex, int flags) {
     try {
-      return Pattern.compile(text, flags);
+      return Pattern.compile(regex, flags);
     } catch (PatternSyntaxException e) {
-      throw error(key, "is not a regular expression: " + e.getDescription() + " in '" + text + "'");
+      throw error(
+          key, "is not a regular expression: " + e.getDescription() + " in '" + regex + "'");
     }
   }
 
@@ -167,21 +169,21 @@ public record YamlFields(
   }
 
   /** The file and the line of a key, for messages. */
-  public String place(String key) {
+  public String location(String key) {
     return file + ":" + line(key);
   }
 
   /** The file and the line of the whole mapping. */
-  public String place() {
+  public String location() {
     return file + ":" + mapping.line();
   }
 
-  public MalformedYamlException error(String what) {
-    return new MalformedYamlException(file, mapping.line(), what);
+  public MalformedYamlException error(String problem) {
+    return new MalformedYamlException(file, mapping.line(), problem);
   }
 
-  public MalformedYamlException error(String key, String what) {
-    return new MalformedYamlException(file, line(key), "'" + key + "' " + what);
+  public MalformedYamlException error(String key, String problem) {
+    return new MalformedYamlException(file, line(key), "'" + key + "' " + problem);
   }
 
   private static String describe(YamlNode node) {

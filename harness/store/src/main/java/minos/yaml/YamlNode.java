@@ -19,9 +19,9 @@ public sealed interface YamlNode {
   /**
    * A YAML mapping.
    *
-   * @param keys the entries in the order of the file, each with its line
+   * @param entries the entries in the order of the file, each with its line
    */
-  record Mapping(int line, Map<String, Entry> keys) implements YamlNode {}
+  record Mapping(int line, Map<String, Entry> entries) implements YamlNode {}
 
   /** A value, and the line of its key. */
   record Entry(int line, YamlNode value) {}

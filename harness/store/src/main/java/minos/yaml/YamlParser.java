@@ -24,7 +24,7 @@ public final class YamlParser {
    */
   private static final long CHARACTERS_MAX = 3L << 20;
 
-  /** What a key or a value needs besides its text, such as a comma and a blank. */
+  /** The overhead per key or value, such as a comma and a space. */
   private static final int SEPARATOR_CHARACTERS = 2;
 
   /**
@@ -39,10 +39,10 @@ public final class YamlParser {
   private final boolean allowsAliases;
   private final Map<String, AnchoredNode> anchors = new HashMap<>();
 
-  /** The size of what was read so far, with each alias replaced by its value. */
-  private long characters;
+  /** The number of characters read so far, with aliases expanded. */
+  private long expandedSize;
 
-  private record AnchoredNode(YamlNode node, long characters) {}
+  private record AnchoredNode(YamlNode node, long expandedSize) {}
 
   private YamlParser(String file, JsonParser parser, boolean allowsAliases) {
     this.file = file;
@@ -72,19 +72,19 @@ public final class YamlParser {
       if (parser.nextToken() == null) {
         throw new MalformedYamlException(file, 1, "the file is empty; " + emptyFileHint);
       }
-      YamlNode root = yaml.node();
+      YamlNode root = yaml.parseNode();
       if (parser.nextToken() != null) {
         throw yaml.malformed("a second document begins here; keep one per file");
       }
       return root;
     } catch (JsonProcessingException e) {
-      throw invalid(file, text, e);
+      throw syntaxError(file, text, e);
     } catch (IOException e) {
       throw new IllegalStateException("internal error: cannot read YAML from memory", e);
     }
   }
 
-  private static MalformedYamlException invalid(
+  private static MalformedYamlException syntaxError(
       String file, String text, JsonProcessingException e) {
     Matcher positions = ERROR_POSITION.matcher(e.getOriginalMessage());
     int errorLine = 0;
@@ -97,39 +97,39 @@ public final class YamlParser {
           file, errorLine, "invalid YAML: this line is indented with a tab; use spaces");
     }
     int line = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
-    String what = e.getOriginalMessage().lines().findFirst().orElse("").strip();
-    return new MalformedYamlException(file, line, "invalid YAML: " + what);
+    String problem = e.getOriginalMessage().lines().findFirst().orElse("").strip();
+    return new MalformedYamlException(file, line, "invalid YAML: " + problem);
   }
 
-  private YamlNode node() throws IOException {
+  private YamlNode parseNode() throws IOException {
     Object anchor = parser.getObjectId();
-    long before = characters;
-    characters += SEPARATOR_CHARACTERS;
-    YamlNode node = content();
+    long before = expandedSize;
+    expandedSize += SEPARATOR_CHARACTERS;
+    YamlNode node = parseContent();
     if (anchor != null) {
-      anchors.put(anchor.toString(), new AnchoredNode(node, characters - before));
+      anchors.put(anchor.toString(), new AnchoredNode(node, expandedSize - before));
     }
     return node;
   }
 
-  private YamlNode content() throws IOException {
+  private YamlNode parseContent() throws IOException {
     int line = line();
     return switch (parser.currentToken()) {
-      case START_OBJECT -> new YamlNode.Mapping(line, mapping());
-      case START_ARRAY -> new YamlNode.Sequence(line, elements());
+      case START_OBJECT -> new YamlNode.Mapping(line, parseMapping());
+      case START_ARRAY -> new YamlNode.Sequence(line, parseElements());
       case VALUE_NULL -> new YamlNode.Scalar(line, "", true);
       case VALUE_STRING, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_TRUE, VALUE_FALSE ->
-          scalar(line);
+          parseScalar(line);
       case VALUE_EMBEDDED_OBJECT, END_OBJECT, END_ARRAY, FIELD_NAME, NOT_AVAILABLE ->
           throw malformed("expected a value; write the value itself");
     };
   }
 
-  private YamlNode scalar(int line) throws IOException {
+  private YamlNode parseScalar(int line) throws IOException {
     if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
       return resolveAlias(parser.getText());
     }
-    characters += parser.getText().length();
+    expandedSize += parser.getText().length();
     return new YamlNode.Scalar(line, allowsAliases ? parser.getText() : parser.getText().strip());
   }
 
@@ -138,8 +138,8 @@ public final class YamlParser {
     if (anchored == null) {
       throw malformed("aliases (*" + name + ") are not supported; repeat the value");
     }
-    characters += anchored.characters();
-    if (characters > CHARACTERS_MAX) {
+    expandedSize += anchored.expandedSize();
+    if (expandedSize > CHARACTERS_MAX) {
       throw malformed(
           "aliases (*%s) expand the file to more than %d MiB; use fewer aliases inside anchors"
               .formatted(name, CHARACTERS_MAX >> 20));
@@ -147,26 +147,26 @@ public final class YamlParser {
     return anchored.node();
   }
 
-  private Map<String, YamlNode.Entry> mapping() throws IOException {
-    Map<String, YamlNode.Entry> keys = new LinkedHashMap<>();
+  private Map<String, YamlNode.Entry> parseMapping() throws IOException {
+    Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String key = parser.currentName();
       int line = line();
-      characters += key.length() + SEPARATOR_CHARACTERS;
+      expandedSize += key.length() + SEPARATOR_CHARACTERS;
       parser.nextToken();
-      YamlNode.Entry earlier = keys.put(key, new YamlNode.Entry(line, node()));
+      YamlNode.Entry earlier = entries.put(key, new YamlNode.Entry(line, parseNode()));
       if (earlier != null) {
         throw new MalformedYamlException(
             file, line, "'" + key + "' again, first in line " + earlier.line() + "; keep one");
       }
     }
-    return keys;
+    return entries;
   }
 
-  private List<YamlNode> elements() throws IOException {
+  private List<YamlNode> parseElements() throws IOException {
     List<YamlNode> elements = new ArrayList<>();
     while (parser.nextToken() != JsonToken.END_ARRAY) {
-      elements.add(node());
+      elements.add(parseNode());
     }
     return elements;
   }
@@ -175,7 +175,7 @@ public final class YamlParser {
     return parser.currentTokenLocation().getLineNr();
   }
 
-  private MalformedYamlException malformed(String what) {
-    return new MalformedYamlException(file, line(), what);
+  private MalformedYamlException malformed(String problem) {
+    return new MalformedYamlException(file, line(), problem);
   }
 }

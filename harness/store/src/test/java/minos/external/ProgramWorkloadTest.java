@@ -80,7 +80,7 @@ class ProgramWorkloadTest {
   @CsvSource({"1, VALID", "2, INVALID"})
   void tells_a_correct_store_from_a_wrong_one(int servers, Validity expected) throws Exception {
     DescribedStoreSystem store = new DescribedStoreSystem(StoreDescriptionParser.read(LEDGER));
-    Workload ledger = store.ownWorkloads().getFirst();
+    Workload ledger = store.providedWorkloads().getFirst();
     History history = perform(store, servers, ledger);
 
     assertEquals(
@@ -129,7 +129,11 @@ class ProgramWorkloadTest {
   @Test
   void generates_the_same_operations_again_and_others_in_each_batch() throws Exception {
     Generator operations =
-        StoreDescriptionParser.read(LEDGER).clients().ownWorkloads().getFirst().generator(OPTIONS);
+        StoreDescriptionParser.read(LEDGER)
+            .clients()
+            .customWorkloads()
+            .getFirst()
+            .generator(OPTIONS);
     List<Generator.Invocation> all = first(operations, 3_500);
 
     assertEquals(all, first(operations, 3_500));

@@ -91,7 +91,7 @@ class StoreWithRolesTest {
 
       assertEquals(Node.State.RUNNING, spare.state());
       assertEquals(List.of("n3", "n5"), members.expected(Deployment.nodeNames(5)));
-      assertEquals(List.of("n3", "n5"), cluster.roles().named("meta").orElseThrow().nodes());
+      assertEquals(List.of("n3", "n5"), cluster.roles().findByName("meta").orElseThrow().nodes());
     }
   }
 

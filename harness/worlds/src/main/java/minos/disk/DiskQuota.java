@@ -17,7 +17,7 @@ final class DiskQuota {
   }
 
   /**
-   * Records that a file reaches this size; returns false instead if that would exceed the limit.
+   * Grows the file's recorded size to {@code end}; returns false if that would exceed the limit.
    */
   synchronized boolean tryGrow(String name, long end) {
     long growth = end - sizes.getOrDefault(name, 0L);

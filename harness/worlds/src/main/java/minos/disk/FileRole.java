@@ -1,6 +1,6 @@
 package minos.disk;
 
-/** What a store keeps in a file; crash points and faults that damage files need to know that. */
+/** What a store keeps in a file; used by crash points and file corruption faults. */
 public enum FileRole {
   LOG,
   /** The term and the vote. */

@@ -83,7 +83,7 @@ public final class SabotagedDisk extends ForwardingDisk {
     String argument = words.length == 2 ? words[1] : "";
     switch (words[0]) {
       case "crash" -> armed = Optional.of(DiskCrashPoint.fromLabel(argument));
-      case "slow" -> fsyncDelayNanos = millis(argument).toNanos();
+      case "slow" -> fsyncDelayNanos = parseMillis(argument).toNanos();
       case "full" -> setFull(true);
       case "fail" -> fsyncsBeforeFailure.set(requestedFsyncs.size());
       case "none" -> clearFaults();
@@ -111,7 +111,7 @@ public final class SabotagedDisk extends ForwardingDisk {
     quota.limitTo(bytes);
   }
 
-  private static Duration millis(String text) {
+  private static Duration parseMillis(String text) {
     if (!text.matches("[0-9]{1,5}")) {
       throw new IllegalArgumentException(
           "slow needs milliseconds, up to 99999, not '" + text + "'");

@@ -16,12 +16,12 @@ import java.util.random.RandomGenerator;
  */
 public final class SimulatedDisk extends ForwardingDisk {
   private final VolatileDisk cache;
-  private final SabotagedDisk disk;
-  private Optional<Work> pendingFsync = Optional.empty();
+  private final SabotagedDisk sabotagedDisk;
+  private Optional<DiskAction> pendingFsync = Optional.empty();
   private boolean defersFsyncs;
 
   /** An operation on the disk, such as an fsync. */
-  public interface Work {
+  public interface DiskAction {
     void run() throws IOException;
   }
 
@@ -40,10 +40,10 @@ public final class SimulatedDisk extends ForwardingDisk {
     this(cache, new SabotagedDisk(cache, "volatile", roles, crash, nanos -> {}));
   }
 
-  private SimulatedDisk(VolatileDisk cache, SabotagedDisk disk) {
-    super(disk);
+  private SimulatedDisk(VolatileDisk cache, SabotagedDisk sabotagedDisk) {
+    super(sabotagedDisk);
     this.cache = cache;
-    this.disk = disk;
+    this.sabotagedDisk = sabotagedDisk;
   }
 
   /**
@@ -53,17 +53,17 @@ public final class SimulatedDisk extends ForwardingDisk {
   public void beginInstantFsyncs() {
     defersFsyncs = false;
     pendingFsync = Optional.empty();
-    SabotagedDisk.Report ignored = disk.execute("none");
+    SabotagedDisk.Report ignored = sabotagedDisk.execute("none");
   }
 
   /** See {@link SabotagedDisk#execute}. */
   public SabotagedDisk.Report execute(String command) {
-    return disk.execute(command);
+    return sabotagedDisk.execute(command);
   }
 
   /** The additional time that a fault adds to each fsync. */
   public long fsyncDelayNanos() {
-    return disk.fsyncDelayNanos();
+    return sabotagedDisk.fsyncDelayNanos();
   }
 
   /** The files as the operating system sees them, so that faults can corrupt them. */
@@ -76,16 +76,16 @@ public final class SimulatedDisk extends ForwardingDisk {
   }
 
   /** Runs an operation whose fsyncs take effect at once, since their time has already passed. */
-  public void withInstantFsyncs(Work work) throws IOException {
-    boolean before = defersFsyncs;
+  public void withInstantFsyncs(DiskAction work) throws IOException {
+    boolean wasDeferring = defersFsyncs;
     defersFsyncs = false;
     work.run();
-    defersFsyncs = before;
+    defersFsyncs = wasDeferring;
   }
 
   /** Limits the total size of all files. */
   public void limitTo(long bytes) {
-    disk.limitTo(bytes);
+    sabotagedDisk.limitTo(bytes);
   }
 
   public void finishFsyncs() throws IOException {
@@ -104,7 +104,7 @@ public final class SimulatedDisk extends ForwardingDisk {
     }
   }
 
-  private void requestFsync(Work fsync) throws IOException {
+  private void requestFsync(DiskAction fsync) throws IOException {
     finishFsyncs(); // fsyncs take effect in the order of the calls
     if (defersFsyncs) {
       pendingFsync = Optional.of(fsync);
@@ -135,9 +135,9 @@ public final class SimulatedDisk extends ForwardingDisk {
     public void fsync() throws IOException {
       finishFsyncs(); // earlier fsyncs have taken effect by now
       if (defersFsyncs) {
-        disk.beginFsync(name);
+        sabotagedDisk.beginFsync(name);
       }
-      if (disk.failsNextFsync()) {
+      if (sabotagedDisk.failsNextFsync()) {
         cache.loseUnsynced(name);
         super.fsync();
       } else {

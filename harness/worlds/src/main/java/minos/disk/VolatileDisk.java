@@ -70,9 +70,9 @@ public final class VolatileDisk implements Disk {
   }
 
   private VolatileFile openCached(String name) throws IOException {
-    VolatileFile known = openFiles.get(name);
-    if (known != null) {
-      return known;
+    VolatileFile cached = openFiles.get(name);
+    if (cached != null) {
+      return cached;
     }
     VolatileFile file = new VolatileFile(tearRandom.map(SplittableRandom::split));
     if (names().contains(name)) {
@@ -148,9 +148,7 @@ public final class VolatileDisk implements Disk {
     backingDisk.fsyncFolder();
   }
 
-  /**
-   * Discards the writes to a file since its last successful fsync, because the current one fails.
-   */
+  /** Discards a file's unsynced writes, to simulate a failed fsync. */
   public synchronized void loseUnsynced(String name) throws IOException {
     openCached(name).loseUnsynced();
   }

@@ -61,8 +61,8 @@ final class VolatileFile implements Disk.File {
       List<Change> pieces = new ArrayList<>();
       int from = 0;
       while (from < bytes.length) {
-        int sector = VolatileDisk.SECTOR_BYTES;
-        long sectorEnd = (position + from) / sector * sector + sector;
+        int sectorBytes = VolatileDisk.SECTOR_BYTES;
+        long sectorEnd = (position + from) / sectorBytes * sectorBytes + sectorBytes;
         int to = (int) Math.min(bytes.length, sectorEnd - position);
         pieces.add(new Change(position + from, Arrays.copyOfRange(bytes, from, to)));
         from = to;
@@ -120,9 +120,10 @@ final class VolatileFile implements Disk.File {
     }
     byte[] result = new byte[length];
     if (backingFile.isPresent()) {
-      int stored = Math.clamp(backingFile.get().size() - position, 0, length);
-      if (stored > 0) {
-        System.arraycopy(backingFile.get().read(position, stored), 0, result, 0, stored);
+      int backingBytes = Math.clamp(backingFile.get().size() - position, 0, length);
+      if (backingBytes > 0) {
+        System.arraycopy(
+            backingFile.get().read(position, backingBytes), 0, result, 0, backingBytes);
       }
     }
     for (Change change : unsynced) {

@@ -1,9 +1,9 @@
 /**
- * A disk that loses what was not synced, and that is slow, full or broken on command. Read {@link
+ * A disk that loses unsynced writes, and can be made slow, full or broken. Read {@link
  * minos.disk.Disk} first.
  *
- * <p>The jar of the reference store's server has these classes, too, so they may use nothing but
- * the JDK.
+ * <p>These classes also ship in the reference store's server jar, so they may depend only on the
+ * JDK.
  */
 @NullMarked
 package minos.disk;

@@ -32,7 +32,7 @@ import minos.log.MinosLog;
 import minos.time.Time;
 
 /**
- * Running containers that somebody else has created, as the nodes {@code n1, n2, ...} of a cluster.
+ * Running containers that Minos did not create, used as the nodes {@code n1, n2, ...} of a cluster.
  * Closing the cluster heals their faults and leaves them running.
  */
 public final class AdoptedContainers extends HostServers<HostNode> {
@@ -40,7 +40,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
 
   private final Engine engine;
   private final ContainerReachability reachability;
-  private final Map<String, String> ids;
+  private final Map<String, String> containerIds;
   private final List<String> toolContainers;
 
   /**
@@ -54,14 +54,14 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   private AdoptedContainers(
       Engine engine,
       List<HostNode> nodes,
-      Map<String, String> ids,
+      Map<String, String> containerIds,
       List<String> toolContainers,
       Time time)
       throws ClusterFailed {
     super(nodes, time);
     this.engine = engine;
     this.reachability = ContainerReachability.of(engine);
-    this.ids = ids;
+    this.containerIds = containerIds;
     this.toolContainers = toolContainers;
   }
 
@@ -87,18 +87,19 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       Map<String, String> labels = new HashMap<>(DockerLabels.of(setup.run()));
       labels.putAll(ownersLabels);
       AddressKeeper addresses = new AddressKeeper(engine, containers, labels);
-      Map<String, String> ids = new TreeMap<>();
+      Map<String, String> containerIds = new TreeMap<>();
       List<HostNode> nodes = new ArrayList<>();
       for (String id : containers) {
         String name = setup.nodes().get(nodes.size());
-        ids.put(name, id);
+        containerIds.put(name, id);
         toolContainers.add(AdoptedContainer.createTools(engine, id, labels));
         AdoptedContainer container =
             new AdoptedContainer(engine, name, id, toolContainers.getLast(), addresses);
 
         nodes.add(new HostNode(container.host(), container));
       }
-      AdoptedContainers servers = new AdoptedContainers(engine, nodes, ids, toolContainers, time);
+      AdoptedContainers servers =
+          new AdoptedContainers(engine, nodes, containerIds, toolContainers, time);
       servers.start(setup.nodes(), setup.progress());
       Runtime.getRuntime().addShutdownHook(servers.shutdownHook);
       return servers;
@@ -127,7 +128,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       return port;
     }
     Ports.Binding[] published =
-        BridgeNetworks.settingsOf(engine, id(node))
+        BridgeNetworks.settingsOf(engine, containerId(node))
             .getPorts()
             .getBindings()
             .get(ExposedPort.tcp(port));
@@ -139,8 +140,8 @@ public final class AdoptedContainers extends HostServers<HostNode> {
     return Integer.parseInt(published[0].getHostPortSpec());
   }
 
-  private String id(String node) {
-    return Objects.requireNonNull(ids.get(node));
+  private String containerId(String node) {
+    return Objects.requireNonNull(containerIds.get(node));
   }
 
   @Override
@@ -152,7 +153,12 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       properties.put(
           "image-" + node.name(),
           String.valueOf(
-              engine.client().inspectContainerCmd(id(node.name())).exec().getConfig().getImage()));
+              engine
+                  .client()
+                  .inspectContainerCmd(containerId(node.name()))
+                  .exec()
+                  .getConfig()
+                  .getImage()));
     }
     return properties;
   }
@@ -162,13 +168,13 @@ public final class AdoptedContainers extends HostServers<HostNode> {
     for (HostNode node : nodes) {
       ContainerLogs.collect(
           engine,
-          List.of(id(node.name())),
+          List.of(containerId(node.name())),
           List.of(),
           Files.createDirectories(folder.resolve(node.name())));
     }
   }
 
-  /** Heals what an aborted run has left, since the owner of the containers may go on using them. */
+  /** Heals any faults left by an aborted run, since the containers' owner may keep using them. */
   @Override
   public void close() {
     super.close();
@@ -179,7 +185,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
       try {
         Runtime.getRuntime().removeShutdownHook(shutdownHook);
       } catch (IllegalStateException e) {
-        // The JVM is ending; the hook finds nothing left.
+        // The JVM is shutting down; the hook is a no-op.
       }
     }
   }

@@ -40,15 +40,15 @@ public final class ContainerCluster extends ServerCluster {
   }
 
   /**
-   * Why containers with an image are currently not available; empty if they are.
+   * Why containers of an image cannot be started now; empty if they can.
    *
-   * @param image image that is built if it is missing
+   * @param image the image, which is built if it is missing
    */
   public static Optional<String> unavailable(String image) {
     try (Engine engine = Engine.find()) {
-      Optional<String> unmet = EngineRequirements.whyUnusable(engine);
-      if (unmet.isPresent()) {
-        return unmet;
+      Optional<String> obstacle = EngineRequirements.whyUnusable(engine);
+      if (obstacle.isPresent()) {
+        return obstacle;
       }
       if (Images.id(engine, Images.BASE).isPresent() || Images.id(engine, image).isPresent()) {
         ContainerReachability ignored =
@@ -94,10 +94,10 @@ public final class ContainerCluster extends ServerCluster {
   /**
    * Starts the nodes and waits until they are ready.
    *
-   * @param imageOverride image that the user chose instead of the system's own, or empty
+   * @param imageOverride the user's replacement for the default image, or empty
    * @param defaultImage the system's own image
    * @param spec creates the spec from the image's name
-   * @param service creates the service from the started nodes, which may not serve yet
+   * @param service creates the service from the started nodes, which may not be ready yet
    */
   public static Cluster start(
       String imageOverride,

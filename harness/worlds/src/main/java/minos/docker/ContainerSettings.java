@@ -71,8 +71,8 @@ public record ContainerSettings(
   }
 
   /** A copy with another image. */
-  public ContainerSettings withImage(String other) {
+  public ContainerSettings withImage(String newImage) {
     return new ContainerSettings(
-        settableClocks, hostNames, readOnly, user, workingFolder, other, moreData, watchedCalls);
+        settableClocks, hostNames, readOnly, user, workingFolder, newImage, moreData, watchedCalls);
   }
 }

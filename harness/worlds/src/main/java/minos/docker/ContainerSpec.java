@@ -83,7 +83,7 @@ public record ContainerSpec(
       this(name, command, environment, ports, dataPath, files, Layout.UNKNOWN, 0);
     }
 
-    /** A copy with a disk of its own, so that disk faults need no support by the server. */
+    /** A copy with a dedicated disk, so that disk faults need no support from the server. */
     public NodeSpec onOwnDisk(int megabytes) {
       return new NodeSpec(
           name, command, environment, ports, dataPath, files, layout, megabytes, settings);
@@ -97,9 +97,9 @@ public record ContainerSpec(
     }
 
     /** A copy with other settings. */
-    public NodeSpec with(ContainerSettings other) {
+    public NodeSpec with(ContainerSettings newSettings) {
       return new NodeSpec(
-          name, command, environment, ports, dataPath, files, layout, diskMegabytes, other);
+          name, command, environment, ports, dataPath, files, layout, diskMegabytes, newSettings);
     }
   }
 
@@ -130,7 +130,7 @@ public record ContainerSpec(
     return runName() + "-" + node.name();
   }
 
-  /** The command that removes everything of a run; for the user of a kept cluster. */
+  /** The shell command that removes a kept run's containers, volumes and networks. */
   public static String removal(String run) {
     String filter = " --filter label=" + DockerLabels.RUN + "=" + run;
     return "docker rm -f $(docker ps -aq"

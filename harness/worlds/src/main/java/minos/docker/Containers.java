@@ -35,9 +35,8 @@ import minos.local.CommandResult;
 import minos.time.Time;
 
 /**
- * The containers and the network of a cluster. Each node keeps its address and disk when it is
- * killed and restarted. Everything is removed by {@link #close}, or when the JVM ends, unless it is
- * to be kept.
+ * The containers and the network of a cluster. A node keeps its address and disk across restarts.
+ * Unless the cluster is kept, everything is removed by {@link #close} or at JVM exit.
  */
 public final class Containers extends HostServers<ContainerNode> {
   private final Engine engine;
@@ -47,7 +46,7 @@ public final class Containers extends HostServers<ContainerNode> {
   private final DockerObjectManager objectManager;
   private final Thread shutdownHook;
 
-  /** Whether nobody else uses the engine, so that it is closed with the containers. */
+  /** Whether the engine connection is closed with the containers. */
   private boolean ownsEngine;
 
   private Containers(
@@ -68,7 +67,7 @@ public final class Containers extends HostServers<ContainerNode> {
         .filter(node -> node.spec().settings().settableClocks())
         .forEach(node -> useClocks(node, new PreloadedLibraryClockProbe(node.host())));
     CallKinds kinds = new CallKinds();
-    nodes.forEach(node -> node.watchCalls(kinds));
+    nodes.forEach(node -> node.watchSyscalls(kinds));
   }
 
   /** Prepares the images of a cluster. */
@@ -94,11 +93,11 @@ public final class Containers extends HostServers<ContainerNode> {
   }
 
   /**
-   * Removes what killed runs left behind, then creates and starts all nodes concurrently. Returns
-   * when their processes are running; they may not serve yet.
+   * Removes leftovers of killed runs, then creates and starts all nodes concurrently. Returns when
+   * their processes are running; they may not be ready yet.
    *
    * @param engine remains open when the cluster is closed
-   * @throws ClusterFailed with one clear line, after removing everything that was created
+   * @throws ClusterFailed with a one-line message, after cleaning up
    */
   public static Containers start(Engine engine, ContainerSpec spec, Time time)
       throws ClusterFailed {
@@ -219,13 +218,13 @@ public final class Containers extends HostServers<ContainerNode> {
    * Enables the fault injection that is built into the nodes.
    *
    * @param control creates the control for a node name
-   * @param clocks whether the nodes' commands were wrapped by {@link ContainerSpec#withClocks}
+   * @param hasFaketime whether the nodes' commands were wrapped by {@link ContainerSpec#withClocks}
    */
-  public void control(Function<String, NodeControl> control, boolean clocks) {
+  public void control(Function<String, NodeControl> control, boolean hasFaketime) {
     for (ContainerNode node : nodes) {
       NodeControl nodeControl = control.apply(node.name());
       node.use(nodeControl);
-      if (clocks) {
+      if (hasFaketime) {
         useClocks(node, new SelfReportedClockProbe(nodeControl, time));
       }
     }
@@ -237,9 +236,9 @@ public final class Containers extends HostServers<ContainerNode> {
    * @return a result for which {@link CommandResult#isProgramMissing} is true if the image lacks
    *     the program, but false if the node is down
    */
-  public LocalCommand.Result runInside(String node, Duration limit, String... words) {
-    CommandResult result = node(node).host().runBesideServer(limit, words);
-    return new LocalCommand.Result(result.exit(), result.output());
+  public LocalCommand.Result runInside(String node, Duration timeout, String... command) {
+    CommandResult result = node(node).host().runBesideServer(timeout, command);
+    return new LocalCommand.Result(result.exitCode(), result.output());
   }
 
   /**
@@ -298,7 +297,7 @@ public final class Containers extends HostServers<ContainerNode> {
   public Map<String, Path> remains() {
     Map<String, Path> folders = new TreeMap<>();
     nodes.forEach(
-        node -> node.readableData().ifPresent(folder -> folders.put(node.name(), folder)));
+        node -> node.readableDataFolder().ifPresent(folder -> folders.put(node.name(), folder)));
     return folders;
   }
 
@@ -322,11 +321,11 @@ public final class Containers extends HostServers<ContainerNode> {
     shutDown(true);
   }
 
-  private void shutDown(boolean removes) {
+  private void shutDown(boolean shouldRemove) {
     super.close();
-    if (removes) {
+    if (shouldRemove) {
       objectManager.remove();
-      nodes.forEach(ContainerNode::unwatchCalls);
+      nodes.forEach(ContainerNode::unwatchSyscalls);
       removeShutdownHook();
     }
     if (ownsEngine) {
@@ -338,7 +337,7 @@ public final class Containers extends HostServers<ContainerNode> {
     try {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
-      // The JVM is ending; the hook has nothing left to do.
+      // The JVM is shutting down; the hook is a no-op.
     }
   }
 }

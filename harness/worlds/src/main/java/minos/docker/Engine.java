@@ -83,7 +83,7 @@ public final class Engine implements AutoCloseable {
     }
   }
 
-  /** Like {@link #connect()}, but tells a missing engine from an invalid configuration. */
+  /** Like {@link #connect()}, but throws {@link NoAnswer} if no engine responds. */
   static Engine find() throws ClusterFailed, NoAnswer {
     Optional<String> missing = new DockerSettings(System.getenv()).missingContext();
     if (missing.isPresent()) {
@@ -98,21 +98,21 @@ public final class Engine implements AutoCloseable {
   }
 
   static Engine connect(List<TransportConfig> engines) throws NoAnswer {
-    List<String> refusals = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     for (TransportConfig engine : engines) {
       URI endpoint = engine.getDockerHost();
       try {
         Route route = Route.to(endpoint);
-        Optional<String> refusal = EnginePing.whyUnreachable(route.socket(), PING_TIMEOUT);
-        if (refusal.isEmpty()) {
+        Optional<String> error = EnginePing.whyUnreachable(route.socket(), PING_TIMEOUT);
+        if (error.isEmpty()) {
           return connectWithTimeout(route, engine);
         }
-        refusals.add(endpoint + ": " + refusal.get());
+        errors.add(endpoint + ": " + error.get());
       } catch (IOException e) {
-        refusals.add(endpoint + ": " + e.getMessage());
+        errors.add(endpoint + ": " + e.getMessage());
       }
     }
-    throw new NoAnswer("(" + String.join("; ", refusals) + ")", null);
+    throw new NoAnswer("(" + String.join("; ", errors) + ")", null);
   }
 
   /** Connects on another thread, since the client has no time limit. */

@@ -7,7 +7,7 @@ import minos.cluster.Capabilities;
 import minos.cluster.Capability;
 import minos.docker.engine.VolumeAccessCheck;
 
-/** The faults that this engine, its kernel and this user cannot inject into any container. */
+/** The faults that are unavailable in any container, given this engine, kernel and user. */
 public final class EngineFaultLimits {
   private EngineFaultLimits() {}
 
@@ -17,30 +17,30 @@ public final class EngineFaultLimits {
    * @param image the image that contains the tools for network faults
    */
   public static Map<Capability, String> of(String image) {
-    Map<Capability, String> lacks =
+    Map<Capability, String> unavailable =
         Capabilities.allMissingExcept(
             List.of(
                 Capabilities.OS_LEVEL, Capabilities.DISKS_AND_CLOCKS, Capabilities.STORE_DEPENDENT),
             "containers do not support it");
-    lacks.put(Capability.POD_DELETION, "only Kubernetes has pods");
-    lacks.putAll(Kernel.of(image).lacks());
-    lacks.put(
+    unavailable.put(Capability.POD_DELETION, "only Kubernetes has pods");
+    unavailable.putAll(Kernel.of(image).lacks());
+    unavailable.put(
         Capability.HELD_DATA, "only the relay between processes can hold the data of a connection");
-    add(lacks, Containers.clientCutObstacle(), Capability.PARTITION_CLIENT);
-    add(lacks, Containers.limitObstacle(), Capability.CPU, Capability.MEMORY);
-    add(
-        lacks,
+    markUnavailable(unavailable, Containers.clientCutObstacle(), Capability.PARTITION_CLIENT);
+    markUnavailable(unavailable, Containers.limitObstacle(), Capability.CPU, Capability.MEMORY);
+    markUnavailable(
+        unavailable,
         VolumeAccessCheck.obstacle(),
         Capability.DISK_ROT,
         Capability.WIPE,
         Capability.WIPE_RESTART);
-    return lacks;
+    return unavailable;
   }
 
   /** Marks the capabilities as unavailable if a reason is given. */
-  public static void add(
-      Map<Capability, String> lacks, Optional<String> why, Capability... capabilities) {
+  public static void markUnavailable(
+      Map<Capability, String> unavailable, Optional<String> why, Capability... capabilities) {
     why.ifPresent(
-        reason -> List.of(capabilities).forEach(capability -> lacks.put(capability, reason)));
+        reason -> List.of(capabilities).forEach(capability -> unavailable.put(capability, reason)));
   }
 }

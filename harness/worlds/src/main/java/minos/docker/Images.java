@@ -39,7 +39,7 @@ public final class Images {
   /** The default base image for nodes. */
   public static final String BASE = "debian:bookworm-slim";
 
-  private static final Pattern STEP = Pattern.compile("Step (\\d+)/(\\d+) ");
+  private static final Pattern STEP_LINE = Pattern.compile("Step (\\d+)/(\\d+) ");
   private static final long BUILD_MINUTES_MAX = 15;
   private static final int SHORT_ID_CHARS = 12;
 
@@ -53,7 +53,7 @@ public final class Images {
   /** The names of the images that Minos built. */
   public static List<String> built(Engine engine) {
     return engine.client().listImagesCmd().withLabelFilter(DockerLabels.FINGERPRINT).exec().stream()
-        .flatMap(Images::names)
+        .flatMap(Images::tags)
         .sorted()
         .toList();
   }
@@ -148,7 +148,7 @@ public final class Images {
   }
 
   /**
-   * Reports the progress of a build, as far as the output of the engine shows it.
+   * Returns a consumer of build output that reports each step as progress.
    *
    * @param log receives every line
    */
@@ -156,7 +156,7 @@ public final class Images {
     String building = "building image " + name;
     progress.at(building, "");
     return line -> {
-      Matcher step = STEP.matcher(line);
+      Matcher step = STEP_LINE.matcher(line);
       if (step.lookingAt()) {
         progress.at(building, "step %s of %s".formatted(step.group(1), step.group(2)));
       }
@@ -243,7 +243,7 @@ public final class Images {
     return labels == null ? "" : labels.getOrDefault(DockerLabels.FINGERPRINT, "");
   }
 
-  private static Stream<String> names(Image image) {
+  private static Stream<String> tags(Image image) {
     String[] tags = image.getRepoTags();
     return tags == null ? Stream.of() : Arrays.stream(tags).filter(tag -> !tag.contains("<none>"));
   }

@@ -10,12 +10,12 @@ import minos.cluster.ClusterFailed;
 import minos.docker.image.OneShotContainer;
 
 /**
- * Finds out which network faults are available, such as delayed or lost packets, which depends on
- * the Linux kernel of the Docker host.
+ * Probes which network faults, such as packet delay or loss, the kernel of the Docker host
+ * supports.
  *
- * @param netem the error from adding a netem queue; empty if that works
- * @param tbf the error from adding a tbf queue; empty if that works
- * @param relay the error from redirecting a connection to a relay; empty if that works
+ * @param netem the error from adding a netem qdisc; empty on success
+ * @param tbf the error from adding a tbf qdisc; empty on success
+ * @param relay the error from redirecting a connection to a relay; empty on success
  */
 public record Kernel(String netem, String tbf, String relay) {
   private static final Map<String, Kernel> RESULTS_BY_IMAGE = new ConcurrentHashMap<>();
@@ -65,42 +65,42 @@ public record Kernel(String netem, String tbf, String relay) {
 
   /** The faults that are not available, each with the reason; empty if that is unknown. */
   public Map<Capability, String> lacks() {
-    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+    Map<Capability, String> unavailable = new EnumMap<>(Capability.class);
     if (!netem.isEmpty()) {
-      lacks.put(Capability.PACKETS_NETEM, missingFeatureMessage("no netem", netem));
+      unavailable.put(Capability.PACKETS_NETEM, missingFeatureMessage("no netem", netem));
     }
     if (!tbf.isEmpty()) {
-      lacks.put(Capability.PACKETS_RATE, missingFeatureMessage("no tbf", tbf));
+      unavailable.put(Capability.PACKETS_RATE, missingFeatureMessage("no tbf", tbf));
     }
     if (!relay.isEmpty()) {
-      lacks.put(
+      unavailable.put(
           Capability.PACKETS_HALF_OPEN,
           missingFeatureMessage("no support for redirecting connections to " + "a relay", relay));
     }
     if (!netem.isEmpty() && !relay.isEmpty()) {
-      lacks.put(
+      unavailable.put(
           Capability.PACKETS_DELAY, missingFeatureMessage("neither netem nor a relay", relay));
-      lacks.put(
+      unavailable.put(
           Capability.PACKETS_DUPLICATE, missingFeatureMessage("neither netem nor a relay", relay));
     }
-    return lacks;
+    return unavailable;
   }
 
-  private static String missingFeatureMessage(String what, String error) {
-    return "the kernel of the Docker host has %s (%s); use --in sim".formatted(what, error);
+  private static String missingFeatureMessage(String deficiency, String error) {
+    return "the kernel of the Docker host has %s (%s); use --in sim".formatted(deficiency, error);
   }
 
-  /** How each available fault is injected, if there are two ways. */
+  /** The injection mechanism (netem or relay) for each fault. */
   public Map<Capability, String> means() {
-    String means =
+    String mechanism =
         netem.isEmpty()
             ? "by netem"
             : "by relay, because the kernel of the Docker host has no netem";
     return Map.of(
         Capability.PACKETS_DELAY,
-        means,
+        mechanism,
         Capability.PACKETS_DUPLICATE,
-        netem.isEmpty() ? means + ": packets" : means + ": whole connections",
+        netem.isEmpty() ? mechanism + ": packets" : mechanism + ": whole connections",
         Capability.PACKETS_HALF_OPEN,
         "by relay");
   }

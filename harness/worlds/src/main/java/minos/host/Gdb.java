@@ -17,15 +17,15 @@ public final class Gdb {
 
   private Gdb() {}
 
-  public static String threadsOf(long process) {
-    return stacksOrEmpty(run(ALL_THREADS, "-p", String.valueOf(process)));
+  public static String processStacks(long pid) {
+    return stacksOrEmpty(run(ALL_THREADS, "-p", String.valueOf(pid)));
   }
 
-  public static String threadsIn(Path core) {
+  public static String coreStacks(Path core) {
     return runOnCore(ALL_THREADS, core);
   }
 
-  public static String crashedThreadIn(Path core) {
+  public static String crashStack(Path core) {
     return runOnCore("bt 30", core)
         .lines()
         .filter(line -> line.startsWith("#"))

@@ -27,8 +27,8 @@ public interface Host {
   }
 
   /**
-   * The IPv4 addresses at which other nodes can reach this host: its own address, and any address
-   * that is translated to it on the way.
+   * The IPv4 addresses at which other nodes can reach this host: its own, and any that NAT maps to
+   * it.
    */
   default List<String> destinations() {
     return List.of(address());
@@ -41,18 +41,18 @@ public interface Host {
   CommandResult run(String script) throws FaultNotInjected;
 
   /** Runs a program with the server's files and tools; few tools may be available. */
-  CommandResult runBesideServer(Duration limit, String... command);
+  CommandResult runBesideServer(Duration timeout, String... command);
 
   /**
    * Registers an sh script that the host runs, as by {@link #runBesideServer}, if Minos is killed
-   * or cut off. Does nothing on a host without a guard.
+   * or cut off. Does nothing if the host has no watchdog.
    */
   default void addPendingHeal(String script) throws FaultNotInjected {}
 
   /** Undoes {@link #addPendingHeal}. */
   default void removePendingHeal(String script) throws FaultNotInjected {}
 
-  /** Starts a program like {@link #run}, without waiting; it ends with the host at the latest. */
+  /** Like {@link #run}, but starts a background program, which does not outlive the host. */
   void launch(List<String> command) throws FaultNotInjected;
 
   /** Writes a file into an existing folder, also while the server is down. */

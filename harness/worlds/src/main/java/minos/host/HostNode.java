@@ -33,11 +33,11 @@ public class HostNode implements ServerNode {
   private Optional<NodeClock> clock = Optional.empty();
   private volatile boolean shouldBeRunning;
   private int startCount;
-  private Optional<Pattern> expectedExit = Optional.empty();
+  private Optional<Pattern> expectedExitPattern = Optional.empty();
   private boolean isExitRecorded;
-  private volatile boolean mayEnd;
-  private volatile boolean lost;
-  private volatile boolean mayFinish;
+  private volatile boolean mayExit;
+  private volatile boolean isLost;
+  private volatile boolean mayExitCleanly;
 
   /**
    * The kind of disk that the server reports, which determines what survives a kill; empty until
@@ -67,7 +67,7 @@ public class HostNode implements ServerNode {
   }
 
   /** Sets the listener, before the first start. */
-  public void onStart(StartListener next) {
+  public void setStartListener(StartListener next) {
     listener = Optional.of(next);
   }
 
@@ -117,27 +117,24 @@ public class HostNode implements ServerNode {
   /**
    * Marks the server's next exit as expected, for faults that end the server from outside its host.
    */
-  protected final synchronized void expectEnd() throws FaultNotInjected {
+  protected final synchronized void expectNextExit() throws FaultNotInjected {
     recordUnexpectedExit();
     shouldBeRunning = false;
   }
 
-  /** Notifies the listener that somebody else has restarted the server, on a new host. */
+  /** Notifies the listener that the server was restarted externally, on a new host. */
   protected final void onExternalRestart() throws FaultNotInjected {
     if (listener.isPresent()) {
       listener.get().afterStart(host);
     }
   }
 
-  /**
-   * Starts the server during the start of the cluster; tolerates an immediate exit if the server is
-   * allowed to end.
-   */
+  /** Starts the server at cluster startup; tolerates an immediate exit if exits are allowed. */
   public void startFirst() throws FaultNotInjected {
     try {
       start();
     } catch (FaultNotInjected e) {
-      if (!mayEnd || !shouldBeRunning) {
+      if (!mayExit || !shouldBeRunning) {
         throw e;
       }
     }
@@ -145,14 +142,14 @@ public class HostNode implements ServerNode {
 
   @Override
   public synchronized void kill() throws FaultNotInjected {
-    expectEnd();
+    expectNextExit();
     process.signal(Signal.KILL);
     awaitExit();
   }
 
   @Override
   public synchronized void stop() throws FaultNotInjected {
-    expectEnd();
+    expectNextExit();
     process.signal(Signal.TERM);
     process.signal(Signal.CONT); // A paused process receives the signal only when it resumes.
     awaitExit();
@@ -177,25 +174,25 @@ public class HostNode implements ServerNode {
 
   @Override
   public State state() throws FaultNotInjected {
-    if (lost) {
+    if (isLost) {
       return State.LOST;
     }
-    State now = process.state();
-    if (now == State.GONE && shouldBeRunning && mayFinish) {
+    State current = process.state();
+    if (current == State.GONE && shouldBeRunning && mayExitCleanly) {
       awaitExit();
-      lost = process.hasSucceeded();
+      isLost = process.exitedCleanly();
     }
-    return lost ? State.LOST : now;
+    return isLost ? State.LOST : current;
   }
 
   @Override
   public void keepDown(boolean down) {
-    lost = down;
+    isLost = down;
   }
 
   @Override
   public void allowToFinish() {
-    mayFinish = true;
+    mayExitCleanly = true;
   }
 
   @Override
@@ -220,15 +217,15 @@ public class HostNode implements ServerNode {
     return process.lastWords();
   }
 
-  /** The ids of its processes; empty if it is down, or does not run on this machine. */
-  public List<Long> localProcesses() throws FaultNotInjected {
+  /** The server's pids; empty if it is down or runs on another machine. */
+  public List<Long> localPids() throws FaultNotInjected {
     return List.of();
   }
 
   @Override
   public String dumpStacks() throws FaultNotInjected {
-    expectEnd();
-    return StackDumper.dump(process, localProcesses());
+    expectNextExit();
+    return StackDumper.dump(process, localPids());
   }
 
   /** The exit code and the last error of the process. */
@@ -243,7 +240,7 @@ public class HostNode implements ServerNode {
 
   @Override
   public synchronized void expectExits(Pattern pattern) {
-    expectedExit = Optional.of(pattern);
+    expectedExitPattern = Optional.of(pattern);
   }
 
   /** The number of times that the server has exited by itself, not counting expected exits. */
@@ -254,7 +251,7 @@ public class HostNode implements ServerNode {
   @Override
   public void killForGood() throws FaultNotInjected {
     kill();
-    lost = true;
+    isLost = true;
   }
 
   /**
@@ -263,18 +260,18 @@ public class HostNode implements ServerNode {
    */
   public synchronized Optional<ServerExit> firstUnexpectedExit() throws FaultNotInjected {
     recordUnexpectedExit();
-    String more =
+    String countSuffix =
         unexpectedExits.size() < 2 ? "" : "; it exited %d times".formatted(unexpectedExits.size());
     return unexpectedExits.stream()
         .findFirst()
-        .map(first -> first.withSentence(first.sentence() + more));
+        .map(first -> first.withSentence(first.sentence() + countSuffix));
   }
 
   private synchronized void recordUnexpectedExit() throws FaultNotInjected {
     if (!isExitRecorded && hasExitedByItself()) {
       isExitRecorded = true;
       String description = describeExit(startCount > 1 ? " after a restart" : "");
-      if (expectedExit.filter(it -> it.matcher(description).find()).isEmpty()) {
+      if (expectedExitPattern.filter(it -> it.matcher(description).find()).isEmpty()) {
         unexpectedExits.add(
             new ServerExit(
                 name(),
@@ -289,7 +286,7 @@ public class HostNode implements ServerNode {
 
   /** Whether the server has exited without an injected fault. */
   public synchronized boolean hasExitedByItself() throws FaultNotInjected {
-    return state() == State.GONE && shouldBeRunning && !mayEnd;
+    return state() == State.GONE && shouldBeRunning && !mayExit;
   }
 
   /** Restarts the server if it has exited without an injected fault, as a supervisor would. */
@@ -304,8 +301,8 @@ public class HostNode implements ServerNode {
   }
 
   @Override
-  public void mayEnd(boolean may) {
-    mayEnd = may;
+  public void mayEnd(boolean isAllowed) {
+    mayExit = isAllowed;
   }
 
   /** Pauses the server before a power loss, if it has its own disk. */
@@ -344,13 +341,14 @@ public class HostNode implements ServerNode {
       return;
     }
     pause(); // so that its files do not change between being copied and the power loss
-    ownDisk.get().rememberFiles();
+    ownDisk.get().snapshotFiles();
     losePower();
-    ownDisk.get().tear();
+    ownDisk.get().tearWrites();
   }
 
   /**
-   * Asks the running node what a kill leaves on its disk; a paused or dead node cannot answer that.
+   * Asks the node for its disk kind, which determines what survives a kill. The node must be
+   * running.
    */
   public String queryDiskKind() throws FaultNotInjected {
     diskKind = saboteur().report().disk();

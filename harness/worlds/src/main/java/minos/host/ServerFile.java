@@ -6,8 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A file that a server gets before it starts, unless it already has the file. The server may change
- * it.
+ * A file that is created for a server before it starts, unless it exists. The server may change it.
  *
  * @param path the path as the server sees it
  */

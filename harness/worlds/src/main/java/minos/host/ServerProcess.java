@@ -10,7 +10,7 @@ import minos.cluster.Node;
  * effect.
  */
 public interface ServerProcess {
-  /** The signals of faults. TERM goes only to the first process, which ends the others itself. */
+  /** The signals that faults send. TERM goes only to the main process, which stops its children. */
   enum Signal {
     KILL,
     TERM,
@@ -19,7 +19,7 @@ public interface ServerProcess {
     QUIT
   }
 
-  /** Starts the server, which is down, with the address and the data that it had. */
+  /** Starts the stopped server with its previous address and data. */
   void start() throws FaultNotInjected;
 
   /** Sends a signal; does nothing if the server is down. */
@@ -36,13 +36,13 @@ public interface ServerProcess {
   /** How it ended: {@code exited with code 1}. */
   String exitDescription();
 
-  /** When it ended, by {@link minos.time.RealTime#systemNanos}; empty if that is unknown. */
+  /** The exit time, by {@link minos.time.RealTime#systemNanos}; empty if unknown. */
   default OptionalLong exitNanos() {
     return OptionalLong.empty();
   }
 
   /** Whether it has ended with the exit code 0. */
-  default boolean hasSucceeded() {
+  default boolean exitedCleanly() {
     return false;
   }
 

@@ -31,48 +31,48 @@ public final class StackDumper {
    *
    * @param output supplies everything that the processes have printed since this call
    */
-  public static String dump(List<Long> processes, Supplier<String> output) {
-    StringBuilder fromGdb = new StringBuilder();
+  public static String dump(List<Long> pids, Supplier<String> output) {
+    StringBuilder gdbStacks = new StringBuilder();
     boolean hasSignalled = false;
-    for (long process :
-        processes.stream()
+    for (long pid :
+        pids.stream()
             .filter(it -> !WRAPPER.matcher(program(it)).matches())
             .limit(PROCESSES_MAX)
             .toList()) {
-      Optional<String> signal = signalOfRuntime(process);
+      Optional<String> signal = dumpSignal(pid);
       if (signal.isPresent()) {
         hasSignalled |=
-            LocalProgram.of("kill", "-" + signal.get(), String.valueOf(process))
+            LocalProgram.of("kill", "-" + signal.get(), String.valueOf(pid))
                 .run(DUMP_TIMEOUT)
                 .succeeded();
       } else {
-        fromGdb.append("\n\n").append(Gdb.threadsOf(process));
+        gdbStacks.append("\n\n").append(Gdb.processStacks(pid));
       }
     }
-    return ((hasSignalled ? awaitStableOutput(output) : "") + fromGdb).strip();
+    return ((hasSignalled ? awaitStableOutput(output) : "") + gdbStacks).strip();
   }
 
   /**
    * Dumps the stacks of a server on a host. If its processes are on another machine, only Java and
    * Go yield stacks.
    */
-  static String dump(ServerProcess server, List<Long> localProcesses) throws FaultNotInjected {
+  static String dump(ServerProcess server, List<Long> localPids) throws FaultNotInjected {
     String before = server.recentOutput();
     String lastLines = before.substring(Math.max(0, before.length() - 1_000));
     Supplier<String> output =
         () -> {
-          String now = server.recentOutput();
-          int at = now.indexOf(lastLines);
-          return at < 0 ? now : now.substring(at + lastLines.length());
+          String current = server.recentOutput();
+          int at = current.indexOf(lastLines);
+          return at < 0 ? current : current.substring(at + lastLines.length());
         };
-    if (!localProcesses.isEmpty()) {
-      return dump(localProcesses, output);
+    if (!localPids.isEmpty()) {
+      return dump(localPids, output);
     }
     server.signal(ServerProcess.Signal.QUIT);
     return awaitStableOutput(output);
   }
 
-  /** Waits until an output has begun and stopped growing. */
+  /** Waits until the output is non-empty and stops growing. */
   private static String awaitStableOutput(Supplier<String> output) {
     boolean unused =
         Polling.until(
@@ -85,17 +85,17 @@ public final class StackDumper {
     return output.get();
   }
 
-  private static String program(long process) {
-    String command = ProcessHandle.of(process).flatMap(it -> it.info().command()).orElse("");
+  private static String program(long pid) {
+    String command = ProcessHandle.of(pid).flatMap(it -> it.info().command()).orElse("");
     return command.substring(command.lastIndexOf('/') + 1);
   }
 
-  private static Optional<String> signalOfRuntime(long process) {
-    String program = program(process);
+  private static Optional<String> dumpSignal(long pid) {
+    String program = program(pid);
     if (program.matches("node(js)?")) {
       return Optional.of("INT");
     }
-    return program.matches("java|[Pp]ython[\\d.]*") || isGo(process)
+    return program.matches("java|[Pp]ython[\\d.]*") || isGo(pid)
         ? Optional.of("QUIT")
         : Optional.empty();
   }
@@ -104,8 +104,8 @@ public final class StackDumper {
    * Whether the program is written in Go, whose build id is an ELF note with type 4 and the name
    * Go, near the start of the file.
    */
-  private static boolean isGo(long process) {
-    try (InputStream program = Files.newInputStream(Path.of("/proc/" + process + "/exe"))) {
+  private static boolean isGo(long pid) {
+    try (InputStream program = Files.newInputStream(Path.of("/proc/" + pid + "/exe"))) {
       return new String(program.readNBytes(1 << 16), StandardCharsets.ISO_8859_1)
           .contains("\4\0\0\0Go\0\0");
     } catch (IOException e) {

@@ -16,12 +16,11 @@ import minos.local.UniqueNumber;
 import minos.time.Polling;
 
 /**
- * Finds the pods that somebody else has deployed, and adds an ephemeral container to each. The
- * container has its own processes, so that it can heal faults even if Kubernetes restarts the
- * server.
+ * Finds externally deployed pods, and adds an ephemeral container to each. The container has its
+ * own processes, so that it can heal faults even if Kubernetes restarts the server.
  */
 final class AttachedPods implements PodSource {
-  private static final String PREFIX = "minos-";
+  private static final String CONTAINER_PREFIX = "minos-";
 
   /** The container of an earlier run ends within this time, even if the run was killed. */
   private static final Duration EARLIER_RUN_TIMEOUT = Duration.ofSeconds(15);
@@ -29,7 +28,7 @@ final class AttachedPods implements PodSource {
   private final Kubectl kubectl;
   private final String selector;
   private final Set<Capability> faults;
-  private final String toolsContainer = PREFIX + UniqueNumber.next();
+  private final String toolsContainer = CONTAINER_PREFIX + UniqueNumber.next();
   private final Set<String> attachedUids = ConcurrentHashMap.newKeySet();
   private Optional<String> deletionObstacle = Optional.empty();
 
@@ -65,8 +64,8 @@ final class AttachedPods implements PodSource {
             cluster.withNamespace(resolvedNamespace.isEmpty() ? "default" : resolvedNamespace),
             selector,
             faults);
-    boolean deletes = faults.contains(Capability.POD_DELETION);
-    KubernetesRights.attached(deletes, pods.disturbsPackets()).require(pods.kubectl);
+    boolean deletesPods = faults.contains(Capability.POD_DELETION);
+    KubernetesRights.forAttachedPods(deletesPods, pods.hasPacketFaults()).require(pods.kubectl);
     List<PodStatus> matchingPods = PodStatus.list(pods.kubectl, selector);
     if (matchingPods.size() != count) {
       throw new FaultNotInjected(
@@ -81,25 +80,25 @@ final class AttachedPods implements PodSource {
         throw new FaultNotInjected(
             "pod " + pod.name() + " uses the network of its machine, which faults must not change");
       }
-      if (deletes) {
+      if (deletesPods) {
         pods.deletionObstacle = pods.deletionObstacle.or(pod::deletionObstacle);
       }
     }
-    if (!Polling.untilAnswered(EARLIER_RUN_TIMEOUT, pods::areUnused)) {
+    if (!Polling.untilAnswered(EARLIER_RUN_TIMEOUT, pods::hasNoOtherRun)) {
       throw new FaultNotInjected(
           "another run of Minos uses the pods of " + selector + "; wait for its end");
     }
     return pods;
   }
 
-  private boolean disturbsPackets() {
+  private boolean hasPacketFaults() {
     return !Collections.disjoint(faults, RemoteServers.PACKET_FAULTS);
   }
 
-  private boolean areUnused() throws FaultNotInjected {
+  private boolean hasNoOtherRun() throws FaultNotInjected {
     return PodStatus.list(kubectl, selector).stream()
         .flatMap(pod -> pod.runningContainers().stream())
-        .noneMatch(name -> name.matches(PREFIX + "\\d{9}"));
+        .noneMatch(name -> name.matches(CONTAINER_PREFIX + "\\d{9}"));
   }
 
   @Override
@@ -109,7 +108,7 @@ final class AttachedPods implements PodSource {
 
   /** After a deletion, waits for the controller's replacement pod, which may have another name. */
   @Override
-  public synchronized List<ReadyPod> provide(List<String> nodes) throws FaultNotInjected {
+  public synchronized List<ReadyPod> providePods(List<String> nodes) throws FaultNotInjected {
     if (!Polling.untilAnswered(START_TIMEOUT, () -> unattachedPods().size() >= nodes.size())) {
       throw new FaultNotInjected(
           "no new pod of "
@@ -120,14 +119,14 @@ final class AttachedPods implements PodSource {
     }
     List<PodStatus> pods = unattachedPods().stream().limit(nodes.size()).toList();
     for (PodStatus pod : pods) {
-      ObjectNode changed = pod.json().deepCopy();
-      changed.withObject("metadata").remove("resourceVersion");
-      changed
+      ObjectNode patchedPod = pod.json().deepCopy();
+      patchedPod.withObject("metadata").remove("resourceVersion");
+      patchedPod
           .withObject("spec")
           .withArray("ephemeralContainers")
-          .add(PodManifests.tools(toolsContainer, Pods.toolsImage()));
+          .add(PodManifests.toolsContainer(toolsContainer, Pods.toolsImage()));
       kubectl.run(
-          changed.toString(),
+          patchedPod.toString(),
           "replace",
           "--raw",
           "/api/v1/namespaces/%s/pods/%s/ephemeralcontainers"
@@ -135,16 +134,17 @@ final class AttachedPods implements PodSource {
           "--filename=-");
       attachedUids.add(pod.uid());
     }
-    // A packet for a service leaves a pod with the address of that service.
-    List<JsonNode> services = disturbsPackets() ? kubectl.list("services", "") : List.of();
-    List<PodStatus> all = services.isEmpty() ? List.of() : PodStatus.list(kubectl, "");
+    // Packets to a service leave the pod addressed to its cluster IP.
+    List<JsonNode> services = hasPacketFaults() ? kubectl.list("services", "") : List.of();
+    List<PodStatus> allPods = services.isEmpty() ? List.of() : PodStatus.list(kubectl, "");
     return awaitRunning(
             selector,
             pods.stream().map(PodStatus::name).toList(),
             List.of(toolsContainer),
             toolsContainer::equals)
         .stream()
-        .map(pod -> new ReadyPod(pod, toolsContainer, pod.exclusiveServiceAddresses(services, all)))
+        .map(pod ->
+            new ReadyPod(pod, toolsContainer, pod.exclusiveServiceAddresses(services, allPods)))
         .toList();
   }
 
@@ -162,7 +162,7 @@ final class AttachedPods implements PodSource {
     return deletionObstacle;
   }
 
-  /** Ephemeral containers cannot be removed; they end after their guards. */
+  /** Ephemeral containers cannot be removed; they exit with the watchdog. */
   @Override
   public void close() {}
 }

@@ -41,8 +41,8 @@ public record Kubectl(String context, String namespace) {
     return new Kubectl(result.succeeded() ? result.output().strip() : "", "");
   }
 
-  public Kubectl withNamespace(String other) {
-    return new Kubectl(context, other);
+  public Kubectl withNamespace(String newNamespace) {
+    return new Kubectl(context, newNamespace);
   }
 
   public LocalProgram program(String... arguments) {
@@ -71,10 +71,10 @@ public record Kubectl(String context, String namespace) {
 
   /** The objects that {@code kubectl get} lists. */
   public List<JsonNode> list(String kind, String selector) throws FaultNotInjected {
-    String printed = run("", "get", kind, "--selector=" + selector, "--output=json");
+    String output = run("", "get", kind, "--selector=" + selector, "--output=json");
     try {
       // Warnings precede the JSON.
-      return JsonTrees.parse(printed.substring(Math.max(0, printed.indexOf("{\n"))))
+      return JsonTrees.parse(output.substring(Math.max(0, output.indexOf("{\n"))))
           .path("items")
           .valueStream()
           .toList();
@@ -83,15 +83,15 @@ public record Kubectl(String context, String namespace) {
     }
   }
 
-  /** An object for {@link #create}, with only its type so far. */
-  static ObjectNode object(String apiVersion, String kind) {
-    return JsonTrees.object().put("apiVersion", apiVersion).put("kind", kind);
+  /** A manifest with only its apiVersion and kind. */
+  static ObjectNode newManifest(String apiVersion, String kind) {
+    return JsonTrees.newObject().put("apiVersion", apiVersion).put("kind", kind);
   }
 
   /** Creates objects in their order. */
   public String create(List<?> objects, String... options) throws FaultNotInjected {
     return run(
-        JsonTrees.tree(object("v1", "List").putPOJO("items", objects)).toString(),
+        JsonTrees.toTree(newManifest("v1", "List").putPOJO("items", objects)).toString(),
         Stream.concat(Stream.of("create", "--validate=false", "--filename=-"), Stream.of(options))
             .toArray(String[]::new));
   }

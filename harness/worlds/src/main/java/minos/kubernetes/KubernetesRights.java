@@ -18,7 +18,7 @@ import minos.cluster.FaultNotInjected;
 public record KubernetesRights(Map<String, List<String>> verbs) {
   private static final List<String> STREAMING_VERBS = List.of("create", "get");
 
-  /** For clusters in namespaces of their own. */
+  /** For clusters that Minos creates itself. */
   public static final KubernetesRights OWN_PODS =
       new KubernetesRights(
           Map.of(
@@ -41,7 +41,7 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
    * The permissions to start a job. If its pods run clusters they need {@link #OWN_PODS}, and users
    * can grant only permissions that they have.
    */
-  static KubernetesRights job(boolean runsClusters) {
+  static KubernetesRights forJob(boolean runsClusters) {
     Map<String, List<String>> verbs =
         new TreeMap<>(
             runsClusters
@@ -82,12 +82,12 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
         .toList();
   }
 
-  static KubernetesRights attached(boolean deletes, boolean listsServices) {
+  static KubernetesRights forAttachedPods(boolean deletesPods, boolean listsServices) {
     Map<String, List<String>> verbs =
         new TreeMap<>(
             Map.of(
                 "pods",
-                deletes ? List.of("delete", "get", "list") : List.of("get", "list"),
+                deletesPods ? List.of("delete", "get", "list") : List.of("get", "list"),
                 "pods/ephemeralcontainers",
                 List.of("update"),
                 "pods/exec",
@@ -111,10 +111,10 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
     List<String> names = new ArrayList<>();
     List<Object> reviews = new ArrayList<>();
     new TreeMap<>(verbs)
-        .forEach((resource, all) ->
-            all.forEach(verb -> {
+        .forEach((resource, resourceVerbs) ->
+            resourceVerbs.forEach(verb -> {
               names.add(verb + " " + resource);
-              reviews.add(review(kubectl.namespace(), resource, verb));
+              reviews.add(accessReview(kubectl.namespace(), resource, verb));
             }));
     List<String> answers =
         kubectl
@@ -124,7 +124,7 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
             .toList();
     List<String> missing =
         IntStream.range(0, answers.size())
-            .filter(at -> answers.get(at).equals("false"))
+            .filter(i -> answers.get(i).equals("false"))
             .mapToObj(names::get)
             .toList();
     if (!missing.isEmpty()) {
@@ -144,10 +144,10 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
     }
   }
 
-  private static Object review(String namespace, String resource, String verb) {
+  private static Object accessReview(String namespace, String resource, String verb) {
     Map<String, String> attributes = new TreeMap<>(attributes(resource));
     attributes.putAll(Map.of("namespace", namespace, "verb", verb));
-    return Kubectl.object("authorization.k8s.io/v1", "SelfSubjectAccessReview")
+    return Kubectl.newManifest("authorization.k8s.io/v1", "SelfSubjectAccessReview")
         .putPOJO("spec", Map.of("resourceAttributes", attributes));
   }
 

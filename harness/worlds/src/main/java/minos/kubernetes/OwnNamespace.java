@@ -16,7 +16,7 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
    * Pods are refused until their service account exists, and the default account is created with a
    * delay.
    */
-  public static final String ACCOUNT = "minos";
+  public static final String SERVICE_ACCOUNT = "minos";
 
   /**
    * Set in the pods of a job to the {@code name/id} of the job's namespace; namespaces that these
@@ -26,24 +26,25 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
 
   private static final MinosLog LOG = MinosLog.of(OwnNamespace.class);
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
-  private static final String OWNER = "minos-owner";
+  private static final String OWNER_ANNOTATION = "minos-owner";
 
   /** Network faults need the capability NET_ADMIN, which only the level "privileged" allows. */
   public static OwnNamespace create(Kubectl cluster) throws FaultNotInjected {
     String name = "minos-" + UniqueNumber.next();
-    ObjectNode namespace = Kubectl.object("v1", "Namespace");
+    ObjectNode namespace = Kubectl.newManifest("v1", "Namespace");
     ObjectNode metadata = namespace.putObject("metadata").put("name", name);
     metadata.putPOJO(
         "labels", Map.of(MANAGED_BY, "minos", "pod-security.kubernetes.io/enforce", "privileged"));
-    metadata.putPOJO("annotations", Map.of(OWNER, OwnerProcess.self().label()));
-    metadata.putPOJO("ownerReferences", owners(System.getenv().getOrDefault(PARENT_VARIABLE, "")));
-    ObjectNode account = Kubectl.object("v1", "ServiceAccount");
-    account.putObject("metadata").put("name", ACCOUNT).put("namespace", name);
+    metadata.putPOJO("annotations", Map.of(OWNER_ANNOTATION, OwnerProcess.self().label()));
+    metadata.putPOJO(
+        "ownerReferences", ownerReferences(System.getenv().getOrDefault(PARENT_VARIABLE, "")));
+    ObjectNode account = Kubectl.newManifest("v1", "ServiceAccount");
+    account.putObject("metadata").put("name", SERVICE_ACCOUNT).put("namespace", name);
     cluster.create(List.of(namespace, account));
     return new OwnNamespace(cluster.withNamespace(name));
   }
 
-  /** The value for {@link #PARENT_VARIABLE} and {@link #owners}. */
+  /** The value for {@link #PARENT_VARIABLE} and {@link #ownerReferences}. */
   String reference() throws FaultNotInjected {
     return kubectl.namespace()
         + "/"
@@ -56,11 +57,12 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
    * The owner references that make Kubernetes delete an object together with a namespace; none for
    * an empty reference.
    */
-  static List<Object> owners(String reference) {
+  static List<Object> ownerReferences(String reference) {
     String[] parts = reference.split("/", 2);
     return parts.length < 2
         ? List.of()
-        : List.of(Kubectl.object("v1", "Namespace").put("name", parts[0]).put("uid", parts[1]));
+        : List.of(
+            Kubectl.newManifest("v1", "Namespace").put("name", parts[0]).put("uid", parts[1]));
   }
 
   /**
@@ -74,8 +76,8 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
       for (JsonNode namespace : cluster.list("namespaces", MANAGED_BY + "=minos")) {
         JsonNode metadata = namespace.path("metadata");
         if (!metadata.has("deletionTimestamp")
-            && OwnerProcess.parse(metadata.path("annotations").path(OWNER).asText())
-                .filter(OwnerProcess::isGone)
+            && OwnerProcess.parse(metadata.path("annotations").path(OWNER_ANNOTATION).asText())
+                .filter(OwnerProcess::hasExited)
                 .isPresent()) {
           new OwnNamespace(cluster.withNamespace(metadata.path("name").asText())).close();
           messages.add("removed the namespace of a killed run: " + metadata.path("name").asText());

@@ -20,7 +20,7 @@ record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<Json
   static OwnPods create(List<PodSpec> specs) throws FaultNotInjected {
     Kubectl cluster = Kubectl.current();
     KubernetesRights.OWN_PODS.require(cluster);
-    // Kubernetes takes the newest of several defaults.
+    // With several defaults, the newest wins.
     Optional<JsonNode> storageClass =
         cluster.list("storageclasses", "").stream()
             .filter(it ->
@@ -36,7 +36,7 @@ record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<Json
             storageClass);
     try {
       if (storageClass.isPresent()) {
-        pods.kubectl().create(specs.stream().map(PodManifests::claim).toList());
+        pods.kubectl().create(specs.stream().map(PodManifests::volumeClaim).toList());
       }
       return pods;
     } catch (FaultNotInjected e) {
@@ -51,7 +51,7 @@ record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<Json
   }
 
   @Override
-  public List<ReadyPod> provide(List<String> nodes) throws FaultNotInjected {
+  public List<ReadyPod> providePods(List<String> nodes) throws FaultNotInjected {
     kubectl()
         .create(
             nodes.stream()

@@ -12,7 +12,7 @@ import minos.local.ShellText;
 /** Runs commands in the current pod of a node. */
 final class PodAccess implements RemoteAccess {
   private final Kubectl kubectl;
-  private volatile String pod = "";
+  private volatile String podName = "";
   private volatile String tools = "";
 
   PodAccess(Kubectl kubectl) {
@@ -25,26 +25,26 @@ final class PodAccess implements RemoteAccess {
    * @param toolsContainer the container in which Minos runs its scripts
    */
   void setPod(String name, String toolsContainer) {
-    pod = name;
+    podName = name;
     tools = toolsContainer;
   }
 
-  String pod() {
-    return pod;
+  String podName() {
+    return podName;
   }
 
   @Override
   public LocalProgram asRoot(String script) {
     return kubectl.program(
-        "exec", "--stdin", pod, "--container", tools, "--", "bash", "-c", script);
+        "exec", "--stdin", podName, "--container", tools, "--", "bash", "-c", script);
   }
 
   /** Runs the command in the pod's default container, or else in its first container. */
   @Override
-  public CommandResult runBesideServer(Duration limit, List<String> words) {
+  public CommandResult runBesideServer(Duration timeout, List<String> command) {
     CommandResult result =
-        kubectl.program("exec", "--quiet", pod, "--").withArguments(words).run(limit);
-    return result.exit() == 1 && result.output().contains("executable file not found")
+        kubectl.program("exec", "--quiet", podName, "--").withArguments(command).run(timeout);
+    return result.exitCode() == 1 && result.output().contains("executable file not found")
         ? new CommandResult(CommandResult.NOT_FOUND, result.output())
         : result;
   }
@@ -55,12 +55,12 @@ final class PodAccess implements RemoteAccess {
   }
 
   @Override
-  public String pathOf(Path file) {
+  public String scriptPath(Path file) {
     return "\"$(bash %1$s/node resolve /proc/$(<%1$s/supervisor)/root %2$s)\""
         .formatted(PodManifests.RUN_FOLDER, ShellText.quote(file.toString()));
   }
 
   LocalProgram portForward() {
-    return kubectl.program("port-forward", "--address", ServerLocation.LOCALHOST, pod);
+    return kubectl.program("port-forward", "--address", ServerLocation.LOCALHOST, podName);
   }
 }

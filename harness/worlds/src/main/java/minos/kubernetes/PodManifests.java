@@ -43,17 +43,15 @@ final class PodManifests {
       """
           .formatted(RUN_FOLDER, String.join(" ", LOADER));
 
-  /**
-   * A script that exits when the guard has ended, or if no guard has started within five minutes.
-   */
+  /** A script that exits when the lease's watchdog exits, or if none starts within five minutes. */
   private static final String AWAIT_GUARD =
       "for _ in {1..300}; do [ -e %1$s.lock ] && break; sleep 1; done; sleep 1; flock %1$s.lock sleep 1"
           .formatted(RUN_FOLDER);
 
   private PodManifests() {}
 
-  static Object claim(PodSpec spec) {
-    ObjectNode claim = Kubectl.object("v1", "PersistentVolumeClaim");
+  static Object volumeClaim(PodSpec spec) {
+    ObjectNode claim = Kubectl.newManifest("v1", "PersistentVolumeClaim");
     claim.putObject("metadata").put("name", spec.node());
     claim
         .putObject("spec")
@@ -65,7 +63,7 @@ final class PodManifests {
   /**
    * Builds the manifest of a server's pod.
    *
-   * @param hasClaim whether its data is on the volume of {@link #claim}
+   * @param hasClaim whether its data is on the volume of {@link #volumeClaim}
    */
   static Object pod(PodSpec spec, String toolsImage, boolean hasClaim) {
     Map<String, Object> sharedMount = Map.of("name", "minos", "mountPath", "/minos");
@@ -76,25 +74,25 @@ final class PodManifests {
             Stream.concat(LOADER.stream(), Stream.of("/minos/bin/sh", "-c", SUPERVISOR_SCRIPT))
                 .toList());
     ArrayNode mounts = server.putArray("volumeMounts").addPOJO(sharedMount);
-    spec.data()
+    spec.dataFolders()
         .forEach(folder ->
             mounts
                 .addObject()
                 .put("name", "data")
                 .put("mountPath", folder)
-                .put("subPath", String.valueOf(spec.data().indexOf(folder))));
+                .put("subPath", String.valueOf(spec.dataFolders().indexOf(folder))));
     server.put("workingDir", spec.workingFolder());
-    List<String> ids = spec.user().isEmpty() ? List.of() : List.of(spec.user().split(":", 2));
-    for (int at = 0; at < ids.size(); at++) {
+    List<String> uidAndGid = spec.user().isEmpty() ? List.of() : List.of(spec.user().split(":", 2));
+    for (int i = 0; i < uidAndGid.size(); i++) {
       server
           .withObject("securityContext")
-          .put(at == 0 ? "runAsUser" : "runAsGroup", Long.parseLong(ids.get(at)));
+          .put(i == 0 ? "runAsUser" : "runAsGroup", Long.parseLong(uidAndGid.get(i)));
     }
     String folders =
-        IntStream.rangeClosed(0, spec.data().size())
-            .mapToObj(at -> "/data/" + at)
+        IntStream.rangeClosed(0, spec.dataFolders().size())
+            .mapToObj(i -> "/data/" + i)
             .collect(Collectors.joining(" "));
-    ObjectNode prepare =
+    ObjectNode initContainer =
         container(
                 "prepare",
                 toolsImage,
@@ -102,19 +100,19 @@ final class PodManifests {
             .putPOJO(
                 "volumeMounts", List.of(sharedMount, Map.of("name", "data", "mountPath", "/data")));
     ObjectNode pod =
-        JsonTrees.object()
+        JsonTrees.newObject()
             .put("restartPolicy", "Never")
             .put("shareProcessNamespace", true)
             .put("terminationGracePeriodSeconds", 1)
-            .put("serviceAccountName", OwnNamespace.ACCOUNT)
+            .put("serviceAccountName", OwnNamespace.SERVICE_ACCOUNT)
             .put("automountServiceAccountToken", false)
             .put("enableServiceLinks", false)
-            .putPOJO("initContainers", List.of(prepare))
+            .putPOJO("initContainers", List.of(initContainer))
             .putPOJO(
                 "containers",
                 List.of(
                     server,
-                    tools(TOOLS_CONTAINER, toolsImage)
+                    toolsContainer(TOOLS_CONTAINER, toolsImage)
                         .putPOJO("volumeMounts", List.of(sharedMount))))
             .putPOJO(
                 "volumes",
@@ -127,7 +125,7 @@ final class PodManifests {
                             "persistentVolumeClaim",
                             Map.of("claimName", spec.node()))
                         : Map.of("name", "data", "emptyDir", Map.of())));
-    return Kubectl.object("v1", "Pod")
+    return Kubectl.newManifest("v1", "Pod")
         .putPOJO("metadata", Map.of("name", spec.node()))
         .set("spec", pod);
   }
@@ -136,7 +134,7 @@ final class PodManifests {
    * The tools container. SYS_PTRACE lets it see the files and sockets of a server that runs as
    * another user.
    */
-  static ObjectNode tools(String name, String image) {
+  static ObjectNode toolsContainer(String name, String image) {
     return container(name, image, List.of("bash", "-c", AWAIT_GUARD))
         .putPOJO(
             "securityContext",
@@ -151,7 +149,7 @@ final class PodManifests {
 
   /** Doubles dollar signs, which Kubernetes would otherwise expand as variables. */
   private static ObjectNode container(String name, String image, List<String> command) {
-    return JsonTrees.object()
+    return JsonTrees.newObject()
         .put("name", name)
         .put("image", image)
         .put("imagePullPolicy", "IfNotPresent")

@@ -19,7 +19,7 @@ public final class PodNode extends RemoteNode {
 
   private final PodSource source;
   private final PodAccess access;
-  private final PortForward forward;
+  private final PortForward portForward;
   private volatile NewPodListener onNewPod = () -> {};
   private String uid = "";
 
@@ -38,19 +38,19 @@ public final class PodNode extends RemoteNode {
     super(new RemoteHost(name, PodManifests.RUN_FOLDER, access), localFolder);
     this.source = source;
     this.access = access;
-    this.forward = new PortForward(access, host(), ports);
+    this.portForward = new PortForward(access, host(), ports);
   }
 
   void onNewPod(NewPodListener listener) {
     onNewPod = listener;
   }
 
-  String pod() {
-    return source.kubectl().namespace() + "/" + access.pod();
+  String podName() {
+    return source.kubectl().namespace() + "/" + access.podName();
   }
 
   InetSocketAddress address(int port) {
-    return forward.address(port);
+    return portForward.address(port);
   }
 
   /**
@@ -62,22 +62,22 @@ public final class PodNode extends RemoteNode {
     access.setPod(pod.status().name(), pod.toolsContainer());
     connect(
         new RemoteHost.Addresses(
-            Stream.concat(Stream.of(pod.status().address()), pod.services().stream()).toList(),
+            Stream.concat(Stream.of(pod.status().address()), pod.serviceIps().stream()).toList(),
             pod.status().address(),
             OptionalInt.empty()));
-    forward.startPodForwarders();
+    portForward.startPodForwarders();
   }
 
   @Override
   public synchronized void kill() throws FaultNotInjected {
     super.kill();
-    forward.closePorts();
+    portForward.closePorts();
   }
 
   @Override
   public synchronized void stop() throws FaultNotInjected {
     super.stop();
-    forward.closePorts();
+    portForward.closePorts();
   }
 
   /** Deletes the pod, and waits until no pod has its UID. */
@@ -88,23 +88,23 @@ public final class PodNode extends RemoteNode {
     } else {
       stop();
     }
-    source.kubectl().run("", "delete", "pod", access.pod(), "--wait=false");
+    source.kubectl().run("", "delete", "pod", access.podName(), "--wait=false");
     if (!Polling.untilAnswered(
         DELETION_TIMEOUT,
         () ->
             PodStatus.list(source.kubectl(), "").stream()
                 .noneMatch(pod -> pod.uid().equals(uid)))) {
       throw new FaultNotInjected(
-          "pod " + pod() + " still exists after " + DELETION_TIMEOUT.toMinutes() + " minutes");
+          "pod " + podName() + " still exists after " + DELETION_TIMEOUT.toMinutes() + " minutes");
     }
     host().disconnect();
-    forward.closePorts();
+    portForward.closePorts();
   }
 
   @Override
   public synchronized void start() throws FaultNotInjected {
     if (!host().isConnected()) {
-      connectToPod(source.provide(List.of(name())).getFirst());
+      connectToPod(source.providePods(List.of(name())).getFirst());
       onNewPod.afterNewPod();
       if (isAttached()) {
         onExternalRestart();
@@ -115,7 +115,7 @@ public final class PodNode extends RemoteNode {
 
   @Override
   public Optional<String> release() {
-    forward.close();
+    portForward.close();
     return super.release();
   }
 }

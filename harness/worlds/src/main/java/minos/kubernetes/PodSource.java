@@ -19,9 +19,9 @@ interface PodSource extends AutoCloseable {
    * A pod that is ready for use.
    *
    * @param toolsContainer the running container in which Minos runs its scripts
-   * @param services the cluster addresses of the services that select only this pod
+   * @param serviceIps the cluster addresses of the services that select only this pod
    */
-  record ReadyPod(PodStatus status, String toolsContainer, List<String> services) {}
+  record ReadyPod(PodStatus status, String toolsContainer, List<String> serviceIps) {}
 
   Kubectl kubectl();
 
@@ -29,7 +29,7 @@ interface PodSource extends AutoCloseable {
    * Provides a pod for each of these nodes, which have no pod now; returns the pods in the same
    * order.
    */
-  List<ReadyPod> provide(List<String> nodes) throws FaultNotInjected;
+  List<ReadyPod> providePods(List<String> nodes) throws FaultNotInjected;
 
   /** Why no pod can be deleted; empty if one can. */
   Optional<String> deletionObstacle();
@@ -46,18 +46,18 @@ interface PodSource extends AutoCloseable {
       List<String> containers,
       Predicate<String> isCheckedContainer)
       throws FaultNotInjected {
-    Map<String, PodStatus> seen = new HashMap<>();
+    Map<String, PodStatus> statuses = new HashMap<>();
     Predicate<String> isPending =
         name ->
-            !seen.containsKey(name)
-                || !seen.get(name).isUp()
-                || !seen.get(name).runningContainers().containsAll(containers);
+            !statuses.containsKey(name)
+                || !statuses.get(name).isUp()
+                || !statuses.get(name).runningContainers().containsAll(containers);
     boolean areUp =
         Polling.untilAnswered(
             START_TIMEOUT,
             () -> {
               for (PodStatus pod : PodStatus.list(kubectl(), selector)) {
-                seen.put(pod.name(), pod);
+                statuses.put(pod.name(), pod);
                 Optional<String> failure =
                     pod.failure(isCheckedContainer).filter(any -> pods.contains(pod.name()));
                 if (failure.isPresent()) {
@@ -69,14 +69,14 @@ interface PodSource extends AutoCloseable {
     if (!areUp) {
       String pendingPod = pods.stream().filter(isPending).findFirst().orElseThrow();
       throw new FaultNotInjected(
-          Optional.ofNullable(seen.get(pendingPod))
+          Optional.ofNullable(statuses.get(pendingPod))
                   .map(PodStatus::pendingReason)
                   .orElse("pod " + pendingPod + " is gone")
               + ", after "
               + START_TIMEOUT.toMinutes()
               + " minutes");
     }
-    return pods.stream().map(name -> Objects.requireNonNull(seen.get(name))).toList();
+    return pods.stream().map(name -> Objects.requireNonNull(statuses.get(name))).toList();
   }
 
   @Override

@@ -105,16 +105,16 @@ public record PodStatus(JsonNode json) {
   /**
    * Why one of the selected containers will never run, and what to do; empty if all may still run.
    */
-  public Optional<String> failure(Predicate<String> wanted) {
+  public Optional<String> failure(Predicate<String> isSelected) {
     return containers()
-        .filter(it -> wanted.test(it.path("name").asText()))
+        .filter(it -> isSelected.test(it.path("name").asText()))
         .flatMap(container -> failureOf(container).stream())
         .findFirst()
         .map(why -> "pod " + name() + ": " + why);
   }
 
   /** Whether an image of this pod cannot be pulled. */
-  boolean lacksImage() {
+  boolean hasPullError() {
     return containers()
         .anyMatch(it -> PULL_ERRORS.contains(it.at("/state/waiting/reason").asText()));
   }
@@ -130,15 +130,15 @@ public record PodStatus(JsonNode json) {
     if (OTHER_ERRORS.contains(waiting.path("reason").asText())) {
       return Optional.of(waiting.path("message").asText());
     }
-    JsonNode ended = container.at("/state/terminated");
-    return ended.path("exitCode").asInt() == 0
+    JsonNode terminated = container.at("/state/terminated");
+    return terminated.path("exitCode").asInt() == 0
         ? Optional.empty()
         : Optional.of(
             "its container %s exited with code %d %s"
                 .formatted(
                     container.path("name").asText(),
-                    ended.path("exitCode").asInt(),
-                    ended.path("message").asText())
+                    terminated.path("exitCode").asInt(),
+                    terminated.path("message").asText())
                 .strip());
   }
 
@@ -146,7 +146,7 @@ public record PodStatus(JsonNode json) {
     return switch (container) {
       case PodManifests.SERVER_CONTAINER -> "--image";
       case SubmittedJob.CONTAINER -> SubmittedJob.IMAGE_VARIABLE;
-      default -> Pods.TOOLS_VARIABLE;
+      default -> Pods.TOOLS_IMAGE_ENV;
     };
   }
 

@@ -21,12 +21,12 @@ import minos.local.Folders;
 import minos.time.Time;
 
 /**
- * The servers of a cluster in Kubernetes. Beside each runs a container with the tools for faults,
- * which changes only the network and the processes of its own pod.
+ * The servers of a cluster in Kubernetes. Each has a sidecar with the fault injection tools, which
+ * affects only its own pod's network and processes.
  */
 public final class Pods extends RemoteServers<PodNode> {
   /** Names the image of the tools, for clusters that pull from a registry. */
-  public static final String TOOLS_VARIABLE = "MINOS_TOOLS_IMAGE";
+  public static final String TOOLS_IMAGE_ENV = "MINOS_TOOLS_IMAGE";
 
   private final Set<PodSource> sources;
   private final Path localFolder;
@@ -69,15 +69,15 @@ public final class Pods extends RemoteServers<PodNode> {
   }
 
   /** The faults that are never available in pods, with the reasons. */
-  public static Map<Capability, String> lacks(boolean isAttached) {
-    Map<Capability, String> lacks = alwaysUnavailableFaults(isAttached, "pods");
-    lacks.remove(Capability.POD_DELETION);
-    lacks.put(Capability.PARTITION_CLIENT, "clients reach pods through kubectl port-forward");
-    return lacks;
+  public static Map<Capability, String> unavailableFaults(boolean isAttached) {
+    Map<Capability, String> unavailable = alwaysUnavailableFaults(isAttached, "pods");
+    unavailable.remove(Capability.POD_DELETION);
+    unavailable.put(Capability.PARTITION_CLIENT, "clients reach pods through kubectl port-forward");
+    return unavailable;
   }
 
   static String toolsImage() {
-    return System.getenv().getOrDefault(TOOLS_VARIABLE, "minos-tools");
+    return System.getenv().getOrDefault(TOOLS_IMAGE_ENV, "minos-tools");
   }
 
   /** Creates a namespace with these pods; starts no server. */
@@ -136,10 +136,10 @@ public final class Pods extends RemoteServers<PodNode> {
     Path localFolder = Folders.createTemporary("minos-pods-");
     List<PodNode> nodes = new ArrayList<>();
     try {
-      List<PodSource.ReadyPod> ready = new ArrayList<>();
+      List<PodSource.ReadyPod> readyPods = new ArrayList<>();
       for (PodSource source : sources) {
-        ready.addAll(
-            source.provide(
+        readyPods.addAll(
+            source.providePods(
                 requests.stream()
                     .filter(it -> it.source.equals(source))
                     .map(PodRequest::node)
@@ -149,7 +149,9 @@ public final class Pods extends RemoteServers<PodNode> {
         nodes.add(new PodNode(each.node, each.source, each.ports, localFolder));
       }
       ParallelTasks.forEach(
-          nodes, FaultNotInjected.class, node -> node.connectToPod(ready.get(nodes.indexOf(node))));
+          nodes,
+          FaultNotInjected.class,
+          node -> node.connectToPod(readyPods.get(nodes.indexOf(node))));
       return new Pods(nodes, sources, localFolder, time);
     } catch (FaultNotInjected | IOException | RuntimeException e) {
       release(nodes);
@@ -190,15 +192,15 @@ public final class Pods extends RemoteServers<PodNode> {
 
   /** Also waits until the ports are forwarded. */
   @Override
-  public List<String> silentPorts(ServerLocation inside, ServerLocation fromHere) {
-    List<String> silent = super.silentPorts(inside, fromHere);
-    return silent.isEmpty() ? fromHere.silentPorts() : silent;
+  public List<String> silentPorts(ServerLocation internal, ServerLocation external) {
+    List<String> closedPorts = super.silentPorts(internal, external);
+    return closedPorts.isEmpty() ? external.closedPorts() : closedPorts;
   }
 
   @Override
   public Map<String, String> description() {
     Map<String, String> properties = super.description();
-    nodes.forEach(node -> properties.put("pod-" + node.name(), node.pod()));
+    nodes.forEach(node -> properties.put("pod-" + node.name(), node.podName()));
     return properties;
   }
 

@@ -53,14 +53,14 @@ final class PortForward implements AutoCloseable {
 
   /** Starts the forwarders inside a new pod. */
   void startPodForwarders() throws FaultNotInjected {
-    for (int at = 0; at < ports.size(); at++) {
+    for (int i = 0; i < ports.size(); i++) {
       host.launch(
           List.of(
               "perl",
               "-e",
               BundledText.of(PortForward.class, "forward.pl"),
-              String.valueOf(FIRST_PORT_IN_POD + at),
-              host.address() + ":" + ports.get(at)));
+              String.valueOf(FIRST_PORT_IN_POD + i),
+              host.address() + ":" + ports.get(i)));
     }
   }
 
@@ -68,7 +68,7 @@ final class PortForward implements AutoCloseable {
     while (!isClosed) {
       if (kubectl.filter(ProgramDialogue::isAlive).isEmpty()
           && host.isConnected()
-          && ports.stream().anyMatch(port -> host.reaches(host.address(), port))) {
+          && ports.stream().anyMatch(port -> host.canConnectTo(host.address(), port))) {
         open();
       }
       Polling.pause(POLL_INTERVAL);
@@ -77,9 +77,9 @@ final class PortForward implements AutoCloseable {
 
   private synchronized void open() {
     closePorts();
-    List<String> pairs =
+    List<String> portMappings =
         IntStream.range(0, ports.size())
-            .mapToObj(at -> localPorts.get(at) + ":" + (FIRST_PORT_IN_POD + at))
+            .mapToObj(i -> localPorts.get(i) + ":" + (FIRST_PORT_IN_POD + i))
             .toList();
     try {
       if (!isClosed) {
@@ -87,7 +87,7 @@ final class PortForward implements AutoCloseable {
             Optional.of(
                 new ProgramDialogue(
                     LocalProgram.of("sh", "-c", EXIT_WITH_MINOS_SCRIPT, "sh")
-                        .withArguments(pod.portForward().withArguments(pairs).commandLine())
+                        .withArguments(pod.portForward().withArguments(portMappings).commandLine())
                         .detached()));
       }
     } catch (FaultNotInjected e) {

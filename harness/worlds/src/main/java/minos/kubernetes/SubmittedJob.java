@@ -25,9 +25,8 @@ import minos.time.RealTime;
 import minos.time.Time;
 
 /**
- * Runs the Indexed Job of a suite in a namespace of its own. Each pod gets the files of the suite
- * when it has started, and waits at its end until its results are fetched, so that the cluster
- * needs no shared volume.
+ * Runs a suite as an Indexed Job in a dedicated namespace. Each pod receives the suite's files
+ * after it starts, and exits only after its results are fetched, so no shared volume is needed.
  */
 public final class SubmittedJob {
   /** Names the image of Minos, for clusters that pull from a registry. */
@@ -54,7 +53,7 @@ public final class SubmittedJob {
 
   private final Kubectl kubectl;
   private final Path localFolder;
-  private final Consumer<String> lines;
+  private final Consumer<String> lineSink;
 
   /** The thread that serves each pod, by pod UID. */
   private final Map<String, Thread> podThreads = new HashMap<>();
@@ -71,25 +70,25 @@ public final class SubmittedJob {
    */
   public record Request(String manifest, List<Path> files, boolean runsClusters) {}
 
-  private SubmittedJob(Kubectl kubectl, Path localFolder, Consumer<String> lines) {
+  private SubmittedJob(Kubectl kubectl, Path localFolder, Consumer<String> lineSink) {
     this.kubectl = kubectl;
     this.localFolder = localFolder;
-    this.lines = lines;
+    this.lineSink = lineSink;
   }
 
   /**
-   * Runs the job to its end, and removes it.
+   * Runs the job to completion, and removes it.
    *
    * @param localFolder an empty folder
-   * @param lines receives the output of the pods, on any thread
-   * @return the results of each shard that has any, in that folder
+   * @param lineSink receives the pods' output, on any thread
+   * @return a subfolder for each shard that has results
    */
-  public static List<Path> run(Request request, Path localFolder, Consumer<String> lines)
+  public static List<Path> run(Request request, Path localFolder, Consumer<String> lineSink)
       throws ClusterFailed {
     Kubectl cluster = Kubectl.current();
     try {
-      KubernetesRights.job(request.runsClusters).require(cluster);
-      OwnNamespace.removeLeftovers().forEach(lines);
+      KubernetesRights.forJob(request.runsClusters).require(cluster);
+      OwnNamespace.removeLeftovers().forEach(lineSink);
       FileArchives.pack(
           Path.of("/"),
           request.files.stream()
@@ -99,9 +98,10 @@ public final class SubmittedJob {
       try (OwnNamespace namespace = OwnNamespace.create(cluster)) {
         Thread onExit = new Thread(namespace::close);
         Runtime.getRuntime().addShutdownHook(onExit);
-        namespace.kubectl().create(objects(request, namespace));
-        lines.accept("submitted to the namespace " + namespace.kubectl().namespace());
-        List<Path> shards = new SubmittedJob(namespace.kubectl(), localFolder, lines).follow();
+        namespace.kubectl().create(manifests(request, namespace));
+        lineSink.accept("submitted to the namespace " + namespace.kubectl().namespace());
+        List<Path> shards =
+            new SubmittedJob(namespace.kubectl(), localFolder, lineSink).awaitResults();
         Runtime.getRuntime().removeShutdownHook(onExit);
         return shards;
       }
@@ -110,7 +110,7 @@ public final class SubmittedJob {
     }
   }
 
-  private static List<Object> objects(Request request, OwnNamespace namespace)
+  private static List<Object> manifests(Request request, OwnNamespace namespace)
       throws FaultNotInjected, IOException {
     JsonNode job =
         JsonTrees.parse(
@@ -125,7 +125,7 @@ public final class SubmittedJob {
                     "--filename=-"));
     ObjectNode pod =
         ((ObjectNode) job.at("/spec/template/spec"))
-            .put("serviceAccountName", OwnNamespace.ACCOUNT)
+            .put("serviceAccountName", OwnNamespace.SERVICE_ACCOUNT)
             .putPOJO("volumes", List.of(Map.of("name", "results", "emptyDir", Map.of())));
     ObjectNode container =
         ((ObjectNode) pod.at("/containers/0"))
@@ -142,40 +142,40 @@ public final class SubmittedJob {
     container
         .withArray("env")
         .addPOJO(Map.of("name", OwnNamespace.PARENT_VARIABLE, "value", reference))
-        .addPOJO(Map.of("name", Pods.TOOLS_VARIABLE, "value", Pods.toolsImage()));
+        .addPOJO(Map.of("name", Pods.TOOLS_IMAGE_ENV, "value", Pods.toolsImage()));
     if (!request.runsClusters) {
       return List.of(job);
     }
     String name = namespace.kubectl().namespace();
     String group = "rbac.authorization.k8s.io";
     Map<String, Object> metadata =
-        Map.of("name", name, "ownerReferences", OwnNamespace.owners(reference));
+        Map.of("name", name, "ownerReferences", OwnNamespace.ownerReferences(reference));
     Object account =
-        Map.of("kind", "ServiceAccount", "name", OwnNamespace.ACCOUNT, "namespace", name);
+        Map.of("kind", "ServiceAccount", "name", OwnNamespace.SERVICE_ACCOUNT, "namespace", name);
     return List.of(
-        Kubectl.object(group + "/v1", "ClusterRole")
+        Kubectl.newManifest(group + "/v1", "ClusterRole")
             .putPOJO("metadata", metadata)
             .putPOJO("rules", KubernetesRights.OWN_PODS.rules()),
-        Kubectl.object(group + "/v1", "ClusterRoleBinding")
+        Kubectl.newManifest(group + "/v1", "ClusterRoleBinding")
             .putPOJO("metadata", metadata)
             .putPOJO("roleRef", Map.of("apiGroup", group, "kind", "ClusterRole", "name", name))
             .putPOJO("subjects", List.of(account)),
         job);
   }
 
-  private List<Path> follow() throws FaultNotInjected {
+  private List<Path> awaitResults() throws FaultNotInjected {
     Time time = new RealTime();
     long lastActiveNanos = time.nanos();
     while (!hasEnded()) {
       List<PodStatus> pods = PodStatus.list(kubectl, "");
       for (PodStatus pod : pods) {
-        if (pod.lacksImage()) {
+        if (pod.hasPullError()) {
           throw new FaultNotInjected(pod.failure(any -> true).orElseThrow());
         }
         if (pod.isUp()) {
           lastActiveNanos = time.nanos();
           podThreads.computeIfAbsent(
-              pod.uid(), any -> Thread.ofPlatform().daemon().start(() -> serve(pod)));
+              pod.uid(), any -> Thread.ofPlatform().daemon().start(() -> runShard(pod)));
         }
       }
       if (time.nanos() - lastActiveNanos > IDLE_TIMEOUT.toNanos()) {
@@ -203,13 +203,13 @@ public final class SubmittedJob {
    * Uploads the files, prints the pod's output, and fetches its results. A pod that retries a shard
    * replaces the earlier results.
    */
-  private void serve(PodStatus pod) {
+  private void runShard(PodStatus pod) {
     int index =
         pod.json()
             .at("/metadata/annotations")
             .path("batch.kubernetes.io/job-completion-index")
             .asInt();
-    String title = "shard " + (index + 1) + ": ";
+    String linePrefix = "shard " + (index + 1) + ": ";
     Path archive = localFolder.resolve(pod.uid() + ".tar");
     try {
       exec(
@@ -217,7 +217,7 @@ public final class SubmittedJob {
           "tar -xf - --no-same-owner --no-overwrite-dir -C / && touch /tmp/sent",
           Optional.of(localFolder.resolve("files.tar")),
           Optional.empty());
-      printOutput(pod, title);
+      printOutput(pod, linePrefix);
       exec(
           pod,
           "tar -cf - -C /results/shard-" + index + " .",
@@ -228,28 +228,28 @@ public final class SubmittedJob {
       FileArchives.unpack(archive, results);
       resultFolders.add(results);
     } catch (FaultNotInjected | IOException e) {
-      lines.accept(title + "no results: " + e.getMessage());
+      lineSink.accept(linePrefix + "no results: " + e.getMessage());
     }
     kubectl.program("exec", pod.name(), "--", "touch", "/tmp/fetched").run(TRANSFER_TIMEOUT);
   }
 
   /** Resumes after the last printed line if the connection breaks, as long-lived connections do. */
-  private void printOutput(PodStatus pod, String title) throws FaultNotInjected {
-    int printed = 0;
+  private void printOutput(PodStatus pod, String linePrefix) throws FaultNotInjected {
+    int printedLines = 0;
     while (PodStatus.list(kubectl, "").stream()
         .anyMatch(it -> it.uid().equals(pod.uid()) && it.isUp())) {
       try (ProgramDialogue log =
           new ProgramDialogue(kubectl.program("logs", "--follow", pod.name()))) {
-        int seen = 0;
-        for (Optional<String> line = log.await("", IDLE_TIMEOUT).line();
+        int readLines = 0;
+        for (Optional<String> line = log.await("", IDLE_TIMEOUT).markerLine();
             line.isPresent();
-            line = log.await("", IDLE_TIMEOUT).line()) {
+            line = log.await("", IDLE_TIMEOUT).markerLine()) {
           if (line.get().equals(END_MARKER)) {
             return;
           }
-          if (++seen > printed) {
-            printed = seen;
-            lines.accept(title + line.get());
+          if (++readLines > printedLines) {
+            printedLines = readLines;
+            lineSink.accept(linePrefix + line.get());
           }
         }
       }
@@ -265,7 +265,7 @@ public final class SubmittedJob {
             .program("exec", "--stdin=" + input.isPresent(), pod.name(), "--", "sh", "-c", script)
             .runRedirected(TRANSFER_TIMEOUT, input, output);
     if (!result.succeeded()) {
-      throw new FaultNotInjected("copying files " + result.failure());
+      throw new FaultNotInjected("copying files " + result.failureMessage());
     }
   }
 }

@@ -8,7 +8,7 @@ import minos.cluster.Disturbance;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Trouble;
 
-/** Applies the disturbance of an active fault to packets between nodes, and counts them. */
+/** Applies an active packet fault to packets between nodes, and counts them. */
 final class ActiveDisturbance {
   private static final double PERMILLE = 1000.0;
   private static final long NANOS_PER_MS = 1_000_000;
@@ -22,17 +22,17 @@ final class ActiveDisturbance {
    */
   private static final long WAIT_MAX_NANOS = 400 * NANOS_PER_MS;
 
-  private static final int PROBES = 1000;
+  private static final int PROBES_PER_LINK = 1000;
 
   private final Disturbance disturbance;
   private final List<String> nodes;
   private final DelayDistribution retransmitDelay;
-  private final long[][] sent;
+  private final long[][] sentPackets;
   private final long[][] affectedPackets;
   private final boolean[][] isHalfOpen;
 
-  /** When the last queued packet has left, by link: packets of a slow link queue up. */
-  private final long[][] freeAt;
+  /** When each rate-limited link finishes sending its queued packets. */
+  private final long[][] busyUntilNanos;
 
   /**
    * Activates a disturbance.
@@ -51,13 +51,13 @@ final class ActiveDisturbance {
     this.disturbance = disturbance;
     this.nodes = nodes;
     this.retransmitDelay = retransmitDelay;
-    this.sent = new long[nodes.size()][nodes.size()];
+    this.sentPackets = new long[nodes.size()][nodes.size()];
     this.affectedPackets = new long[nodes.size()][nodes.size()];
     this.isHalfOpen = new boolean[nodes.size()][nodes.size()];
     if (disturbance.trouble() == Trouble.HALF_OPEN) {
       chooseHalfOpenLinks(new SplittableRandom(disturbance.amounts().hashCode()));
     }
-    this.freeAt = new long[nodes.size()][nodes.size()];
+    this.busyUntilNanos = new long[nodes.size()][nodes.size()];
   }
 
   /**
@@ -70,7 +70,7 @@ final class ActiveDisturbance {
     if (amount == 0) {
       return List.of(0L);
     }
-    sent[source][target]++;
+    sentPackets[source][target]++;
     List<Long> delays =
         switch (disturbance.trouble()) {
           case LOSS, HOLD -> drawWithPermille(amount, random) ? List.of() : List.of(0L);
@@ -94,13 +94,13 @@ final class ActiveDisturbance {
 
   /** Chooses the half-open connections, at least one. */
   private void chooseHalfOpenLinks(RandomGenerator random) {
-    boolean any = false;
+    boolean hasChosen = false;
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {
         long amount = disturbance.on(nodes.get(source), nodes.get(target));
-        if (source != target && amount > 0 && (!any || drawWithPermille(amount, random))) {
+        if (source != target && amount > 0 && (!hasChosen || drawWithPermille(amount, random))) {
           isHalfOpen[source][target] = true;
-          any = true;
+          hasChosen = true;
         }
       }
     }
@@ -108,11 +108,11 @@ final class ActiveDisturbance {
 
   private List<Long> enqueue(int source, int target, long nanos, long kbits) {
     long departureNanos =
-        Math.max(nanos, freeAt[source][target]) + BITS_PER_PACKET * NANOS_PER_MS / kbits;
+        Math.max(nanos, busyUntilNanos[source][target]) + BITS_PER_PACKET * NANOS_PER_MS / kbits;
     if (departureNanos - nanos > WAIT_MAX_NANOS) {
       return List.of();
     }
-    freeAt[source][target] = departureNanos;
+    busyUntilNanos[source][target] = departureNanos;
     return List.of(departureNanos - nanos);
   }
 
@@ -122,32 +122,32 @@ final class ActiveDisturbance {
 
   /** Sends simulated packets over every link to prove the disturbance. */
   List<String> probe(long nanos) throws FaultNotInjected {
-    ActiveDisturbance probed = new ActiveDisturbance(disturbance, nodes, retransmitDelay);
+    ActiveDisturbance copy = new ActiveDisturbance(disturbance, nodes, retransmitDelay);
     RandomGenerator random = new SplittableRandom(nanos);
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {
-        for (int i = 0; source != target && i < PROBES; i++) {
-          probed.drawDelays(source, target, nanos, random);
+        for (int i = 0; source != target && i < PROBES_PER_LINK; i++) {
+          copy.drawDelays(source, target, nanos, random);
         }
       }
     }
-    List<String> seen = probed.totals("probes");
-    if (seen.isEmpty()) {
+    List<String> evidence = copy.describeCounts("probes");
+    if (evidence.isEmpty()) {
       throw new FaultNotInjected(disturbance + ": had no effect on any test packet");
     }
-    return seen;
+    return evidence;
   }
 
   /** The number of affected packets so far, by link. */
-  List<String> totals() {
-    return totals("packets");
+  List<String> describeCounts() {
+    return describeCounts("packets");
   }
 
-  private List<String> totals(String unit) {
+  private List<String> describeCounts(String unit) {
     List<String> lines = new ArrayList<>();
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {
-        if (sent[source][target] > 0) {
+        if (sentPackets[source][target] > 0) {
           lines.add(
               "%s to %s: %s affected %d of %d %s"
                   .formatted(
@@ -155,7 +155,7 @@ final class ActiveDisturbance {
                       nodes.get(target),
                       disturbance.trouble().label(),
                       affectedPackets[source][target],
-                      sent[source][target],
+                      sentPackets[source][target],
                       unit));
         }
       }

@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import java.util.random.RandomGenerator;
 
 /**
- * A random delay: usually between two bounds, sometimes longer, up to a third bound.
+ * A random delay, uniform in [min, max] or sometimes in [max, tailMax].
  *
- * @param tail fraction of the longer delays, 0 to 1
+ * @param tail the probability of the longer range, 0 to 1
  */
 public record DelayDistribution(long minNanos, long maxNanos, double tail, long tailMaxNanos) {
   public DelayDistribution {
@@ -32,9 +32,9 @@ public record DelayDistribution(long minNanos, long maxNanos, double tail, long 
 
   /** Draws a delay in nanoseconds. */
   public long draw(RandomGenerator random) {
-    boolean slow = random.nextDouble() < tail;
-    long from = slow ? maxNanos : minNanos;
-    long to = slow ? tailMaxNanos : maxNanos;
+    boolean isTail = random.nextDouble() < tail;
+    long from = isTail ? maxNanos : minNanos;
+    long to = isTail ? tailMaxNanos : maxNanos;
     return from + (long) (random.nextDouble() * (to - from + 1));
   }
 }

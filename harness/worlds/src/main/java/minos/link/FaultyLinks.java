@@ -22,7 +22,7 @@ public final class FaultyLinks implements Network {
 
   private final List<String> nodes;
   private final Supplier<DelayDistribution> retransmitDelay;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoClock;
   private final String mechanism;
   private PartitionPacketFilter partition;
   private Optional<ActiveDisturbance> disturbance = Optional.empty();
@@ -32,28 +32,28 @@ public final class FaultyLinks implements Network {
    *
    * @param nodes the node names, in index order
    * @param retransmitDelay delay of a packet that must be retransmitted
-   * @param nanos clock of the network
+   * @param nanoClock clock of the network
    * @param mechanism the name of the fault mechanism in the evidence, such as {@code the simulated
    *     network}
    */
   public FaultyLinks(
       List<String> nodes,
       Supplier<DelayDistribution> retransmitDelay,
-      LongSupplier nanos,
+      LongSupplier nanoClock,
       String mechanism) {
     this.nodes = nodes;
     this.retransmitDelay = retransmitDelay;
-    this.nanos = nanos;
+    this.nanoClock = nanoClock;
     this.mechanism = mechanism;
     try {
-      this.partition = new PartitionPacketFilter(Grudge.NONE, nodes, nanos.getAsLong());
+      this.partition = new PartitionPacketFilter(Grudge.NONE, nodes, nanoClock.getAsLong());
     } catch (FaultNotInjected e) {
       throw new IllegalStateException(e);
     }
   }
 
-  public boolean passes(int source, int target) {
-    return partition.passes(source, target, nanos.getAsLong());
+  public boolean isOpen(int source, int target) {
+    return partition.isOpen(source, target, nanoClock.getAsLong());
   }
 
   /** Counts a packet that the active partition has dropped. */
@@ -62,8 +62,8 @@ public final class FaultyLinks implements Network {
   }
 
   /** Whether the active partition resets connections instead of dropping packets silently. */
-  public boolean rejects() {
-    return partition.rejects();
+  public boolean sendsResets() {
+    return partition.sendsResets();
   }
 
   /**
@@ -74,15 +74,15 @@ public final class FaultyLinks implements Network {
   public List<Long> drawDelays(int source, int target, RandomGenerator random) {
     return disturbance.isEmpty()
         ? UNDISTURBED
-        : disturbance.get().drawDelays(source, target, nanos.getAsLong(), random);
+        : disturbance.get().drawDelays(source, target, nanoClock.getAsLong(), random);
   }
 
   @Override
   public Evidence drop(Grudge grudge) throws FaultNotInjected {
-    PartitionPacketFilter next = new PartitionPacketFilter(grudge, nodes, nanos.getAsLong());
-    List<String> observations = new ArrayList<>(partition.totals(nanos.getAsLong()));
+    PartitionPacketFilter next = new PartitionPacketFilter(grudge, nodes, nanoClock.getAsLong());
+    List<String> observations = new ArrayList<>(partition.describeCounts(nanoClock.getAsLong()));
     partition = next;
-    observations.addAll(partition.probe(nanos.getAsLong()));
+    observations.addAll(partition.probe(nanoClock.getAsLong()));
     return new Evidence(observations);
   }
 
@@ -92,10 +92,10 @@ public final class FaultyLinks implements Network {
   }
 
   @Override
-  public Evidence disturb(Disturbance wanted) throws FaultNotInjected {
-    ActiveDisturbance next = new ActiveDisturbance(wanted, nodes, retransmitDelay.get());
-    List<String> observations = new ArrayList<>(List.of(wanted + ", made by " + mechanism));
-    observations.addAll(next.probe(nanos.getAsLong()));
+  public Evidence disturb(Disturbance fault) throws FaultNotInjected {
+    ActiveDisturbance next = new ActiveDisturbance(fault, nodes, retransmitDelay.get());
+    List<String> observations = new ArrayList<>(List.of(fault + ", made by " + mechanism));
+    observations.addAll(next.probe(nanoClock.getAsLong()));
     disturbance = Optional.of(next);
     return new Evidence(observations);
   }
@@ -103,7 +103,7 @@ public final class FaultyLinks implements Network {
   @Override
   public Evidence calm() {
     List<String> observations =
-        new ArrayList<>(disturbance.map(ActiveDisturbance::totals).orElse(List.of()));
+        new ArrayList<>(disturbance.map(ActiveDisturbance::describeCounts).orElse(List.of()));
     disturbance = Optional.empty();
     observations.add("no packet is disturbed any more");
     return new Evidence(observations);

@@ -20,7 +20,7 @@ public final class PartitionPacketFilter {
   private final long startNanos;
 
   /** Whether packets are dropped, by source and then by target; clients come last. */
-  private final boolean[][] cut;
+  private final boolean[][] isCut;
 
   private final long[][] droppedPackets;
 
@@ -37,7 +37,7 @@ public final class PartitionPacketFilter {
     this.nodes = nodes;
     this.startNanos = startNanos;
     int size = nodes.size() + 1;
-    this.cut = new boolean[size][size];
+    this.isCut = new boolean[size][size];
     this.droppedPackets = new long[size][size];
     for (Map.Entry<String, Set<String>> drops : grudge.drops().entrySet()) {
       for (String source : drops.getValue()) {
@@ -45,7 +45,7 @@ public final class PartitionPacketFilter {
           throw new FaultNotInjected(
               "unknown link from " + source + " to " + drops.getKey() + " among " + nodes);
         }
-        cut[row(source)][row(drops.getKey())] = true;
+        isCut[matrixIndex(source)][matrixIndex(drops.getKey())] = true;
       }
     }
   }
@@ -54,17 +54,17 @@ public final class PartitionPacketFilter {
     return nodes.contains(name) || name.equals(Grudge.CLIENTS);
   }
 
-  private int row(String name) {
+  private int matrixIndex(String name) {
     return name.equals(Grudge.CLIENTS) ? nodes.size() : nodes.indexOf(name);
   }
 
-  private int row(int index) {
+  private int matrixIndex(int index) {
     return index == CLIENTS ? nodes.size() : index;
   }
 
   /** Whether a packet gets through; also used for test packets. */
-  boolean passes(int source, int target, long nanos) {
-    return !cut[row(source)][row(target)] || isInHealedPhase(nanos);
+  boolean isOpen(int source, int target, long nanos) {
+    return !isCut[matrixIndex(source)][matrixIndex(target)] || isInHealedPhase(nanos);
   }
 
   private boolean isInHealedPhase(long nanos) {
@@ -74,24 +74,24 @@ public final class PartitionPacketFilter {
 
   /** Counts a packet that did not get through. */
   void countDropped(int source, int target) {
-    droppedPackets[row(source)][row(target)]++;
+    droppedPackets[matrixIndex(source)][matrixIndex(target)]++;
   }
 
   /** Whether the partition resets connections instead of dropping packets silently. */
-  boolean rejects() {
+  boolean sendsResets() {
     return grudge.manner() == Grudge.Manner.REJECT;
   }
 
   /** Dropped packets by link, and how often a flapping partition was healed. */
-  List<String> totals(long nanos) {
+  List<String> describeCounts(long nanos) {
     List<String> lines = new ArrayList<>();
-    for (int source = 0; source < cut.length; source++) {
-      for (int target = 0; target < cut.length; target++) {
-        if (cut[source][target]) {
-          String verb = rejects() ? "rejected" : "dropped";
+    for (int source = 0; source < isCut.length; source++) {
+      for (int target = 0; target < isCut.length; target++) {
+        if (isCut[source][target]) {
+          String verb = sendsResets() ? "rejected" : "dropped";
           lines.add(
               "%s: %s packets: %d"
-                  .formatted(link(source, target), verb, droppedPackets[source][target]));
+                  .formatted(linkName(source, target), verb, droppedPackets[source][target]));
         }
       }
     }
@@ -105,29 +105,30 @@ public final class PartitionPacketFilter {
   /** Sends one test packet over each link. */
   List<String> probe(long nanos) throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
-    int open = 0;
-    for (int source = 0; source < cut.length; source++) {
-      for (int target = 0; target < cut.length; target++) {
-        boolean passes = passes(source, target, nanos);
+    int openLinks = 0;
+    for (int source = 0; source < isCut.length; source++) {
+      for (int target = 0; target < isCut.length; target++) {
+        boolean passes = isOpen(source, target, nanos);
         if (passes == grudge.cuts(name(source), name(target))) {
           throw new FaultNotInjected(
-              link(source, target) + ": a probe " + (passes ? "passed" : "was dropped"));
+              linkName(source, target) + ": a probe " + (passes ? "passed" : "was dropped"));
         } else if (!passes) {
-          lines.add(link(source, target) + ": probe " + (rejects() ? "rejected" : "dropped"));
+          lines.add(
+              linkName(source, target) + ": probe " + (sendsResets() ? "rejected" : "dropped"));
         } else if (source != target && source != nodes.size() && target != nodes.size()) {
-          open++;
+          openLinks++;
         }
       }
     }
-    lines.add("all " + open + " other links: probes passed");
+    lines.add("all " + openLinks + " other links: probes passed");
     return lines;
   }
 
-  private String link(int source, int target) {
+  private String linkName(int source, int target) {
     return name(source) + " to " + name(target);
   }
 
-  private String name(int row) {
-    return row == nodes.size() ? Grudge.CLIENTS : nodes.get(row);
+  private String name(int matrixIndex) {
+    return matrixIndex == nodes.size() ? Grudge.CLIENTS : nodes.get(matrixIndex);
   }
 }

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import minos.local.LocalProgram;
 
 /**
- * Kills the remaining programs of a cluster, such as a program that has daemonized, and removes
- * their folder, when the run ends or Minos dies. The watchdog is a shell that waits until its input
- * from Minos is closed. It finds programs only on Linux.
+ * When the run ends or Minos dies, kills the cluster's remaining programs (such as daemonized ones)
+ * and removes their folder. The watchdog is a shell that waits for EOF on its pipe from Minos. It
+ * finds programs only on Linux.
  */
 final class CleanupWatchdog implements AutoCloseable {
   private static final String MARKER_VARIABLE = "MINOS_PROGRAMS";
@@ -58,7 +58,7 @@ final class CleanupWatchdog implements AutoCloseable {
   }
 
   /** Environment variables for the programs of the cluster. */
-  static Map<String, String> labels(Path folder) {
+  static Map<String, String> markerVariables(Path folder) {
     return Map.of(MARKER_VARIABLE, folder.toString());
   }
 

@@ -14,19 +14,19 @@ public final class ClientProgram implements AutoCloseable {
   private final Listener listener;
   private volatile boolean closed;
 
-  /** Receives the output and the end of the program, on a thread of its own. */
+  /** Receives the program's output and exit, on a dedicated thread. */
   public interface Listener {
-    void received(String line);
+    void onLine(String line);
 
     /**
      * Called once when the program has ended, unless Minos ended it.
      *
      * @param reason the reason, such as {@code exited with code 1}
      */
-    void ended(String reason);
+    void onExit(String reason);
 
-    /** Called before {@link #ended} if the program is ended for a line that is too long. */
-    default void overflowed(String reason) {}
+    /** Called before {@link #onExit} if the program is killed for an overlong line. */
+    default void onLineTooLong(String reason) {}
   }
 
   ClientProgram(String name, ProcessTree process, Listener listener) {
@@ -41,31 +41,31 @@ public final class ClientProgram implements AutoCloseable {
    */
   public void send(String line) {
     try {
-      process.input().write((line + "\n").getBytes(StandardCharsets.UTF_8));
-      process.input().flush();
+      process.stdin().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+      process.stdin().flush();
     } catch (IOException e) {
-      // The pipe is closed: the reader sees the end.
+      // The pipe is closed; the reader sees EOF.
     }
   }
 
   private void read() {
-    try (InputStream output = process.output();
+    try (InputStream output = process.stdout();
         AnswerBuffer line = new AnswerBuffer()) {
       byte[] chunk = new byte[CHUNK_BYTES];
       for (int length = output.read(chunk); length >= 0 && !closed; length = output.read(chunk)) {
         int from = 0;
-        for (int at = 0; at < length; at++) {
-          if (chunk[at] == '\n') {
-            line.add(chunk, from, at - from);
-            listener.received(line.drain());
-            from = at + 1;
+        for (int i = 0; i < length; i++) {
+          if (chunk[i] == '\n') {
+            line.add(chunk, from, i - from);
+            listener.onLine(line.drain());
+            from = i + 1;
           }
         }
         line.add(chunk, from, length - from);
       }
     } catch (UnreadableAnswerException e) {
       String reason = "wrote a line that Minos cannot check: " + e.getMessage();
-      listener.overflowed(reason);
+      listener.onLineTooLong(reason);
       end(reason);
       return;
     } catch (IOException e) {
@@ -77,7 +77,7 @@ public final class ClientProgram implements AutoCloseable {
   private void end(String reason) {
     if (!closed) {
       close();
-      listener.ended(reason);
+      listener.onExit(reason);
     }
   }
 

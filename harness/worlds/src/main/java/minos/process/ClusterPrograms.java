@@ -34,7 +34,7 @@ public final class ClusterPrograms implements AutoCloseable {
   private final OutputArrivalRecorder arrivals;
   private final Time time;
   private final CleanupWatchdog watchdog;
-  private final Optional<Path> logs;
+  private final Optional<Path> logFolder;
   private final RunningProgram.Launcher launcher;
   private boolean isPolling;
 
@@ -47,12 +47,12 @@ public final class ClusterPrograms implements AutoCloseable {
       Setup setup,
       Path folder,
       Time time,
-      Function<ProgramOutput, ? extends RunningProgram.Launcher> launchers) {
-    this.logs = setup.logs();
+      Function<ProgramOutput, ? extends RunningProgram.Launcher> launcherFactory) {
+    this.logFolder = setup.logs();
     this.time = time;
     this.watchdog = new CleanupWatchdog(folder);
     this.outputFiles = new ProgramOutput(folder);
-    this.launcher = launchers.apply(outputFiles);
+    this.launcher = launcherFactory.apply(outputFiles);
     this.arrivals = new OutputArrivalRecorder(outputFiles, setup.nodes());
     this.nodes =
         setup.nodes().stream()
@@ -89,11 +89,11 @@ public final class ClusterPrograms implements AutoCloseable {
       pollExits(); // Also wakes the loop below if a program ends.
       pollOutput();
     }
-    Duration longest =
-        names.stream().map(launcher::startLimit).max(Duration::compareTo).orElse(Duration.ZERO);
+    Duration maxTimeout =
+        names.stream().map(launcher::startTimeout).max(Duration::compareTo).orElse(Duration.ZERO);
     Optional<String> timeoutDescription =
         ClusterReadiness.awaitAllowingForLoad(
-            longest,
+            maxTimeout,
             MachineLoad::local,
             limit ->
                 time.await(
@@ -125,19 +125,20 @@ public final class ClusterPrograms implements AutoCloseable {
    * the output file of this node.
    */
   public ClusterFailed failure(String node, String why) {
-    if (logs.isEmpty() || outputFiles.lastOutput(node).isEmpty()) {
+    if (logFolder.isEmpty() || outputFiles.lastOutput(node).isEmpty()) {
       return new ClusterFailed(why);
     }
     try {
-      copyOutput(logs.get());
-      return new ClusterFailed(why + "; full output: " + outputFiles.pathOfCopy(logs.get(), node));
+      copyOutput(logFolder.get());
+      return new ClusterFailed(
+          why + "; full output: " + outputFiles.pathOfCopy(logFolder.get(), node));
     } catch (IOException e) {
       return new ClusterFailed(why); // The message already contains the node's last output.
     }
   }
 
   private void pollExits() {
-    nodes.forEach(ProcessNode::endIfOutputTooLong);
+    nodes.forEach(ProcessNode::killIfOutputTooLong);
     nodes.forEach(ProcessNode::restartIfDied);
     time.after(EXIT_POLL.toNanos(), this::pollExits);
   }
@@ -166,12 +167,12 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   /** Process ids by node. */
-  public Map<String, List<Long>> processes() {
-    return nodes.stream().collect(Collectors.toMap(ProcessNode::name, ProcessNode::processes));
+  public Map<String, List<Long>> pidsByNode() {
+    return nodes.stream().collect(Collectors.toMap(ProcessNode::name, ProcessNode::pids));
   }
 
-  public boolean areGoneForGood() {
-    return nodes.stream().allMatch(ProcessNode::isGoneForGood);
+  public boolean haveAllDied() {
+    return nodes.stream().allMatch(ProcessNode::hasDiedPermanently);
   }
 
   public List<String> diagnoses() {
@@ -185,7 +186,7 @@ public final class ClusterPrograms implements AutoCloseable {
   /** The core dumps by their names. */
   public Map<String, Path> coreDumps() {
     return nodes.stream()
-        .map(node -> outputFiles.core(node.name()))
+        .map(node -> outputFiles.coreFile(node.name()))
         .filter(Files::exists)
         .collect(Collectors.toMap(core -> core.getFileName().toString(), core -> core));
   }

@@ -14,7 +14,7 @@ import minos.host.syscall.CoreLimit;
  * folder.
  */
 final class CoreDumps {
-  private static final Path PATTERN = Path.of("/proc/sys/kernel/core_pattern");
+  private static final Path CORE_PATTERN = Path.of("/proc/sys/kernel/core_pattern");
 
   /** The exit codes after SIGQUIT, SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
   private static final Set<Integer> EXIT_CODES = Set.of(131, 132, 133, 134, 135, 136, 139);
@@ -22,14 +22,12 @@ final class CoreDumps {
   private CoreDumps() {}
 
   /**
-   * Moves the core dump of a new process to a file, if the process dumps core. An earlier dump is
-   * not replaced.
+   * If the process dumps core, moves the dump to {@code target}; never replaces an earlier dump.
    *
-   * @return a future that completes after the exit, with whether the file holds the dump of this
-   *     process
+   * @return a future for whether this process's dump was saved, completed after the exit
    */
   static CompletableFuture<Boolean> collect(Process process, Path folder, Path target) {
-    // The kernel would replace a file of the user's with that name.
+    // A dump would overwrite the user's own file named core.
     if (!hasPlainPattern() || Files.exists(folder.resolve("core"))) {
       return CompletableFuture.completedFuture(false);
     }
@@ -43,7 +41,7 @@ final class CoreDumps {
   }
 
   private static boolean hasPlainPattern() {
-    try (BufferedReader pattern = Files.newBufferedReader(PATTERN)) {
+    try (BufferedReader pattern = Files.newBufferedReader(CORE_PATTERN)) {
       return List.of("core", "core.%p").contains(String.valueOf(pattern.readLine()));
     } catch (IOException e) {
       return false; // not Linux

@@ -9,9 +9,7 @@ import java.util.Map;
 import minos.local.LocalProgram;
 import minos.text.BundledText;
 
-/**
- * Sets the variables with which runtimes print stacks and assertions. The user's own values stay.
- */
+/** Sets environment variables that make runtimes print stacks and assertions. Keeps user values. */
 final class DiagnosticEnvironment {
   private static final String PYTHON_HOOK = "sitecustomize.py";
 

@@ -24,10 +24,10 @@ final class FileFollower {
 
   void readUpTo(long size) throws IOException {
     if (size > position) {
-      try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "r")) {
+      try (RandomAccessFile input = new RandomAccessFile(file.toFile(), "r")) {
         byte[] bytes = new byte[(int) Math.min(BYTES_MAX, size - position)];
-        open.seek(position);
-        open.readFully(bytes);
+        input.seek(position);
+        input.readFully(bytes);
         position += bytes.length;
         lines.add(bytes);
       }

@@ -22,37 +22,38 @@ public final class OrphanProcessKiller {
   private OrphanProcessKiller() {}
 
   /** Environment variables for every program that Minos starts. */
-  public static Map<String, String> labels() {
+  public static Map<String, String> markerVariables() {
     return Map.of(OWNER_VARIABLE, String.valueOf(ProcessHandle.current().pid()));
   }
 
   /** Kills the orphaned programs, and returns a message for each. */
   public static List<String> killOrphans() {
-    List<String> removed = new ArrayList<>();
+    List<String> messages = new ArrayList<>();
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(ProcFolder.PATH, "[0-9]*")) {
       for (Path process : processes) {
         long pid = Long.parseLong(process.getFileName().toString());
-        Optional<Long> owner = owner(process);
-        if (owner.isPresent() && ProcessHandle.of(owner.get()).isEmpty()) {
+        Optional<Long> ownerPid = ownerPid(process);
+        if (ownerPid.isPresent() && ProcessHandle.of(ownerPid.get()).isEmpty()) {
           ProcessHandle.of(pid)
               .filter(ProcessHandle::destroyForcibly)
               .ifPresent(handle ->
-                  removed.add("killed program " + pid + ", left by Minos process " + owner.get()));
+                  messages.add(
+                      "killed program " + pid + ", left by Minos process " + ownerPid.get()));
         }
       }
     } catch (IOException e) {
-      return removed; // No such folder here.
+      return messages; // No /proc here.
     }
-    return removed;
+    return messages;
   }
 
-  private static Optional<Long> owner(Path process) {
+  private static Optional<Long> ownerPid(Path process) {
     try {
       if (!Files.isSameFile(process.resolve("ns/pid"), Path.of("/proc/self/ns/pid"))) {
         return Optional.empty(); // In a container, the owner's PID refers to another process.
       }
-      String all = Files.readString(process.resolve("environ"), StandardCharsets.ISO_8859_1);
-      return Stream.of(all.split("\0", -1))
+      String environ = Files.readString(process.resolve("environ"), StandardCharsets.ISO_8859_1);
+      return Stream.of(environ.split("\0", -1))
           .filter(variable -> variable.startsWith(OWNER_VARIABLE + "="))
           .findFirst()
           .map(variable -> Long.parseLong(variable.substring(OWNER_VARIABLE.length() + 1)));

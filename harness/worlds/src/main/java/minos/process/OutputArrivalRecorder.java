@@ -15,7 +15,7 @@ import minos.time.WallClock;
  * write to these files directly, so that they never have to wait for Minos.
  */
 final class OutputArrivalRecorder implements AutoCloseable {
-  private final Map<Path, LogArrivalTimes.Recorder> files = new LinkedHashMap<>();
+  private final Map<Path, LogArrivalTimes.Recorder> recorders = new LinkedHashMap<>();
   private final Map<Path, FileFollower> followers = new HashMap<>();
   private final ProgramOutput output;
   private boolean closed;
@@ -26,7 +26,7 @@ final class OutputArrivalRecorder implements AutoCloseable {
       for (String stream : List.of(ProgramOutput.STDERR, ProgramOutput.STDOUT)) {
         Path file = output.file(node, stream);
         try {
-          files.put(file, new LogArrivalTimes.Recorder(file));
+          recorders.put(file, new LogArrivalTimes.Recorder(file));
         } catch (IOException e) {
           // Reports show the lines of this file without times.
         }
@@ -48,7 +48,7 @@ final class OutputArrivalRecorder implements AutoCloseable {
     if (closed) {
       return;
     }
-    files
+    recorders
         .entrySet()
         .removeIf(each -> {
           try {
@@ -68,7 +68,7 @@ final class OutputArrivalRecorder implements AutoCloseable {
   /** Polls once more, and writes all arrival times to the disk. */
   synchronized void flush() {
     poll();
-    for (LogArrivalTimes.Recorder file : files.values()) {
+    for (LogArrivalTimes.Recorder file : recorders.values()) {
       try {
         file.flush();
       } catch (IOException e) {
@@ -80,7 +80,7 @@ final class OutputArrivalRecorder implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    for (LogArrivalTimes.Recorder file : files.values()) {
+    for (LogArrivalTimes.Recorder file : recorders.values()) {
       try {
         file.close();
       } catch (IOException e) {

@@ -53,7 +53,7 @@ final class ProcessDiagnostics {
               node + " " + statusAndLastOutput(program),
               program.describeStatus(),
               OptionalLong.of(program.exitNanos()),
-              output.since(node, startPosition),
+              output.readSince(node, startPosition),
               ""));
     }
   }
@@ -65,34 +65,34 @@ final class ProcessDiagnostics {
    * @param diagnosis describes the first crash, including the node's protocol violations
    */
   List<ServerExit> exits(String diagnosis) {
-    List<ServerExit> all = new ArrayList<>();
+    List<ServerExit> exits = new ArrayList<>();
     crashes.forEach((program, exit) -> {
-      if (all.stream()
+      if (exits.stream()
           .noneMatch(earlier ->
               !earlier.coreStack().isEmpty() && earlier.status().equals(exit.status()))) {
-        all.add(
+        exits.add(
             program.hasCoreDump()
-                ? exit.withCoreStack(Gdb.crashedThreadIn(output.core(node)))
+                ? exit.withCoreStack(Gdb.crashStack(output.coreFile(node)))
                 : exit);
       }
     });
-    if (all.isEmpty()) {
+    if (exits.isEmpty()) {
       return List.of(ServerExit.fromSentence(diagnosis));
     }
-    all.set(0, all.getFirst().withSentence(diagnosis));
-    return all;
+    exits.set(0, exits.getFirst().withSentence(diagnosis));
+    return exits;
   }
 
   String dumpStacks(ProcessTree program) throws FaultNotInjected {
     ProgramOutput.Position before = output.position(node);
-    String stacks = StackDumper.dump(program.processes(), () -> output.since(node, before));
-    if (!stacks.isEmpty() || program.processes().size() != 1) {
+    String stacks = StackDumper.dump(program.pids(), () -> output.readSince(node, before));
+    if (!stacks.isEmpty() || program.pids().size() != 1) {
       return stacks;
     }
     // With Yama, as on Ubuntu, gdb may not attach, but it can read a core dump.
     program.signal("ABRT");
     boolean hasEnded = Polling.until(CORE_DUMP_TIMEOUT, () -> program.state().isGone());
-    return output.since(node, before)
-        + (hasEnded && program.hasCoreDump() ? Gdb.threadsIn(output.core(node)) : "");
+    return output.readSince(node, before)
+        + (hasEnded && program.hasCoreDump() ? Gdb.coreStacks(output.coreFile(node)) : "");
   }
 }

@@ -48,11 +48,11 @@ final class ProcessNode implements ServerNode {
   private @Nullable RunningProgram current;
 
   private boolean shouldRun;
-  private boolean mayEnd;
-  private boolean mayFinish;
-  private int crashes;
+  private boolean mayExit;
+  private boolean mayExitCleanly;
+  private int crashCount;
 
-  private Optional<Pattern> expectedExit = Optional.empty();
+  private Optional<Pattern> expectedExitPattern = Optional.empty();
   private volatile boolean staysDown;
 
   ProcessNode(
@@ -65,7 +65,7 @@ final class ProcessNode implements ServerNode {
     this.launcher = launcher;
     this.diagnostics = new ProcessDiagnostics(name, outputFiles);
     this.outputFiles = outputFiles;
-    this.clock = new VdsoClock(name, this::recentProcesses);
+    this.clock = new VdsoClock(name, this::cachedPids);
     this.supervised = launcher.supervisor(name).map(it -> new SupervisedServer(this, it));
   }
 
@@ -82,14 +82,14 @@ final class ProcessNode implements ServerNode {
     if (state() != State.GONE) {
       return;
     }
-    rememberCrash();
+    recordCrash();
     try {
-      if (!launch().ready().get(launcher.startLimit(name).toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!launch().ready().get(launcher.startTimeout(name).toMillis(), TimeUnit.MILLISECONDS)) {
         throw new FaultNotInjected(name + " ended before it was ready: it " + lastWords());
       }
     } catch (TimeoutException e) {
       throw new FaultNotInjected(
-          whyNotReady(launcher.startLimit(name).toSeconds() + " s after the start"), e);
+          whyNotReady(launcher.startTimeout(name).toSeconds() + " s after the start"), e);
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     } catch (InterruptedException e) {
@@ -135,13 +135,13 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized void kill() throws FaultNotInjected {
-    rememberCrash(); // or the kill would hide it
+    recordCrash(); // or the kill would hide it
 
     killProgram();
-    requireSilent();
+    requireNotServing();
   }
 
-  private synchronized void requireSilent() throws FaultNotInjected {
+  private synchronized void requireNotServing() throws FaultNotInjected {
     if (current != null) {
       current.requireNotServing();
     }
@@ -155,7 +155,7 @@ final class ProcessNode implements ServerNode {
   private synchronized void killProgram() throws FaultNotInjected {
     shouldRun = false;
     if (current != null) {
-      current.program().kill();
+      current.processTree().kill();
       current.releaseResources();
     }
   }
@@ -174,13 +174,13 @@ final class ProcessNode implements ServerNode {
       if (state() == State.PAUSED) {
         resume(); // or it would never handle the signal
       }
-      rememberCrash();
+      recordCrash();
       shouldRun = false;
       stopping = current;
     }
     if (stopping != null) {
       try {
-        stopping.program().stop();
+        stopping.processTree().stop();
       } catch (FaultNotInjected e) {
         throw new FaultNotInjected(name + ": " + e.getMessage(), e);
       }
@@ -192,12 +192,12 @@ final class ProcessNode implements ServerNode {
   @Override
   public void pause() throws FaultNotInjected {
     signal("STOP", State.PAUSED);
-    requireSilent();
+    requireNotServing();
   }
 
   @Override
   public synchronized void resume() throws FaultNotInjected {
-    if (current != null && current.program().mayBeStopped()) {
+    if (current != null && current.processTree().mayBeStopped()) {
       signal("CONT", State.RUNNING);
     }
   }
@@ -206,7 +206,7 @@ final class ProcessNode implements ServerNode {
     if (current == null || state().isGone()) {
       throw new FaultNotInjected(name + " is not running");
     }
-    current.program().signal(signal);
+    current.processTree().signal(signal);
     // A signal is sent at once, but takes effect a little later.
     if (!Polling.until(SIGNAL_TIMEOUT, () -> state() == expectedState)) {
       throw new FaultNotInjected(name + " is " + state() + " after SIG" + signal);
@@ -215,9 +215,10 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized State state() {
-    State now = current == null ? State.GONE : current.program().state();
-    boolean hasFinished = mayFinish && current != null && current.program().hasSucceeded();
-    return now == State.GONE && (staysDown || hasFinished) ? State.LOST : now;
+    State osState = current == null ? State.GONE : current.processTree().state();
+    boolean hasFinished =
+        mayExitCleanly && current != null && current.processTree().exitedCleanly();
+    return osState == State.GONE && (staysDown || hasFinished) ? State.LOST : osState;
   }
 
   @Override
@@ -227,26 +228,26 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized void allowToFinish() {
-    mayFinish = true;
+    mayExitCleanly = true;
   }
 
   @Override
   public synchronized void expectExits(Pattern pattern) {
-    expectedExit = Optional.of(pattern);
+    expectedExitPattern = Optional.of(pattern);
   }
 
   /** The ids of the program's processes; empty if it has ended. */
-  synchronized List<Long> processes() {
-    return current == null ? List.of() : current.program().processes();
+  synchronized List<Long> pids() {
+    return current == null ? List.of() : current.processTree().pids();
   }
 
-  private synchronized List<Long> recentProcesses() {
-    return current == null ? List.of() : current.program().recentProcesses();
+  private synchronized List<Long> cachedPids() {
+    return current == null ? List.of() : current.processTree().cachedPids();
   }
 
   @Override
-  public synchronized void mayEnd(boolean may) {
-    mayEnd = may;
+  public synchronized void mayEnd(boolean isAllowed) {
+    mayExit = isAllowed;
   }
 
   @Override
@@ -261,7 +262,7 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public Optional<SystemCalls> systemCalls() {
-    return supervised.map(SupervisedServer::calls);
+    return supervised.map(SupervisedServer::systemCalls);
   }
 
   @Override
@@ -293,7 +294,7 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized String program() {
-    return current == null ? "" : current.program().commandLine();
+    return current == null ? "" : current.processTree().commandLine();
   }
 
   @Override
@@ -303,15 +304,15 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized String lastWords() {
-    return current == null ? "" : diagnostics.statusAndLastOutput(current.program());
+    return current == null ? "" : diagnostics.statusAndLastOutput(current.processTree());
   }
 
   /** Restarts the program if it has exited and should be restarted; its exit is still reported. */
   synchronized void restartIfDied() {
-    if (!hasDiedUnexpectedly() || isGoneForGood() || crashes >= RESTARTS_MAX) {
+    if (!hasDiedUnexpectedly() || hasDiedPermanently() || crashCount >= RESTARTS_MAX) {
       return;
     }
-    rememberCrash();
+    recordCrash();
     try {
       RunningProgram unused = launch();
     } catch (FaultNotInjected e) {
@@ -319,45 +320,42 @@ final class ProcessNode implements ServerNode {
     }
   }
 
-  /** Records why the program ended by itself, before it is started again. */
-  private synchronized void rememberCrash() {
-    if (hasDiedUnexpectedly() && wasEndedBySupervisor()) {
+  /** Records an unexpected exit, before the program is restarted. */
+  private synchronized void recordCrash() {
+    if (hasDiedUnexpectedly() && hasExitedOnEintr()) {
       LOG.warn("{} got EINTR in a call that waited for Minos, and {}", name, lastWords());
     } else if (current != null && hasFailed()) {
-      diagnostics.addCrash(current.program());
-      if (crashes++ == 0) {
+      diagnostics.addCrash(current.processTree());
+      if (crashCount++ == 0) {
         violations.add(lastWords() + "; it was restarted");
       }
     }
   }
 
   /** Whether it has ended without an injected fault, and will not be restarted. */
-  synchronized boolean isGoneForGood() {
-    return hasDiedUnexpectedly() && !launcher.restarts(name) && !wasEndedBySupervisor();
+  synchronized boolean hasDiedPermanently() {
+    return hasDiedUnexpectedly() && !launcher.shouldRestart(name) && !hasExitedOnEintr();
   }
 
-  private boolean wasEndedBySupervisor() {
-    return supervised.filter(SupervisedServer::hasCausedExit).isPresent();
+  private boolean hasExitedOnEintr() {
+    return supervised.filter(SupervisedServer::hasExitedOnEintr).isPresent();
   }
 
   private boolean hasFailed() {
     return hasDiedUnexpectedly()
-        && !wasEndedBySupervisor()
-        && expectedExit.filter(it -> it.matcher(lastWords()).find()).isEmpty();
+        && !hasExitedOnEintr()
+        && expectedExitPattern.filter(it -> it.matcher(lastWords()).find()).isEmpty();
   }
 
   private boolean hasDiedUnexpectedly() {
-    return shouldRun && !mayEnd && state() == State.GONE;
+    return shouldRun && !mayExit && state() == State.GONE;
   }
 
-  /**
-   * Describes protocol violations of the program, and its exit if no fault explains that, in one
-   * line.
-   */
+  /** Describes the program's protocol violations and any unexpected exit, in one line. */
   synchronized Optional<String> diagnosis() {
     Optional<String> violation = violations.describe();
     boolean died = hasFailed();
-    if (crashes > 0) {
+    if (crashCount > 0) {
       return violation.map(it -> name + " " + it); // the violation already contains the last output
     }
     return violation.isPresent() || died
@@ -367,7 +365,7 @@ final class ProcessNode implements ServerNode {
 
   synchronized List<ServerExit> exits() {
     if (current != null && hasFailed()) {
-      diagnostics.addCrash(current.program());
+      diagnostics.addCrash(current.processTree());
     }
     return diagnosis().map(diagnostics::exits).orElse(List.of());
   }
@@ -375,14 +373,14 @@ final class ProcessNode implements ServerNode {
   @Override
   public synchronized String dumpStacks() throws FaultNotInjected {
     shouldRun = false;
-    return current == null ? "" : diagnostics.dumpStacks(current.program());
+    return current == null ? "" : diagnostics.dumpStacks(current.processTree());
   }
 
   /** Kills the program if its output would fill the disk. */
-  synchronized void endIfOutputTooLong() {
+  synchronized void killIfOutputTooLong() {
     if (current != null && !state().isGone() && outputFiles.exceedsSizeLimit(name)) {
       violations.add("wrote too much to its standard output and error, and was killed for it");
-      current.program().destroy();
+      current.processTree().destroy();
     }
   }
 

@@ -47,7 +47,7 @@ public final class ProcessTree {
   private final Path proc;
   private final CompletableFuture<Long> exitNanos;
   private CompletableFuture<Boolean> hasCore = CompletableFuture.completedFuture(false);
-  private volatile boolean wasSentStop;
+  private volatile boolean sentSigstop;
 
   /**
    * Wraps a running process.
@@ -64,7 +64,7 @@ public final class ProcessTree {
    * Starts a program.
    *
    * @param outputFiles files to which its standard error is appended
-   * @param logsStdout whether its standard output goes there, too; otherwise {@link #output} must
+   * @param logsStdout whether its standard output goes there, too; otherwise {@link #stdout} must
    *     be read
    * @throws IOException if the program does not exist or cannot be started
    */
@@ -73,8 +73,8 @@ public final class ProcessTree {
       throws IOException {
     LocalProgram labelled =
         command
-            .withEnvironment(OrphanProcessKiller.labels())
-            .withEnvironment(CleanupWatchdog.labels(outputFiles.folder()));
+            .withEnvironment(OrphanProcessKiller.markerVariables())
+            .withEnvironment(CleanupWatchdog.markerVariables(outputFiles.folder()));
     Redirect errors = Redirect.appendTo(outputFiles.file(node, ProgramOutput.STDERR).toFile());
     // A full pipe that nobody reads would block it.
     Redirect output =
@@ -92,37 +92,38 @@ public final class ProcessTree {
     }
   }
 
-  /** Starts a server so that a crash or a hang leaves its stacks. */
+  /** Starts a server with stack and core dumps enabled. */
   public static ProcessTree startServer(
       LocalProgram command, ProgramOutput outputFiles, String node) throws IOException {
     ProcessTree server =
         start(DiagnosticEnvironment.of(command, outputFiles, node), outputFiles, node, true);
-    server.hasCore = CoreDumps.collect(server.process, command.folder(), outputFiles.core(node));
+    server.hasCore =
+        CoreDumps.collect(server.process, command.folder(), outputFiles.coreFile(node));
     return server;
   }
 
-  /** Whether the first process has ended, and {@link ProgramOutput#core} is its core dump. */
+  /** Whether the root process has exited and dumped core to {@link ProgramOutput#coreFile}. */
   boolean hasCoreDump() {
     return !process.isAlive() && hasCore.join();
   }
 
-  /** When the first process ended, by {@link RealTime#systemNanos}. */
+  /** When the root process exited, by {@link RealTime#systemNanos}. */
   long exitNanos() {
     return exitNanos.getNow(RealTime.systemNanos());
   }
 
-  public InputStream output() {
+  public InputStream stdout() {
     return process.getInputStream();
   }
 
-  public OutputStream input() {
+  public OutputStream stdin() {
     return process.getOutputStream();
   }
 
   /** Kills all processes (SIGKILL) and waits for their end. */
   void kill() throws FaultNotInjected {
     destroy();
-    awaitEnd("SIGKILL", KILL_TIMEOUT);
+    awaitExit("SIGKILL", KILL_TIMEOUT);
   }
 
   /** Kills all processes without waiting; parents first, so that none sees its child end. */
@@ -133,13 +134,13 @@ public final class ProcessTree {
   }
 
   /**
-   * Stops all processes (SIGTERM) and waits for their end. The first one gets the chance to stop
-   * the others itself; a wrapper such as {@code go run} or a shell leaves them behind.
+   * Stops all processes (SIGTERM) and waits for them. The root goes first, so that it can stop its
+   * children; wrappers such as {@code go run} or a shell do not.
    */
   void stop() throws FaultNotInjected {
     List<ProcessHandle> descendants = process.descendants().toList();
     process.destroy();
-    awaitEnd("SIGTERM", STOP_TIMEOUT);
+    awaitExit("SIGTERM", STOP_TIMEOUT);
     descendants.forEach(ProcessHandle::destroy);
     // An orphan that nobody reaps stays alive as a zombie, which has no command.
     if (!Polling.until(
@@ -151,12 +152,12 @@ public final class ProcessTree {
     }
   }
 
-  private void awaitEnd(String signal, Duration limit) throws FaultNotInjected {
+  private void awaitExit(String signal, Duration timeout) throws FaultNotInjected {
     try {
-      if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new FaultNotInjected(
             "process %d is still running %d s after %s"
-                .formatted(process.pid(), limit.toSeconds(), signal));
+                .formatted(process.pid(), timeout.toSeconds(), signal));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -170,7 +171,7 @@ public final class ProcessTree {
    */
   void signal(String name) throws FaultNotInjected {
     signal(name, List.of(process.toHandle()));
-    wasSentStop = name.equals("STOP");
+    sentSigstop = name.equals("STOP");
     List<ProcessHandle> descendants = process.descendants().toList();
     if (!descendants.isEmpty()) {
       signal(name, descendants);
@@ -183,19 +184,20 @@ public final class ProcessTree {
             .withArguments(
                 processes.stream().map(process -> String.valueOf(process.pid())).toList());
     CommandResult result = kill.run(KILL_TIMEOUT);
-    // The others got the signal even if some have ended by now.
+    // kill fails if any process has exited, but still signals the rest.
     if (!result.succeeded() && processes.stream().allMatch(ProcessHandle::isAlive)) {
-      throw new FaultNotInjected(String.join(" ", kill.commandLine()) + " " + result.failure());
+      throw new FaultNotInjected(
+          String.join(" ", kill.commandLine()) + " " + result.failureMessage());
     }
   }
 
-  /** The command line of the first process, according to the operating system. */
+  /** The command line of the root process, according to the operating system. */
   String commandLine() {
     return process.info().commandLine().orElse("");
   }
 
   /** The ids of the running processes. */
-  public List<Long> processes() {
+  public List<Long> pids() {
     return Stream.concat(process.descendants(), Stream.of(process.toHandle()))
         .filter(ProcessHandle::isAlive)
         .map(ProcessHandle::pid)
@@ -203,20 +205,20 @@ public final class ProcessTree {
   }
 
   /**
-   * Like {@link #processes}, but cached for up to a second, for frequent callers: each search reads
-   * all processes of the machine.
+   * Like {@link #pids}, but cached for up to a second, for frequent callers: each search reads all
+   * processes of the machine.
    */
-  List<Long> recentProcesses() {
+  List<Long> cachedPids() {
     long age = clock.nanos();
     if (age >= cacheExpiryNanos) {
-      cachedPids = processes();
+      cachedPids = pids();
       cacheExpiryNanos =
           age + Math.min(age, PID_CACHE_NANOS); // a wrapper script starts its server early
     }
     return process.isAlive() ? cachedPids : List.of();
   }
 
-  /** The state of the first process, according to the operating system. */
+  /** The state of the root process, according to the operating system. */
   public Node.State state() {
     if (!process.isAlive()) {
       return Node.State.GONE;
@@ -226,14 +228,14 @@ public final class ProcessTree {
 
   /** Whether it needs SIGCONT, even if the system does not show that it has stopped. */
   boolean mayBeStopped() {
-    return process.isAlive() && (wasSentStop || isStopped());
+    return process.isAlive() && (sentSigstop || isStopped());
   }
 
   private boolean isStopped() {
     String pid = String.valueOf(process.pid());
     if (!Files.exists(proc.resolve("self/stat"))) {
       // The state is polled all the time, and starting ps is too slow for that.
-      return wasSentStop
+      return sentSigstop
           && LocalProgram.of("ps", "-o", "state=", "-p", pid)
               .run(KILL_TIMEOUT)
               .output()
@@ -261,12 +263,12 @@ public final class ProcessTree {
     return describeStatus();
   }
 
-  /** Whether the first process is running, or its exit code, in words. */
+  /** Describes the root process: still running, or its exit code. */
   String describeStatus() {
     return process.isAlive() ? "is still running" : "exited with code " + process.exitValue();
   }
 
-  boolean hasSucceeded() {
+  boolean exitedCleanly() {
     return !process.isAlive() && process.exitValue() == 0;
   }
 }

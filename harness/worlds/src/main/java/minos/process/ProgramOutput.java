@@ -22,7 +22,7 @@ public record ProgramOutput(Path folder) {
    */
   static final long BYTES_MAX = 256L << 20;
 
-  private static final int LAST_BYTES = 1 << 14;
+  private static final int TAIL_BYTES = 1 << 14;
 
   /** Go prints the stacks of all goroutines after the reason of a crash. */
   private static final int REPORT_BYTES = 1 << 22;
@@ -37,69 +37,69 @@ public record ProgramOutput(Path folder) {
 
   /** Finds out from the end of its output why a program ended; see {@link CrashReasonFinder}. */
   String lastOutput(String node) {
-    return CrashReasonFinder.reasonIn(readTail(node, lastStream(node), 0, LAST_BYTES));
+    return CrashReasonFinder.reasonIn(readTail(node, preferredStream(node), 0, TAIL_BYTES));
   }
 
   /** The sizes of a node's two files at some time. */
-  record Position(long errors, long output) {}
+  record Position(long stderrBytes, long stdoutBytes) {}
 
   Position position(String node) {
     return new Position(file(node, STDERR).toFile().length(), file(node, STDOUT).toFile().length());
   }
 
   /** What a node has printed since a position: its standard output, and then its standard error. */
-  String since(String node, Position from) {
+  String readSince(String node, Position from) {
     return (Files.exists(file(node, STDOUT))
-            ? readTail(node, STDOUT, from.output(), REPORT_BYTES)
+            ? readTail(node, STDOUT, from.stdoutBytes(), REPORT_BYTES)
             : "")
-        + readTail(node, STDERR, from.errors(), REPORT_BYTES);
+        + readTail(node, STDERR, from.stderrBytes(), REPORT_BYTES);
   }
 
-  Path core(String node) {
+  Path coreFile(String node) {
     return file(node, "core");
   }
 
   /** Returns an unused file name for the assertions of one server start. */
   Path newAssertionFile(String node) {
     int number = 1;
-    while (Files.exists(file(node, assertions(number)))) {
+    while (Files.exists(file(node, assertionSuffix(number)))) {
       number++;
     }
-    return file(node, assertions(number));
+    return file(node, assertionSuffix(number));
   }
 
-  private static String assertions(int number) {
+  private static String assertionSuffix(int number) {
     return "assertions-" + number + ".jsonl";
   }
 
   private String readTail(String node, String stream, long from, int bytesMax) {
     try (RandomAccessFile file = new RandomAccessFile(file(node, stream).toFile(), "r")) {
       long length = file.length();
-      byte[] last = new byte[Math.clamp(length - from, 0, bytesMax)];
-      file.seek(length - last.length);
-      file.readFully(last);
-      return new String(last, StandardCharsets.UTF_8);
+      byte[] tail = new byte[Math.clamp(length - from, 0, bytesMax)];
+      file.seek(length - tail.length);
+      file.readFully(tail);
+      return new String(tail, StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /** Standard error, or standard output if the program wrote only there. */
-  private String lastStream(String node) {
+  private String preferredStream(String node) {
     boolean isStderrEmpty = file(node, STDERR).toFile().length() == 0;
     return isStderrEmpty && file(node, STDOUT).toFile().length() > 0 ? STDOUT : STDERR;
   }
 
   /** The path to which {@link #copyTo} copies the file with a program's last output. */
   Path pathOfCopy(Path target, String node) {
-    return target.resolve(node).resolve(lastStream(node));
+    return target.resolve(node).resolve(preferredStream(node));
   }
 
   /** Copies the output of one node's programs to {@code target/<node>/<stream>}. */
   void copyTo(Path target, String node) throws IOException {
     List<String> streams = new ArrayList<>(List.of(STDERR, STDOUT));
-    for (int number = 1; Files.exists(file(node, assertions(number))); number++) {
-      streams.add(assertions(number));
+    for (int number = 1; Files.exists(file(node, assertionSuffix(number))); number++) {
+      streams.add(assertionSuffix(number));
     }
     for (String stream : streams) {
       if (Files.exists(file(node, stream))) {
@@ -107,11 +107,11 @@ public record ProgramOutput(Path folder) {
         // A start that failed may have left its output there.
         Files.copy(
             file(node, stream), nodeFolder.resolve(stream), StandardCopyOption.REPLACE_EXISTING);
-        Path times = LogArrivalTimes.file(file(node, stream));
+        Path times = LogArrivalTimes.timesFile(file(node, stream));
         if (times.toFile().length() > 0) {
           Files.copy(
               times,
-              LogArrivalTimes.file(nodeFolder.resolve(stream)),
+              LogArrivalTimes.timesFile(nodeFolder.resolve(stream)),
               StandardCopyOption.REPLACE_EXISTING);
         }
       }

@@ -29,10 +29,10 @@ public interface ProgramSystemUnderTest extends SystemUnderTest {
 
   /** The faults that are never available for plain programs, with the reasons. */
   static Map<Capability, String> unavailableForPrograms(String system) {
-    Map<Capability, String> lacks = Capabilities.missingByDefault(system);
-    lacks.put(Capability.CPU, "CPU and memory limits need containers");
-    lacks.put(Capability.MEMORY, "CPU and memory limits need containers");
-    return lacks;
+    Map<Capability, String> unavailable = Capabilities.missingByDefault(system);
+    unavailable.put(Capability.CPU, "CPU and memory limits need containers");
+    unavailable.put(Capability.MEMORY, "CPU and memory limits need containers");
+    return unavailable;
   }
 
   @Override

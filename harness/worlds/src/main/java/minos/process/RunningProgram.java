@@ -10,14 +10,14 @@ import minos.host.syscall.ProcessSupervisor;
 
 /** The program of a node, from its start to its end. */
 public interface RunningProgram {
-  Duration START_LIMIT = Duration.ofSeconds(20);
+  Duration START_TIMEOUT = Duration.ofSeconds(20);
 
-  ProcessTree program();
+  ProcessTree processTree();
 
   /** Completes with true when the program is ready, or with false if it ends before. */
   CompletableFuture<Boolean> ready();
 
-  /** What the program still has to do until it is ready, in words. */
+  /** Why the program is not ready yet, for messages. */
   String notReadyReason();
 
   /**
@@ -55,12 +55,12 @@ public interface RunningProgram {
     }
 
     /** The time limit for a program to become ready. */
-    default Duration startLimit(String node) {
-      return START_LIMIT;
+    default Duration startTimeout(String node) {
+      return START_TIMEOUT;
     }
 
     /** Whether Minos restarts a program that ends by itself. */
-    default boolean restarts(String node) {
+    default boolean shouldRestart(String node) {
       return false;
     }
   }

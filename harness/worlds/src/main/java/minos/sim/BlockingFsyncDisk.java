@@ -7,18 +7,18 @@ import minos.disk.SimulatedDisk;
 
 /** A disk that blocks its simulated process at each fsync. */
 final class BlockingFsyncDisk extends ForwardingDisk {
-  private final Runnable block;
+  private final Runnable blockProcess;
 
-  BlockingFsyncDisk(SimulatedDisk disk, Runnable block) {
+  BlockingFsyncDisk(SimulatedDisk disk, Runnable blockProcess) {
     super(disk);
-    this.block = block;
+    this.blockProcess = blockProcess;
     disk.beginSlowFsyncs();
   }
 
   @Override
   public void fsyncFolder() throws IOException {
     super.fsyncFolder();
-    block.run();
+    blockProcess.run();
   }
 
   @Override
@@ -27,7 +27,7 @@ final class BlockingFsyncDisk extends ForwardingDisk {
       @Override
       public void fsync() throws IOException {
         super.fsync();
-        block.run();
+        blockProcess.run();
       }
     };
   }

@@ -4,18 +4,18 @@ import java.util.random.RandomGenerator;
 
 /** Draws the extra delay of each message, according to an {@link ExtraDelayRule}. */
 final class ExtraDelayGenerator {
-  private static final double HELD_SHARE = 1.0 / 8;
+  private static final double DELAY_PROBABILITY = 1.0 / 8;
   private static final long MILLISECOND = 1_000_000;
 
   private final ExtraDelayRule rule;
-  private final int nodes;
+  private final int nodeCount;
   private final RandomGenerator random;
   private int slowNode;
-  private long changesAt;
+  private long nextChangeNanos;
 
-  ExtraDelayGenerator(ExtraDelayRule rule, int nodes, RandomGenerator random) {
+  ExtraDelayGenerator(ExtraDelayRule rule, int nodeCount, RandomGenerator random) {
     this.rule = rule;
-    this.nodes = nodes;
+    this.nodeCount = nodeCount;
     this.random = random;
   }
 
@@ -28,11 +28,11 @@ final class ExtraDelayGenerator {
   long drawDelayNanos(int from, long now) {
     return switch (rule) {
       case NONE -> 0;
-      case NEWEST_LAST -> random.nextDouble() < HELD_SHARE ? randomNanos(50, 300) : 0;
+      case NEWEST_LAST -> random.nextDouble() < DELAY_PROBABILITY ? randomNanos(50, 300) : 0;
       case PRIORITIES -> {
-        if (now >= changesAt) {
-          slowNode = random.nextInt(nodes);
-          changesAt = now + randomNanos(200, 2_000);
+        if (now >= nextChangeNanos) {
+          slowNode = random.nextInt(nodeCount);
+          nextChangeNanos = now + randomNanos(200, 2_000);
         }
         yield from == slowNode ? randomNanos(20, 150) : 0;
       }

@@ -27,7 +27,7 @@ import minos.time.Time;
  * harness itself. Not an installed system; used by benchmarks and tests.
  */
 public final class InMemoryRegisterSystem implements SystemUnderTest {
-  private static final long ANSWER_NANOS = 1_000;
+  private static final long LATENCY_NANOS = 1_000;
 
   @Override
   public String name() {
@@ -72,7 +72,7 @@ public final class InMemoryRegisterSystem implements SystemUnderTest {
       return new Client() {
         @Override
         public void invoke(Op invocation, Consumer<Completion> done) {
-          time.after(ANSWER_NANOS, () -> done.accept(answer(invocation)));
+          time.after(LATENCY_NANOS, () -> done.accept(execute(invocation)));
         }
 
         @Override
@@ -81,7 +81,7 @@ public final class InMemoryRegisterSystem implements SystemUnderTest {
     }
 
     /** Applies an operation when it completes. */
-    private Client.Completion answer(Op invocation) {
+    private Client.Completion execute(Op invocation) {
       Optional<Object> key = Optional.ofNullable(invocation.key());
       if (invocation.f().equals("write")) {
         registers.put(key, Optional.ofNullable(invocation.value()));

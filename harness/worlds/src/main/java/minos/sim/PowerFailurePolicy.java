@@ -13,7 +13,7 @@ final class PowerFailurePolicy {
   private final double probability;
   private final RandomGenerator random;
   private long drawnAt = -1;
-  private boolean fails;
+  private boolean isPowerLoss;
 
   /**
    * Creates the policy of a cluster.
@@ -26,11 +26,11 @@ final class PowerFailurePolicy {
     this.random = random;
   }
 
-  boolean failsNow() {
+  boolean drawPowerLoss() {
     if (drawnAt != time.nanos()) {
       drawnAt = time.nanos();
-      fails = random.nextDouble() < probability;
+      isPowerLoss = random.nextDouble() < probability;
     }
-    return fails;
+    return isPowerLoss;
   }
 }

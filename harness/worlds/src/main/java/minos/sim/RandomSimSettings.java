@@ -16,12 +16,12 @@ public final class RandomSimSettings {
   /** Draws the settings; the same seed always gives the same ones. */
   public static SimSettings fromSeed(long seed) {
     RandomGenerator random = new SplittableRandom(seed);
-    DelayDistribution network = network(random);
-    double resent = pickOne(random, 0.0, 0.001, 0.01, 0.05);
+    DelayDistribution networkDelay = networkDelay(random);
+    double retransmitRate = pickOne(random, 0.0, 0.001, 0.01, 0.05);
     double loss = pickOne(random, 0.0, 0.002, 0.02, 0.1);
     double resets = pickOne(random, 0.0, 0.002, 0.02);
     double duplication = pickOne(random, 0.0, 0.0, 0.05, 0.3);
-    DelayDistribution fsyncDelay = fsyncDelay(random, network.maxNanos() < SLOW_NETWORK_NANOS);
+    DelayDistribution fsyncDelay = fsyncDelay(random, networkDelay.maxNanos() < SLOW_NETWORK_NANOS);
     double powerLoss = pickOne(random, 0.0, 0.5, 1.0);
     ExtraDelayRule extraDelay =
         pickOne(
@@ -32,13 +32,15 @@ public final class RandomSimSettings {
             ExtraDelayRule.PRIORITIES);
     Retransmission tcp =
         new Retransmission(
-            resent, SimSettings.RELIABLE.tcp().retransmitDelay(), pickOne(random, 0.0, 0.1, 1.0));
+            retransmitRate,
+            SimSettings.RELIABLE.tcp().retransmitDelay(),
+            pickOne(random, 0.0, 0.1, 1.0));
     return new SimSettings(
-        network, tcp, loss, resets, duplication, fsyncDelay, powerLoss, extraDelay);
+        networkDelay, tcp, loss, resets, duplication, fsyncDelay, powerLoss, extraDelay);
   }
 
   /** Draws the delay of messages. */
-  private static DelayDistribution network(RandomGenerator random) {
+  private static DelayDistribution networkDelay(RandomGenerator random) {
     long max = pickOne(random, 1L, 1L, 4L, 16L, 60L, 100L) * MILLISECOND;
     double tail = pickOne(random, 0.0, 0.02, 0.1);
     return new DelayDistribution(200_000, max, tail, Math.max(max, 10 * MILLISECOND));

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimAlarm {
   private final SimProgramEnvironment host;
   private final LongSupplier deadline;
-  private final Runnable wake;
+  private final Runnable onDeadline;
   private Time.@Nullable Timer timer;
   private long dueNanos;
 
@@ -19,12 +19,12 @@ public final class SimAlarm {
    *
    * @param deadline supplies the next deadline, on the clock of {@link
    *     SimProgramEnvironment#nanos}; {@link Long#MAX_VALUE} if there is none
-   * @param wake called at the deadline, even if the deadline has been postponed since
+   * @param onDeadline called at the deadline, even if the deadline has been postponed since
    */
-  public SimAlarm(SimProgramEnvironment host, LongSupplier deadline, Runnable wake) {
+  public SimAlarm(SimProgramEnvironment host, LongSupplier deadline, Runnable onDeadline) {
     this.host = host;
     this.deadline = deadline;
-    this.wake = wake;
+    this.onDeadline = onDeadline;
   }
 
   /** Reschedules the alarm if needed; call this after each step of the program. */
@@ -38,16 +38,16 @@ public final class SimAlarm {
       timer.cancel();
     }
     dueNanos = next;
-    timer = host.after(next - host.nanos(), this::ring);
+    timer = host.after(next - host.nanos(), this::fire);
   }
 
-  /** How long ago the program should have been woken, as after a pause; 0 if it is in time. */
+  /** How overdue the alarm is, such as after a pause; 0 if it is not. */
   public long lateNanos() {
     return timer == null ? 0 : Math.max(0, host.nanos() - dueNanos);
   }
 
-  private void ring() {
-    wake.run();
+  private void fire() {
+    onDeadline.run();
     timer = null;
     update();
   }

@@ -33,8 +33,8 @@ final class SimClock implements NodeClock {
 
   /** The monotonic clock of this machine, in nanoseconds. */
   long monotonicNanos() {
-    long since = time.nanos() - changedAt;
-    return readingAtChange + (rate == 1 ? since : (long) (since * rate));
+    long elapsed = time.nanos() - changedAt;
+    return readingAtChange + (rate == 1 ? elapsed : (long) (elapsed * rate));
   }
 
   long wallNanos() {
@@ -47,9 +47,9 @@ final class SimClock implements NodeClock {
   }
 
   @Override
-  public Evidence set(ClockSetting wanted) {
+  public Evidence set(ClockSetting setting) {
     settingGeneration++;
-    switch (wanted) {
+    switch (setting) {
       case ClockSetting.Right() -> {
         setRate(1);
         setWallOffset(0);
@@ -60,7 +60,7 @@ final class SimClock implements NodeClock {
       }
       case ClockSetting.Strobe strobe -> {
         setRate(1);
-        flip(strobe, true, settingGeneration);
+        toggleStrobe(strobe, true, settingGeneration);
       }
       case ClockSetting.Rate(double factor) -> setRate(factor);
     }
@@ -82,12 +82,13 @@ final class SimClock implements NodeClock {
     wallOffsetNanos = time.nanos() + millis * NANOS_PER_MILLI - monotonicNanos();
   }
 
-  /** Switches the wall clock between right and wrong until it is set again. */
-  private void flip(ClockSetting.Strobe strobe, boolean isSkewed, long generation) {
+  /** Toggles the wall clock's skew until the clock is set again. */
+  private void toggleStrobe(ClockSetting.Strobe strobe, boolean isSkewed, long generation) {
     if (settingGeneration == generation) {
       setWallOffset(isSkewed ? strobe.millis() : 0);
       time.after(
-          strobe.periodMillis() * NANOS_PER_MILLI, () -> flip(strobe, !isSkewed, generation));
+          strobe.periodMillis() * NANOS_PER_MILLI,
+          () -> toggleStrobe(strobe, !isSkewed, generation));
     }
   }
 

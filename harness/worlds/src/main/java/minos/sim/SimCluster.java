@@ -35,7 +35,7 @@ import minos.time.Time;
  */
 public final class SimCluster<P extends SimProgram> implements Cluster {
   private final SimSystem<P> system;
-  private final SimSharedState world;
+  private final SimSharedState shared;
   private final SimSettings healedSettings;
   private final List<String> names;
   private final List<SimNode<P>> nodes = new ArrayList<>();
@@ -60,10 +60,11 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     SplittableRandom random = new SplittableRandom(seed);
     SimNetwork network = new SimNetwork(time, this.names, settings, random.split());
     PowerFailurePolicy powerFailures =
-        new PowerFailurePolicy(time, settings.powerLoss(), random.split());
-    this.world = new SimSharedState(time, network, powerFailures, seed);
+        new PowerFailurePolicy(time, settings.powerLossRate(), random.split());
+    this.shared = new SimSharedState(time, network, powerFailures, seed);
     for (int nodeIndex = 0; nodeIndex < this.names.size(); nodeIndex++) {
-      nodes.add(new SimNode<>(this.names.get(nodeIndex), nodeIndex, system, world, random.split()));
+      nodes.add(
+          new SimNode<>(this.names.get(nodeIndex), nodeIndex, system, shared, random.split()));
     }
     for (SimNode<P> node : nodes) {
       try {
@@ -90,7 +91,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
 
   @Override
   public Network network() {
-    return world.network().links();
+    return shared.network().links();
   }
 
   @Override
@@ -101,11 +102,11 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
             PartitionPacketFilter.CLIENTS,
             1,
             new SimLogFiles(),
-            new SimMachine(world.time(), new SimulatedDisk(FileRole::byName, point -> {})));
+            new SimMachine(shared.time(), new SimulatedDisk(FileRole::byName, point -> {})));
     SimProcess host =
         new SimProcess(
             identity,
-            world,
+            shared,
             failure -> {
               // A client is part of the harness: its exception is a bug in Minos, and must end the
               // run.
@@ -116,8 +117,8 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
             () -> {});
     SimClient client = system.connect(host);
     host.setProgram(client);
-    world.network().join(host);
-    return new OpenClient(client, host, world.network());
+    shared.network().register(host);
+    return new OpenClient(client, host, shared.network());
   }
 
   @Override
@@ -147,7 +148,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
   /** Advances the simulated time until a condition holds or the limit has passed. */
   @Override
   public boolean await(Duration limit, BooleanSupplier condition) {
-    return world.time().await(limit, condition);
+    return shared.time().await(limit, condition);
   }
 
   /** Calls the consumer with the program of each node that is running and not paused. */
@@ -156,41 +157,41 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
   }
 
   @Override
-  public boolean trace(Consumer<Traced> viewer) {
-    world.network().trace(viewer);
+  public boolean trace(Consumer<Traced> listener) {
+    shared.network().trace(listener);
     return true;
   }
 
   @Override
   public Map<String, String> description() {
     Map<String, String> description = new TreeMap<>(system.description());
-    description.putAll(world.settings().description());
+    description.putAll(shared.settings().description());
     return description;
   }
 
   @Override
   public List<String> deaths() {
-    return nodes.stream().flatMap(node -> node.deaths().stream()).toList();
+    return nodes.stream().flatMap(node -> node.crashes().stream()).toList();
   }
 
   @Override
   public void clearUp() {
-    world.network().setSettings(healedSettings);
+    shared.network().setSettings(healedSettings);
   }
 
   @Override
   public OptionalLong firstDeath() {
-    return nodes.stream().flatMapToLong(node -> node.firstDeath().stream()).min();
+    return nodes.stream().flatMapToLong(node -> node.firstCrashNanos().stream()).min();
   }
 
   @Override
   public Optional<Sighting> sighting() {
-    return Optional.ofNullable(world.firstViolation().get()).or(system::sighting);
+    return Optional.ofNullable(shared.firstViolation().get()).or(system::sighting);
   }
 
   @Override
   public Optional<String> foreignCall() {
-    return Optional.ofNullable(world.foreignCall().get());
+    return Optional.ofNullable(shared.offThreadCall().get());
   }
 
   @Override
@@ -220,7 +221,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
   /** Ends all nodes; their remaining timers on the event loop have no effect. */
   @Override
   public void close() {
-    nodes.forEach(SimNode::endWithCluster);
+    nodes.forEach(SimNode::shutDown);
   }
 
   private record OpenClient(SimClient client, SimProcess host, SimNetwork network)
@@ -234,7 +235,7 @@ public final class SimCluster<P extends SimProgram> implements Cluster {
     public void close() {
       client.close();
       host.end();
-      network.leave(host);
+      network.unregister(host);
     }
   }
 }

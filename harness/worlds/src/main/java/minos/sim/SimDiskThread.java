@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.function.LongSupplier;
 import minos.disk.Disk;
 import minos.disk.SimulatedDisk;
-import minos.disk.SimulatedDisk.Work;
+import minos.disk.SimulatedDisk.DiskAction;
 
 /**
  * Simulates a program's disk writer threads, so that the program handles messages during an fsync.
@@ -17,7 +17,7 @@ public final class SimDiskThread {
   private final SimProgramEnvironment host;
   private final SimulatedDisk disk;
   private final LongSupplier fsyncNanos;
-  private final Deque<Work> queued = new ArrayDeque<>();
+  private final Deque<DiskAction> queued = new ArrayDeque<>();
   private boolean isCommitting;
 
   SimDiskThread(SimProgramEnvironment host, SimulatedDisk disk, LongSupplier fsyncNanos) {
@@ -32,7 +32,7 @@ public final class SimDiskThread {
   }
 
   /** Runs work now. Its last fsync takes effect when the next one begins, or a commit ends. */
-  public void run(Work work) {
+  public void run(DiskAction work) {
     disk.beginSlowFsyncs();
     try {
       work.run();
@@ -42,12 +42,12 @@ public final class SimDiskThread {
   }
 
   /**
-   * Runs work now, such as an append to a log, and runs {@code durable} when its fsyncs have taken
-   * effect. A power loss in between may lose the written data.
+   * Runs work now, such as a log append, and runs the callback when its fsyncs have taken effect. A
+   * power loss in between may lose the written data.
    *
    * @throws IllegalStateException if the previous commit has not ended
    */
-  public void commit(Work work, Runnable durable) {
+  public void commit(DiskAction work, Runnable onDurable) {
     if (isCommitting) {
       throw new IllegalStateException(host.name() + " began a commit during another one");
     }
@@ -58,7 +58,7 @@ public final class SimDiskThread {
         () -> {
           run(disk::finishFsyncs);
           isCommitting = false;
-          durable.run();
+          onDurable.run();
         });
   }
 
@@ -70,7 +70,7 @@ public final class SimDiskThread {
    * Queues work that runs independently of commits, such as a step of a snapshot. It runs after all
    * earlier queued work, plus the duration of one fsync.
    */
-  public void queue(Work work) {
+  public void queue(DiskAction work) {
     queued.addLast(work);
     if (queued.size() == 1) {
       host.after(fsyncNanos.getAsLong(), this::runQueued);

@@ -17,21 +17,21 @@ final class SimLogFiles {
 
   private final ArrayDeque<Line> lines = new ArrayDeque<>();
   private final Map<String, List<Supplier<String>>> files = new TreeMap<>();
-  private long dropped;
+  private long droppedLines;
 
   void add(long nanos, String text) {
     lines.add(new Line(nanos, text));
     if (lines.size() > LINES_MAX) {
       lines.remove();
-      dropped++;
+      droppedLines++;
     }
   }
 
   /** The lines of the log, each with the seconds since the run began. */
   List<String> text() {
     List<String> text = new ArrayList<>(lines.size() + 1);
-    if (dropped > 0) {
-      text.add("(" + dropped + " older lines dropped)");
+    if (droppedLines > 0) {
+      text.add("(" + droppedLines + " older lines dropped)");
     }
     lines.forEach(line -> text.add(line.toString()));
     return text;
@@ -50,8 +50,8 @@ final class SimLogFiles {
     Files.createDirectories(folder);
     Files.write(folder.resolve("node.log"), text());
     for (Map.Entry<String, List<Supplier<String>>> file : files.entrySet()) {
-      List<String> written = file.getValue().stream().map(Supplier::get).toList();
-      Files.write(folder.resolve(file.getKey()), written);
+      List<String> fileLines = file.getValue().stream().map(Supplier::get).toList();
+      Files.write(folder.resolve(file.getKey()), fileLines);
     }
   }
 

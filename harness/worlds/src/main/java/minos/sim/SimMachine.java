@@ -32,24 +32,24 @@ final class SimMachine implements Resources {
   }
 
   /** Whether its CPU is limited. */
-  boolean isSlow() {
+  boolean isThrottled() {
     return cpuShare < 1;
   }
 
   /** Handles a message after all earlier ones, as fast as the CPU limit allows. */
-  void scheduleOnCpu(Runnable message) {
+  void scheduleOnCpu(Runnable handler) {
     busyUntil = Math.max(time.nanos(), busyUntil) + (long) (MESSAGE_NANOS / cpuShare);
-    time.after(busyUntil - time.nanos(), message);
+    time.after(busyUntil - time.nanos(), handler);
   }
 
   @Override
-  public Evidence limitCpu(double wanted) {
-    if (!(wanted > 0)) {
-      throw new IllegalArgumentException("the share of a processor must be above 0, not " + wanted);
+  public Evidence limitCpu(double share) {
+    if (!(share > 0)) {
+      throw new IllegalArgumentException("the share of a processor must be above 0, not " + share);
     }
-    cpuShare = Math.min(1, wanted);
+    cpuShare = Math.min(1, share);
     return Evidence.of(
-        isSlow()
+        isThrottled()
             ? "each message takes %d us of CPU time".formatted((long) (100 / cpuShare))
             : "no CPU limit");
   }

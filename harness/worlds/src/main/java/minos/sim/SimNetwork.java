@@ -14,9 +14,9 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers messages between simulated processes. Each message has a random delay, so messages
- * overtake one another. A partition also stops messages that were already on their way: it drops
- * them, or they arrive late, as from a connection that outlives the partition.
+ * Delivers messages between simulated processes. Each message has a random delay, so messages are
+ * reordered. A partition also affects messages in flight: they are dropped, or arrive after it
+ * heals, as on a surviving TCP connection.
  */
 final class SimNetwork {
   private final Time time;
@@ -29,7 +29,7 @@ final class SimNetwork {
   private final Map<String, SimProcess> processes = new HashMap<>();
 
   private final FaultyLinks links;
-  private @Nullable Consumer<Traced> viewer;
+  private @Nullable Consumer<Traced> tracer;
   private long sentCount;
 
   SimNetwork(Time time, List<String> nodes, SimSettings settings, RandomGenerator random) {
@@ -60,29 +60,29 @@ final class SimNetwork {
   }
 
   /** Changes the settings for all messages that are sent from now on. */
-  void setSettings(SimSettings other) {
-    settings = other;
-    extraDelays = new ExtraDelayGenerator(other.extraDelay(), nodes.size(), random);
+  void setSettings(SimSettings newSettings) {
+    settings = newSettings;
+    extraDelays = new ExtraDelayGenerator(newSettings.extraDelay(), nodes.size(), random);
   }
 
-  void join(SimProcess process) {
+  void register(SimProcess process) {
     processes.put(process.name(), process);
   }
 
   /** Removes a process that has ended, and notifies its peers of the broken connections. */
-  void leave(SimProcess process) {
+  void unregister(SimProcess process) {
     processes.remove(process.name(), process);
     process
-        .callers()
+        .inboundPeers()
         .values()
         .forEach(caller ->
             notifyAfterDelay(
-                caller, process.nodeIndex(), () -> caller.disconnected(process.name())));
+                caller, process.nodeIndex(), () -> caller.onDisconnect(process.name())));
   }
 
   /** Reports every message and event from now on. */
-  void trace(Consumer<Traced> to) {
-    viewer = to;
+  void trace(Consumer<Traced> listener) {
+    tracer = listener;
   }
 
   /** Reports a log line of a process. */
@@ -90,15 +90,15 @@ final class SimNetwork {
     emitTrace(() -> new Traced.Noted(time.nanos(), process, line.get()));
   }
 
-  /** Reports an event to the viewer; creates the event only if there is a viewer. */
+  /** Traces an event; creates the event only if tracing is on. */
   private void emitTrace(Supplier<Traced> event) {
-    if (viewer != null) {
-      viewer.accept(event.get());
+    if (tracer != null) {
+      tracer.accept(event.get());
     }
   }
 
   private void traceDrop(Packet packet, String why) {
-    emitTrace(() -> new Traced.Dropped(time.nanos(), packet.number, why));
+    emitTrace(() -> new Traced.Dropped(time.nanos(), packet.id, why));
   }
 
   void send(SimProcess from, String to, Object message) {
@@ -115,19 +115,19 @@ final class SimNetwork {
             target,
             message,
             betweenNodes && chance(settings.tcp().partitionRetryRate()));
-    from.recordSend(to, packet.number);
-    emitTrace(() -> new Traced.Sent(time.nanos(), packet.number, from.name(), to, message));
-    if (betweenNodes && chance(settings.loss())) {
+    from.recordSend(to, packet.id);
+    emitTrace(() -> new Traced.Sent(time.nanos(), packet.id, from.name(), to, message));
+    if (betweenNodes && chance(settings.lossRate())) {
       traceDrop(packet, "lost");
       return;
     }
-    if (!betweenNodes && chance(settings.resets())) {
+    if (!betweenNodes && chance(settings.resetRate())) {
       traceDrop(packet, "connection reset");
-      reset(from, to, target);
+      resetConnection(from, to, target);
       return;
     }
     transmit(packet, nodeIndex);
-    if (betweenNodes && chance(settings.duplication())) {
+    if (betweenNodes && chance(settings.duplicationRate())) {
       transmit(packet, nodeIndex);
     }
   }
@@ -135,10 +135,10 @@ final class SimNetwork {
   private void transmit(Packet packet, int nodeIndex) {
     int source = packet.from.nodeIndex();
     if (source == PartitionPacketFilter.CLIENTS || nodeIndex == PartitionPacketFilter.CLIENTS) {
-      packet.scheduleArrival(travelNanos());
+      packet.scheduleArrival(drawLatency());
       return;
     }
-    long latencyNanos = travelNanos() + extraDelays.drawDelayNanos(source, time.nanos());
+    long latencyNanos = drawLatency() + extraDelays.drawDelayNanos(source, time.nanos());
     List<Long> extraDelayPerCopy = links.drawDelays(source, nodeIndex, random);
     for (long extraNanos : extraDelayPerCopy) {
       packet.scheduleArrival(latencyNanos + extraNanos);
@@ -152,19 +152,19 @@ final class SimNetwork {
    * Breaks the connection between a client and a node instead of delivering a message; only the
    * client is notified.
    */
-  private void reset(SimProcess from, String to, @Nullable SimProcess target) {
+  private void resetConnection(SimProcess from, String to, @Nullable SimProcess target) {
     if (from.nodeIndex() == PartitionPacketFilter.CLIENTS) {
-      notifyAfterDelay(from, nodeIndexOf(to, target), () -> from.disconnected(to));
+      notifyAfterDelay(from, nodeIndexOf(to, target), () -> from.onDisconnect(to));
     } else if (target != null) {
-      notifyAfterDelay(target, from.nodeIndex(), () -> target.disconnected(from.name()));
+      notifyAfterDelay(target, from.nodeIndex(), () -> target.onDisconnect(from.name()));
     }
   }
 
-  private long travelNanos() {
-    long travel = settings.network().draw(random);
+  private long drawLatency() {
+    long latency = settings.networkDelay().draw(random);
     return chance(settings.tcp().retransmitRate())
-        ? travel + settings.tcp().retransmitDelay().draw(random)
-        : travel;
+        ? latency + settings.tcp().retransmitDelay().draw(random)
+        : latency;
   }
 
   /**
@@ -175,37 +175,37 @@ final class SimNetwork {
     return process == null ? nodes.indexOf(name) : process.nodeIndex();
   }
 
-  private boolean chance(double share) {
-    return share > 0 && random.nextDouble() < share;
+  private boolean chance(double probability) {
+    return probability > 0 && random.nextDouble() < probability;
   }
 
-  private void arrive(Packet packet) {
+  private void deliver(Packet packet) {
     @Nullable SimProcess target = processes.get(packet.to);
     int source = packet.from.nodeIndex();
     int nodeIndex = nodeIndexOf(packet.to, target);
-    if (!links.passes(source, nodeIndex)) {
+    if (!links.isOpen(source, nodeIndex)) {
       links.countDropped(source, nodeIndex);
-      if (packet.isRetried && !links.rejects()) {
+      if (packet.isRetried && !links.sendsResets()) {
         packet.retry();
         return;
       }
       traceDrop(packet, "cut");
-      if (links.rejects()) {
+      if (links.sendsResets()) {
         // The reset comes from the receiver's kernel, and passes the partition.
-        time.after(settings.network().draw(random), () -> packet.from.disconnected(packet.to));
+        time.after(settings.networkDelay().draw(random), () -> packet.from.onDisconnect(packet.to));
       }
     } else if (target != null && (packet.target == null || packet.target == target)) {
-      emitTrace(() -> new Traced.Received(time.nanos(), packet.number));
+      emitTrace(() -> new Traced.Received(time.nanos(), packet.id));
       target.receive(packet.from, packet.message);
     } else if (packet.target == null) {
       traceDrop(packet, "receiver down");
       notifyAfterDelay(
-          packet.from, nodeIndex, () -> packet.from.unreachable(packet.to, packet.number));
+          packet.from, nodeIndex, () -> packet.from.onUnreachable(packet.to, packet.id));
     } else {
       traceDrop(packet, "receiver restarted");
       // Otherwise the sender was already notified when the receiver's process ended.
-      if (!packet.target.callers().containsKey(packet.from.name())) {
-        notifyAfterDelay(packet.from, nodeIndex, () -> packet.from.disconnected(packet.to));
+      if (!packet.target.inboundPeers().containsKey(packet.from.name())) {
+        notifyAfterDelay(packet.from, nodeIndex, () -> packet.from.onDisconnect(packet.to));
       }
     }
   }
@@ -213,9 +213,9 @@ final class SimNetwork {
   /** Notifies a process after a network delay, unless a partition drops the notification. */
   private void notifyAfterDelay(SimProcess caller, int nodeIndex, Runnable notification) {
     time.after(
-        settings.network().draw(random),
+        settings.networkDelay().draw(random),
         () -> {
-          if (links.passes(nodeIndex, caller.nodeIndex())) {
+          if (links.isOpen(nodeIndex, caller.nodeIndex())) {
             notification.run();
           }
         });
@@ -223,13 +223,13 @@ final class SimNetwork {
 
   /** A message in transit. */
   private final class Packet implements Runnable {
-    private final long number;
+    private final long id;
     private final SimProcess from;
     private final String to;
 
     /**
-     * The process that should receive the message; null if none was running, so that the next one
-     * of that name may receive it.
+     * The receiving process; null if it was down at send time, in which case its next incarnation
+     * may get the message.
      */
     private final @Nullable SimProcess target;
 
@@ -240,13 +240,13 @@ final class SimNetwork {
     private final boolean isRetried;
 
     Packet(
-        long number,
+        long id,
         SimProcess from,
         String to,
         @Nullable SimProcess target,
         Object message,
         boolean isRetried) {
-      this.number = number;
+      this.id = id;
       this.from = from;
       this.to = to;
       this.target = target;
@@ -261,10 +261,7 @@ final class SimNetwork {
       time.after(nanos, this);
     }
 
-    /**
-     * Sends the message once more, after a pause that doubles each time, as TCP does, unless the
-     * sender has ended by then.
-     */
+    /** Resends the message with exponential backoff, as TCP does, unless the sender has ended. */
     void retry() {
       long pause =
           Math.max(settings.tcp().retransmitDelay().draw(random), time.nanos() - sentNanos);
@@ -273,7 +270,7 @@ final class SimNetwork {
           pause,
           () -> {
             if (processes.get(from.name()) == from) {
-              arrive(this);
+              deliver(this);
             } else {
               traceDrop(this, "sender ended");
             }
@@ -285,7 +282,7 @@ final class SimNetwork {
       if (target != null) {
         target.decrementInTransit();
       }
-      arrive(this);
+      deliver(this);
     }
   }
 }

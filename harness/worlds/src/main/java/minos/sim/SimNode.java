@@ -23,7 +23,7 @@ final class SimNode<P extends SimProgram> implements Node {
   private final String name;
   private final int nodeIndex;
   private final SimSystem<P> system;
-  private final SimSharedState world;
+  private final SimSharedState shared;
   private final RandomGenerator random;
 
   private final SimLogFiles log = new SimLogFiles();
@@ -32,23 +32,23 @@ final class SimNode<P extends SimProgram> implements Node {
   private @Nullable SimProcess process;
   private @Nullable P program;
   private int incarnation;
-  private final List<String> deaths = new ArrayList<>();
-  private OptionalLong firstDeath = OptionalLong.empty();
-  private boolean mayEnd;
+  private final List<String> crashes = new ArrayList<>();
+  private OptionalLong firstCrashNanos = OptionalLong.empty();
+  private boolean mayExit;
 
   SimNode(
       String name,
       int nodeIndex,
       SimSystem<P> system,
-      SimSharedState world,
+      SimSharedState shared,
       RandomGenerator random) {
     this.name = name;
     this.nodeIndex = nodeIndex;
     this.system = system;
-    this.world = world;
+    this.shared = shared;
     this.random = random;
 
-    this.machine = new SimMachine(world.time(), new SimulatedDisk(system::roleOf, this::crashAt));
+    this.machine = new SimMachine(shared.time(), new SimulatedDisk(system::roleOf, this::crashAt));
   }
 
   @Override
@@ -61,13 +61,13 @@ final class SimNode<P extends SimProgram> implements Node {
   }
 
   /** The crashes that no fault explains, each with its time and exception. */
-  List<String> deaths() {
-    return List.copyOf(deaths);
+  List<String> crashes() {
+    return List.copyOf(crashes);
   }
 
   /** The time of the first crash that no fault explains. */
-  OptionalLong firstDeath() {
-    return firstDeath;
+  OptionalLong firstCrashNanos() {
+    return firstCrashNanos;
   }
 
   /** The program of the node, if its process is running and not paused; otherwise empty. */
@@ -85,20 +85,20 @@ final class SimNode<P extends SimProgram> implements Node {
     if (process == null) {
       incarnation++;
       logEvent("starts, life " + incarnation);
-      SimProcess booting =
+      SimProcess newProcess =
           new SimProcess(
               new SimProcess.Identity(name, nodeIndex, incarnation, log, machine),
-              world,
+              shared,
               this::handleCrash,
               this::checkInvariants);
       machine.disk().beginInstantFsyncs();
-      process = booting;
+      process = newProcess;
       try {
-        P booted = system.boot(booting);
-        booting.throwIfCrashed();
-        booting.setProgram(booted);
-        program = booted;
-        world.network().join(booting);
+        P newProgram = system.boot(newProcess);
+        newProcess.throwIfCrashed();
+        newProcess.setProgram(newProgram);
+        program = newProgram;
+        shared.network().register(newProcess);
       } catch (IOException | RuntimeException | AssertionError e) {
         handleCrash(e);
         throw new FaultNotInjected(name + " crashed at its start: " + e, e);
@@ -107,14 +107,11 @@ final class SimNode<P extends SimProgram> implements Node {
     }
   }
 
-  /**
-   * Kills the process; a random part of the kills also loses writes that are not yet fsynced, see
-   * {@link SimSettings}.
-   */
+  /** Kills the process; at random, a kill also loses unsynced writes, see {@link SimSettings}. */
   @Override
   public void kill() {
     if (process != null) {
-      kill(process, world.powerFailures().failsNow());
+      kill(process, shared.powerFailures().drawPowerLoss());
     }
   }
 
@@ -157,8 +154,8 @@ final class SimNode<P extends SimProgram> implements Node {
 
   @Override
   public Saboteur saboteur() {
-    return order -> {
-      SabotagedDisk.Report report = machine.disk().execute(order);
+    return command -> {
+      SabotagedDisk.Report report = machine.disk().execute(command);
       return new Saboteur.Report(
           report.disk(),
           report.armed(),
@@ -183,7 +180,7 @@ final class SimNode<P extends SimProgram> implements Node {
    * as well.
    */
   private void checkInvariants() {
-    if (program == null || world.firstViolation().get() != null) {
+    if (program == null || shared.firstViolation().get() != null) {
       return;
     }
     try {
@@ -192,13 +189,13 @@ final class SimNode<P extends SimProgram> implements Node {
       String[] parts =
           (e instanceof AssertionError ? String.valueOf(e.getMessage()) : "its check failed: " + e)
               .split(": ", 2);
-      world
+      shared
           .firstViolation()
           .set(
               new Sighting(
                   parts.length == 2 ? parts[0] : "after a step of " + name,
                   parts[parts.length - 1],
-                  world.time().nanos()));
+                  shared.time().nanos()));
       logEvent("violated an invariant: " + e.getMessage());
     }
   }
@@ -222,14 +219,14 @@ final class SimNode<P extends SimProgram> implements Node {
   }
 
   @Override
-  public void mayEnd(boolean may) {
-    mayEnd = may;
+  public void mayEnd(boolean isAllowed) {
+    mayExit = isAllowed;
   }
 
   @Override
   public String lastWords() {
-    List<String> text = log.text();
-    return text.isEmpty() ? "" : text.getLast().strip();
+    List<String> lines = log.text();
+    return lines.isEmpty() ? "" : lines.getLast().strip();
   }
 
   @Override
@@ -250,7 +247,7 @@ final class SimNode<P extends SimProgram> implements Node {
   }
 
   /** Ends the process when the cluster is closed. */
-  void endWithCluster() {
+  void shutDown() {
     if (process != null) {
       end(process);
     }
@@ -263,14 +260,15 @@ final class SimNode<P extends SimProgram> implements Node {
   private void handleCrash(Throwable cause) {
     SimProcess dead = process;
     if (cause instanceof SimulatedCrashException && dead != null) {
-      kill(dead, world.powerFailures().failsNow());
+      kill(dead, shared.powerFailures().drawPowerLoss());
       logEvent(String.valueOf(cause.getMessage()));
       return;
     }
     logEvent("crashed: " + cause);
-    if (!mayEnd) {
-      firstDeath = deaths.isEmpty() ? OptionalLong.of(world.time().nanos()) : firstDeath;
-      deaths.add("%s crashed at %.1f s: %s".formatted(name, world.time().nanos() / 1e9, cause));
+    if (!mayExit) {
+      firstCrashNanos =
+          crashes.isEmpty() ? OptionalLong.of(shared.time().nanos()) : firstCrashNanos;
+      crashes.add("%s crashed at %.1f s: %s".formatted(name, shared.time().nanos() / 1e9, cause));
       for (StackTraceElement frame : cause.getStackTrace()) {
         logEvent("  at " + frame);
       }
@@ -284,10 +282,10 @@ final class SimNode<P extends SimProgram> implements Node {
     ending.end();
     process = null;
     program = null;
-    world.network().leave(ending);
+    shared.network().unregister(ending);
   }
 
   private void logEvent(String text) {
-    log.add(world.time().nanos(), "-- " + name + " " + text);
+    log.add(shared.time().nanos(), "-- " + name + " " + text);
   }
 }

@@ -28,14 +28,14 @@ final class SimProcess implements SimProgramEnvironment {
   private static final int MAX_IN_TRANSIT = 100_000;
 
   private final Identity identity;
-  private final SimSharedState world;
+  private final SimSharedState shared;
   private final RandomGenerator random;
   private final long clockOrigin;
   private final Consumer<Throwable> onFailure;
   private final Runnable afterStep;
 
-  /** For each blocking fsync in progress, what the program has sent after it. */
-  private final ArrayDeque<List<Runnable>> fsyncs = new ArrayDeque<>();
+  /** For each blocking fsync in progress, the sends deferred until it completes. */
+  private final ArrayDeque<List<Runnable>> sendsPerFsync = new ArrayDeque<>();
 
   private long blockedUntil;
   private @Nullable Disk disk;
@@ -43,13 +43,13 @@ final class SimProcess implements SimProgramEnvironment {
   private @Nullable RuntimeException crashCause;
 
   /** Tasks that became due while the process was paused or blocked, in order. */
-  private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> deferredTasks = new ArrayDeque<>();
 
   /** Processes that hold a connection to this one, in the order of their first messages. */
-  private final Map<String, SimProcess> callers = new LinkedHashMap<>();
+  private final Map<String, SimProcess> inboundPeers = new LinkedHashMap<>();
 
-  /** The number of the last message to each process. */
-  private final Map<String, Long> lastSent = new HashMap<>();
+  /** The id of the last message to each process. */
+  private final Map<String, Long> lastSentIds = new HashMap<>();
 
   private @Nullable SimProgram program;
   private Node.State state = Node.State.RUNNING;
@@ -62,18 +62,18 @@ final class SimProcess implements SimProgramEnvironment {
    * @param afterStep called after each step that does not throw
    */
   SimProcess(
-      Identity identity, SimSharedState world, Consumer<Throwable> onFailure, Runnable afterStep) {
+      Identity identity, SimSharedState shared, Consumer<Throwable> onFailure, Runnable afterStep) {
     this.afterStep = afterStep;
     this.identity = identity;
-    this.world = world;
+    this.shared = shared;
     this.onFailure = onFailure;
-    this.random = new SplittableRandom(identity.seed(world.seed()));
+    this.random = new SplittableRandom(identity.seed(shared.seed()));
     this.clockOrigin = random.nextLong(3_600_000_000_000L);
   }
 
   /** Sets the program that receives the messages of this process. */
-  void setProgram(SimProgram booted) {
-    program = booted;
+  void setProgram(SimProgram newProgram) {
+    program = newProgram;
   }
 
   int nodeIndex() {
@@ -84,8 +84,8 @@ final class SimProcess implements SimProgramEnvironment {
     return state;
   }
 
-  Map<String, SimProcess> callers() {
-    return callers;
+  Map<String, SimProcess> inboundPeers() {
+    return inboundPeers;
   }
 
   void pause() {
@@ -95,18 +95,18 @@ final class SimProcess implements SimProgramEnvironment {
   /** Resumes the process and runs the waiting tasks in order. */
   void resume() {
     state = Node.State.RUNNING;
-    runWaiting();
+    runDeferred();
   }
 
-  private void runWaiting() {
-    while (state == Node.State.RUNNING && fsyncs.isEmpty() && !waiting.isEmpty()) {
-      run(waiting.remove());
+  private void runDeferred() {
+    while (state == Node.State.RUNNING && sendsPerFsync.isEmpty() && !deferredTasks.isEmpty()) {
+      run(deferredTasks.remove());
     }
   }
 
   void end() {
     state = Node.State.GONE;
-    waiting.clear();
+    deferredTasks.clear();
   }
 
   /**
@@ -122,10 +122,10 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   void receive(SimProcess from, Object message) {
-    callers.put(from.name(), from);
+    inboundPeers.put(from.name(), from);
     Runnable task =
         inTransit > MAX_IN_TRANSIT ? this::crashByFlood : () -> deliver(from.name(), message);
-    if (identity.machine.isSlow()) {
+    if (identity.machine.isThrottled()) {
       identity.machine.scheduleOnCpu(() -> run(task));
     } else {
       run(task);
@@ -143,23 +143,22 @@ final class SimProcess implements SimProgramEnvironment {
     }
   }
 
-  void disconnected(String peer) {
+  void onDisconnect(String peer) {
     run(() -> program().disconnected(peer));
   }
 
   /**
-   * Notifies the program that a message found no process, unless the program has since sent another
-   * message to the same peer. The later message may arrive, so the program must not treat it as
-   * never received.
+   * Notifies the program that a message's receiver was down, unless the program has since sent it
+   * another message. That one may still arrive, so the program must not treat it as undelivered.
    */
-  void unreachable(String peer, long message) {
-    if (Objects.equals(lastSent.get(peer), message)) {
+  void onUnreachable(String peer, long messageId) {
+    if (Objects.equals(lastSentIds.get(peer), messageId)) {
       run(() -> program().unreachable(peer));
     }
   }
 
-  void recordSend(String peer, long message) {
-    lastSent.put(peer, message);
+  void recordSend(String peer, long messageId) {
+    lastSentIds.put(peer, messageId);
   }
 
   private void crashByFlood() {
@@ -177,13 +176,13 @@ final class SimProcess implements SimProgramEnvironment {
   private void run(Runnable task) {
     switch (state) {
       case RUNNING -> {
-        if (fsyncs.isEmpty()) {
+        if (sendsPerFsync.isEmpty()) {
           runStep(task);
         } else {
-          waiting.add(task);
+          deferredTasks.add(task);
         }
       }
-      case PAUSED -> waiting.add(task);
+      case PAUSED -> deferredTasks.add(task);
       case GONE, LOST -> {}
     }
   }
@@ -217,7 +216,7 @@ final class SimProcess implements SimProgramEnvironment {
 
   @Override
   public List<String> nodes() {
-    return world.network().nodes();
+    return shared.network().nodes();
   }
 
   @Override
@@ -237,10 +236,10 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   private void beginFsync() {
-    long now = world.time().nanos();
+    long now = shared.time().nanos();
     blockedUntil = Math.max(now, blockedUntil) + drawFsyncNanos();
-    fsyncs.add(new ArrayList<>());
-    world.time().after(blockedUntil - now, this::endFsync);
+    sendsPerFsync.add(new ArrayList<>());
+    shared.time().after(blockedUntil - now, this::endFsync);
   }
 
   private void endFsync() {
@@ -253,8 +252,8 @@ final class SimProcess implements SimProgramEnvironment {
       onFailure.accept(e);
       return;
     }
-    fsyncs.remove().forEach(Runnable::run);
-    runWaiting();
+    sendsPerFsync.remove().forEach(Runnable::run);
+    runDeferred();
   }
 
   @Override
@@ -269,27 +268,27 @@ final class SimProcess implements SimProgramEnvironment {
 
   @Override
   public Time.Timer after(long delayNanos, Runnable task) {
-    world.requireLoopThread(name(), "after");
+    shared.requireLoopThread(name(), "after");
     Alarm alarm = new Alarm(task);
-    world.time().after(identity.machine.clock().toTrueNanos(delayNanos), alarm);
+    shared.time().after(identity.machine.clock().toTrueNanos(delayNanos), alarm);
     return alarm;
   }
 
   @Override
   public void send(String to, Object message) {
-    world.requireLoopThread(name(), "send");
+    shared.requireLoopThread(name(), "send");
     if (crashCause != null) {
       return;
     }
-    if (fsyncs.isEmpty()) {
-      world.network().send(this, to, message);
+    if (sendsPerFsync.isEmpty()) {
+      shared.network().send(this, to, message);
     } else {
-      fsyncs.getLast().add(() -> world.network().send(this, to, message));
+      sendsPerFsync.getLast().add(() -> shared.network().send(this, to, message));
     }
   }
 
   private long drawFsyncNanos() {
-    return world.settings().fsyncDelay().draw(random) + identity.machine.disk().fsyncDelayNanos();
+    return shared.settings().fsyncDelay().draw(random) + identity.machine.disk().fsyncDelayNanos();
   }
 
   @Override
@@ -299,13 +298,13 @@ final class SimProcess implements SimProgramEnvironment {
 
   @Override
   public void log(String line) {
-    identity.log.add(world.time().nanos(), line);
+    identity.log.add(shared.time().nanos(), line);
   }
 
   @Override
   public void write(String file, Supplier<String> line) {
     identity.log.write(file, line);
-    world.network().traceLogLine(name(), line);
+    shared.network().traceLogLine(name(), line);
   }
 
   @Override
@@ -325,8 +324,8 @@ final class SimProcess implements SimProgramEnvironment {
      * The random seed of this process; it depends only on the cluster's seed, the name of the node
      * and the number of its restarts.
      */
-    long seed(long seedOfCluster) {
-      return mix(mix(seedOfCluster + name.hashCode()) + incarnation);
+    long seed(long clusterSeed) {
+      return mix(mix(clusterSeed + name.hashCode()) + incarnation);
     }
 
     private static long mix(long bits) {
@@ -341,7 +340,7 @@ final class SimProcess implements SimProgramEnvironment {
    */
   private final class Alarm implements Time.Timer, Runnable {
     private final Runnable task;
-    private boolean due;
+    private boolean hasFired;
     private boolean cancelled;
 
     Alarm(Runnable task) {
@@ -350,12 +349,12 @@ final class SimProcess implements SimProgramEnvironment {
 
     @Override
     public void run() {
-      if (due) {
+      if (hasFired) {
         if (!cancelled) {
           task.run();
         }
       } else if (!cancelled) {
-        due = true;
+        hasFired = true;
         SimProcess.this.run(this);
       }
     }

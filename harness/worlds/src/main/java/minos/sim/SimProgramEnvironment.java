@@ -73,10 +73,10 @@ public interface SimProgramEnvironment {
    */
   long wallNanos();
 
-  /** The wall clock, for libraries; the cluster began in the year 2000. */
+  /** The wall clock, for libraries; it starts at 2000-01-01. */
   default Clock clock() {
-    Instant began = Instant.parse("2000-01-01T00:00:00Z");
-    InstantSource source = () -> began.plusNanos(wallNanos());
+    Instant epoch = Instant.parse("2000-01-01T00:00:00Z");
+    InstantSource source = () -> epoch.plusNanos(wallNanos());
     return source.withZone(ZoneOffset.UTC);
   }
 }

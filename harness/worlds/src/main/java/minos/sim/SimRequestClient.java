@@ -9,10 +9,7 @@ import minos.history.Op;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The client of stores that have none of their own: sends each operation once, to the node that the
- * run has chosen.
- */
+/** The default client: sends each operation once, to the node that the run has chosen. */
 final class SimRequestClient implements SimClient {
   private static final long TIMEOUT_NANOS = 1_000_000_000;
 
@@ -22,7 +19,7 @@ final class SimRequestClient implements SimClient {
   /** The message with the outcome of the request with this number. */
   record Response(long number, Completion completion) {}
 
-  private record Open(Op op, String node, Consumer<Completion> done, Time.Timer timeout) {}
+  private record Open(Op op, String node, Consumer<Completion> callback, Time.Timer timeout) {}
 
   private final SimProgramEnvironment host;
   private @Nullable Open pending;
@@ -33,7 +30,7 @@ final class SimRequestClient implements SimClient {
   }
 
   @Override
-  public void invoke(Op invocation, Consumer<Completion> done) {
+  public void invoke(Op invocation, Consumer<Completion> callback) {
     List<String> nodes = host.nodes();
     String node =
         nodes.get(Client.position(invocation, nodes, host.random().nextInt(nodes.size())));
@@ -41,7 +38,7 @@ final class SimRequestClient implements SimClient {
         new Open(
             invocation,
             node,
-            done,
+            callback,
             host.after(TIMEOUT_NANOS, () -> giveUp(node, Op.Type.INFO, "timeout")));
     host.send(node, new Request(++lastRequestNumber, invocation));
   }
@@ -71,14 +68,14 @@ final class SimRequestClient implements SimClient {
     }
   }
 
-  private void finish(Open ended, Completion completion) {
+  private void finish(Open call, Completion completion) {
     pending = null;
-    ended.timeout.cancel();
+    call.timeout.cancel();
     Map<String, Object> extra = new TreeMap<>(completion.extra());
-    extra.put("node", ended.node);
+    extra.put("node", call.node);
     boolean isIndeterminateRead =
-        completion.type() == Op.Type.INFO && List.of("read", "get").contains(ended.op.f());
-    ended.done.accept(
+        completion.type() == Op.Type.INFO && List.of("read", "get").contains(call.op.f());
+    call.callback.accept(
         new Completion(
             isIndeterminateRead ? Op.Type.FAIL : completion.type(), completion.value(), extra));
   }

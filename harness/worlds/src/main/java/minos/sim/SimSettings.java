@@ -9,25 +9,25 @@ import minos.link.Fractions;
 /**
  * The latency and failure rates of the simulated network, disks and kills, when no fault is active.
  *
- * @param network delay of a message
+ * @param networkDelay delay of a message
  * @param tcp which messages arrive late because TCP repeats them
- * @param loss fraction of the messages between nodes that are lost, 0 to 1
- * @param resets fraction of the messages to and from clients that are lost because their connection
- *     breaks; the client is notified
- * @param duplication fraction of the messages between nodes that arrive twice
+ * @param lossRate fraction of the messages between nodes that are lost, 0 to 1
+ * @param resetRate fraction of the messages to and from clients that are lost because their
+ *     connection breaks; the client is notified
+ * @param duplicationRate fraction of the messages between nodes that arrive twice
  * @param fsyncDelay duration of an fsync
- * @param powerLoss fraction of kills that are power losses, which lose all writes not yet fsynced;
- *     other kills keep them, as kill -9 does
+ * @param powerLossRate fraction of kills that are power losses, which lose all writes not yet
+ *     fsynced; other kills keep them, as kill -9 does
  * @param extraDelay which messages between nodes are delayed further
  */
 public record SimSettings(
-    DelayDistribution network,
+    DelayDistribution networkDelay,
     Retransmission tcp,
-    double loss,
-    double resets,
-    double duplication,
+    double lossRate,
+    double resetRate,
+    double duplicationRate,
     DelayDistribution fsyncDelay,
-    double powerLoss,
+    double powerLossRate,
     ExtraDelayRule extraDelay) {
 
   /**
@@ -53,20 +53,20 @@ public record SimSettings(
    */
   public static final SimSettings DEFAULT =
       new SimSettings(
-          RELIABLE.network,
+          RELIABLE.networkDelay,
           new Retransmission(0.001, RELIABLE.tcp.retransmitDelay(), 0),
           0.002,
           0.002,
-          RELIABLE.duplication,
+          RELIABLE.duplicationRate,
           RELIABLE.fsyncDelay,
-          RELIABLE.powerLoss,
+          RELIABLE.powerLossRate,
           RELIABLE.extraDelay);
 
   public SimSettings {
-    Fractions.require("loss", loss);
-    Fractions.require("resets", resets);
-    Fractions.require("duplication", duplication);
-    Fractions.require("powerLoss", powerLoss);
+    Fractions.require("loss", lossRate);
+    Fractions.require("resets", resetRate);
+    Fractions.require("duplication", duplicationRate);
+    Fractions.require("powerLoss", powerLossRate);
   }
 
   /**
@@ -83,11 +83,11 @@ public record SimSettings(
         "simulated-network",
         "messages take %s; %s are lost, %s retransmitted after %s, %s duplicated"
             .formatted(
-                network.describe(),
-                Fractions.percent(loss),
+                networkDelay.describe(),
+                Fractions.percent(lossRate),
                 Fractions.percent(tcp.retransmitRate()),
                 tcp.retransmitDelay().describe(),
-                Fractions.percent(duplication)));
+                Fractions.percent(duplicationRate)));
     if (tcp.partitionRetryRate() > 0) {
       description.put(
           "simulated-partitions",
@@ -97,11 +97,11 @@ public record SimSettings(
     description.put(
         "simulated-clients",
         "when a connection breaks, %s of its messages are lost"
-            .formatted(Fractions.percent(resets)));
+            .formatted(Fractions.percent(resetRate)));
     description.put(
         "simulated-disk",
         "an fsync takes %s; %s of the kills lose writes not yet fsynced"
-            .formatted(fsyncDelay.describe(), Fractions.percent(powerLoss)));
+            .formatted(fsyncDelay.describe(), Fractions.percent(powerLossRate)));
     if (extraDelay != ExtraDelayRule.NONE) {
       description.put("simulated-schedule", extraDelay.summary());
     }

@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state that all processes of a cluster share.
  *
- * @param thread the thread of the event loop
+ * @param loopThread the thread of the event loop
  * @param firstViolation the first violation of an invariant
- * @param foreignCall a description of the first call from another thread
+ * @param offThreadCall a description of the first call from another thread
  */
 record SimSharedState(
     Time time,
     SimNetwork network,
     PowerFailurePolicy powerFailures,
     long seed,
-    Thread thread,
+    Thread loopThread,
     AtomicReference<@Nullable Sighting> firstViolation,
-    AtomicReference<@Nullable String> foreignCall) {
+    AtomicReference<@Nullable String> offThreadCall) {
   SimSharedState(Time time, SimNetwork network, PowerFailurePolicy powerFailures, long seed) {
     this(
         time,
@@ -38,11 +38,11 @@ record SimSharedState(
 
   /** Throws if called outside the thread of the event loop, which has no locks. */
   void requireLoopThread(String process, String method) {
-    if (!Thread.currentThread().equals(thread)) {
+    if (!Thread.currentThread().equals(loopThread)) {
       String message =
           "%s called %s on the thread '%s'"
               .formatted(process, method, Thread.currentThread().getName());
-      foreignCall.compareAndSet(null, message);
+      offThreadCall.compareAndSet(null, message);
       throw new IllegalStateException(message + "; a simulated program must not use threads");
     }
   }

@@ -13,12 +13,12 @@ import minos.disk.FileRole;
 record SimStoredFiles(Disk disk, Function<String, FileRole> roles, Runnable onFilesChanged)
     implements StoredFiles {
   private interface FileAction<T> {
-    T of(Disk.File file) throws IOException;
+    T apply(Disk.File file) throws IOException;
   }
 
   private <T> T withFile(String name, FileAction<T> action) throws FaultNotInjected {
     try (Disk.File file = disk.open(name)) {
-      T result = action.of(file);
+      T result = action.apply(file);
       file.fsync();
       return result;
     } catch (IOException e) {
@@ -66,12 +66,12 @@ record SimStoredFiles(Disk disk, Function<String, FileRole> roles, Runnable onFi
   public int wipe() throws FaultNotInjected {
     onFilesChanged.run();
     try {
-      int files = disk.names().size();
+      int fileCount = disk.names().size();
       for (String name : disk.names()) {
         disk.delete(name);
       }
       disk.fsyncFolder();
-      return files;
+      return fileCount;
     } catch (IOException e) {
       throw new FaultNotInjected("could not wipe the disk: " + e.getMessage(), e);
     }

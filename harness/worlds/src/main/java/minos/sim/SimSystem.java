@@ -73,7 +73,7 @@ public interface SimSystem<P extends SimProgram> {
     return Optional.empty();
   }
 
-  /** The first violation of invariants that the system checks in the middle of steps. */
+  /** The first violation of an invariant that the system itself checks mid-step. */
   default Optional<Sighting> sighting() {
     return Optional.empty();
   }

@@ -28,8 +28,8 @@ import minos.time.Time;
  * {@link SimSystem#leads}.
  */
 public class SimulatedStore implements SystemUnderTest {
-  /** Faults that need code of the store, or that few stores promise to survive. */
-  private static final Set<Capability> OPTIONAL =
+  /** Faults that need the store's support, or that few stores promise to survive. */
+  private static final Set<Capability> OPT_IN_FAULTS =
       Set.of(
           Capability.CRASH_POINT,
           Capability.DISK_ROT,
@@ -41,7 +41,7 @@ public class SimulatedStore implements SystemUnderTest {
   private final String name;
   private final Code code;
 
-  /** Creates the code of the store for each run. */
+  /** Creates the store's system for each run. */
   @FunctionalInterface
   public interface Code {
     SimSystem<?> of(Setup setup) throws ClusterFailed;
@@ -73,15 +73,16 @@ public class SimulatedStore implements SystemUnderTest {
 
   /** The faults that are never available in the simulation, each with the reason. */
   public static Map<Capability, String> lacksInSimulation() {
-    Map<Capability, String> lacks =
+    Map<Capability, String> unavailable =
         Capabilities.allMissingExcept(
             List.of(
                 Capabilities.OS_LEVEL, Capabilities.DISKS_AND_CLOCKS, Capabilities.STORE_DEPENDENT),
             "simulated nodes do not support it");
-    lacks.put(Capability.POD_DELETION, "only Kubernetes has pods");
-    lacks.put(Capability.MEMORY, "simulated nodes have no memory limit");
-    lacks.put(Capability.HELD_DATA, "simulated nodes have no connections that could hold data");
-    return lacks;
+    unavailable.put(Capability.POD_DELETION, "only Kubernetes has pods");
+    unavailable.put(Capability.MEMORY, "simulated nodes have no memory limit");
+    unavailable.put(
+        Capability.HELD_DATA, "simulated nodes have no connections that could hold data");
+    return unavailable;
   }
 
   @Override
@@ -128,20 +129,20 @@ public class SimulatedStore implements SystemUnderTest {
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    Map<Capability, String> lacks = new EnumMap<>(lacksInSimulation());
+    Map<Capability, String> unavailable = new EnumMap<>(lacksInSimulation());
     for (Capability each :
         List.of(
             Capability.KILL_FOR_GOOD,
             Capability.SPARES,
             Capability.UPGRADE,
             Capability.CUSTOM_FAULTS)) {
-      lacks.put(each, "simulated nodes do not support it");
+      unavailable.put(each, "simulated nodes do not support it");
     }
-    OPTIONAL.stream()
+    OPT_IN_FAULTS.stream()
         .filter(each -> !tolerates().contains(each))
-        .forEach(
-            each -> lacks.put(each, "%s does not have %s in tolerates()".formatted(name, each)));
-    return lacks;
+        .forEach(each ->
+            unavailable.put(each, "%s does not have %s in tolerates()".formatted(name, each)));
+    return unavailable;
   }
 
   @Override

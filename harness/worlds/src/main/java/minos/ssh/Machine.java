@@ -19,7 +19,7 @@ import minos.local.ShellText;
 
 /** A machine that Minos reaches by SSH. */
 final class Machine implements RemoteAccess, AutoCloseable {
-  /** Holds all that Minos puts on a machine. */
+  /** Minos's root folder on a machine. */
   static final String HOME = "/var/lib/minos";
 
   private final SshConnection connection;
@@ -79,9 +79,9 @@ final class Machine implements RemoteAccess, AutoCloseable {
       return new InetSocketAddress(addresses().address(), port);
     }
     if (!forwardedPorts.containsKey(port)) {
-      int local = FreePorts.find();
-      connection.forward(local, addresses().address(), port);
-      forwardedPorts.put(port, local);
+      int localPort = FreePorts.find();
+      connection.forward(localPort, addresses().address(), port);
+      forwardedPorts.put(port, localPort);
     }
     return new InetSocketAddress(
         InetAddress.getLoopbackAddress(), forwardedPorts.getOrDefault(port, 0));
@@ -104,10 +104,10 @@ final class Machine implements RemoteAccess, AutoCloseable {
   }
 
   @Override
-  public CommandResult runBesideServer(Duration limit, List<String> words) {
+  public CommandResult runBesideServer(Duration timeout, List<String> command) {
     return connection
-        .command(List.of("sh", "-c", prelude + "\nexec " + ShellText.quoteAll(words)))
-        .run(limit);
+        .command(List.of("sh", "-c", prelude + "\nexec " + ShellText.quoteAll(command)))
+        .run(timeout);
   }
 
   @Override

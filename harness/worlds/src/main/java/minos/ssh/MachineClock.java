@@ -30,12 +30,12 @@ final class MachineClock implements NodeClock {
 
   @Override
   public synchronized Evidence set(ClockSetting setting) throws FaultNotInjected {
-    strobe.ifPresent(PeriodicShift::end);
+    strobe.ifPresent(PeriodicShift::stop);
     strobe = Optional.empty();
-    requireJumpHeld();
+    requireOffsetKept();
     return switch (setting) {
       case ClockSetting.Right() -> {
-        host.control("restore_clock");
+        host.runControl("restore_clock");
         yield Evidence.of(verifyOffset(0));
       }
       case ClockSetting.Jump(long millis) -> {
@@ -56,25 +56,25 @@ final class MachineClock implements NodeClock {
     };
   }
 
-  /** Guest tools and daemons that Minos does not know may set the clock back at any time. */
-  private void requireJumpHeld() throws FaultNotInjected {
-    long wanted = jumpMillis;
+  /** VM guest tools or unknown daemons may reset the clock at any time. */
+  private void requireOffsetKept() throws FaultNotInjected {
+    long expected = jumpMillis;
     jumpMillis = 0;
-    // A new boot has the right time, and no such file.
-    if (wanted == 0 || !host.run("test -e " + host.folder() + "/boot-time").succeeded()) {
+    // A reboot resets the clock and removes this file.
+    if (expected == 0 || !host.run("test -e " + host.folder() + "/boot-time").succeeded()) {
       return;
     }
     long offset = offsetMillis();
-    if (Math.abs(offset - wanted) > Math.max(TOLERANCE_MILLIS, Math.abs(wanted) / 2)) {
-      host.control("restore_clock");
+    if (Math.abs(offset - expected) > Math.max(TOLERANCE_MILLIS, Math.abs(expected) / 2)) {
+      host.runControl("restore_clock");
       throw new FaultDisproven(
           "%s: another program changed the clock offset from %+d ms to %+d ms during the fault; stop what sets the time there, such as the guest tools of a virtual machine"
-              .formatted(host.name(), wanted, offset));
+              .formatted(host.name(), expected, offset));
     }
   }
 
   private void shift(long millis) throws FaultNotInjected {
-    host.control("clock " + millis);
+    host.runControl("clock " + millis);
   }
 
   private String verifyOffset(long millis) throws FaultNotInjected {

@@ -24,7 +24,7 @@ public final class MachineDoctor {
         stop the time synchronisation and set the clock, if the run has clock faults
       Programs that are not part of the test suffer, too. To take the mark back, delete %s.\
       """
-          .formatted(Machine.HOME, MachineSurvey.MARKER);
+          .formatted(Machine.HOME, MachineSurvey.MARKER_FILE);
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(15);
 
@@ -71,7 +71,7 @@ public final class MachineDoctor {
               || (shouldMark
                   && survey.unusableReason().isEmpty()
                   && machine
-                      .asRoot("touch " + MachineSurvey.MARKER)
+                      .asRoot("touch " + MachineSurvey.MARKER_FILE)
                       .run(COMMAND_TIMEOUT)
                       .succeeded());
       Map<String, Optional<String>> unavailableReasons = new LinkedHashMap<>();

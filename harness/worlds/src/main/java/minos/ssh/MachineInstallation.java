@@ -22,20 +22,19 @@ import minos.local.ShellText;
 import minos.text.Sha256;
 
 /**
- * The files and the install script that a machine needs before a server can start there. Files keep
- * their modes, and belong to the server's user. Private files, which only their owner may read,
- * stay only during a run.
+ * The files and install script that a machine needs to run a server. Files keep their modes, and
+ * belong to the server's user. Private (owner-only) files are removed after each run.
  *
- * @param name the name of the folder on the machine; must need no shell quoting
+ * @param name the folder name on the machine; must need no shell quoting
  * @param version changes whenever the files do
- * @param privateFiles packs only the private files; empty if there are none
+ * @param privatePacker packs only the private files; empty if there are none
  * @param script runs as root in the installation folder; may be empty
  */
 public record MachineInstallation(
-    String name, String version, Packer packer, Optional<Packer> privateFiles, String script) {
+    String name, String version, Packer packer, Optional<Packer> privatePacker, String script) {
   private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(15);
 
-  /** A file in the installation folder that lists the files for the guard to remove. */
+  /** Lists the files for the host's watchdog to remove; kept in the installation folder. */
   private static final String PRIVATE_LIST = ".private-files";
 
   private static final String FIND_PRIVATE =
@@ -59,8 +58,8 @@ public record MachineInstallation(
     StringBuilder version = new StringBuilder();
     List<String> privateFiles = new ArrayList<>();
     for (String each : files) {
-      try (Stream<Path> below = Files.walk(folder.resolve(each))) {
-        for (Path file : below.filter(Files::exists).sorted().toList()) {
+      try (Stream<Path> tree = Files.walk(folder.resolve(each))) {
+        for (Path file : tree.filter(Files::exists).sorted().toList()) {
           PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
           String mode = PosixFilePermissions.toString(attributes.permissions());
           String path = folder.relativize(file).toString();
@@ -119,25 +118,23 @@ public record MachineInstallation(
       pack(packer, archive);
       ParallelTasks.forEach(outdated, FaultNotInjected.class, it -> install(it, archive));
     }
-    if (!upToDate.isEmpty() && privateFiles.isPresent()) {
-      pack(privateFiles.get(), archive);
+    if (!upToDate.isEmpty() && privatePacker.isPresent()) {
+      pack(privatePacker.get(), archive);
       ParallelTasks.forEach(
           upToDate, FaultNotInjected.class, it -> restorePrivateFiles(it, archive));
     }
     Folders.deleteTemporary(archive);
   }
 
-  private void pack(Packer files, Path archive) throws FaultNotInjected {
+  private void pack(Packer filePacker, Path archive) throws FaultNotInjected {
     try {
-      files.pack(archive);
+      filePacker.pack(archive);
     } catch (IOException e) {
       throw new FaultNotInjected("cannot pack the files of " + name + ": " + e.getMessage(), e);
     }
   }
 
-  /**
-   * A script that enters the installation folder, and registers its private files with the guard.
-   */
+  /** A script that enters the installation folder and registers its private files for removal. */
   private String enterFolderScript(RemoteHost host) {
     return "cd %s && ln -sf \"$PWD/%s\" %s/private"
         .formatted(remoteFolder(host), PRIVATE_LIST, host.folder());
@@ -170,9 +167,8 @@ public record MachineInstallation(
       // This script may replace what the script of another store or version has installed.
       host.runOrFail("rm -f " + storesFolder(host) + "/*/.minos-*");
     }
-    // The script does not inherit the lease's lock, which a daemon that it starts would keep.
-    // Private files that the script has changed must stay, since a later run could not send them
-    // again.
+    // Close the lease's lock (fd 9), or a daemon started by the script would hold it. Private files
+    // that the script has changed must stay, since a later run could not send them again.
     CommandResult result =
         host.run(
             INSTALL_TIMEOUT,

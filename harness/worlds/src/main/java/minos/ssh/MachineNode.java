@@ -16,29 +16,30 @@ public final class MachineNode extends RemoteNode {
   private static final Duration LOGIN_PAUSE = Duration.ofSeconds(2);
 
   private final Machine machine;
-  private final UnsyncedFiles unsynced;
-  private volatile Optional<PowerCycle> power = Optional.empty();
+  private final UnsyncedFiles canaryFiles;
+  private volatile Optional<PowerCycle> powerCycle = Optional.empty();
 
   MachineNode(String name, Machine machine, Path localFolder) throws IOException {
     super(new RemoteHost(name, Machines.RUN_FOLDER, machine), localFolder);
     this.machine = machine;
-    this.unsynced = new UnsyncedFiles(super.host());
+    this.canaryFiles = new UnsyncedFiles(super.host());
   }
 
   void setPowerSwitch(PowerSwitch commands) {
-    power =
+    powerCycle =
         Optional.of(new PowerCycle(name(), commands, this::isReachable, PowerCycle.Limits.DEFAULT));
   }
 
   /** The machine must stop responding now, and later come back without its unsynced data. */
   @Override
   public synchronized void losePower() throws FaultNotInjected {
-    PowerCycle cycle = power.orElseThrow(() -> new FaultNotInjected(name() + " has no 'power'"));
+    PowerCycle cycle =
+        powerCycle.orElseThrow(() -> new FaultNotInjected(name() + " has no 'power'"));
     if (cycle.isOff()) {
       return;
     }
-    expectEnd();
-    unsynced.startWriting();
+    expectNextExit();
+    canaryFiles.startWriting();
     cycle.switchOff();
     host().disconnect();
   }
@@ -49,7 +50,7 @@ public final class MachineNode extends RemoteNode {
 
   @Override
   public synchronized void start() throws FaultNotInjected {
-    boolean wasOff = power.filter(PowerCycle::isOff).isPresent();
+    boolean wasOff = powerCycle.filter(PowerCycle::isOff).isPresent();
     String previousBootId = machine.survey().bootId();
     if (wasOff) {
       switchOn();
@@ -60,13 +61,13 @@ public final class MachineNode extends RemoteNode {
         throw new FaultDisproven(
             name() + " has not booted since the command 'off', so it has not lost its power");
       }
-      unsynced.requireLoss();
+      canaryFiles.requireLoss();
     }
   }
 
   private void switchOn() throws FaultNotInjected {
     host().disconnect();
-    power.orElseThrow().switchOn(this::tryLogIn);
+    powerCycle.orElseThrow().switchOn(this::tryLogIn);
     connect(machine.addresses());
   }
 
@@ -84,11 +85,11 @@ public final class MachineNode extends RemoteNode {
   @Override
   public synchronized Optional<String> release() {
     try {
-      if (power.filter(PowerCycle::awaitLateShutdown).isPresent()) {
+      if (powerCycle.filter(PowerCycle::awaitLateShutdown).isPresent()) {
         switchOn();
       }
-      if (power.isPresent() && host().isConnected()) {
-        unsynced.remove();
+      if (powerCycle.isPresent() && host().isConnected()) {
+        canaryFiles.remove();
       }
     } catch (FaultNotInjected e) {
       return super.release().or(() -> Optional.ofNullable(e.getMessage()));

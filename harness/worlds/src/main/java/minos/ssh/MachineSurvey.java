@@ -23,7 +23,7 @@ import minos.local.CommandResult;
  */
 record MachineSurvey(Map<String, String> facts) {
   /** If this file exists, Minos may inject faults into the machine. */
-  static final String MARKER = "/etc/minos-test-machine";
+  static final String MARKER_FILE = "/etc/minos-test-machine";
 
   private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(15);
   private static final List<String> REQUIRED_PROGRAMS =
@@ -49,19 +49,19 @@ record MachineSurvey(Map<String, String> facts) {
       for program in %s ip tc perl; do command -v $program >/dev/null && echo $program=yes; done
       true
       """
-          .formatted(MARKER, String.join(" ", REQUIRED_PROGRAMS));
+          .formatted(MARKER_FILE, String.join(" ", REQUIRED_PROGRAMS));
 
   static MachineSurvey of(SshConnection connection) throws FaultNotInjected {
     CommandResult result = connection.command(List.of("sh", "-s")).run(SURVEY_TIMEOUT, SCRIPT);
     if (!result.succeeded()) {
-      throw new FaultNotInjected("its shell " + result.failure());
+      throw new FaultNotInjected("its shell " + result.failureMessage());
     }
     return parse(result.output());
   }
 
-  static MachineSurvey parse(String printed) {
+  static MachineSurvey parse(String output) {
     return new MachineSurvey(
-        printed
+        output
             .lines()
             .map(line -> line.split("=", 2))
             .filter(pair -> pair.length == 2)
@@ -78,12 +78,12 @@ record MachineSurvey(Map<String, String> facts) {
   }
 
   /** The ids of the user and the group: {@code 1000:1000}. */
-  String user() {
+  String uidAndGid() {
     return fact("user");
   }
 
   boolean isRoot() {
-    return user().startsWith("0:");
+    return uidAndGid().startsWith("0:");
   }
 
   boolean isMarked() {
@@ -101,15 +101,15 @@ record MachineSurvey(Map<String, String> facts) {
    * @param address the address that other nodes use; empty for the address of the SSH connection
    */
   RemoteHost.Addresses addresses(String address) throws FaultNotInjected {
-    String[] words = fact("connection").split(" ", -1);
-    if (words.length != 4 || (address.isEmpty() && words[2].contains(":"))) {
+    String[] fields = fact("connection").split(" ", -1);
+    if (fields.length != 4 || (address.isEmpty() && fields[2].contains(":"))) {
       throw new FaultNotInjected(
           "Minos does not know its IPv4 address; give it as in --hosts db1=10.0.0.1");
     }
     return new RemoteHost.Addresses(
-        address.isEmpty() ? words[2] : address,
-        words[0],
-        OptionalInt.of(Integer.parseInt(words[3])));
+        address.isEmpty() ? fields[2] : address,
+        fields[0],
+        OptionalInt.of(Integer.parseInt(fields[3])));
   }
 
   /** Why no server can run there, apart from the marker. */

@@ -30,9 +30,9 @@ public final class Machines extends RemoteServers<MachineNode> {
   static final String RUN_FOLDER = Machine.HOME + "/run";
 
   /** The data folder of each server. */
-  public static final Path DATA = Path.of(RUN_FOLDER, "data");
+  public static final Path DATA_FOLDER = Path.of(RUN_FOLDER, "data");
 
-  private static final String NOBODY = "65534:65534";
+  private static final String NOBODY_UID_GID = "65534:65534";
 
   private final Map<String, Machine> machines;
   private final Path localFolder;
@@ -60,7 +60,7 @@ public final class Machines extends RemoteServers<MachineNode> {
     detectNetem();
   }
 
-  /** Why no machine can be reached from here; empty if that depends on the machines. */
+  /** Why SSH cannot be used from here; empty if it can. */
   public static Optional<String> unavailableReason() {
     return LocalProgram.find("ssh").isPresent()
         ? Optional.empty()
@@ -82,12 +82,12 @@ public final class Machines extends RemoteServers<MachineNode> {
         machines.put(name, new Machine(hosts.get(machines.size()), localFolder.resolve(name))));
     List<MachineNode> nodes = new ArrayList<>();
     try {
-      List<Machine> all = List.copyOf(machines.values());
+      List<Machine> machineList = List.copyOf(machines.values());
       ParallelTasks.forEach(
-          all,
+          machineList,
           FaultNotInjected.class,
           machine -> withHostInErrors(machine, () -> logInAndCheck(machine, hosts)));
-      requireDistinctAddresses(all);
+      requireDistinctAddresses(machineList);
       for (Map.Entry<String, Machine> each : machines.entrySet()) {
         nodes.add(new MachineNode(each.getKey(), each.getValue(), localFolder));
       }
@@ -95,7 +95,7 @@ public final class Machines extends RemoteServers<MachineNode> {
           nodes,
           FaultNotInjected.class,
           node -> {
-            Machine machine = all.get(nodes.indexOf(node));
+            Machine machine = machineList.get(nodes.indexOf(node));
             withHostInErrors(machine, () -> node.connect(machine.addresses()));
           });
       return new Machines(nodes, machines, localFolder, time);
@@ -167,7 +167,8 @@ public final class Machines extends RemoteServers<MachineNode> {
       throws FaultNotInjected {
     installation.ensureInstalled(
         names.stream()
-            .map(name -> new MachineInstallation.Target(node(name).host(), user(name, refusesRoot)))
+            .map(name ->
+                new MachineInstallation.Target(node(name).host(), serverUser(name, refusesRoot)))
             .toList(),
         localFolder.resolve("files.tar"),
         progress);
@@ -178,9 +179,9 @@ public final class Machines extends RemoteServers<MachineNode> {
                     .formatted(installation.remoteFolder(node(name).host()))));
   }
 
-  private String user(String node, boolean refusesRoot) {
+  private String serverUser(String node, boolean refusesRoot) {
     MachineSurvey survey = machine(node).survey();
-    return survey.isRoot() && refusesRoot ? NOBODY : survey.user();
+    return survey.isRoot() && refusesRoot ? NOBODY_UID_GID : survey.uidAndGid();
   }
 
   /**
@@ -190,12 +191,19 @@ public final class Machines extends RemoteServers<MachineNode> {
    */
   public void configure(String node, ServerLaunch launch, boolean refusesRoot)
       throws FaultNotInjected {
-    String user = user(node, refusesRoot);
-    String[] ids = user.split(":", 2);
-    node(node).host().runOrFail("mkdir -p %1$s && chown %2$s %1$s".formatted(DATA, user));
+    String user = serverUser(node, refusesRoot);
+    String[] uidAndGid = user.split(":", 2);
+    node(node).host().runOrFail("mkdir -p %1$s && chown %2$s %1$s".formatted(DATA_FOLDER, user));
     List<String> command =
         Stream.concat(
-                Stream.of("setpriv", "--reuid", ids[0], "--regid", ids[1], "--init-groups", "--"),
+                Stream.of(
+                    "setpriv",
+                    "--reuid",
+                    uidAndGid[0],
+                    "--regid",
+                    uidAndGid[1],
+                    "--init-groups",
+                    "--"),
                 launch.command().stream())
             .toList();
     node(node)
@@ -203,12 +211,12 @@ public final class Machines extends RemoteServers<MachineNode> {
             new ServerLaunch(
                 machine(node).prelude()
                     + "; export HOME=$(getent passwd "
-                    + ids[0]
+                    + uidAndGid[0]
                     + " | cut -d: -f6)",
                 command,
                 launch.environment(),
                 launch.files(),
-                launch.data(),
+                launch.dataFolder(),
                 launch.logs(),
                 launch.layout()));
   }
@@ -217,7 +225,7 @@ public final class Machines extends RemoteServers<MachineNode> {
   public void requireFreePorts(String node, Collection<Integer> ports) throws FaultNotInjected {
     RemoteHost host = node(node).host();
     for (int port : ports) {
-      if (host.reaches(host.address(), port)) {
+      if (host.canConnectTo(host.address(), port)) {
         throw new FaultNotInjected(
             "%s: another program listens on port %d; end it, or give the store other 'ports'"
                 .formatted(destination(node), port));
@@ -230,7 +238,7 @@ public final class Machines extends RemoteServers<MachineNode> {
     node(node).setPowerSwitch(power);
   }
 
-  /** The name by which ssh knows the machine of a node. */
+  /** The SSH destination of a node's machine. */
   public String destination(String node) {
     return machine(node).destination();
   }

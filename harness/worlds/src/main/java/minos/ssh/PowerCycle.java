@@ -16,7 +16,7 @@ final class PowerCycle {
   private final BooleanSupplier isReachable;
   private final Limits limits;
 
-  /** How the command 'off' has ended; empty while the machine is known to be on. */
+  /** The result of the 'off' command; empty while the machine is known to be on. */
   private Optional<CommandResult> off = Optional.empty();
 
   private boolean isDown;
@@ -25,10 +25,10 @@ final class PowerCycle {
    * The timeouts of a power cycle.
    *
    * @param off how soon the machine must stop responding
-   * @param lateOff how long the end of a run waits for a machine that did not stop in time
-   * @param boot the timeout of each attempt to switch it on
+   * @param lateOffTimeout how long the end of a run waits for a machine that did not stop in time
+   * @param bootTimeout the timeout of each attempt to switch it on
    */
-  record Limits(Duration off, Duration lateOff, Duration boot, int attempts) {
+  record Limits(Duration off, Duration lateOffTimeout, Duration bootTimeout, int attempts) {
     static final Limits DEFAULT =
         new Limits(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofSeconds(30), 10);
   }
@@ -47,7 +47,7 @@ final class PowerCycle {
     if (!awaitDown(limits.off)) {
       throw new FaultNotInjected(
           "%s still answers after the command 'off', which %s; it must cut the power at once. If the machine goes down after the run, switch it on"
-              .formatted(node, result.succeeded() ? "succeeded" : result.failure()));
+              .formatted(node, result.succeeded() ? "succeeded" : result.failureMessage()));
     }
   }
 
@@ -59,26 +59,27 @@ final class PowerCycle {
   /** Like {@link #isOff}, but waits for a machine that may still be shutting down. */
   boolean awaitLateShutdown() {
     boolean mayStillGoDown =
-        off.filter(it -> it.succeeded() || it.exit() == CommandResult.TIMED_OUT).isPresent();
-    return awaitDown(mayStillGoDown ? limits.lateOff : Duration.ZERO);
+        off.filter(it -> it.succeeded() || it.exitCode() == CommandResult.TIMED_OUT).isPresent();
+    return awaitDown(mayStillGoDown ? limits.lateOffTimeout : Duration.ZERO);
   }
 
-  private boolean awaitDown(Duration limit) {
+  private boolean awaitDown(Duration timeout) {
     isDown =
         isDown
-            || (off.isPresent() && Polling.untilAnswered(limit, () -> !isReachable.getAsBoolean()));
+            || (off.isPresent()
+                && Polling.untilAnswered(timeout, () -> !isReachable.getAsBoolean()));
     return isDown;
   }
 
   /** Repeats 'on', which fails or does nothing while a machine is still shutting down. */
   void switchOn(BooleanSupplier tryLogIn) throws FaultNotInjected {
-    Optional<CommandResult> on = Optional.empty();
+    Optional<CommandResult> onResult = Optional.empty();
     for (int attempt = 0; attempt < limits.attempts; attempt++) {
-      on = commands.on().map(command -> command.run(COMMAND_TIMEOUT));
-      if (on.filter(CommandResult::isProgramMissing).isPresent()) {
+      onResult = commands.on().map(command -> command.run(COMMAND_TIMEOUT));
+      if (onResult.filter(CommandResult::isProgramMissing).isPresent()) {
         break;
       }
-      if (Polling.until(limits.boot, tryLogIn::getAsBoolean)) {
+      if (Polling.until(limits.bootTimeout, tryLogIn::getAsBoolean)) {
         off = Optional.empty();
         isDown = false;
         return;
@@ -88,8 +89,9 @@ final class PowerCycle {
         "%s has not returned%s; switch it on yourself"
             .formatted(
                 node,
-                on.filter(result -> !result.succeeded())
-                    .map(result -> ", and the command 'on' " + result.failure())
+                onResult
+                    .filter(result -> !result.succeeded())
+                    .map(result -> ", and the command 'on' " + result.failureMessage())
                     .orElse("")));
   }
 }

@@ -4,8 +4,8 @@ import java.util.Optional;
 import minos.local.LocalProgram;
 
 /**
- * Commands of the user that switch a machine off and on; they run on this machine.
+ * User-defined commands that switch a machine off and on; they run locally.
  *
- * @param on empty if the machine returns by itself, as after a reset
+ * @param on empty if the machine reboots by itself, as after a reset
  */
 public record PowerSwitch(LocalProgram off, Optional<LocalProgram> on) {}

@@ -20,7 +20,7 @@ import minos.local.ShellText;
  */
 final class SshConnection implements AutoCloseable {
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
-  private static final String CONNECTED = "minos: connected";
+  private static final String LOGIN_MARKER = "minos: connected";
   private static final int WORD_LENGTH_MAX = 1000;
 
   private final String destination;
@@ -53,9 +53,9 @@ final class SshConnection implements AutoCloseable {
                     "ConnectTimeout=10",
                     "ServerAliveInterval=2",
                     "ServerAliveCountMax=10")
-                .withArguments("--", destination, "echo " + CONNECTED + "; exec cat"));
-    ProgramDialogue.Answer answer = login.await(CONNECTED, LOGIN_TIMEOUT);
-    if (answer.line().isEmpty()) {
+                .withArguments("--", destination, "echo " + LOGIN_MARKER + "; exec cat"));
+    ProgramDialogue.Answer answer = login.await(LOGIN_MARKER, LOGIN_TIMEOUT);
+    if (answer.markerLine().isEmpty()) {
       login.close();
       throw new FaultNotInjected(
           "cannot log in (%s); make 'ssh %s true' work without a question"
@@ -68,9 +68,9 @@ final class SshConnection implements AutoCloseable {
    * Returns a command that runs a program as the SSH user. {@code ProxyCommand=false} keeps ssh
    * from logging in again if the master connection is gone.
    */
-  LocalProgram command(List<String> words) {
+  LocalProgram command(List<String> argv) {
     return ssh("ControlMaster=no", "ProxyCommand=false", "ClearAllForwardings=yes")
-        .withArguments("--", destination, forAnyShell(words));
+        .withArguments("--", destination, quotePortably(argv));
   }
 
   /**
@@ -78,8 +78,8 @@ final class SshConnection implements AutoCloseable {
    * shell. They differ on newlines, backslashes and exclamation marks in quotes, and csh limits the
    * length of a word.
    */
-  static String forAnyShell(List<String> words) {
-    String line = ShellText.quoteAll(words);
+  static String quotePortably(List<String> argv) {
+    String line = ShellText.quoteAll(argv);
     if (line.length() <= WORD_LENGTH_MAX && !line.matches("(?s).*[\n\\\\!].*")) {
       return line;
     }
@@ -102,7 +102,7 @@ final class SshConnection implements AutoCloseable {
                 destination)
             .run(LOGIN_TIMEOUT);
     if (!result.succeeded()) {
-      throw new FaultNotInjected("forwarding port " + port + " " + result.failure());
+      throw new FaultNotInjected("forwarding port " + port + " " + result.failureMessage());
     }
   }
 

@@ -6,8 +6,8 @@ import minos.cluster.FaultNotInjected;
 import minos.host.remote.RemoteHost;
 
 /**
- * Proves a power loss by files that were not synced. A new boot alone does not: a reboot or a
- * shutdown flushes the disks, and so hides a missing fsync.
+ * Proves a power loss with unsynced canary files. A new boot is no proof: a clean reboot or
+ * shutdown flushes the disks, which hides a missing fsync.
  */
 record UnsyncedFiles(RemoteHost host) {
   private String folder() {
@@ -37,7 +37,7 @@ record UnsyncedFiles(RemoteHost host) {
   }
 
   void remove() throws FaultNotInjected {
-    // The writer may add a file to a folder that is being emptied, but not to one that has moved.
+    // Move the folder first, so that the writer cannot add files while it is removed.
     host.runOrFail("! mv %1$s %1$s.old 2>/dev/null || rm -r %1$s.old".formatted(folder()));
   }
 }

@@ -1,4 +1,4 @@
-/** Machines as hosts, reached by the ssh of the system. Read {@link minos.ssh.Machines} first. */
+/** Machines as hosts, reached with the system's ssh. Read {@link minos.ssh.Machines} first. */
 @NullMarked
 package minos.ssh;
 

@@ -107,7 +107,7 @@ class ContainersTest {
   void cuts_one_way_only() throws FaultNotInjected {
     Evidence evidence = cluster.network().drop(N2_DEAF_TO_N1);
 
-    String counts = cluster.run("n2", PartitionScripts.read());
+    String counts = cluster.run("n2", PartitionScripts.readCounters());
     assertEquals(1, matching(evidence, "n1 to n2: [1-9]\\d* packets dropped"));
     assertTrue(evidence.toString().contains("n2 to n1"), "the way back is proven open");
     assertEquals(1, counts.lines().filter(line -> line.endsWith("-j DROP")).count());

@@ -41,9 +41,9 @@ class LiveRunTest {
 
   @Test
   void stops_at_the_same_operation_every_time() throws Exception {
-    String once = Files.readString(run(true, 3).folder().history());
-    String again = Files.readString(run(true, 3).folder().history());
-    String whole = Files.readString(run(false, 3).folder().history());
+    String once = Files.readString(run(true, 3).folder().historyFile());
+    String again = Files.readString(run(true, 3).folder().historyFile());
+    String whole = Files.readString(run(false, 3).folder().historyFile());
 
     assertEquals(once, again);
     assertTrue(whole.startsWith(once.substring(0, once.length() / 2)));

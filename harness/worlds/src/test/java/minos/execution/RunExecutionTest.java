@@ -57,7 +57,7 @@ class RunExecutionTest {
     assertEquals(List.of("The run was aborted: out of ideas."), finished.verdict().reasons());
     assertTrue(finished.history().operations().size() >= 40, finished.history()::toString);
     assertTrue(finished.folder().read("verdict.json").contains("The run was aborted"));
-    assertTrue(Files.readString(finished.folder().log()).contains("out of ideas"));
+    assertTrue(Files.readString(finished.folder().logFile()).contains("out of ideas"));
   }
 
   @Test
@@ -102,7 +102,8 @@ class RunExecutionTest {
   @Test
   void keeps_only_what_repeats_it_where_that_is_enough() throws Exception {
     RunFolder folder = new RunExecution(request(FOR_EVER), RunListener.NONE).execute().folder();
-    Files.writeString(Files.createDirectories(folder.nodes().resolve("n1")).resolve("log"), "");
+    Files.writeString(
+        Files.createDirectories(folder.nodesFolder().resolve("n1")).resolve("log"), "");
 
     folder.deleteAllButSummary();
 
@@ -154,15 +155,15 @@ class RunExecutionTest {
   /** Records the phases of a run. */
   private record Phases(List<String> all) implements RunListener {
     @Override
-    public void phase(String what) {
+    public void onPhase(String what) {
       all.add(what);
     }
 
     @Override
-    public void status(RunStatus status) {}
+    public void onStatus(RunStatus status) {}
 
     @Override
-    public void checkProgress(Progress progress) {}
+    public void onCheckProgress(Progress progress) {}
 
     @Override
     public void notice(String what) {}

@@ -20,7 +20,7 @@ class OwnPodsTest {
             new OwnNamespace(new Kubectl("", "minos-1")),
             Map.of(),
             Optional.of(
-                JsonTrees.tree(
+                JsonTrees.toTree(
                     Map.of("metadata", Map.of("name", "disks"), "reclaimPolicy", policy))))
         .remarks();
   }

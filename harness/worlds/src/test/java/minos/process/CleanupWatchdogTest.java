@@ -23,8 +23,8 @@ class CleanupWatchdogTest {
   void its_programs_end_and_their_folder_goes_and_no_other_program_does() throws Exception {
     assumeTrue(Files.isReadable(Path.of("/proc/self/environ")), "only Linux shows whose they are");
     Path folder = Files.createTempDirectory("minos-programs");
-    Process own = sleeping(CleanupWatchdog.labels(folder));
-    Process others = sleeping(CleanupWatchdog.labels(Path.of(folder + "1")));
+    Process own = sleeping(CleanupWatchdog.markerVariables(folder));
+    Process others = sleeping(CleanupWatchdog.markerVariables(Path.of(folder + "1")));
     try {
       new CleanupWatchdog(folder).close();
 

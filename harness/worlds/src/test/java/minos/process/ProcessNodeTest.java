@@ -77,7 +77,7 @@ class ProcessNodeTest {
     }
 
     @Override
-    public ProcessTree program() {
+    public ProcessTree processTree() {
       return program;
     }
 

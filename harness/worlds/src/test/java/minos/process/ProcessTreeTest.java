@@ -58,7 +58,7 @@ class ProcessTreeTest {
     LocalProgram command = new LocalProgram(List.of("sh", "-c", script), folder, Map.of());
     for (int round = 0; round < 3; round++) {
       ProcessTree program = ProcessTree.start(command, new ProgramOutput(folder), "n1", false);
-      assertEquals('\n', program.output().read());
+      assertEquals('\n', program.stdout().read());
       program.kill();
     }
 
@@ -115,7 +115,7 @@ class ProcessTreeTest {
     LocalProgram wrapper =
         new LocalProgram(List.of("sh", "-c", "sh -c \"$0\"; true", server), folder, Map.of());
     ProcessTree program = ProcessTree.start(wrapper, new ProgramOutput(folder), "n1", false);
-    assertEquals('\n', program.output().read());
+    assertEquals('\n', program.stdout().read());
 
     program.stop();
 

@@ -32,7 +32,7 @@ class TerminalSignalTest {
       LocalProgram server =
           LocalProgram.of("env", "-i", "/bin/sh", "-c", "sleep 100 & echo $$ $!; wait");
       ProcessTree.start(server, new ProgramOutput(Path.of(args[0])), "n1", false)
-          .output()
+          .stdout()
           .transferTo(System.out);
     }
   }

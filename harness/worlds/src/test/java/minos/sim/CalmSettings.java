@@ -8,47 +8,47 @@ final class CalmSettings {
 
   static SimSettings with(Retransmission tcp) {
     return new SimSettings(
-        RELIABLE.network(),
+        RELIABLE.networkDelay(),
         tcp,
-        RELIABLE.loss(),
-        RELIABLE.resets(),
-        RELIABLE.duplication(),
+        RELIABLE.lossRate(),
+        RELIABLE.resetRate(),
+        RELIABLE.duplicationRate(),
         RELIABLE.fsyncDelay(),
-        RELIABLE.powerLoss(),
+        RELIABLE.powerLossRate(),
         RELIABLE.extraDelay());
   }
 
   static SimSettings withLossAndDuplication(double loss, double duplication) {
     return new SimSettings(
-        RELIABLE.network(),
+        RELIABLE.networkDelay(),
         RELIABLE.tcp(),
         loss,
-        RELIABLE.resets(),
+        RELIABLE.resetRate(),
         duplication,
         RELIABLE.fsyncDelay(),
-        RELIABLE.powerLoss(),
+        RELIABLE.powerLossRate(),
         RELIABLE.extraDelay());
   }
 
   static SimSettings withResets(double share) {
     return new SimSettings(
-        RELIABLE.network(),
+        RELIABLE.networkDelay(),
         RELIABLE.tcp(),
-        RELIABLE.loss(),
+        RELIABLE.lossRate(),
         share,
-        RELIABLE.duplication(),
+        RELIABLE.duplicationRate(),
         RELIABLE.fsyncDelay(),
-        RELIABLE.powerLoss(),
+        RELIABLE.powerLossRate(),
         RELIABLE.extraDelay());
   }
 
   static SimSettings withPowerLoss(double share) {
     return new SimSettings(
-        RELIABLE.network(),
+        RELIABLE.networkDelay(),
         RELIABLE.tcp(),
-        RELIABLE.loss(),
-        RELIABLE.resets(),
-        RELIABLE.duplication(),
+        RELIABLE.lossRate(),
+        RELIABLE.resetRate(),
+        RELIABLE.duplicationRate(),
         RELIABLE.fsyncDelay(),
         share,
         RELIABLE.extraDelay());

@@ -28,19 +28,19 @@ class RandomSimSettingsTest {
     assertTrue(
         LongStream.range(0, 100)
             .mapToObj(RandomSimSettings::fromSeed)
-            .anyMatch(w -> w.loss() == 0));
+            .anyMatch(w -> w.lossRate() == 0));
     assertTrue(
         LongStream.range(0, 100)
             .mapToObj(RandomSimSettings::fromSeed)
-            .anyMatch(w -> w.loss() > 0.05));
+            .anyMatch(w -> w.lossRate() > 0.05));
     assertTrue(
         LongStream.range(0, 100)
             .mapToObj(RandomSimSettings::fromSeed)
-            .anyMatch(w -> w.resets() == 0));
+            .anyMatch(w -> w.resetRate() == 0));
     assertTrue(
         LongStream.range(0, 100)
             .mapToObj(RandomSimSettings::fromSeed)
-            .anyMatch(w -> w.powerLoss() == 1));
+            .anyMatch(w -> w.powerLossRate() == 1));
   }
 
   @Test

@@ -198,7 +198,7 @@ class SimNodeTest {
         log::toString);
     assertEquals(
         List.of("n1 crashed at 0.0 s: java.lang.IllegalStateException: told to die"),
-        node.deaths());
+        node.crashes());
   }
 
   @Test

@@ -25,7 +25,7 @@ class SshConnectionTest {
     for (String text :
         List.of("it's $a \"b\"", "two\nlines", "a\\\\b\\", "wow!1", "a ".repeat(9000))) {
       String line =
-          SshConnection.forAnyShell(List.of("sh", "-c", "cat; printf %s \"$0\"; exit 3", text));
+          SshConnection.quotePortably(List.of("sh", "-c", "cat; printf %s \"$0\"; exit 3", text));
 
       assertEquals(
           new CommandResult(3, "input " + text),

@@ -34,13 +34,13 @@ final class ClientSockets {
 
   private ClientSockets() {}
 
-  /** Opens a long-lived connection, and writes the hello; see {@link #greet}. */
+  /** Opens a long-lived connection, and writes the hello; see {@link #handshake}. */
   static FrameStream connect(
       Socket socket, InetSocketAddress address, Optional<NodeId> server, Credentials credentials)
       throws IOException {
     socket.connect(address, CONNECT_TIMEOUT_MILLIS);
     socket.setSoTimeout(READ_TIMEOUT_MILLIS);
-    return greet(socket, server, credentials);
+    return handshake(socket, server, credentials);
   }
 
   /**
@@ -48,16 +48,16 @@ final class ClientSockets {
    *
    * @param server the server that must answer; empty for any
    */
-  static FrameStream greet(Socket socket, Optional<NodeId> server, Credentials credentials)
+  static FrameStream handshake(Socket socket, Optional<NodeId> server, Credentials credentials)
       throws IOException {
     socket.setTcpNoDelay(true);
-    Socket trusted = credentials.secureOutgoing(socket, server.map(NodeId::name));
-    FrameStream stream = new FrameStream(trusted, socket, BUFFER_BYTES, new TrafficCounters());
+    Socket secured = credentials.secureOutgoing(socket, server.map(NodeId::name));
+    FrameStream stream = new FrameStream(secured, socket, BUFFER_BYTES, new TrafficCounters());
     stream.write(new Frame.Hello(Optional.empty(), server, credentials.token()));
     return stream;
   }
 
-  static Thread.Builder thread(String name) {
+  static Thread.Builder threadBuilder(String name) {
     return Runtime.version().feature() < FIRST_JDK_WITHOUT_PINNING
         ? Thread.ofPlatform().daemon().name(name)
         : Thread.ofVirtual().name(name);

@@ -24,7 +24,7 @@ public record ServerAdminClient(Credentials credentials, Duration timeout) {
    *
    * @throws IOException if there is no answer, with the reason in a few words
    */
-  public ServerAdminResponse ask(InetSocketAddress server, ServerAdminRequest request)
+  public ServerAdminResponse send(InetSocketAddress server, ServerAdminRequest request)
       throws IOException {
     if (server.isUnresolved()) {
       throw new IOException("host not found: " + server.getHostString());
@@ -32,7 +32,7 @@ public record ServerAdminClient(Credentials credentials, Duration timeout) {
     try (Socket socket = new Socket()) {
       socket.connect(server, (int) timeout.toMillis());
       socket.setSoTimeout((int) timeout.toMillis());
-      FrameStream stream = ClientSockets.greet(socket, Optional.empty(), credentials);
+      FrameStream stream = ClientSockets.handshake(socket, Optional.empty(), credentials);
       stream.write(new Frame.Admin(request));
       stream.flush();
       if (stream.read(Frame.MAX_BYTES) instanceof Frame.AdminAnswer(ServerAdminResponse response)) {

@@ -39,7 +39,7 @@ final class ServerConnection {
     this.address = address;
     this.credentials = credentials;
     this.listener = listener;
-    this.thread = ClientSockets.thread("to-" + server).unstarted(this::run);
+    this.thread = ClientSockets.threadBuilder("to-" + server).unstarted(this::run);
   }
 
   NodeId server() {
@@ -65,7 +65,7 @@ final class ServerConnection {
     try (Socket socket = new Socket()) {
       FrameStream stream = ClientSockets.connect(socket, address, Optional.of(server), credentials);
       connected = true;
-      Thread reader = ClientSockets.thread("from-" + server).start(() -> readLoop(stream));
+      Thread reader = ClientSockets.threadBuilder("from-" + server).start(() -> readLoop(stream));
       try {
         writeLoop(stream);
       } finally {
@@ -108,7 +108,7 @@ final class ServerConnection {
       // The writing thread reports the reason.
     } finally {
       stream.close();
-      thread.interrupt(); // it may be waiting for a frame to write
+      thread.interrupt(); // the writer may be waiting for a frame
     }
   }
 }

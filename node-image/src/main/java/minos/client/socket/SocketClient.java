@@ -51,8 +51,8 @@ public final class SocketClient implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<NodeId, ServerConnection> connections = new HashMap<>();
   private final Map<Long, Consumer<CallOutcome>> callbacks = new LinkedHashMap<>();
-  private long lastCall;
-  private long alarmAt = Long.MAX_VALUE;
+  private long lastCallId;
+  private long timerDueAt = Long.MAX_VALUE;
   private boolean closed;
 
   /**
@@ -92,13 +92,13 @@ public final class SocketClient implements AutoCloseable {
   }
 
   /**
-   * Makes a call; {@code outcome} is called once. A request of an operator succeeds with {@link
+   * Makes a call; the callback runs once. An admin request succeeds with {@link
    * CallOutcome.Administered}.
    *
    * @throws IllegalStateException if the client is closed, or {@link ClientCore#CALLS_MAX} calls
    *     are in progress
    */
-  public void call(ClientCall call, Consumer<CallOutcome> outcome) {
+  public void call(ClientCall call, Consumer<CallOutcome> callback) {
     step(() -> {
       if (closed) {
         throw new IllegalStateException("the client is closed");
@@ -107,12 +107,12 @@ public final class SocketClient implements AutoCloseable {
         throw new IllegalStateException(
             callbacks.size() + " calls are in progress; wait for one to end");
       }
-      callbacks.put(++lastCall, outcome);
-      return new ClientCore.Event.Call(lastCall, call);
+      callbacks.put(++lastCallId, callback);
+      return new ClientCore.Event.Call(lastCallId, call);
     });
   }
 
-  /** From now on, reads that any server may answer go to this server first. */
+  /** Sets the server to try first for follower reads. */
   public void readFrom(NodeId server) {
     step(() -> new ClientCore.Event.ReadFrom(server));
   }
@@ -132,7 +132,7 @@ public final class SocketClient implements AutoCloseable {
       lock.unlock();
     }
     pendingCallbacks.forEach(
-        outcome -> outcome.accept(new CallOutcome.Indeterminate("the client was closed")));
+        callback -> callback.accept(new CallOutcome.Indeterminate("the client was closed")));
   }
 
   /**
@@ -142,28 +142,28 @@ public final class SocketClient implements AutoCloseable {
    *     to do
    */
   private void step(Supplier<ClientCore.@Nullable Event> eventSupplier) {
-    List<Runnable> finished = new ArrayList<>(1);
+    List<Runnable> dueCallbacks = new ArrayList<>(1);
     lock.lock();
     try {
       ClientCore.Event event = eventSupplier.get();
       if (event != null && !closed) {
-        core.step(new ClientCore.Event.Tick(clock.getAsLong()), e -> carryOut(e, finished));
-        core.step(event, effect -> carryOut(effect, finished));
-        setAlarm(core.nextDeadlineNanos());
+        core.step(new ClientCore.Event.Tick(clock.getAsLong()), e -> carryOut(e, dueCallbacks));
+        core.step(event, effect -> carryOut(effect, dueCallbacks));
+        setTimer(core.nextDeadlineNanos());
       }
     } finally {
       lock.unlock();
     }
-    finished.forEach(Runnable::run);
+    dueCallbacks.forEach(Runnable::run);
   }
 
-  private void carryOut(ClientCore.Effect effect, List<Runnable> finished) {
+  private void carryOut(ClientCore.Effect effect, List<Runnable> dueCallbacks) {
     switch (effect) {
       case ClientCore.Effect.Send send ->
           connections.computeIfAbsent(send.to(), this::connect).send(send.request());
       case ClientCore.Effect.Finish(long call, CallOutcome outcome) -> {
         Consumer<CallOutcome> callback = Objects.requireNonNull(callbacks.remove(call));
-        finished.add(() -> callback.accept(outcome));
+        dueCallbacks.add(() -> callback.accept(outcome));
       }
     }
   }
@@ -183,17 +183,17 @@ public final class SocketClient implements AutoCloseable {
    * Schedules the timer for the earliest deadline; if it fires too early, the next step schedules
    * it again.
    */
-  private void setAlarm(long deadlineNanos) {
-    if (deadlineNanos < alarmAt) {
-      alarmAt = deadlineNanos;
+  private void setTimer(long deadlineNanos) {
+    if (deadlineNanos < timerDueAt) {
+      timerDueAt = deadlineNanos;
       long delay = Math.max(0, deadlineNanos - clock.getAsLong());
-      var ignored = TIMER.schedule(this::onAlarm, delay, TimeUnit.NANOSECONDS);
+      var ignored = TIMER.schedule(this::onTimer, delay, TimeUnit.NANOSECONDS);
     }
   }
 
-  private void onAlarm() {
+  private void onTimer() {
     step(() -> {
-      alarmAt = Long.MAX_VALUE;
+      timerDueAt = Long.MAX_VALUE;
       return new ClientCore.Event.Tick(clock.getAsLong());
     });
   }

@@ -23,20 +23,20 @@ import minos.wire.FrameStream;
 public final class Subscription implements AutoCloseable {
   /** The next entry is no longer in the server's log. */
   public static final class CompactedException extends IOException {
-    CompactedException(long next, long first) {
-      super("entry " + next + " is no longer in the log, which begins at " + first);
+    CompactedException(long nextIndex, long first) {
+      super("entry " + nextIndex + " is no longer in the log, which begins at " + first);
     }
   }
 
   private final FrameStream stream;
-  private final Thread pings;
+  private final Thread pingThread;
   private final Deque<Entry> received = new ArrayDeque<>();
-  private long next;
+  private long nextIndex;
 
   private Subscription(FrameStream stream, long from) {
     this.stream = stream;
-    this.next = from;
-    this.pings = ClientSockets.thread("subscription-pings").start(() -> ping(stream));
+    this.nextIndex = from;
+    this.pingThread = ClientSockets.threadBuilder("subscription-pings").start(() -> ping(stream));
   }
 
   /**
@@ -74,7 +74,7 @@ public final class Subscription implements AutoCloseable {
         received.addAll(entries);
       } else if (frame instanceof Frame.SubscriptionEnded(SubscriptionEnd why)) {
         throw switch (why) {
-          case SubscriptionEnd.Compacted(long first) -> new CompactedException(next, first);
+          case SubscriptionEnd.Compacted(long first) -> new CompactedException(nextIndex, first);
           case SubscriptionEnd.TooSlow slow -> new IOException("this client was too slow");
         };
       } else if (!(frame instanceof Frame.Pong)) {
@@ -82,16 +82,17 @@ public final class Subscription implements AutoCloseable {
       }
     }
     Entry entry = received.removeFirst();
-    if (entry.index() != next) {
-      throw new MalformedBytesException("received entry " + entry.index() + ", expected " + next);
+    if (entry.index() != nextIndex) {
+      throw new MalformedBytesException(
+          "received entry " + entry.index() + ", expected " + nextIndex);
     }
-    next++;
+    nextIndex++;
     return DecodedLogEntry.of(entry);
   }
 
   @Override
   public void close() {
-    pings.interrupt();
+    pingThread.interrupt();
     stream.close();
   }
 

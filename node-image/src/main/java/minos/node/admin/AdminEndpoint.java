@@ -18,11 +18,11 @@ import minos.node.json.JsonFormatter;
  */
 public final class AdminEndpoint implements Closeable {
   private static final int COMMAND_BYTES_MAX = 1000;
-  private static final String JSON = "application/json";
-  private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+  private static final String JSON_TYPE = "application/json";
+  private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
   private final HttpServer server;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
   /**
    * Binds the endpoint to an address.
@@ -33,27 +33,27 @@ public final class AdminEndpoint implements Closeable {
   public AdminEndpoint(InetSocketAddress address, Supplier<String> status, Supplier<String> metrics)
       throws IOException {
     this.server = HttpServer.create(address, 0);
-    server.setExecutor(threads);
-    server.createContext("/", exchange -> answer(exchange, status, metrics));
+    server.setExecutor(executor);
+    server.createContext("/", exchange -> respond(exchange, status, metrics));
   }
 
-  private static void answer(
+  private static void respond(
       HttpExchange exchange, Supplier<String> status, Supplier<String> metrics) throws IOException {
     String path = exchange.getRequestURI().getPath();
     if (!path.equals("/status") && !path.equals("/metrics")) {
-      answer(exchange, 404, JSON, "{\"error\":\"not found; use /status or /metrics\"}\n");
+      respond(exchange, 404, JSON_TYPE, "{\"error\":\"not found; use /status or /metrics\"}\n");
     } else if (!exchange.getRequestMethod().equals("GET")) {
-      answer(exchange, 405, JSON, "{\"error\":\"use GET\"}\n");
+      respond(exchange, 405, JSON_TYPE, "{\"error\":\"use GET\"}\n");
     } else {
       boolean asJson = path.equals("/status");
       String body;
       try {
         body = asJson ? status.get() + "\n" : metrics.get();
       } catch (IllegalStateException e) {
-        answer(exchange, 503, JSON, error(e));
+        respond(exchange, 503, JSON_TYPE, errorJson(e));
         return;
       }
-      answer(exchange, 200, asJson ? JSON : PROMETHEUS, body);
+      respond(exchange, 200, asJson ? JSON_TYPE : METRICS_TYPE, body);
     }
   }
 
@@ -71,15 +71,15 @@ public final class AdminEndpoint implements Closeable {
               new String(
                   exchange.getRequestBody().readNBytes(COMMAND_BYTES_MAX), StandardCharsets.UTF_8);
           try {
-            answer(exchange, 200, JSON, commandHandler.apply(command) + "\n");
+            respond(exchange, 200, JSON_TYPE, commandHandler.apply(command) + "\n");
           } catch (IllegalArgumentException e) {
-            answer(exchange, 400, JSON, error(e));
+            respond(exchange, 400, JSON_TYPE, errorJson(e));
           }
         });
   }
 
-  private static String error(RuntimeException why) {
-    return "{\"error\":" + JsonFormatter.quote(String.valueOf(why.getMessage())) + "}\n";
+  private static String errorJson(RuntimeException cause) {
+    return "{\"error\":" + JsonFormatter.quote(String.valueOf(cause.getMessage())) + "}\n";
   }
 
   public void start() {
@@ -93,10 +93,10 @@ public final class AdminEndpoint implements Closeable {
   @Override
   public void close() {
     server.stop(0);
-    threads.shutdownNow();
+    executor.shutdownNow();
   }
 
-  private static void answer(HttpExchange exchange, int code, String type, String text)
+  private static void respond(HttpExchange exchange, int code, String type, String text)
       throws IOException {
     byte[] body = text.getBytes(StandardCharsets.UTF_8);
     exchange.getResponseHeaders().set("Content-Type", type);

@@ -32,22 +32,22 @@ public final class DurationHistogram {
 
   public void record(long nanos) {
     long micros = TimeUnit.NANOSECONDS.toMicros(nanos + 999);
-    int found = Arrays.binarySearch(BOUNDS_MICROS, micros);
-    counts.incrementAndGet(found >= 0 ? found : -found - 1);
+    int index = Arrays.binarySearch(BOUNDS_MICROS, micros);
+    counts.incrementAndGet(index >= 0 ? index : -index - 1);
     sumNanos.add(nanos);
   }
 
   /** Writes the histogram in seconds, with cumulative buckets as the format requires. */
-  void addTo(PrometheusText to, String name, String help) {
-    to.addHeader(name, "histogram", help);
+  void addTo(PrometheusText out, String name, String help) {
+    out.addHeader(name, "histogram", help);
     long cumulativeCount = 0;
     for (int i = 0; i < BOUNDS_MICROS.length; i++) {
       cumulativeCount += counts.get(i);
-      to.sample(name + "_bucket{le=\"" + BOUNDS_MICROS[i] / 1e6 + "\"}", cumulativeCount);
+      out.addSample(name + "_bucket{le=\"" + BOUNDS_MICROS[i] / 1e6 + "\"}", cumulativeCount);
     }
     cumulativeCount += counts.get(BOUNDS_MICROS.length);
-    to.sample(name + "_bucket{le=\"+Inf\"}", cumulativeCount);
-    to.sample(name + "_sum", sumNanos.sum() / 1e9);
-    to.sample(name + "_count", cumulativeCount);
+    out.addSample(name + "_bucket{le=\"+Inf\"}", cumulativeCount);
+    out.addSample(name + "_sum", sumNanos.sum() / 1e9);
+    out.addSample(name + "_count", cumulativeCount);
   }
 }

@@ -10,19 +10,19 @@ public final class PrometheusText {
 
   /** Adds a value that can increase and decrease. */
   public PrometheusText gauge(String name, String help, long value) {
-    return single(name, "gauge", help, value);
+    return unlabelled(name, "gauge", help, value);
   }
 
   /** Adds a value that only increases; its name ends in {@code _total}. */
   public PrometheusText counter(String name, String help, long value) {
-    return single(name, "counter", help, value);
+    return unlabelled(name, "counter", help, value);
   }
 
   /** Adds several values of one metric, distinguished by labels. */
   public PrometheusText labelled(
       String name, String type, String help, Map<String, Long> byLabels) {
     addHeader(name, type, help);
-    byLabels.forEach((labels, value) -> sample(name + "{" + labels + "}", value));
+    byLabels.forEach((labels, value) -> addSample(name + "{" + labels + "}", value));
     return this;
   }
 
@@ -37,9 +37,9 @@ public final class PrometheusText {
     return name + "=\"" + escaped + "\"";
   }
 
-  private PrometheusText single(String name, String type, String help, long value) {
+  private PrometheusText unlabelled(String name, String type, String help, long value) {
     addHeader(name, type, help);
-    sample(name, value);
+    addSample(name, value);
     return this;
   }
 
@@ -48,7 +48,7 @@ public final class PrometheusText {
     text.append("# TYPE ").append(PREFIX).append(name).append(' ').append(type).append('\n');
   }
 
-  void sample(String nameAndLabels, Number value) {
+  void addSample(String nameAndLabels, Number value) {
     text.append(PREFIX).append(nameAndLabels).append(' ').append(value).append('\n');
   }
 

@@ -42,19 +42,19 @@ public final class ServerCounters implements Consumer<NodeEvent> {
     }
   }
 
-  private final Map<Kind, Long> events = new ConcurrentHashMap<>();
+  private final Map<Kind, Long> eventCounts = new ConcurrentHashMap<>();
   private final Outcomes proposals = new Outcomes();
   private final Outcomes reads = new Outcomes();
 
   /** The durations of writes to files in the data folder, without fsync. */
-  public final DurationHistogram appends = new DurationHistogram();
+  public final DurationHistogram writeLatency = new DurationHistogram();
 
   /** The durations of fsyncs of files in the data folder. */
-  public final DurationHistogram fsyncs = new DurationHistogram();
+  public final DurationHistogram fsyncLatency = new DurationHistogram();
 
   @Override
   public void accept(NodeEvent event) {
-    events.merge(event.kind(), 1L, Long::sum);
+    eventCounts.merge(event.kind(), 1L, Long::sum);
   }
 
   /**
@@ -71,35 +71,40 @@ public final class ServerCounters implements Consumer<NodeEvent> {
   }
 
   /** Writes all counters and histograms. */
-  public void addTo(PrometheusText to) {
-    to.labelled("proposals_total", "counter", "Client commands by outcome.", proposals.byLabel())
+  public void addTo(PrometheusText out) {
+    out.labelled("proposals_total", "counter", "Client commands by outcome.", proposals.byLabel())
         .labelled("reads_total", "counter", "Client reads by outcome.", reads.byLabel())
         .histogram(
             "proposal_seconds", "Time from accepting a command to its response.", proposals.latency)
         .histogram("read_seconds", "Time from accepting a read to its response.", reads.latency)
-        .histogram("append_seconds", "Duration of writes to the log, without fsync.", appends)
-        .histogram("fsync_seconds", "Duration of the log's fsyncs.", fsyncs)
+        .histogram("append_seconds", "Duration of writes to the log, without fsync.", writeLatency)
+        .histogram("fsync_seconds", "Duration of the log's fsyncs.", fsyncLatency)
         .counter(
-            "elections_total", "Elections that this server started.", sum(Kind.ELECTION_STARTED))
-        .counter("elections_won_total", "Elections that this server won.", sum(Kind.ELECTION_WON))
+            "elections_total",
+            "Elections that this server started.",
+            countOf(Kind.ELECTION_STARTED))
+        .counter(
+            "elections_won_total", "Elections that this server won.", countOf(Kind.ELECTION_WON))
         .counter(
             "leader_changes_total",
             "How often this server has learned of another leader.",
-            sum(Kind.ELECTION_WON) + sum(Kind.LEADER_KNOWN))
-        .counter("sessions_opened_total", "Client sessions opened.", sum(Kind.SESSION_OPENED))
+            countOf(Kind.ELECTION_WON) + countOf(Kind.LEADER_KNOWN))
+        .counter("sessions_opened_total", "Client sessions opened.", countOf(Kind.SESSION_OPENED))
         .counter(
-            "snapshots_taken_total", "Snapshots that this server took.", sum(Kind.SNAPSHOT_TAKEN))
+            "snapshots_taken_total",
+            "Snapshots that this server took.",
+            countOf(Kind.SNAPSHOT_TAKEN))
         .counter(
             "snapshots_given_up_total",
             "Snapshots that could not be written.",
-            sum(Kind.SNAPSHOT_GIVEN_UP))
+            countOf(Kind.SNAPSHOT_GIVEN_UP))
         .counter(
             "snapshots_installed_total",
             "Snapshots installed from a leader.",
-            sum(Kind.SNAPSHOT_INSTALLED));
+            countOf(Kind.SNAPSHOT_INSTALLED));
   }
 
-  private long sum(Kind kind) {
-    return events.getOrDefault(kind, 0L);
+  private long countOf(Kind kind) {
+    return eventCounts.getOrDefault(kind, 0L);
   }
 }

@@ -23,80 +23,80 @@ final class CommandLineFlags {
    * Parses the command line.
    *
    * @param arguments alternating flags and values
-   * @param known all valid flags, with their dashes
+   * @param knownFlags all valid flags, with their dashes
    */
-  CommandLineFlags(List<String> arguments, Set<String> known) {
+  CommandLineFlags(List<String> arguments, Set<String> knownFlags) {
     for (int i = 0; i < arguments.size(); i += 2) {
-      String option = arguments.get(i);
-      if (!known.contains(option)) {
-        throw new IllegalArgumentException("unknown option '" + option + "'; see --help");
+      String flag = arguments.get(i);
+      if (!knownFlags.contains(flag)) {
+        throw new IllegalArgumentException("unknown option '" + flag + "'; see --help");
       }
       if (i + 1 == arguments.size()) {
-        throw new IllegalArgumentException(option + ": needs a value; see --help");
+        throw new IllegalArgumentException(flag + ": needs a value; see --help");
       }
-      valuesByFlag.computeIfAbsent(option, key -> new ArrayList<>()).add(arguments.get(i + 1));
+      valuesByFlag.computeIfAbsent(flag, key -> new ArrayList<>()).add(arguments.get(i + 1));
     }
   }
 
-  /** Adds those options of a file that are not on the command line. */
+  /** Adds the file's options, unless the command line sets them. */
   void addDefaultsFrom(ConfigFile file) {
     file.addTo(valuesByFlag);
   }
 
-  boolean has(String option) {
-    return valuesByFlag.containsKey(option);
+  boolean has(String flag) {
+    return valuesByFlag.containsKey(flag);
   }
 
   /** Returns the value of a flag that may be given only once. */
-  Optional<String> singleValue(String option) {
-    List<String> values = valuesByFlag.getOrDefault(option, List.of());
+  Optional<String> singleValue(String flag) {
+    List<String> values = valuesByFlag.getOrDefault(flag, List.of());
     if (values.size() > 1) {
       throw new IllegalArgumentException(
-          option + ": given " + values.size() + " times; give it once");
+          flag + ": given " + values.size() + " times; give it once");
     }
     return values.stream().findFirst();
   }
 
-  String required(String option) {
-    return singleValue(option)
+  String required(String flag) {
+    return singleValue(flag)
         .filter(value -> !value.isBlank())
-        .orElseThrow(() -> new IllegalArgumentException(option + ": is required; see --help"));
+        .orElseThrow(() -> new IllegalArgumentException(flag + ": is required; see --help"));
   }
 
   /** Parses an integer from 1 to 3,600,000 (one hour in milliseconds). */
-  long positive(String option, long defaultValue) {
-    long number = singleValue(option).map(text -> number(option, text)).orElse(defaultValue);
+  long positive(String flag, long defaultValue) {
+    long number = singleValue(flag).map(text -> parseLong(flag, text)).orElse(defaultValue);
     if (number < 1 || number > POSITIVE_MAX) {
-      throw new IllegalArgumentException(option + " " + number + ": must be 1 to " + POSITIVE_MAX);
+      throw new IllegalArgumentException(flag + " " + number + ": must be 1 to " + POSITIVE_MAX);
     }
     return number;
   }
 
-  Optional<Path> path(String option) {
-    return singleValue(option).map(text -> path(option, text));
+  Optional<Path> path(String flag) {
+    return singleValue(flag).map(text -> path(flag, text));
   }
 
-  static Path path(String option, String text) {
+  static Path path(String flag, String text) {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
-      throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
+      throw new IllegalArgumentException(flag + ": " + e.getMessage(), e);
     }
   }
 
-  static HostPort address(String option, String text) {
+  static HostPort parseAddress(String flag, String text) {
     try {
       return HostPort.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
+      throw new IllegalArgumentException(flag + ": " + e.getMessage(), e);
     }
   }
 
-  static long number(String option, String text) {
+  static long parseLong(String flag, String text) {
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(option + ": '" + text + "' is not an integer", e);
+      throw new IllegalArgumentException(flag + ": '" + text + "' is not an integer", e);
     }
   }
 
@@ -104,14 +104,14 @@ final class CommandLineFlags {
    * Returns the flag's value, which must be one of the given choices; the first choice is the
    * default.
    */
-  String choice(String option, String... choices) {
-    List<String> known = List.of(choices);
-    String word = singleValue(option).orElse(known.getFirst());
-    if (!known.contains(word)) {
-      String others = String.join(", ", known.subList(0, choices.length - 1));
+  String choice(String flag, String... choices) {
+    List<String> allowed = List.of(choices);
+    String value = singleValue(flag).orElse(allowed.getFirst());
+    if (!allowed.contains(value)) {
+      String allButLast = String.join(", ", allowed.subList(0, choices.length - 1));
       throw new IllegalArgumentException(
-          "%s: '%s' is not %s or %s".formatted(option, word, others, known.getLast()));
+          "%s: '%s' is not %s or %s".formatted(flag, value, allButLast, allowed.getLast()));
     }
-    return word;
+    return value;
   }
 }

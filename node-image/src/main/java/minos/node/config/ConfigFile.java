@@ -29,20 +29,20 @@ final class ConfigFile {
   /**
    * Reads a configuration file.
    *
-   * @param known all valid flags
+   * @param knownFlags all valid flags
    * @param id this server's name, if given on the command line
    * @throws IllegalArgumentException with one line: file, line, key, and what to do
    */
-  static ConfigFile read(Path file, Set<String> known, Optional<String> id) {
-    Located top = JsonReader.read(file.toString(), content(file));
-    if (!(top.value() instanceof Map<?, ?> members)) {
-      throw new IllegalArgumentException(file + ":" + top.line() + ": expected an object");
+  static ConfigFile read(Path file, Set<String> knownFlags, Optional<String> id) {
+    Located root = JsonReader.read(file.toString(), content(file));
+    if (!(root.value() instanceof Map<?, ?> members)) {
+      throw new IllegalArgumentException(file + ":" + root.line() + ": expected an object");
     }
     ConfigFile config = new ConfigFile();
     if (StudentClusterConfig.isStudentFormat(members.keySet())) {
       new StudentClusterConfig(file, members, id).addTo(config);
     } else {
-      members.forEach((key, value) -> config.add(file, known, (String) key, (Located) value));
+      members.forEach((key, value) -> config.add(file, knownFlags, (String) key, (Located) value));
     }
     return config;
   }
@@ -56,15 +56,15 @@ final class ConfigFile {
     }
   }
 
-  private void add(Path file, Set<String> known, String key, Located value) {
+  private void add(Path file, Set<String> knownFlags, String key, Located value) {
     String option = "--" + key;
-    if (!known.contains(option) || option.equals("--config")) {
+    if (!knownFlags.contains(option) || option.equals("--config")) {
       Set<String> keys = new TreeSet<>();
-      known.stream().filter(o -> !o.equals("--config")).forEach(o -> keys.add(o.substring(2)));
+      knownFlags.stream().filter(o -> !o.equals("--config")).forEach(o -> keys.add(o.substring(2)));
       throw new IllegalArgumentException(
           file + ":" + value.line() + ": unknown key \"" + key + "\"; known are " + keys);
     }
-    set(option, text(file, key, value), location(file, key, value));
+    set(option, flagValue(file, key, value), location(file, key, value));
   }
 
   /**
@@ -78,20 +78,20 @@ final class ConfigFile {
   }
 
   /** Adds a line that the user should see. */
-  void note(String line) {
+  void addNote(String line) {
     notes.add(line);
   }
 
-  /** Names a key in a message: file, line and key. */
+  /** Formats {@code file:line: "key"} for messages. */
   static String location(Path file, Object key, Located value) {
     return file + ":" + value.line() + ": \"" + key + "\"";
   }
 
-  private static String text(Path file, String key, Located value) {
+  private static String flagValue(Path file, String key, Located value) {
     return switch (value.value()) {
       case String text -> text;
       case Literal number when !number.text().equals("null") -> number.text();
-      case Map<?, ?> members when key.equals("peers") -> peers(file, members);
+      case Map<?, ?> members when key.equals("peers") -> formatPeers(file, members);
       default ->
           throw new IllegalArgumentException(
               location(file, key, value)
@@ -102,7 +102,7 @@ final class ConfigFile {
     };
   }
 
-  private static String peers(Path file, Map<?, ?> members) {
+  private static String formatPeers(Path file, Map<?, ?> members) {
     List<String> peers = new ArrayList<>();
     members.forEach((name, address) -> {
       if (!(((Located) address).value() instanceof String text)) {

@@ -10,16 +10,16 @@ import minos.secure.MutualTls;
 /**
  * Optional settings of a server: event log, TLS, token.
  *
- * @param events file of the structured event log
+ * @param eventFile file of the structured event log
  * @param tls certificates for all connections
- * @param clientToken file with the token that clients must send
+ * @param tokenFile file with the token that clients must send
  * @param notes lines that the user should see at the start
  * @param acceptsFaultCommands whether tests may make the server fail
  */
 public record LogAndSecurityOptions(
-    Optional<Path> events,
+    Optional<Path> eventFile,
     Optional<LogAndSecurityOptions.TlsFiles> tls,
-    Optional<Path> clientToken,
+    Optional<Path> tokenFile,
     List<String> notes,
     boolean acceptsFaultCommands) {
 
@@ -37,13 +37,13 @@ public record LogAndSecurityOptions(
    *
    * @throws IOException with one line: which file, what is wrong, what to do
    */
-  public Credentials credentials() throws IOException {
-    Optional<MutualTls> secured =
+  public Credentials loadCredentials() throws IOException {
+    Optional<MutualTls> mutualTls =
         tls.isPresent()
             ? Optional.of(
                 MutualTls.load(tls.get().certificate(), tls.get().key(), tls.get().authority()))
             : Optional.empty();
     return new Credentials(
-        secured, clientToken.isPresent() ? Credentials.token(clientToken.get()) : "");
+        mutualTls, tokenFile.isPresent() ? Credentials.token(tokenFile.get()) : "");
   }
 }

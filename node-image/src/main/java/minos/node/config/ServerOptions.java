@@ -46,7 +46,7 @@ public record ServerOptions(
    */
   public record Peers(Map<NodeId, HostPort> servers, boolean joins) {}
 
-  /** The membership that applies until the log contains one. */
+  /** The membership in use until the log has a membership entry. */
   public Membership initialMembership() {
     SortedMap<NodeId, Member> members = new TreeMap<>();
     peers.servers().forEach((id, address) -> members.put(id, Member.at(address.toString())));
@@ -181,16 +181,18 @@ public record ServerOptions(
         new ServerOptions(
             id,
             StorageOptions.of(flags),
-            flags.singleValue("--listen").map(text -> CommandLineFlags.address("--listen", text)),
+            flags
+                .singleValue("--listen")
+                .map(text -> CommandLineFlags.parseAddress("--listen", text)),
             flags
                 .singleValue("--admin")
                 .map(text -> text.startsWith(":") ? "127.0.0.1" + text : text)
-                .map(text -> CommandLineFlags.address("--admin", text)),
+                .map(text -> CommandLineFlags.parseAddress("--admin", text)),
             new RaftOptions(
                 RaftTimeouts.ofMillis(timeout, heartbeat),
                 flags.singleValue("--flaw").stream().toList(),
-                flags.singleValue("--seed").map(text -> CommandLineFlags.number("--seed", text)),
-                drift(flags.singleValue("--lease-reads"))),
+                flags.singleValue("--seed").map(text -> CommandLineFlags.parseLong("--seed", text)),
+                parseDrift(flags.singleValue("--lease-reads"))),
             logAndSecurity(flags, notes),
             new Peers(servers, flags.choice("--cluster", "new", "join").equals("join")));
     HostPort ignored = options.address(); // throws if the address is missing
@@ -198,10 +200,10 @@ public record ServerOptions(
   }
 
   private static LogAndSecurityOptions logAndSecurity(CommandLineFlags flags, List<String> notes) {
-    List<String> tls = List.of("--tls-cert", "--tls-key", "--tls-ca");
-    List<Path> files = tls.stream().flatMap(option -> flags.path(option).stream()).toList();
-    if (!files.isEmpty() && files.size() < tls.size()) {
-      String missing = tls.stream().filter(o -> !flags.has(o)).findFirst().orElseThrow();
+    List<String> tlsFlags = List.of("--tls-cert", "--tls-key", "--tls-ca");
+    List<Path> files = tlsFlags.stream().flatMap(option -> flags.path(option).stream()).toList();
+    if (!files.isEmpty() && files.size() < tlsFlags.size()) {
+      String missing = tlsFlags.stream().filter(o -> !flags.has(o)).findFirst().orElseThrow();
       throw new IllegalArgumentException(
           missing + ": is required; --tls-cert, --tls-key and --tls-ca go together");
     }
@@ -218,17 +220,17 @@ public record ServerOptions(
 
   private static Map<NodeId, HostPort> servers(String text) {
     Map<NodeId, HostPort> servers = new LinkedHashMap<>();
-    for (String part : text.split(",", -1)) {
-      int equals = part.indexOf('=');
-      if (equals < 1) {
-        throw new IllegalArgumentException("--peers: '" + part + "' is not NAME=HOST:PORT");
+    for (String peer : text.split(",", -1)) {
+      int separator = peer.indexOf('=');
+      if (separator < 1) {
+        throw new IllegalArgumentException("--peers: '" + peer + "' is not NAME=HOST:PORT");
       }
-      NodeId name = new NodeId(part.substring(0, equals));
+      NodeId name = new NodeId(peer.substring(0, separator));
       if (name.name().getBytes(StandardCharsets.UTF_8).length > DurableLog.MAX_NAME_BYTES) {
         throw new IllegalArgumentException(
             "--peers: '" + name + "' is longer than " + DurableLog.MAX_NAME_BYTES + " bytes");
       }
-      if (servers.put(name, CommandLineFlags.address("--peers", part.substring(equals + 1)))
+      if (servers.put(name, CommandLineFlags.parseAddress("--peers", peer.substring(separator + 1)))
           != null) {
         throw new IllegalArgumentException("--peers: " + name + " appears twice");
       }
@@ -244,11 +246,11 @@ public record ServerOptions(
     return enabled;
   }
 
-  private static OptionalDouble drift(Optional<String> given) {
-    if (given.isEmpty()) {
+  private static OptionalDouble parseDrift(Optional<String> flagValue) {
+    if (flagValue.isEmpty()) {
       return OptionalDouble.empty();
     }
-    long percent = CommandLineFlags.number("--lease-reads", given.get());
+    long percent = CommandLineFlags.parseLong("--lease-reads", flagValue.get());
     if (percent < 0 || percent > 99) {
       throw new IllegalArgumentException("--lease-reads " + percent + ": must be 0 to 99");
     }

@@ -11,12 +11,12 @@ import minos.raft.CompactionSettings;
 /**
  * Options of a server's storage.
  *
- * @param data the data folder
- * @param disk what a kill does to writes without an fsync
+ * @param folder the data folder
+ * @param diskKind what a kill does to writes without an fsync
  * @param segmentBytes size of the log's files
  */
 public record StorageOptions(
-    Path data, Kind disk, CompactionSettings compaction, int segmentBytes) {
+    Path folder, Kind diskKind, CompactionSettings compaction, int segmentBytes) {
   private static final Pattern SIZE = Pattern.compile("([0-9]{1,9})([kmg]?)");
   private static final Map<String, Long> UNITS =
       Map.of("", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30);
@@ -26,7 +26,7 @@ public record StorageOptions(
 
   /** What {@code kill -9} does to writes without an fsync. */
   public enum Kind {
-    /** The writes are kept, since the operating system has them. */
+    /** The writes survive in the operating system's page cache. */
     REAL,
 
     /** The writes are lost, as in a power failure. */

@@ -46,18 +46,20 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
       throw invalid("peersPid", "must contain --id " + id.get());
     }
     String host = host();
-    long start = number("startAddress");
+    long basePort = longValue("startAddress");
     List<String> peers =
-        pids.stream().map(pid -> pid + "=" + host + ":" + (start + Long.parseLong(pid))).toList();
+        pids.stream()
+            .map(pid -> pid + "=" + host + ":" + (basePort + Long.parseLong(pid)))
+            .toList();
     config.set("--peers", String.join(",", peers), location("startAddress"));
     if (members.containsKey(TIMEOUT_KEY)) {
-      long timeout = number(TIMEOUT_KEY);
+      long timeout = longValue(TIMEOUT_KEY);
       config.set("--election-timeout-ms", "" + timeout, location(TIMEOUT_KEY));
       config.set("--heartbeat-ms", "" + Math.clamp(timeout / 4, 1, 50), location(TIMEOUT_KEY));
     }
     List<String> ignoredKeys = IGNORED_KEYS.stream().filter(members::containsKey).toList();
     if (!ignoredKeys.isEmpty()) {
-      config.note(file + ": " + String.join(", ", ignoredKeys) + " are ignored (see --help)");
+      config.addNote(file + ": " + String.join(", ", ignoredKeys) + " are ignored (see --help)");
     }
   }
 
@@ -76,7 +78,7 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
 
   private Set<String> pids() {
     Set<String> pids = new LinkedHashSet<>();
-    for (String pid : text("peersPid").split(",", -1)) {
+    for (String pid : stringValue("peersPid").split(",", -1)) {
       if (!pid.strip().matches("[0-9]{1,5}") || !pids.add(pid.strip())) {
         throw invalid("peersPid", "expected distinct numbers such as \"1,2,3\"");
       }
@@ -85,7 +87,7 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
   }
 
   private String host() {
-    String host = text("peersHandle").replaceFirst("^[a-z]+://", "").replaceFirst(":$", "");
+    String host = stringValue("peersHandle").replaceFirst("^[a-z]+://", "").replaceFirst(":$", "");
     if (!host.matches("[A-Za-z0-9.-]+")) {
       throw invalid(
           "peersHandle", "expected one host for all servers, such as \"tcp://127.0.0.1:\"");
@@ -93,19 +95,19 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
     return host;
   }
 
-  private long number(String key) {
-    String text = text(key);
+  private long longValue(String key) {
+    String text = stringValue(key);
     if (!text.matches("[0-9]{1,9}")) {
       throw invalid(key, "'" + text + "' is not an integer");
     }
     return Long.parseLong(text);
   }
 
-  private String text(String key) {
-    return located(key).value().toString();
+  private String stringValue(String key) {
+    return field(key).value().toString();
   }
 
-  private Located located(String key) {
+  private Located field(String key) {
     return (Located) Objects.requireNonNull(members.get(key));
   }
 
@@ -114,6 +116,6 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
   }
 
   private String location(String key) {
-    return ConfigFile.location(file, key, located(key));
+    return ConfigFile.location(file, key, field(key));
   }
 }

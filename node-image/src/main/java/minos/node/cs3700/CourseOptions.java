@@ -20,8 +20,7 @@ public record CourseOptions(
   private static final int PORT_MAX = 65_535;
 
   /**
-   * The default options, which tolerate lost heartbeats; more frequent heartbeats would cost
-   * points.
+   * The defaults tolerate lost heartbeats; more frequent heartbeats would lower the course's score.
    */
   private static final InMemoryServerOptions DEFAULTS =
       new InMemoryServerOptions(Optional.empty(), RaftTimeouts.ofMillis(450, 150));
@@ -32,8 +31,8 @@ public record CourseOptions(
    * @throws IllegalArgumentException with a one-line message for the user
    */
   public static CourseOptions parse(List<String> arguments) {
-    int at = arguments.indexOf(FLAG);
-    List<String> simulatorArguments = arguments.subList(at + 1, arguments.size());
+    int flagIndex = arguments.indexOf(FLAG);
+    List<String> simulatorArguments = arguments.subList(flagIndex + 1, arguments.size());
     if (simulatorArguments.size() < 2) {
       throw new IllegalArgumentException(
           FLAG
@@ -41,8 +40,8 @@ public record CourseOptions(
               + FLAG
               + " 8000 0000 0001 0002");
     }
-    InMemoryServerOptions server = DEFAULTS.withOverrides(arguments.subList(0, at), FLAG);
-    long port = InMemoryServerOptions.number(simulatorArguments.getFirst());
+    InMemoryServerOptions server = DEFAULTS.withOverrides(arguments.subList(0, flagIndex), FLAG);
+    long port = InMemoryServerOptions.parsePositive(simulatorArguments.getFirst());
     if (port > PORT_MAX) {
       throw new IllegalArgumentException(FLAG + " " + port + ": not a port number");
     }

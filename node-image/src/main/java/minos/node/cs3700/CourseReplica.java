@@ -27,37 +27,37 @@ import minos.wire.MessageCodec;
  * counts a second answer as a duplicate, and an answer after a redirect as an error.
  */
 final class CourseReplica implements InMemoryServer.Callbacks {
-  static final String NOBODY = "FFFF";
+  static final String BROADCAST_ID = "FFFF";
   private static final String OK = "ok";
   private static final String REDIRECT = "redirect";
-  private static final String DATA = "data";
+  private static final String DATA_FIELD = "data";
 
   private final NodeId self;
   private final InMemoryServer server;
   private final RaftRules rules;
-  private final Consumer<String> wire;
+  private final Consumer<String> sender;
   private final Map<String, String> values = new HashMap<>();
   private final Map<Long, WaitingRequest> waitingRequests = new HashMap<>();
   private long lastRequestNumber;
 
-  /** A request that waits for the core. */
-  private record WaitingRequest(String client, String mid, String key) {}
+  /** A request pending in the Raft core. */
+  private record WaitingRequest(String client, String messageId, String key) {}
 
   /**
    * Creates a replica.
    *
-   * @param wire sends a message; must not call this replica
+   * @param sender sends a message; must not call this replica
    */
-  CourseReplica(RaftConfig config, RaftRules rules, long nowNanos, Consumer<String> wire) {
+  CourseReplica(RaftConfig config, RaftRules rules, long nowNanos, Consumer<String> sender) {
     this.self = config.self();
     this.rules = rules;
     this.server = new InMemoryServer(config, rules, nowNanos, this);
-    this.wire = wire;
+    this.sender = sender;
   }
 
   /** Sends the message that registers this replica with the network. */
   void sendHello() {
-    wire.accept(JsonFormatter.of(message(NOBODY, "hello")));
+    sender.accept(JsonFormatter.of(newMessage(BROADCAST_ID, "hello")));
   }
 
   void tick(long nanos) {
@@ -73,12 +73,12 @@ final class CourseReplica implements InMemoryServer.Callbacks {
   }
 
   /**
-   * Handles a message of a client or replica.
+   * Handles a message from a client or replica.
    *
-   * @throws IllegalArgumentException with one line if it is invalid
+   * @throws IllegalArgumentException (one line) if it is invalid
    */
-  void receive(String text) {
-    JsonFields message = JsonFields.of(text);
+  void receive(String json) {
+    JsonFields message = JsonFields.of(json);
     switch (message.string("type")) {
       case "get" -> server.step(new Event.ReadRequested(register(parseRequest(message))));
       case "put" -> {
@@ -91,7 +91,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
           server.step(
               new Event.Received(
                   new NodeId(message.string("src")),
-                  MessageCodec.fromBase64(message.string(DATA))));
+                  MessageCodec.fromBase64(message.string(DATA_FIELD))));
     }
   }
 
@@ -110,7 +110,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
       PutCommand put = PutCommand.decode(entry.payload());
       values.put(put.key(), put.value());
     }
-    request.ifPresent(accepted -> respond(accepted, OK, /* withValue= */ false));
+    request.ifPresent(number -> respond(number, OK, /* withValue= */ false));
   }
 
   @Override
@@ -131,27 +131,27 @@ final class CourseReplica implements InMemoryServer.Callbacks {
   private void respond(long request, String type, boolean withValue) {
     WaitingRequest waiting = waitingRequests.remove(request);
     if (waiting != null) {
-      Map<String, Object> message = message(waiting.client(), type);
-      message.put("MID", waiting.mid());
+      Map<String, Object> message = newMessage(waiting.client(), type);
+      message.put("MID", waiting.messageId());
       if (withValue) {
         message.put("value", values.getOrDefault(waiting.key(), ""));
       }
-      wire.accept(JsonFormatter.of(message));
+      sender.accept(JsonFormatter.of(message));
     }
   }
 
   @Override
   public void send(NodeId to, Message message) {
-    Map<String, Object> fields = message(to.name(), message.getClass().getSimpleName());
-    fields.put(DATA, MessageCodec.toBase64(message));
-    wire.accept(JsonFormatter.of(fields));
+    Map<String, Object> fields = newMessage(to.name(), message.getClass().getSimpleName());
+    fields.put(DATA_FIELD, MessageCodec.toBase64(message));
+    sender.accept(JsonFormatter.of(fields));
   }
 
-  private Map<String, Object> message(String target, String type) {
+  private Map<String, Object> newMessage(String target, String type) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("src", self.name());
     fields.put("dst", target);
-    fields.put("leader", server.status().leader().map(NodeId::name).orElse(NOBODY));
+    fields.put("leader", server.status().leader().map(NodeId::name).orElse(BROADCAST_ID));
     fields.put("type", type);
     return fields;
   }

@@ -18,7 +18,7 @@ import minos.raft.RaftRules;
 
 /** Runs a {@link CourseReplica} as a process with one thread and one socket. */
 public final class CourseServer {
-  private static final int DATAGRAM_MAX = 65_507;
+  private static final int MAX_DATAGRAM_BYTES = 65_507;
 
   /**
    * The maximum size of a batch, which must fit into a datagram when it is encoded as base64 and
@@ -27,22 +27,22 @@ public final class CourseServer {
   private static final int BATCH_BYTES = 24 << 10;
 
   /**
-   * The clock drift that leases allow for; the real one is smaller, since all replicas run on one
+   * The clock drift bound for leases; the real drift is smaller, since all replicas run on one
    * machine.
    */
-  private static final double DRIFT = 0.1;
+  private static final double LEASE_DRIFT = 0.1;
 
-  private final InetSocketAddress network;
+  private final InetSocketAddress networkAddress;
   private final Consumer<String> log;
   private final DatagramChannel channel;
   private final Selector selector;
   private final CourseReplica replica;
-  private final ByteBuffer buffer = ByteBuffer.allocate(DATAGRAM_MAX);
+  private final ByteBuffer buffer = ByteBuffer.allocate(MAX_DATAGRAM_BYTES);
 
   private CourseServer(CourseOptions options, RaftRules rules, Consumer<String> log)
       throws IOException {
     this.log = log;
-    this.network = new InetSocketAddress(InetAddress.getLoopbackAddress(), options.port());
+    this.networkAddress = new InetSocketAddress(InetAddress.getLoopbackAddress(), options.port());
     this.channel = DatagramChannel.open();
     this.selector = Selector.open();
     channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -59,7 +59,7 @@ public final class CourseServer {
         .server()
         .config(servers.getFirst(), servers, BATCH_BYTES, seed)
         .withWindow(BATCH_BYTES)
-        .withLeases(DRIFT)
+        .withLeases(LEASE_DRIFT)
         .withFewerMessages();
   }
 
@@ -79,9 +79,9 @@ public final class CourseServer {
   }
 
   private void pollOnce() throws IOException {
-    long wait = replica.nextDeadlineNanos() - System.nanoTime();
-    if (wait > 0) {
-      selector.select(key -> {}, 1 + TimeUnit.NANOSECONDS.toMillis(wait));
+    long waitNanos = replica.nextDeadlineNanos() - System.nanoTime();
+    if (waitNanos > 0) {
+      selector.select(key -> {}, 1 + TimeUnit.NANOSECONDS.toMillis(waitNanos));
     }
     replica.tick(System.nanoTime());
     buffer.clear();
@@ -102,7 +102,8 @@ public final class CourseServer {
 
   private void send(String message) {
     try {
-      int unused = channel.send(ByteBuffer.wrap(message.getBytes(StandardCharsets.UTF_8)), network);
+      int unused =
+          channel.send(ByteBuffer.wrap(message.getBytes(StandardCharsets.UTF_8)), networkAddress);
     } catch (IOException e) {
       log.accept("could not send a message: " + e.getMessage());
     }

@@ -14,8 +14,8 @@ record PutCommand(String key, String value) {
 
   static PutCommand decode(Payload payload) {
     try {
-      Decoder from = new Decoder(payload.bytes());
-      return new PutCommand(from.string(), from.string());
+      Decoder decoder = new Decoder(payload.bytes());
+      return new PutCommand(decoder.string(), decoder.string());
     } catch (MalformedBytesException e) {
       throw new InvariantViolationException("a committed entry is not a put: " + e.getMessage());
     }

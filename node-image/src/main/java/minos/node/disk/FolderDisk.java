@@ -20,7 +20,7 @@ import minos.disk.Disk;
 public final class FolderDisk implements Disk {
   private final Path folder;
 
-  /** Opens the folder, and creates it if necessary; it is durable when this returns. */
+  /** Opens the folder, creating it durably if necessary. */
   public FolderDisk(Path folder) throws IOException {
     this.folder = folder.toAbsolutePath().normalize();
     createDurably(this.folder);
@@ -34,7 +34,7 @@ public final class FolderDisk implements Disk {
         createDurably(parent);
       }
       Files.createDirectories(folder);
-      forceFolder(parent);
+      fsyncDirectory(parent);
     }
   }
 
@@ -79,10 +79,10 @@ public final class FolderDisk implements Disk {
 
   @Override
   public void fsyncFolder() throws IOException {
-    forceFolder(folder);
+    fsyncDirectory(folder);
   }
 
-  private static void forceFolder(Path folder) throws IOException {
+  private static void fsyncDirectory(Path folder) throws IOException {
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);
     }
@@ -114,9 +114,9 @@ public final class FolderDisk implements Disk {
 
     @Override
     public void write(long position, ByteBuffer bytes) throws IOException {
-      long at = position;
+      long offset = position;
       while (bytes.hasRemaining()) {
-        at += channel.write(bytes, at);
+        offset += channel.write(bytes, offset);
       }
     }
 

@@ -15,38 +15,38 @@ import java.util.function.Consumer;
 import minos.raft.NodeId;
 
 /**
- * Appends events to a file as JSON lines, on a thread of its own, so that adding one never blocks.
- * If the file is too slow, lines are left out, and the next line says how many ({@code "leftOut"}).
- * Every line is complete; a killed process loses its last few.
+ * Appends events to a file as JSON lines on a dedicated thread, so that callers never block. If the
+ * disk is too slow, lines are dropped, and the next line has their count in {@code "leftOut"}.
+ * Every line is complete; a killed process loses the last few lines.
  */
 public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
-  private static final int WAITING_MAX = 8192;
-  private static final long CLOSE_MILLIS = 1000;
+  private static final int QUEUE_CAPACITY = 8192;
+  private static final long CLOSE_WAIT_MILLIS = 1000;
 
   private final NodeId node;
-  private final BufferedWriter file;
+  private final BufferedWriter writer;
   private final Consumer<String> log;
-  private final BlockingQueue<String> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
+  private final BlockingQueue<String> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final AtomicLong droppedLines = new AtomicLong();
   private final Thread thread;
   private volatile boolean closed;
 
-  private EventFile(NodeId node, BufferedWriter file, Consumer<String> log) {
+  private EventFile(NodeId node, BufferedWriter writer, Consumer<String> log) {
     this.node = node;
-    this.file = file;
+    this.writer = writer;
     this.log = log;
     this.thread = Thread.ofPlatform().daemon().name(node + "-events").unstarted(this::run);
   }
 
   /**
-   * Opens the file, and creates it if necessary.
+   * Opens the file, creating it if necessary.
    *
-   * @param log takes one line if the file can no longer be written
+   * @param log receives a line if the file can no longer be written
    */
   public static EventFile open(Path path, NodeId node, Consumer<String> log) throws IOException {
-    BufferedWriter file =
+    BufferedWriter writer =
         Files.newBufferedWriter(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    EventFile events = new EventFile(node, file, log);
+    EventFile events = new EventFile(node, writer, log);
     events.thread.start();
     return events;
   }
@@ -54,18 +54,18 @@ public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
   @Override
   public void accept(NodeEvent event) {
     String line = event.toJson(System.currentTimeMillis(), System.nanoTime(), node);
-    if (!waiting.offer(line)) {
+    if (!queue.offer(line)) {
       droppedLines.incrementAndGet();
     }
   }
 
-  /** Writes the waiting lines, but gives up soon if the disk hangs. */
+  /** Writes the queued lines; times out if the disk hangs. */
   @Override
   public void close() {
     closed = true;
     thread.interrupt();
     try {
-      thread.join(CLOSE_MILLIS);
+      thread.join(CLOSE_WAIT_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -73,14 +73,14 @@ public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
 
   private void run() {
     List<String> lines = new ArrayList<>();
-    try (file) {
-      while (!closed || !waiting.isEmpty()) {
+    try (writer) {
+      while (!closed || !queue.isEmpty()) {
         awaitLines(lines);
         for (String line : lines) {
-          file.write(withDroppedCount(line));
-          file.write('\n');
+          writer.write(withDroppedCount(line));
+          writer.write('\n');
         }
-        file.flush();
+        writer.flush();
         lines.clear();
       }
     } catch (IOException e) {
@@ -90,10 +90,10 @@ public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
 
   private void awaitLines(List<String> lines) {
     try {
-      String first = closed ? waiting.poll() : waiting.poll(1, TimeUnit.HOURS);
+      String first = closed ? queue.poll() : queue.poll(1, TimeUnit.HOURS);
       if (first != null) {
         lines.add(first);
-        waiting.drainTo(lines);
+        queue.drainTo(lines);
       }
     } catch (InterruptedException e) {
       // Closed: write the remaining lines.

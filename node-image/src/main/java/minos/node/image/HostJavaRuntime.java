@@ -18,14 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Copies the Java runtime of this process into the node's container image; reduces it with jlink if
+ * Copies this process's Java runtime into the node's container image, trimmed with jlink if
  * possible.
  *
- * @param home its folder
- * @param withLibraries whether to copy this machine's C library, too, since the runtime needs a
- *     newer one than the base image has
+ * @param home the runtime's folder
+ * @param copiesLibraries whether to copy this machine's glibc, too, because the base image's is too
+ *     old for the runtime
  */
-public record HostJavaRuntime(Path home, boolean withLibraries) implements ImageJavaRuntime {
+public record HostJavaRuntime(Path home, boolean copiesLibraries) implements ImageJavaRuntime {
   private static final Pattern GLIBC_VERSION = Pattern.compile("GLIBC_2\\.(\\d{1,3})");
 
   /** Libraries of glibc, which must all be of the same version. */
@@ -35,28 +35,28 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
               + "|c_malloc_debug|nss_(files|dns|compat|hesiod))\\.so\\.\\d");
 
   /** A library in the output of ldd. */
-  private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
+  private static final Pattern LDD_LIBRARY = Pattern.compile("(/\\S+) \\(0x");
 
-  /** The names that Docker and uname use for each CPU architecture, by Java's name for it. */
+  /** Maps Java's name of each CPU architecture to the names that Docker and uname use. */
   private static final Map<String, Set<String>> ARCHITECTURE_NAMES =
       Map.of("amd64", Set.of("amd64", "x86_64"), "aarch64", Set.of("arm64", "aarch64"));
 
   /** Large parts of a JDK that a server does not need. */
-  private static final Set<String> SUPERFLUOUS =
+  private static final Set<String> EXCLUDED_NAMES =
       Set.of("jmods", "demo", "man", "include", "src.zip", "ct.sym");
 
   /**
    * The properties of a base image that decide whether a Java runtime can run in it.
    *
    * @param architecture as named by uname or Docker
-   * @param glibc minor version of its C library: 36 for 2.36
+   * @param glibcMinor the minor version of glibc: 36 for 2.36
    */
-  public record BaseImage(String architecture, int glibc) {
+  public record BaseImage(String architecture, int glibcMinor) {
     /** A shell script that prints the properties of a base image. */
     public static final String PROBE_SCRIPT = "uname -m; getconf GNU_LIBC_VERSION\n";
 
     /** Parses the output of the script. */
-    public static Optional<BaseImage> read(String output) {
+    public static Optional<BaseImage> parse(String output) {
       Matcher matcher = Pattern.compile("(\\w+)\\s+glibc 2\\.(\\d{1,3})").matcher(output);
       return matcher.find()
           ? Optional.of(new BaseImage(matcher.group(1), Integer.parseInt(matcher.group(2))))
@@ -64,23 +64,23 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
     }
   }
 
-  /** Checks that the Java runtime of this process can run in a base image, and returns it. */
+  /** Returns this process's Java runtime, after checking that it can run in the base image. */
   public static HostJavaRuntime forBaseImage(BaseImage base) throws IOException {
     Path home = Path.of(System.getProperty("java.home"));
-    String system = System.getProperty("os.name");
+    String osName = System.getProperty("os.name");
     String architecture = System.getProperty("os.arch");
-    return forBaseImage(base, home, system, architecture);
+    return forBaseImage(base, home, osName, architecture);
   }
 
   /**
-   * Checks that the given Java runtime can run in a base image, and returns it.
+   * Returns the given Java runtime, after checking that it can run in the base image.
    *
-   * @throws IOException with the reason if it cannot run there
+   * @throws IOException with the reason if it cannot
    */
-  static HostJavaRuntime forBaseImage(BaseImage base, Path home, String system, String architecture)
+  static HostJavaRuntime forBaseImage(BaseImage base, Path home, String osName, String architecture)
       throws IOException {
-    if (!system.equals("Linux")) {
-      throw new IOException("the Java runtime in %s is for %s".formatted(home, system));
+    if (!osName.equals("Linux")) {
+      throw new IOException("the Java runtime in %s is for %s".formatted(home, osName));
     }
     if (!ARCHITECTURE_NAMES
         .getOrDefault(architecture, Set.of(architecture))
@@ -89,11 +89,11 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
           "the Java runtime in %s is for %s, but Docker runs on %s"
               .formatted(home, architecture, base.architecture()));
     }
-    int needed = glibcNeededBy(home);
-    if (needed == 0) {
+    int neededGlibc = glibcNeededBy(home);
+    if (neededGlibc == 0) {
       throw new IOException("the Java runtime in %s does not use glibc".formatted(home));
     }
-    return new HostJavaRuntime(home, needed > base.glibc());
+    return new HostJavaRuntime(home, neededGlibc > base.glibcMinor());
   }
 
   /**
@@ -134,15 +134,15 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
     try {
       Jlink.link(home, runtime);
     } catch (IOException e) {
-      copyWhole(runtime, e);
+      copyUnlinked(runtime, e);
     }
-    if (withLibraries) {
+    if (copiesLibraries) {
       copyLibraries(runtime, root);
     }
   }
 
   /** Copies the runtime without jlink, which is missing or has failed. */
-  private void copyWhole(Path runtime, IOException why) throws IOException {
+  private void copyUnlinked(Path runtime, IOException jlinkError) throws IOException {
     List<String> missing =
         Arrays.stream(MODULES.split(",", -1))
             .filter(module -> !module.equals("jdk.jcmd"))
@@ -150,8 +150,9 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
             .toList();
     if (!missing.isEmpty()) {
       throw new IOException(
-          "%s lacks %s, and %s".formatted(name(), String.join(", ", missing), why.getMessage()),
-          why);
+          "%s lacks %s, and %s"
+              .formatted(name(), String.join(", ", missing), jlinkError.getMessage()),
+          jlinkError);
     }
     ImageBuildContext.deleteAll(runtime);
     try (Stream<Path> files = Files.walk(home, FileVisitOption.FOLLOW_LINKS)) {
@@ -164,11 +165,11 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
   }
 
   private boolean isNeeded(Path file) {
-    boolean superfluous = false;
+    boolean isExcluded = false;
     for (Path part : home.relativize(file)) {
-      superfluous |= SUPERFLUOUS.contains(part.toString());
+      isExcluded |= EXCLUDED_NAMES.contains(part.toString());
     }
-    return !superfluous && Files.isRegularFile(file) && Files.isReadable(file);
+    return !isExcluded && Files.isRegularFile(file) && Files.isReadable(file);
   }
 
   /**
@@ -178,7 +179,7 @@ public record HostJavaRuntime(Path home, boolean withLibraries) implements Image
   private static void copyLibraries(Path runtime, Path root) throws IOException {
     Set<Path> libraries = new TreeSet<>();
     for (Path binary : binaries(runtime)) {
-      Matcher library = LIBRARY.matcher(Jlink.run(List.of("ldd", binary.toString())));
+      Matcher library = LDD_LIBRARY.matcher(Jlink.run(List.of("ldd", binary.toString())));
       while (library.find()) {
         libraries.add(Path.of(library.group(1)));
       }

@@ -42,9 +42,9 @@ public final class ImageBuildContext {
     Files.createDirectories(folder);
     String dockerfile = new String(dockerfile(), StandardCharsets.UTF_8);
     Files.writeString(folder.resolve("Dockerfile"), runtime.adaptDockerfile(dockerfile));
-    Optional<byte[]> packed = packedJar();
-    if (packed.isPresent()) {
-      Files.write(folder.resolve(JAR), packed.get());
+    Optional<byte[]> jarBytes = prebuiltJar();
+    if (jarBytes.isPresent()) {
+      Files.write(folder.resolve(JAR), jarBytes.get());
     } else {
       try (OutputStream out = Files.newOutputStream(folder.resolve(JAR))) {
         writeJar(codeLocation(), out);
@@ -62,13 +62,13 @@ public final class ImageBuildContext {
     digest.update(
         (ImageJavaRuntime.MODULES + System.getProperty("java.vm.version"))
             .getBytes(StandardCharsets.UTF_8));
-    Optional<byte[]> packed = packedJar();
-    Path code = codeLocation();
-    if (packed.isPresent()) {
-      digest.update(packed.get());
+    Optional<byte[]> jarBytes = prebuiltJar();
+    Path codePath = codeLocation();
+    if (jarBytes.isPresent()) {
+      digest.update(jarBytes.get());
     } else {
-      for (Path file : filesBelow(code)) {
-        digest.update(code.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
+      for (Path file : filesBelow(codePath)) {
+        digest.update(codePath.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
         digest.update(Files.readAllBytes(file));
       }
     }
@@ -89,14 +89,16 @@ public final class ImageBuildContext {
    * Returns the server's jar: the copy embedded in the full Minos jar, or else the jar that
    * contains this class.
    */
-  private static Optional<byte[]> packedJar() throws IOException {
+  private static Optional<byte[]> prebuiltJar() throws IOException {
     try (InputStream in = ImageBuildContext.class.getResourceAsStream("/minos/node/" + JAR)) {
       if (in != null) {
         return Optional.of(in.readAllBytes());
       }
     }
-    Path code = codeLocation();
-    return Files.isRegularFile(code) ? Optional.of(Files.readAllBytes(code)) : Optional.empty();
+    Path codePath = codeLocation();
+    return Files.isRegularFile(codePath)
+        ? Optional.of(Files.readAllBytes(codePath))
+        : Optional.empty();
   }
 
   private static Path codeLocation() throws IOException {
@@ -108,13 +110,13 @@ public final class ImageBuildContext {
     }
   }
 
-  private static void writeJar(Path code, OutputStream out) throws IOException {
+  private static void writeJar(Path codePath, OutputStream out) throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, NodeMain.class.getName());
     try (JarOutputStream jar = new JarOutputStream(out, manifest)) {
-      for (Path file : filesBelow(code)) {
-        String name = code.relativize(file).toString().replace('\\', '/');
+      for (Path file : filesBelow(codePath)) {
+        String name = codePath.relativize(file).toString().replace('\\', '/');
         if (!name.equals("META-INF/MANIFEST.MF")) {
           jar.putNextEntry(new JarEntry(name));
           Files.copy(file, jar);

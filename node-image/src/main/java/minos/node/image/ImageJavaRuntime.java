@@ -17,9 +17,9 @@ public interface ImageJavaRuntime {
   String name();
 
   /**
-   * Writes the files of the runtime.
+   * Writes the runtime's files.
    *
-   * @param root becomes part of the image's root
+   * @param root the folder that is copied to / in the image
    * @throws IOException with one line for the user
    */
   void write(Path root) throws IOException;
@@ -32,11 +32,11 @@ public interface ImageJavaRuntime {
   /**
    * A JDK from another image, for machines whose own JDK does not run in containers.
    *
-   * @param image with {@code JAVA_HOME} set
+   * @param image must set {@code JAVA_HOME}
    */
-  record OfImage(String image) implements ImageJavaRuntime {
-    private static final String COPY = "COPY runtime /\n";
-    private static final String BASE = "FROM ${BASE}\n";
+  record FromImage(String image) implements ImageJavaRuntime {
+    private static final String COPY_LINE = "COPY runtime /\n";
+    private static final String FROM_LINE = "FROM ${BASE}\n";
 
     @Override
     public String name() {
@@ -48,13 +48,15 @@ public interface ImageJavaRuntime {
 
     @Override
     public String adaptDockerfile(String dockerfile) {
-      String linking = String.join(" ", Jlink.options("/runtime/" + INSTALL_PATH));
+      String jlinkArgs = String.join(" ", Jlink.options("/runtime/" + INSTALL_PATH));
       String stage =
-          "FROM %s AS jdk\nRUN \"$JAVA_HOME/bin/jlink\" %s\n\n".formatted(image, linking);
-      if (!dockerfile.contains(BASE) || !dockerfile.contains(COPY)) {
+          "FROM %s AS jdk\nRUN \"$JAVA_HOME/bin/jlink\" %s\n\n".formatted(image, jlinkArgs);
+      if (!dockerfile.contains(FROM_LINE) || !dockerfile.contains(COPY_LINE)) {
         throw new IllegalStateException("the Dockerfile has no line that copies the Java runtime");
       }
-      return dockerfile.replace(BASE, stage + BASE).replace(COPY, "COPY --from=jdk /runtime /\n");
+      return dockerfile
+          .replace(FROM_LINE, stage + FROM_LINE)
+          .replace(COPY_LINE, "COPY --from=jdk /runtime /\n");
     }
   }
 }

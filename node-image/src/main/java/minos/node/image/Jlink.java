@@ -49,10 +49,10 @@ final class Jlink {
     String processOutput =
         new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
-      int exit = process.waitFor();
-      if (exit != 0) {
+      int exitCode = process.waitFor();
+      if (exitCode != 0) {
         throw new IOException(
-            "%s failed (%d): %s".formatted(command.getFirst(), exit, processOutput.strip()));
+            "%s failed (%d): %s".formatted(command.getFirst(), exitCode, processOutput.strip()));
       }
       return processOutput;
     } catch (InterruptedException e) {

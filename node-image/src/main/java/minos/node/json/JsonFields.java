@@ -11,20 +11,20 @@ public record JsonFields(Map<?, ?> members) {
    *
    * @throws IllegalArgumentException with a one-line message if the string is not a JSON object
    */
-  public static JsonFields of(String text) {
-    return requireObject(JsonReader.read("message", text).value(), text);
+  public static JsonFields of(String json) {
+    return requireObject(JsonReader.read("message", json).value(), json);
   }
 
-  private static JsonFields requireObject(Object value, String where) {
+  private static JsonFields requireObject(Object value, String source) {
     if (value instanceof Map<?, ?> members) {
       return new JsonFields(members);
     }
-    throw new IllegalArgumentException("not a JSON object: " + where);
+    throw new IllegalArgumentException("not a JSON object: " + source);
   }
 
   /** Returns a string, number or boolean field as a string; empty if there is no such field. */
   public Optional<String> find(String name) {
-    return located(name).map(located -> located.value().toString());
+    return field(name).map(located -> located.value().toString());
   }
 
   /**
@@ -33,22 +33,22 @@ public record JsonFields(Map<?, ?> members) {
    * @throws IllegalArgumentException with one line if it is missing
    */
   public String string(String name) {
-    return find(name).orElseThrow(() -> missing(name));
+    return find(name).orElseThrow(() -> missingField(name));
   }
 
   /** Returns the value of a required field as JSON, whatever its type. */
   public String json(String name) {
-    return JsonFormatter.of(located(name).orElseThrow(() -> missing(name)));
+    return JsonFormatter.of(field(name).orElseThrow(() -> missingField(name)));
   }
 
   /** Returns a nested object. */
   public JsonFields object(String name) {
-    return requireObject(located(name).orElseThrow(() -> missing(name)).value(), toString());
+    return requireObject(field(name).orElseThrow(() -> missingField(name)).value(), toString());
   }
 
   /** Returns a list of strings. */
   public List<String> strings(String name) {
-    if (located(name).orElseThrow(() -> missing(name)).value() instanceof List<?> list) {
+    if (field(name).orElseThrow(() -> missingField(name)).value() instanceof List<?> list) {
       return list.stream()
           .map(element -> ((JsonReader.Located) element).value().toString())
           .toList();
@@ -56,11 +56,11 @@ public record JsonFields(Map<?, ?> members) {
     throw new IllegalArgumentException(name + " is not a list: " + this);
   }
 
-  private Optional<JsonReader.Located> located(String name) {
+  private Optional<JsonReader.Located> field(String name) {
     return Optional.ofNullable((JsonReader.Located) members.get(name));
   }
 
-  private IllegalArgumentException missing(String name) {
+  private IllegalArgumentException missingField(String name) {
     return new IllegalArgumentException("missing field " + name + ": " + this);
   }
 

@@ -10,31 +10,31 @@ import java.util.Map;
  * value. Errors include line and column.
  */
 public final class JsonReader {
-  /** Limit of nesting. */
+  /** Maximum nesting. */
   private static final int MAX_DEPTH = 32;
 
   /** A value, and the line on which it begins. */
   public record Located(int line, Object value) {}
 
-  private final String name;
+  private final String inputName;
   private final String text;
   private int position;
 
-  private JsonReader(String name, String text) {
-    this.name = name;
+  private JsonReader(String inputName, String text) {
+    this.inputName = inputName;
     this.text = text;
   }
 
   /**
    * Parses one JSON value.
    *
-   * @param name the name of the input, for error messages
+   * @param inputName the name of the input, for error messages
    * @return a map, list, string, {@link Literal} for a number, or boolean; members of maps and
    *     lists are {@link Located}
    * @throws IllegalArgumentException with one line: {@code name:line:column: what was expected}
    */
-  public static Located read(String name, String text) {
-    JsonReader reader = new JsonReader(name, text);
+  public static Located read(String inputName, String text) {
+    JsonReader reader = new JsonReader(inputName, text);
     Located value = reader.value(0);
     reader.skipWhitespace();
     if (reader.position < text.length()) {
@@ -59,33 +59,33 @@ public final class JsonReader {
     }
     Object value =
         switch (peek()) {
-          case '{' -> object(depth);
-          case '[' -> array(depth);
-          case '"' -> string();
-          default -> literal();
+          case '{' -> readObject(depth);
+          case '[' -> readArray(depth);
+          case '"' -> readString();
+          default -> readLiteral();
         };
     return new Located(line, value);
   }
 
-  private Map<String, Located> object(int depth) {
+  private Map<String, Located> readObject(int depth) {
     Map<String, Located> members = new LinkedHashMap<>();
     for (boolean more = advanceToFirstElement('}'); more; more = advanceToNextElement('}')) {
       skipWhitespace();
       int start = position;
-      String key = string();
+      String key = readString();
       skipWhitespace();
       expect(':');
       if (members.put(key, value(depth + 1)) != null) {
         position = start;
         int column = position - text.lastIndexOf('\n', position - 1);
         throw new IllegalArgumentException(
-            "%s:%d:%d: key \"%s\" occurs twice".formatted(name, line(), column, key));
+            "%s:%d:%d: key \"%s\" occurs twice".formatted(inputName, line(), column, key));
       }
     }
     return members;
   }
 
-  private List<Located> array(int depth) {
+  private List<Located> readArray(int depth) {
     List<Located> elements = new ArrayList<>();
     for (boolean more = advanceToFirstElement(']'); more; more = advanceToNextElement(']')) {
       elements.add(value(depth + 1));
@@ -114,38 +114,38 @@ public final class JsonReader {
     return next == ',';
   }
 
-  private Object literal() {
+  private Object readLiteral() {
     int start = position;
     while (Character.isLetterOrDigit(peek()) || "+-.".indexOf(peek()) >= 0) {
       position++;
     }
-    String word = text.substring(start, position);
-    if (word.equals("true") || word.equals("false")) {
-      return word.equals("true");
+    String token = text.substring(start, position);
+    if (token.equals("true") || token.equals("false")) {
+      return token.equals("true");
     }
-    if (word.equals("null") || word.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?")) {
-      return new Literal(word);
+    if (token.equals("null") || token.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?")) {
+      return new Literal(token);
     }
     position = start;
     throw syntaxError("a value");
   }
 
-  private String string() {
+  private String readString() {
     expect('"');
     StringBuilder string = new StringBuilder();
     while (peek() != '"') {
       char c = peek();
-      if (c < 0x20) { // also the end of the text
+      if (c < 0x20) { // also matches end of input
         throw syntaxError("'\"' at the end of a string");
       }
       position++;
-      string.append(c == '\\' ? escaped() : c);
+      string.append(c == '\\' ? readEscape() : c);
     }
     position++;
     return string.toString();
   }
 
-  private char escaped() {
+  private char readEscape() {
     char c = peek();
     position++;
     return switch (c) {
@@ -155,7 +155,7 @@ public final class JsonReader {
       case 'n' -> '\n';
       case 'r' -> '\r';
       case 't' -> '\t';
-      case 'u' -> unicode();
+      case 'u' -> readHexChar();
       default -> {
         position--;
         throw syntaxError("one of \"\\/bfnrtu after the backslash");
@@ -163,7 +163,7 @@ public final class JsonReader {
     };
   }
 
-  private char unicode() {
+  private char readHexChar() {
     int end = Math.min(position + 4, text.length());
     String digits = text.substring(position, end);
     if (!digits.matches("[0-9a-fA-F]{4}")) {
@@ -186,7 +186,7 @@ public final class JsonReader {
     }
   }
 
-  /** The next character; NUL at the end, which JSON never contains. */
+  /** The next character, or NUL (never valid in JSON) at end of input. */
   private char peek() {
     return position < text.length() ? text.charAt(position) : 0;
   }
@@ -200,6 +200,6 @@ public final class JsonReader {
     String found =
         position < text.length() ? "found '" + peek() + "'" : "found the end of the text";
     return new IllegalArgumentException(
-        "%s:%d:%d: expected %s, %s".formatted(name, line(), column, expected, found));
+        "%s:%d:%d: expected %s, %s".formatted(inputName, line(), column, expected, found));
   }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import minos.node.json.JsonFields;
 
-/** The keys and values of a Maelstrom node, stored as the JSON in which they arrived. */
+/** The keys and values of a Maelstrom node, stored as raw JSON strings. */
 final class MaelstromKvState {
   private static final int NOT_SUPPORTED = 10;
   private static final int KEY_DOES_NOT_EXIST = 20;
@@ -37,9 +37,10 @@ final class MaelstromKvState {
     if (current == null && !request.find("create_if_not_exists").equals(Optional.of("true"))) {
       return noSuchKey(key);
     }
-    String from = request.json("from");
-    if (current != null && !current.equals(from)) {
-      return MaelstromReply.error(PRECONDITION_FAILED, "expected " + from + ", found " + current);
+    String expected = request.json("from");
+    if (current != null && !current.equals(expected)) {
+      return MaelstromReply.error(
+          PRECONDITION_FAILED, "expected " + expected + ", found " + current);
     }
     values.put(key, request.json("to"));
     return MaelstromReply.ok("cas");

@@ -21,39 +21,36 @@ import minos.wire.MessageCodec;
 
 /**
  * A node of a Maelstrom cluster as a pure state machine: receives and returns JSON lines, without
- * streams and clock. Every request, reads included, goes through the log. A node that does not lead
- * forwards requests to the leader, and answers once it has applied them itself.
+ * streams or a clock. Every request, reads included, goes through the log. A non-leader forwards
+ * requests to the leader, and answers once it has applied them itself.
  */
 final class MaelstromNode implements InMemoryServer.Callbacks {
   private static final int TEMPORARILY_UNAVAILABLE = 11;
   private static final String RAFT = "raft";
   private static final String PROPOSE = "propose";
-  private static final String DATA = "data";
+  private static final String DATA_FIELD = "data";
 
   private final NodeId self;
   private final InMemoryServer server;
   private final Consumer<String> out;
   private final MaelstromKvState store = new MaelstromKvState();
 
-  /** The clients that wait for an answer of this node, by the number of the request. */
+  /** The clients awaiting a reply from this node, by request number. */
   private final Map<Integer, Client> clients = new HashMap<>();
 
-  /**
-   * Commands that were passed to the core and whose outcome is not known yet, by their numbers in
-   * the core.
-   */
-  private final Map<Long, Payload> proposed = new HashMap<>();
+  /** Commands proposed to the Raft core whose outcome is not known yet, by proposal number. */
+  private final Map<Long, Payload> proposals = new HashMap<>();
 
   /**
-   * Applied requests of each node: the network may duplicate a forwarded request, which must take
-   * effect once.
+   * Applied request numbers by node, for deduplication: the network may duplicate a forwarded
+   * request.
    */
   private final Map<String, BitSet> appliedByNode = new HashMap<>();
 
   private int nextRequestNumber;
   private long lastProposalNumber;
 
-  /** The receiver of an answer. */
+  /** The recipient of a reply. */
   private record Client(String name, String requestId) {}
 
   MaelstromNode(RaftConfig config, RaftRules rules, long nowNanos, Consumer<String> out) {
@@ -71,9 +68,9 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   }
 
   /**
-   * Handles a message of a client or node.
+   * Handles a message from a client or node.
    *
-   * @throws IllegalArgumentException with one line if it is invalid
+   * @throws IllegalArgumentException (one line) if it is invalid
    */
   void receive(JsonFields message) {
     String source = message.string("src");
@@ -81,8 +78,9 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
     switch (body.string("type")) {
       case RAFT ->
           server.step(
-              new Event.Received(new NodeId(source), MessageCodec.fromBase64(body.string(DATA))));
-      case PROPOSE -> propose(new Payload(Base64.getDecoder().decode(body.string(DATA))));
+              new Event.Received(
+                  new NodeId(source), MessageCodec.fromBase64(body.string(DATA_FIELD))));
+      case PROPOSE -> propose(new Payload(Base64.getDecoder().decode(body.string(DATA_FIELD))));
       default -> {
         clients.put(nextRequestNumber, new Client(source, body.json("msg_id")));
         propose(new MaelstromRequest(self.name(), nextRequestNumber++, body.toString()).encode());
@@ -91,13 +89,13 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   }
 
   private void propose(Payload command) {
-    proposed.put(++lastProposalNumber, command);
+    proposals.put(++lastProposalNumber, command);
     server.step(new Event.Proposed(lastProposalNumber, command));
   }
 
   @Override
   public void apply(Entry entry, OptionalLong request) {
-    request.ifPresent(proposed::remove);
+    request.ifPresent(proposals::remove);
     if (entry.kind() != Entry.Kind.COMMAND) {
       return;
     }
@@ -106,26 +104,26 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
         appliedByNode.computeIfAbsent(clientRequest.node(), node -> new BitSet());
     if (!appliedNumbers.get(clientRequest.number())) {
       appliedNumbers.set(clientRequest.number());
-      answer(clientRequest, store.execute(JsonFields.of(clientRequest.body())));
+      replyIfLocal(clientRequest, store.execute(JsonFields.of(clientRequest.body())));
     }
   }
 
-  /** Answers requests that this node received itself. */
-  private void answer(MaelstromRequest clientRequest, MaelstromReply answer) {
+  /** Replies only if the client contacted this node. */
+  private void replyIfLocal(MaelstromRequest clientRequest, MaelstromReply reply) {
     Client client =
         clientRequest.node().equals(self.name()) ? clients.remove(clientRequest.number()) : null;
     if (client != null) {
-      sendLine(client.name(), answer.body(client.requestId()));
+      sendLine(client.name(), reply.body(client.requestId()));
     }
   }
 
   /**
-   * Forwards a rejected request to the leader, or tells the client that there is none; drops a
-   * request that another node has forwarded.
+   * Forwards a rejected request to the leader, or replies with an error if no leader is known;
+   * drops a request forwarded by another node.
    */
   @Override
   public void reject(long request) {
-    Payload command = proposed.remove(request);
+    Payload command = proposals.remove(request);
     Optional<NodeId> leader = server.status().leader();
     if (command == null) {
       return;
@@ -138,14 +136,15 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
       sendLine(
           leader.get().name(), body(PROPOSE, Base64.getEncoder().encodeToString(command.bytes())));
     } else {
-      answer(clientRequest, MaelstromReply.error(TEMPORARILY_UNAVAILABLE, "there is no leader"));
+      replyIfLocal(
+          clientRequest, MaelstromReply.error(TEMPORARILY_UNAVAILABLE, "there is no leader"));
     }
   }
 
-  /** Sends no answer: if the request is committed after all, it is answered then. */
+  /** Sends no reply now; the client gets one if the request commits later. */
   @Override
   public void abandon(long request) {
-    proposed.remove(request);
+    proposals.remove(request);
   }
 
   @Override
@@ -159,15 +158,15 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   }
 
   private static String body(String type, String data) {
-    return JsonFormatter.of(Map.of("type", type, DATA, data));
+    return JsonFormatter.of(Map.of("type", type, DATA_FIELD, data));
   }
 
   private void sendLine(String target, String body) {
-    out.accept(line(self.name(), target, body));
+    out.accept(formatLine(self.name(), target, body));
   }
 
   /** Formats a message. */
-  static String line(String source, String target, String body) {
+  static String formatLine(String source, String target, String body) {
     return "{\"src\":%s,\"dest\":%s,\"body\":%s}"
         .formatted(JsonFormatter.quote(source), JsonFormatter.quote(target), body);
   }

@@ -37,18 +37,18 @@ public final class MaelstromProcess {
    * @throws IllegalArgumentException with a one-line message for the user
    */
   public static InMemoryServerOptions parse(List<String> arguments) {
-    int at = arguments.indexOf(FLAG);
-    if (at + 1 < arguments.size()) {
+    int flagIndex = arguments.indexOf(FLAG);
+    if (flagIndex + 1 < arguments.size()) {
       throw new IllegalArgumentException(
-          FLAG + " must come last: " + arguments.get(at + 1) + " belongs before it");
+          FLAG + " must come last: " + arguments.get(flagIndex + 1) + " belongs before it");
     }
-    return DEFAULTS.withOverrides(arguments.subList(0, at), FLAG);
+    return DEFAULTS.withOverrides(arguments.subList(0, flagIndex), FLAG);
   }
 
   /**
-   * Handles messages until the end of the input.
+   * Handles messages until end of input.
    *
-   * @param log takes a line for each invalid message
+   * @param log receives a line for each invalid message
    */
   public static void run(
       InMemoryServerOptions options,
@@ -60,9 +60,9 @@ public final class MaelstromProcess {
     // An empty element marks the end of the input.
     BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
     Thread.ofPlatform().daemon().name("input").start(() -> read(in, lines, log));
-    Optional<String> first = lines.take();
-    if (first.isPresent()) {
-      serve(handleInit(JsonFields.of(first.get()), options, rules, out), lines, log);
+    Optional<String> initLine = lines.take();
+    if (initLine.isPresent()) {
+      serve(handleInit(JsonFields.of(initLine.get()), options, rules, out), lines, log);
     }
   }
 
@@ -89,7 +89,7 @@ public final class MaelstromProcess {
     RaftConfig config = options.config(self, servers, BATCH_BYTES, now);
     MaelstromNode node = new MaelstromNode(config, rules, now, out::println);
     String body = MaelstromReply.ok("init").body(init.json("msg_id"));
-    out.println(MaelstromNode.line(self.name(), message.string("src"), body));
+    out.println(MaelstromNode.formatLine(self.name(), message.string("src"), body));
     return node;
   }
 

@@ -19,8 +19,8 @@ record MaelstromRequest(String node, int number, String body) {
 
   static MaelstromRequest decode(Payload payload) {
     try {
-      Decoder from = new Decoder(payload.bytes());
-      return new MaelstromRequest(from.string(), (int) from.varint(), from.string());
+      Decoder decoder = new Decoder(payload.bytes());
+      return new MaelstromRequest(decoder.string(), (int) decoder.varint(), decoder.string());
     } catch (MalformedBytesException e) {
       throw new InvariantViolationException(
           "a committed entry is not a request: " + e.getMessage());

@@ -23,9 +23,9 @@ public final class InMemoryServer {
   private final RaftCore core;
   private final Callbacks callbacks;
   private final Deque<Event> events = new ArrayDeque<>();
-  private final List<Effect.ServeRead> reads = new ArrayList<>();
+  private final List<Effect.ServeRead> pendingReads = new ArrayList<>();
   private boolean stepping;
-  private long applied;
+  private long lastApplied;
 
   /**
    * Carries out the server's effects, in order. A callback may pass new events to the server, which
@@ -42,7 +42,7 @@ public final class InMemoryServer {
      */
     void apply(Entry entry, OptionalLong request);
 
-    /** Answers a read, after all entries that it must see were applied. */
+    /** Answers a read; called once its read index has been applied. */
     void serveRead(long request);
 
     /** Rejects a request that had no effect, because this server does not lead. */
@@ -84,11 +84,11 @@ public final class InMemoryServer {
       case Effect.Write write -> step(new Event.Persisted(write.number()));
       case Effect.Apply(Entry entry, OptionalLong request) -> {
         callbacks.apply(entry, request);
-        applied = entry.index();
+        lastApplied = entry.index();
         serveReads();
       }
       case Effect.ServeRead read -> {
-        reads.add(read);
+        pendingReads.add(read);
         serveReads();
       }
       case Effect.Reject reject -> callbacks.reject(reject.request());
@@ -114,8 +114,9 @@ public final class InMemoryServer {
   }
 
   private void serveReads() {
-    List<Effect.ServeRead> due = reads.stream().filter(read -> read.atIndex() <= applied).toList();
-    reads.removeAll(due);
+    List<Effect.ServeRead> due =
+        pendingReads.stream().filter(read -> read.atIndex() <= lastApplied).toList();
+    pendingReads.removeAll(due);
     due.forEach(read -> callbacks.serveRead(read.request()));
   }
 }

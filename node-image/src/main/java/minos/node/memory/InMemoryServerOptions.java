@@ -34,7 +34,7 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
    */
   public InMemoryServerOptions withOverrides(List<String> arguments, String modeFlag) {
     List<String> options = new ArrayList<>(arguments);
-    Optional<String> otherFlaw = removeOption(options, "--flaw");
+    Optional<String> flawOverride = removeOption(options, "--flaw");
     Duration timeout =
         removeOption(options, "--election-timeout-ms")
             .map(InMemoryServerOptions::millis)
@@ -51,28 +51,28 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
               + " only --flaw, --election-timeout-ms and --heartbeat-ms are allowed");
     }
     return new InMemoryServerOptions(
-        otherFlaw.or(() -> flaw), new RaftTimeouts(timeout, heartbeat));
+        flawOverride.or(() -> flaw), new RaftTimeouts(timeout, heartbeat));
   }
 
-  /** The settings of a server with these timeouts, which never takes a snapshot. */
+  /** The Raft configuration with these timeouts and with snapshots disabled. */
   public RaftConfig config(NodeId self, List<NodeId> servers, int batchBytes, long seed) {
     return new RaftConfig(self, servers, timeouts, batchBytes, seed).with(NO_COMPACTION);
   }
 
   private static Optional<String> removeOption(List<String> options, String name) {
-    int at = options.indexOf(name);
-    if (at < 0) {
+    int index = options.indexOf(name);
+    if (index < 0) {
       return Optional.empty();
     }
-    if (at + 1 == options.size()) {
+    if (index + 1 == options.size()) {
       throw new IllegalArgumentException(name + " needs a value");
     }
-    options.remove(at);
-    return Optional.of(options.remove(at));
+    options.remove(index);
+    return Optional.of(options.remove(index));
   }
 
   private static Duration millis(String text) {
-    return Duration.ofMillis(number(text));
+    return Duration.ofMillis(parsePositive(text));
   }
 
   /**
@@ -80,7 +80,7 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
    *
    * @throws IllegalArgumentException with one line for the user
    */
-  public static long number(String text) {
+  public static long parsePositive(String text) {
     if (!text.matches("[1-9]\\d{0,8}")) {
       throw new IllegalArgumentException(text + ": must be a positive integer");
     }

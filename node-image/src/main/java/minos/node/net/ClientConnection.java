@@ -19,14 +19,14 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
    */
   private static final int IDLE_TIMEOUT_MILLIS = 30_000;
 
-  /** Marks a closed connection, whose memory is no longer counted. */
+  /** The value of {@link #reservedBytes} once the connection is closed. */
   private static final long CLOSED = -1;
 
   private final ConnectedClients clients;
-  private final InboundHandler inbound;
-  private final FlushBatcher flushes;
+  private final InboundHandler handler;
+  private final FlushBatcher flushBatcher;
   private final Consumer<String> log;
-  private final Outbox answers = new Outbox(1024, 32L << 20);
+  private final Outbox outbox = new Outbox(1024, 32L << 20);
   private final Transport transport;
   private final SubscriptionSender subscription;
   private final AtomicLong reservedBytes = new AtomicLong();
@@ -41,19 +41,19 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
       FrameStream stream,
       NetworkResources network,
       ConnectedClients clients,
-      InboundHandler inbound,
+      InboundHandler handler,
       Consumer<String> log)
       throws IOException {
     this.clients = clients;
-    this.inbound = inbound;
-    this.flushes = network.flushes();
+    this.handler = handler;
+    this.flushBatcher = network.flushBatcher();
     this.log = log;
-    this.subscription = new SubscriptionSender(inbound, this::send, System::nanoTime);
+    this.subscription = new SubscriptionSender(handler, this::send, System::nanoTime);
     stream.setMemoryBudget(this);
     this.transport =
         network
             .reactor()
-            .transport(stream, answers, Frame.MAX_REQUEST_BYTES, IDLE_TIMEOUT_MILLIS, this);
+            .transportFor(stream, outbox, Frame.MAX_REQUEST_BYTES, IDLE_TIMEOUT_MILLIS, this);
   }
 
   void start() {
@@ -62,7 +62,7 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   }
 
   @Override
-  public void received(Frame frame) throws IOException {
+  public void onFrame(Frame frame) throws IOException {
     dispatch(frame);
     if (!subscription.checkProgress()) {
       throw new MalformedBytesException("the subscriber does not read its entries");
@@ -73,11 +73,11 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
     switch (frame) {
       case Frame.Ask ask -> {
         lastRequestNanos = System.nanoTime();
-        inbound.request(ask, response -> send(new Frame.Answer(response)));
+        handler.onRequest(ask, response -> send(new Frame.Answer(response)));
       }
       case Frame.Ping() -> send(new Frame.Pong());
       case Frame.Admin(ServerAdminRequest request) ->
-          inbound.request(request, response -> send(new Frame.AdminAnswer(response)));
+          handler.onRequest(request, response -> send(new Frame.AdminAnswer(response)));
       case Frame.Subscribe f -> {
         if (!subscription.subscribe(f.from())) {
           throw f.unexpected();
@@ -94,28 +94,28 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   }
 
   private void send(Frame frame) {
-    if (!clients.reserve(this, FrameSizeEstimate.bytes(frame)) || !answers.add(frame)) {
+    if (!clients.reserve(this, FrameSizeEstimate.bytes(frame)) || !outbox.add(frame)) {
       close(); // the client sends requests, but does not read the responses
     }
-    flushes.frameAdded(transport);
+    flushBatcher.frameAdded(transport);
   }
 
   @Override
-  public void written(List<Frame> frames) {
+  public void onWritten(List<Frame> frames) {
     long bytes = 0;
     for (Frame frame : frames) {
       bytes += FrameSizeEstimate.bytes(frame);
     }
     clients.release(this, bytes);
-    subscription.written(frames);
+    subscription.onWritten(frames);
   }
 
   @Override
-  public void ended(IOException why) {
+  public void onClosed(IOException cause) {
     subscription.close();
     clients.remove(this);
-    if (why instanceof MalformedBytesException) {
-      log.accept(why.getMessage());
+    if (cause instanceof MalformedBytesException) {
+      log.accept(cause.getMessage());
     }
   }
 
@@ -132,12 +132,13 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   }
 
   /**
-   * Adds to the memory that is counted for this client.
+   * Adds to this client's reserved bytes.
    *
    * @return false if the connection is closed
    */
   boolean addReservedBytes(long bytes) {
-    return reservedBytes.getAndUpdate(now -> now == CLOSED ? CLOSED : now + bytes) != CLOSED;
+    return reservedBytes.getAndUpdate(current -> current == CLOSED ? CLOSED : current + bytes)
+        != CLOSED;
   }
 
   /** Stops accounting memory to this client, and returns the bytes that were reserved. */

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
 /**
- * All connected clients. They share a limited number of connections and a limited amount of memory.
- * If the connections run out, the client that was idle for longest is disconnected; if the memory
- * runs out, the one that uses most.
+ * All connected clients, which share a connection limit and a memory limit. Above the connection
+ * limit, the longest-idle client is evicted; above the memory limit, the client that uses the most
+ * memory.
  */
 public final class ConnectedClients {
   /**
@@ -51,7 +51,7 @@ public final class ConnectedClients {
     boolean staysConnected = true;
     long total = totalReserved.addAndGet(bytes);
     while (total > MAX_BYTES) {
-      Optional<ClientConnection> largestConsumer = minBy(one -> -one.reservedBytes());
+      Optional<ClientConnection> largestConsumer = minBy(it -> -it.reservedBytes());
       if (largestConsumer.isEmpty()) {
         return staysConnected;
       }

@@ -16,9 +16,9 @@ import minos.wire.FrameStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts the connections of peers and clients. Each has a thread of its own until it has sent its
- * hello; then the {@link Reactor} reads it. So a slow or broken connection delays no other. There
- * are separate limits for connections without a hello, clients and peers.
+ * Accepts connections from peers and clients. A connection has its own thread until its hello frame
+ * arrives; then the {@link Reactor} takes over. So a slow or broken connection delays no other.
+ * Unidentified connections, clients and peers have separate limits.
  */
 public final class ConnectionAcceptor {
   /**
@@ -36,7 +36,7 @@ public final class ConnectionAcceptor {
 
   private final NodeId self;
   private final ServerSocket socket;
-  private final InboundHandler inbound;
+  private final InboundHandler handler;
   private final NetworkResources network;
   private final Consumer<String> log;
   private final Thread thread;
@@ -56,12 +56,12 @@ public final class ConnectionAcceptor {
       NodeId self,
       ServerSocket socket,
       int maxClients,
-      InboundHandler inbound,
+      InboundHandler handler,
       NetworkResources network,
       Consumer<String> log) {
     this.self = self;
     this.socket = socket;
-    this.inbound = inbound;
+    this.handler = handler;
     this.network = network;
     this.log = new RateLimitedLogger(log);
     this.unidentified = new UnidentifiedConnections(self.name());
@@ -104,7 +104,7 @@ public final class ConnectionAcceptor {
       } catch (IOException e) {
         if (!closed) {
           log.accept("could not accept a connection: " + e.getMessage());
-          pause();
+          backOff();
         }
       }
     }
@@ -114,7 +114,7 @@ public final class ConnectionAcceptor {
    * Pauses after accept has failed for lack of file descriptors, instead of retrying in a busy
    * loop.
    */
-  private static void pause() {
+  private static void backOff() {
     try {
       Thread.sleep(100);
     } catch (InterruptedException e) {
@@ -153,18 +153,18 @@ public final class ConnectionAcceptor {
     unidentified.add(accepted);
     try {
       accepted.setSoTimeout(HELLO_TIMEOUT_MILLIS);
-      Socket trusted = network.credentials().secureIncoming(accepted);
-      stream = new FrameStream(trusted, accepted, BUFFER_BYTES, network.traffic());
+      Socket securedSocket = network.credentials().secureIncoming(accepted);
+      stream = new FrameStream(securedSocket, accepted, BUFFER_BYTES, network.traffic());
       hello = readHello(stream);
-      Optional<String> server = hello.server().map(caller -> caller.id().name());
-      network.credentials().authenticate(trusted, server, hello.token());
+      Optional<String> peerName = hello.server().map(caller -> caller.id().name());
+      network.credentials().authenticate(securedSocket, peerName, hello.token());
     } finally {
       unidentified.remove(accepted);
     }
     if (hello.server().isPresent()) {
       servePeer(hello.server().get(), stream);
     } else {
-      new ClientConnection(stream, network, clients, inbound, why -> logClosed(accepted, why))
+      new ClientConnection(stream, network, clients, handler, why -> logClosed(accepted, why))
           .start();
     }
   }
@@ -192,10 +192,15 @@ public final class ConnectionAcceptor {
 
   /** Keeps one connection for each peer: the newest. */
   private void servePeer(Frame.Caller caller, FrameStream stream) throws IOException {
-    inbound.peerConnected(caller);
+    handler.peerConnected(caller);
     InboundPeerConnection newest =
         new InboundPeerConnection(
-            caller, stream, network, inbound, log, gone -> peers.remove(gone.peer(), gone));
+            caller,
+            stream,
+            network,
+            handler,
+            log,
+            closedPeer -> peers.remove(closedPeer.peer(), closedPeer));
     InboundPeerConnection older = peers.put(caller.id(), newest);
     if (older != null) {
       older.close();

@@ -9,28 +9,28 @@ import org.jspecify.annotations.Nullable;
  * its end with one system call per connection; sends all other frames immediately.
  */
 public final class FlushBatcher {
-  private final Set<Transport> delayed = new LinkedHashSet<>();
+  private final Set<Transport> unflushed = new LinkedHashSet<>();
 
-  /** The thread that runs the current turn. */
+  /** The thread inside {@link #batch}, if any. */
   private volatile @Nullable Thread batchingThread;
 
   /** Runs one iteration of the event loop. */
-  public void batch(Runnable turn) {
+  public void batch(Runnable iteration) {
     batchingThread = Thread.currentThread();
     try {
-      turn.run();
+      iteration.run();
       batchingThread = null;
-      delayed.forEach(Transport::flush);
+      unflushed.forEach(Transport::flush);
     } finally {
       batchingThread = null;
-      delayed.clear();
+      unflushed.clear();
     }
   }
 
   /** Called when a frame was added to the outbox of this connection. */
   void frameAdded(Transport connection) {
     if (Thread.currentThread().equals(batchingThread)) {
-      delayed.add(connection);
+      unflushed.add(connection);
     } else {
       connection.flush();
     }

@@ -14,29 +14,29 @@ public interface InboundHandler {
   void peerConnected(Frame.Caller peer);
 
   /** Handles a message of a peer; drops it if the server is overloaded, as a network may do. */
-  void received(Frame.Caller peer, Frame.Peer message);
+  void onMessage(Frame.Caller peer, Frame.Peer message);
 
   /**
    * Handles a client's request to the cluster.
    *
-   * @param answer called exactly once, unless the process ends before; must not block
+   * @param callback called exactly once, unless the process dies; must not block
    */
-  void request(Frame.Ask ask, Consumer<ClientResponse> answer);
+  void onRequest(Frame.Ask frame, Consumer<ClientResponse> callback);
 
   /**
-   * Handles a request about this server.
+   * Handles an admin request to this server.
    *
-   * @param answer called exactly once, unless the process ends before; must not block
+   * @param callback called exactly once, unless the process dies; must not block
    */
-  void request(ServerAdminRequest request, Consumer<ServerAdminResponse> answer);
+  void onRequest(ServerAdminRequest request, Consumer<ServerAdminResponse> callback);
 
   /** The answer to a subscriber that waits for entries. */
   sealed interface News {
     /** Committed entries, beginning with the requested one. */
     record Entries(List<Entry> entries) implements News {}
 
-    /** The requested entry is no longer in the log, which begins with this index. */
-    record Compacted(long first) implements News {}
+    /** The requested entry was compacted; the log now starts at this index. */
+    record Compacted(long firstIndex) implements News {}
   }
 
   /**
@@ -45,8 +45,8 @@ public interface InboundHandler {
    * @param watcher called once, as soon as there is at least one entry; must not block
    * @return false if the server is overloaded; the callback is then never called
    */
-  boolean awaitEntries(long from, Consumer<News> watcher);
+  boolean watchEntries(long from, Consumer<News> watcher);
 
-  /** Cancels {@link #awaitEntries}. */
-  void cancel(Consumer<News> watcher);
+  /** Cancels {@link #watchEntries}. */
+  void cancelWatch(Consumer<News> watcher);
 }

@@ -9,13 +9,13 @@ import minos.wire.Frame;
 import minos.wire.FrameStream;
 import minos.wire.Outbox;
 
-/** Receives messages over a connection that a peer has opened; replies go over another one. */
+/** Receives messages on a connection opened by a peer; replies use a separate connection. */
 final class InboundPeerConnection implements Transport.Receiver {
   /** The time after which a silent connection is closed; peers send five pings per second. */
   private static final int IDLE_TIMEOUT_MILLIS = 1500;
 
   private final Frame.Caller peer;
-  private final InboundHandler inbound;
+  private final InboundHandler handler;
   private final AtomicBoolean detached;
   private final Consumer<String> log;
   private final Consumer<InboundPeerConnection> onClosed;
@@ -26,17 +26,17 @@ final class InboundPeerConnection implements Transport.Receiver {
       Frame.Caller peer,
       FrameStream stream,
       NetworkResources network,
-      InboundHandler inbound,
+      InboundHandler handler,
       Consumer<String> log,
       Consumer<InboundPeerConnection> onClosed)
       throws IOException {
     this.peer = peer;
-    this.inbound = inbound;
+    this.handler = handler;
     this.detached = network.detached();
     this.log = log;
     this.onClosed = onClosed;
     this.transport =
-        network.reactor().transport(stream, pongs, Frame.MAX_BYTES, IDLE_TIMEOUT_MILLIS, this);
+        network.reactor().transportFor(stream, pongs, Frame.MAX_BYTES, IDLE_TIMEOUT_MILLIS, this);
   }
 
   NodeId peer() {
@@ -48,12 +48,12 @@ final class InboundPeerConnection implements Transport.Receiver {
   }
 
   @Override
-  public void received(Frame next) throws IOException {
+  public void onFrame(Frame next) throws IOException {
     if (detached.get()) {
       throw new IOException("detached");
     }
     if (next instanceof Frame.Peer frame) {
-      inbound.received(peer, frame);
+      handler.onMessage(peer, frame);
     } else if (next instanceof Frame.Ping) {
       pongs.addDroppingOldest(new Frame.Pong());
       transport.flush();
@@ -63,10 +63,10 @@ final class InboundPeerConnection implements Transport.Receiver {
   }
 
   @Override
-  public void ended(IOException why) {
+  public void onClosed(IOException cause) {
     onClosed.accept(this);
-    if (why instanceof MalformedBytesException) {
-      log.accept("closed the connection from " + peer.id() + ": " + why.getMessage());
+    if (cause instanceof MalformedBytesException) {
+      log.accept("closed the connection from " + peer.id() + ": " + cause.getMessage());
     }
   }
 

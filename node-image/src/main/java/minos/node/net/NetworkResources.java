@@ -5,9 +5,9 @@ import minos.secure.Credentials;
 import minos.wire.TrafficCounters;
 
 /**
- * What all connections of one server share, whether it opened them or accepted them.
+ * State shared by all inbound and outbound connections of one server.
  *
- * @param detached whether an operator has isolated the server from all others, in both directions;
+ * @param detached whether an operator has isolated the server from its peers, in both directions;
  *     clients still reach it
  */
 public record NetworkResources(
@@ -15,4 +15,4 @@ public record NetworkResources(
     Credentials credentials,
     TrafficCounters traffic,
     Reactor reactor,
-    FlushBatcher flushes) {}
+    FlushBatcher flushBatcher) {}

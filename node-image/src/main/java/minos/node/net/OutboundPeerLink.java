@@ -20,15 +20,14 @@ import minos.wire.Outbox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages to one other server, over a connection that this server opens. It is best effort:
- * messages are dropped if the queue is full or there is no connection, and the protocol sends them
- * again.
+ * Sends messages to one peer over an outbound connection, best effort: messages are dropped if the
+ * queue is full or there is no connection, and Raft resends them.
  *
  * <p>A broken network can leave a connection that looks alive while writes block for minutes. So
- * the link sends pings and drops a connection without timely answers. New attempts are short and
- * frequent, so a restored network is used within a second.
+ * the link sends pings, and disconnects if they time out. Connection attempts are short and
+ * frequent, so the link is back within a second after the network heals.
  *
- * <p>The link's thread connects and pings; messages are written by the thread that sends them.
+ * <p>The link's thread connects and pings; the thread that calls {@link #send} writes the message.
  */
 public final class OutboundPeerLink {
   private static final int CONNECT_MILLIS = 300;
@@ -79,27 +78,27 @@ public final class OutboundPeerLink {
     Connection current = connection;
     if (!network.detached().get() && current != null) {
       outbox.addDroppingOldest(new Frame.Peer(message));
-      network.flushes().frameAdded(current.transport);
+      network.flushBatcher().frameAdded(current.transport);
     }
   }
 
   /** The number of messages that were dropped because the queue was full. */
-  public long dropped() {
-    return outbox.dropped();
+  public long droppedCount() {
+    return outbox.droppedCount();
   }
 
   /** The number of messages in the queue. */
-  public int waiting() {
+  public int queueSize() {
     return outbox.size();
   }
 
   /** Whether the peer has answered a ping over the current connection. */
   public boolean isConnected() {
     Connection current = connection;
-    return current != null && current.answered;
+    return current != null && current.receivedPong;
   }
 
-  /** Ends the link soon, without waiting. */
+  /** Closes the link without waiting. */
   void closeAsync() {
     closed = true;
     thread.interrupt();
@@ -113,7 +112,7 @@ public final class OutboundPeerLink {
   private void run() {
     try {
       while (!closed) {
-        String why = network.detached().get() ? "detached" : connectAndSend();
+        String why = network.detached().get() ? "detached" : connectAndPing();
         if (!closed) {
           reportLost(why);
           outbox.clear();
@@ -126,17 +125,17 @@ public final class OutboundPeerLink {
   }
 
   /**
-   * Connects to the peer and keeps the connection until it ends; returns why it ended or could not
-   * be made.
+   * Connects to the peer and blocks while the connection lasts; returns why it ended or could not
+   * be opened.
    */
-  private String connectAndSend() throws InterruptedException {
+  private String connectAndPing() throws InterruptedException {
     try (Socket socket = SocketChannel.open().socket()) {
       socket.setTcpNoDelay(true);
       socket.setSoLinger(true, 0); // discard unsent data of a dead connection
       socket.connect(address.get().resolve(), CONNECT_MILLIS);
       socket.setSoTimeout(PING_TIMEOUT_MILLIS);
-      Socket trusted = network.credentials().secureOutgoing(socket, Optional.of(peer.name()));
-      FrameStream stream = new FrameStream(trusted, socket, BUFFER_BYTES, network.traffic());
+      Socket securedSocket = network.credentials().secureOutgoing(socket, Optional.of(peer.name()));
+      FrameStream stream = new FrameStream(securedSocket, socket, BUFFER_BYTES, network.traffic());
       stream.write(
           new Frame.Hello(Optional.of(self), Optional.of(peer), network.credentials().token()));
       stream.flush();
@@ -153,17 +152,17 @@ public final class OutboundPeerLink {
     }
   }
 
-  /** One connection; the peer only answers pings over it. */
+  /** One connection; the peer sends only pongs on it. */
   private final class Connection implements Transport.Receiver {
     private final Transport transport;
-    private final CompletableFuture<String> ended = new CompletableFuture<>();
-    private volatile boolean answered;
+    private final CompletableFuture<String> closeReason = new CompletableFuture<>();
+    private volatile boolean receivedPong;
 
     Connection(FrameStream stream) throws IOException {
       this.transport =
           network
               .reactor()
-              .transport(stream, outbox, Frame.MAX_HELLO_BYTES, PING_TIMEOUT_MILLIS, this);
+              .transportFor(stream, outbox, Frame.MAX_HELLO_BYTES, PING_TIMEOUT_MILLIS, this);
     }
 
     /** Sends pings until the connection fails, and returns the reason. */
@@ -173,7 +172,7 @@ public final class OutboundPeerLink {
         outbox.addDroppingOldest(new Frame.Ping());
         transport.flush();
         try {
-          return ended.get(PING_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+          return closeReason.get(PING_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
           // The connection is open: send the next ping.
         } catch (ExecutionException e) {
@@ -184,21 +183,21 @@ public final class OutboundPeerLink {
     }
 
     @Override
-    public void received(Frame frame) throws IOException {
+    public void onFrame(Frame frame) throws IOException {
       if (!(frame instanceof Frame.Pong)) {
         throw new MalformedBytesException("unexpected frame instead of a pong");
       }
-      if (!answered) {
-        answered = true;
+      if (!receivedPong) {
+        receivedPong = true;
         reportConnected();
       }
     }
 
     @Override
-    public void ended(IOException why) {
-      boolean silent = why instanceof SocketTimeoutException;
-      ended.complete(
-          silent ? "no answer within " + PING_TIMEOUT_MILLIS + " ms" : "connection lost");
+    public void onClosed(IOException why) {
+      boolean timedOut = why instanceof SocketTimeoutException;
+      closeReason.complete(
+          timedOut ? "no answer within " + PING_TIMEOUT_MILLIS + " ms" : "connection lost");
     }
   }
 

@@ -17,17 +17,17 @@ import minos.wire.Frame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links to the other members and, until the membership changes, to non-members that need an
- * answer. The address of a server is looked up at each connect: first in this server's
- * configuration, since operators change that when an address changes; then in the membership; then
- * in the hello that the server sent here.
+ * The links to the other members and, until the membership changes, to non-members that need a
+ * reply. Each connection attempt looks up the peer's address: first in this server's configuration,
+ * which operators update when an address changes; then in the membership; then in the peer's hello
+ * frame.
  *
  * <p>One thread at a time may call {@link #send} and {@link #membershipChanged}; any thread may
  * call the other methods.
  */
 public final class PeerLinks {
   private final Frame.Caller self;
-  private final Map<NodeId, HostPort> configured;
+  private final Map<NodeId, HostPort> configAddresses;
   private final NetworkResources network;
   private final Consumer<String> log;
   private final Map<NodeId, HostPort> memberAddresses = new ConcurrentHashMap<>();
@@ -38,15 +38,15 @@ public final class PeerLinks {
   /**
    * Creates an empty set of links.
    *
-   * @param configured the addresses in this server's configuration
+   * @param configAddresses the addresses in this server's configuration
    */
   public PeerLinks(
       Frame.Caller self,
-      Map<NodeId, HostPort> configured,
+      Map<NodeId, HostPort> configAddresses,
       NetworkResources network,
       Consumer<String> log) {
     this.self = self;
-    this.configured = Map.copyOf(configured);
+    this.configAddresses = Map.copyOf(configAddresses);
     this.network = network;
     this.log = log;
   }
@@ -107,9 +107,9 @@ public final class PeerLinks {
   }
 
   private void closeLinksToNonMembers(Membership membership) {
-    for (NodeId linked : List.copyOf(links.keySet())) {
-      if (!membership.members().containsKey(linked)) {
-        Optional.ofNullable(links.remove(linked)).ifPresent(OutboundPeerLink::closeAsync);
+    for (NodeId peer : List.copyOf(links.keySet())) {
+      if (!membership.members().containsKey(peer)) {
+        Optional.ofNullable(links.remove(peer)).ifPresent(OutboundPeerLink::closeAsync);
       }
     }
   }
@@ -136,7 +136,7 @@ public final class PeerLinks {
 
   /** The address of a server, if known. */
   public Optional<HostPort> addressOf(NodeId peer) {
-    return Optional.ofNullable(configured.get(peer))
+    return Optional.ofNullable(configAddresses.get(peer))
         .or(() -> Optional.ofNullable(memberAddresses.get(peer)))
         .or(() -> Optional.ofNullable(helloAddresses.get(peer)));
   }

@@ -20,11 +20,11 @@ import minos.wire.Outbox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection without TLS. The {@link Reactor} reads it. Whoever sends a frame writes it; the
- * reactor writes what the kernel does not accept at once.
+ * A connection without TLS, read by the {@link Reactor}. The sending thread writes its frame; the
+ * reactor finishes partial writes.
  */
 final class PlaintextTransport implements Transport {
-  /** Size up to which frames are encoded together. */
+  /** Size limit for frames encoded into one buffer. */
   private static final int CHUNK_BYTES = 256 << 10;
 
   private final Reactor reactor;
@@ -34,7 +34,7 @@ final class PlaintextTransport implements Transport {
   private final Receiver receiver;
   private final FrameAssembler assembler;
   private final long idleTimeoutNanos;
-  private final AtomicBoolean ended = new AtomicBoolean();
+  private final AtomicBoolean closed = new AtomicBoolean();
   private volatile long lastReadNanos = System.nanoTime();
   private volatile @Nullable SelectionKey key;
 
@@ -53,7 +53,7 @@ final class PlaintextTransport implements Transport {
       Reactor reactor,
       FrameStream stream,
       Outbox outbox,
-      int maxBytes,
+      int maxFrameBytes,
       long idleTimeoutNanos,
       Receiver receiver)
       throws IOException {
@@ -62,7 +62,7 @@ final class PlaintextTransport implements Transport {
     this.channel = stream.channel().orElseThrow();
     this.outbox = outbox;
     this.receiver = receiver;
-    this.assembler = stream.assembler(maxBytes);
+    this.assembler = stream.newAssembler(maxFrameBytes);
     this.idleTimeoutNanos = idleTimeoutNanos;
     channel.configureBlocking(false);
   }
@@ -80,11 +80,11 @@ final class PlaintextTransport implements Transport {
       decodeFrames(stream.bufferedBytes());
       flush();
     } catch (IOException | CancelledKeyException e) {
-      end(e instanceof IOException io ? io : new ClosedChannelException());
+      closeWith(e instanceof IOException io ? io : new ClosedChannelException());
     }
   }
 
-  /** Reads or writes, because the socket is ready for that. */
+  /** Reads or writes when the selector reports readiness. */
   void onReady(ByteBuffer buffer) {
     try {
       SelectionKey selectionKey = key;
@@ -92,16 +92,16 @@ final class PlaintextTransport implements Transport {
         read(buffer);
       }
       if (selectionKey != null && selectionKey.isWritable()) {
-        resume(selectionKey);
+        resumeWriting(selectionKey);
       }
     } catch (CancelledKeyException e) {
-      end(new ClosedChannelException());
+      closeWith(new ClosedChannelException());
     } catch (IOException e) {
-      end(e);
+      closeWith(e);
     }
   }
 
-  private void resume(SelectionKey selectionKey) {
+  private void resumeWriting(SelectionKey selectionKey) {
     writeLock.lock();
     try {
       awaitsWritable = false;
@@ -123,7 +123,7 @@ final class PlaintextTransport implements Transport {
 
   private void decodeFrames(ByteBuffer bytes) throws IOException {
     try {
-      assembler.accept(bytes, receiver::received);
+      assembler.accept(bytes, receiver::onFrame);
     } catch (RuntimeException e) {
       throw Transport.wrapBug(e);
     }
@@ -131,7 +131,7 @@ final class PlaintextTransport implements Transport {
 
   void closeIfIdle(long now) {
     if (now - lastReadNanos > idleTimeoutNanos) {
-      end(new SocketTimeoutException("no data received for too long"));
+      closeWith(new SocketTimeoutException("no data received for too long"));
     }
   }
 
@@ -152,11 +152,11 @@ final class PlaintextTransport implements Transport {
         writeLock.unlock();
       }
     } catch (IOException e) {
-      end(e);
+      closeWith(e);
     } catch (CancelledKeyException e) {
-      end(new ClosedChannelException());
+      closeWith(new ClosedChannelException());
     }
-    receiver.written(written);
+    receiver.onWritten(written);
   }
 
   /**
@@ -185,14 +185,14 @@ final class PlaintextTransport implements Transport {
 
   @Override
   public void close() {
-    end(new ClosedChannelException());
+    closeWith(new ClosedChannelException());
   }
 
-  private void end(IOException why) {
-    if (ended.compareAndSet(false, true)) {
+  private void closeWith(IOException cause) {
+    if (closed.compareAndSet(false, true)) {
       stream.close();
-      reactor.wakeUp(); // so that it releases the socket
-      receiver.ended(why);
+      reactor.wakeUp(); // so the reactor frees the socket
+      receiver.onClosed(cause);
     }
   }
 }

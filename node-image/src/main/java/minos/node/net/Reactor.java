@@ -49,23 +49,23 @@ public final class Reactor implements Closeable {
   /**
    * Takes over a connection, which receives nothing until {@link Transport#start} is called.
    *
-   * @param stream no longer used by anybody else
-   * @param maxBytes longest frame to accept
-   * @param idleTimeoutMillis closes the connection after this time without a byte
+   * @param stream owned by the transport from now on
+   * @param maxFrameBytes longest frame to accept
+   * @param idleTimeoutMillis closes the connection after this long without input
    */
-  Transport transport(
+  Transport transportFor(
       FrameStream stream,
       Outbox outbox,
-      int maxBytes,
+      int maxFrameBytes,
       int idleTimeoutMillis,
       Transport.Receiver receiver)
       throws IOException {
     if (stream.channel().isEmpty()) {
       stream.setReadTimeout(idleTimeoutMillis);
-      return new TlsTransport(stream, outbox, maxBytes, receiver, afterReads);
+      return new TlsTransport(stream, outbox, maxFrameBytes, receiver, afterReads);
     }
     long idleTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(idleTimeoutMillis);
-    return new PlaintextTransport(this, stream, outbox, maxBytes, idleTimeoutNanos, receiver);
+    return new PlaintextTransport(this, stream, outbox, maxFrameBytes, idleTimeoutNanos, receiver);
   }
 
   /** Adds a connection; any thread may call this. */
@@ -82,14 +82,14 @@ public final class Reactor implements Closeable {
   private void run() {
     try (selector) {
       while (!closing) {
-        int ignored = selector.select(key -> transport(key).onReady(buffer), IDLE_CHECK_MILLIS);
+        int ignored = selector.select(key -> transportFor(key).onReady(buffer), IDLE_CHECK_MILLIS);
         registerAdded();
         afterReads.run();
         closeIdleConnections();
       }
       registerAdded();
       for (SelectionKey key : selector.keys()) {
-        transport(key).close();
+        transportFor(key).close();
       }
     } catch (IOException | RuntimeException | Error e) {
       onFatal.accept(e);
@@ -102,7 +102,7 @@ public final class Reactor implements Closeable {
     }
   }
 
-  private static PlaintextTransport transport(SelectionKey key) {
+  private static PlaintextTransport transportFor(SelectionKey key) {
     return (PlaintextTransport) key.attachment();
   }
 
@@ -112,7 +112,7 @@ public final class Reactor implements Closeable {
     if (now - lastIdleCheck > TimeUnit.MILLISECONDS.toNanos(IDLE_CHECK_MILLIS)) {
       lastIdleCheck = now;
       for (SelectionKey key : selector.keys()) {
-        transport(key).closeIfIdle(now);
+        transportFor(key).closeIfIdle(now);
       }
     }
   }

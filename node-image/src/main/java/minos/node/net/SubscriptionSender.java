@@ -10,9 +10,9 @@ import minos.raft.Entry;
 import minos.wire.Frame;
 
 /**
- * Sends committed entries to one subscriber. One batch is sent at a time: the next is requested
- * once the last was written to the socket. So a slow subscriber costs the memory of one batch and
- * does not delay the server. If it does not read for too long, its subscription ends.
+ * Sends committed entries to one subscriber, one batch at a time: the next batch is requested once
+ * the previous batch is written to the socket. So a slow subscriber costs one batch of memory and
+ * does not delay the server. A subscriber that stalls for too long is unsubscribed.
  */
 final class SubscriptionSender {
   /** How long a batch may wait to be read by the subscriber. */
@@ -20,7 +20,7 @@ final class SubscriptionSender {
 
   private enum State {
     NOT_SUBSCRIBED,
-    /** The overloaded server has refused the request for entries, which must be repeated later. */
+    /** The server was overloaded and refused the request for entries; retry later. */
     TO_ASK,
     ASKED,
     /** A batch is being written to the socket. */
@@ -28,7 +28,7 @@ final class SubscriptionSender {
     ENDED
   }
 
-  private final InboundHandler inbound;
+  private final InboundHandler handler;
   private final Consumer<Frame> send;
   private final LongSupplier clock;
 
@@ -39,9 +39,9 @@ final class SubscriptionSender {
   private final Consumer<News> onWatchResult = this::onWatchResult;
 
   private State state = State.NOT_SUBSCRIBED;
-  private long next;
+  private long nextIndex;
   private long writingSince;
-  private boolean endWritten;
+  private boolean endFrameWritten;
 
   /**
    * Creates a sender without a subscription.
@@ -49,8 +49,8 @@ final class SubscriptionSender {
    * @param send adds a frame to the connection's queue; never blocks
    * @param clock a monotonic clock, in nanoseconds
    */
-  SubscriptionSender(InboundHandler inbound, Consumer<Frame> send, LongSupplier clock) {
-    this.inbound = inbound;
+  SubscriptionSender(InboundHandler handler, Consumer<Frame> send, LongSupplier clock) {
+    this.handler = handler;
     this.send = send;
     this.clock = clock;
   }
@@ -64,14 +64,14 @@ final class SubscriptionSender {
     if (state != State.NOT_SUBSCRIBED || from < 1) {
       return false;
     }
-    next = from;
+    nextIndex = from;
     requestEntries();
     return true;
   }
 
   private void requestEntries() {
     state = State.ASKED;
-    if (!inbound.awaitEntries(next, onWatchResult) && state == State.ASKED) {
+    if (!handler.watchEntries(nextIndex, onWatchResult) && state == State.ASKED) {
       state = State.TO_ASK;
     }
   }
@@ -83,7 +83,7 @@ final class SubscriptionSender {
     switch (result) {
       case News.Compacted(long first) -> end(new SubscriptionEnd.Compacted(first));
       case News.Entries(List<Entry> entries) -> {
-        next = entries.getLast().index() + 1;
+        nextIndex = entries.getLast().index() + 1;
         writingSince = clock.getAsLong();
         state = State.WRITING;
         send.accept(new Frame.Committed(entries));
@@ -92,12 +92,12 @@ final class SubscriptionSender {
   }
 
   /** Called when these frames have been written to the socket. */
-  synchronized void written(List<Frame> frames) {
+  synchronized void onWritten(List<Frame> frames) {
     if (state == State.NOT_SUBSCRIBED) {
       return;
     }
     if (frames.stream().anyMatch(Frame.SubscriptionEnded.class::isInstance)) {
-      endWritten = true;
+      endFrameWritten = true;
     } else if (state == State.WRITING
         && frames.stream().anyMatch(Frame.Committed.class::isInstance)) {
       requestEntries();
@@ -113,13 +113,13 @@ final class SubscriptionSender {
     if (state == State.NOT_SUBSCRIBED) {
       return true;
     }
-    long waited = clock.getAsLong() - writingSince;
+    long waitedNanos = clock.getAsLong() - writingSince;
     if (state == State.TO_ASK) {
       requestEntries();
-    } else if (state == State.WRITING && waited > WRITE_TIMEOUT_NANOS) {
-      end(new SubscriptionEnd.TooSlow(next));
+    } else if (state == State.WRITING && waitedNanos > WRITE_TIMEOUT_NANOS) {
+      end(new SubscriptionEnd.TooSlow(nextIndex));
     }
-    return state != State.ENDED || endWritten || waited <= 2 * WRITE_TIMEOUT_NANOS;
+    return state != State.ENDED || endFrameWritten || waitedNanos <= 2 * WRITE_TIMEOUT_NANOS;
   }
 
   /** Ends the subscription, because the connection is closed. */
@@ -127,7 +127,7 @@ final class SubscriptionSender {
     boolean hasPendingRequest = state == State.ASKED;
     state = State.ENDED;
     if (hasPendingRequest) {
-      inbound.cancel(onWatchResult);
+      handler.cancelWatch(onWatchResult);
     }
   }
 

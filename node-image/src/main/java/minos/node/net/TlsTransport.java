@@ -16,12 +16,12 @@ import minos.wire.Outbox;
 final class TlsTransport implements Transport {
   private final FrameStream stream;
   private final Outbox outbox;
-  private final int maxBytes;
+  private final int maxFrameBytes;
   private final Receiver receiver;
   private final Runnable afterReads;
-  private final AtomicBoolean ended = new AtomicBoolean();
-  private final Thread reader = Thread.ofVirtual().unstarted(this::read);
-  private final Thread writer = Thread.ofVirtual().unstarted(this::write);
+  private final AtomicBoolean closed = new AtomicBoolean();
+  private final Thread reader = Thread.ofVirtual().unstarted(this::readLoop);
+  private final Thread writer = Thread.ofVirtual().unstarted(this::writeLoop);
 
   /**
    * Creates the transport without starting it.
@@ -29,10 +29,14 @@ final class TlsTransport implements Transport {
    * @param afterReads runs when everything available has been read
    */
   TlsTransport(
-      FrameStream stream, Outbox outbox, int maxBytes, Receiver receiver, Runnable afterReads) {
+      FrameStream stream,
+      Outbox outbox,
+      int maxFrameBytes,
+      Receiver receiver,
+      Runnable afterReads) {
     this.stream = stream;
     this.outbox = outbox;
-    this.maxBytes = maxBytes;
+    this.maxFrameBytes = maxFrameBytes;
     this.receiver = receiver;
     this.afterReads = afterReads;
   }
@@ -43,33 +47,33 @@ final class TlsTransport implements Transport {
     writer.start();
   }
 
-  private void read() {
+  private void readLoop() {
     try {
       while (true) {
-        if (!stream.hasNext()) {
+        if (!stream.hasWholeFrame()) {
           afterReads.run();
         }
-        receiver.received(stream.read(maxBytes));
+        receiver.onFrame(stream.read(maxFrameBytes));
       }
     } catch (IOException e) {
-      end(e);
+      closeWith(e);
     } catch (RuntimeException e) {
-      end(Transport.wrapBug(e));
+      closeWith(Transport.wrapBug(e));
     }
   }
 
-  private void write() {
+  private void writeLoop() {
     try {
-      while (!ended.get()) {
+      while (!closed.get()) {
         List<Frame> frames = outbox.takeAll(TimeUnit.HOURS.toNanos(1));
         for (Frame frame : frames) {
           stream.write(frame);
         }
         stream.flush();
-        receiver.written(frames);
+        receiver.onWritten(frames);
       }
     } catch (IOException e) {
-      end(e);
+      closeWith(e);
     } catch (InterruptedException e) {
       close();
     }
@@ -81,14 +85,14 @@ final class TlsTransport implements Transport {
 
   @Override
   public void close() {
-    end(new ClosedChannelException());
+    closeWith(new ClosedChannelException());
   }
 
-  private void end(IOException why) {
-    if (ended.compareAndSet(false, true)) {
+  private void closeWith(IOException cause) {
+    if (closed.compareAndSet(false, true)) {
       stream.close();
       writer.interrupt();
-      receiver.ended(why);
+      receiver.onClosed(cause);
     }
   }
 }

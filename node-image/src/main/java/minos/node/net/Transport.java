@@ -6,8 +6,8 @@ import minos.bytes.MalformedBytesException;
 import minos.wire.Frame;
 
 /**
- * An open connection whose other side is identified. It sends the frames in its {@link
- * minos.wire.Outbox} without blocking, and passes received ones to its {@link Receiver}.
+ * An open connection, after the hello frame. Sends the frames in its {@link minos.wire.Outbox}
+ * without blocking, and passes incoming frames to its {@link Receiver}.
  */
 interface Transport {
   /** Receives the frames of a connection. */
@@ -17,13 +17,13 @@ interface Transport {
      *
      * @throws IOException to close the connection
      */
-    void received(Frame frame) throws IOException;
+    void onFrame(Frame frame) throws IOException;
 
     /** Called when these frames have been passed to the kernel, on any thread. */
-    default void written(List<Frame> frames) {}
+    default void onWritten(List<Frame> frames) {}
 
     /** Called once when the connection is closed, on any thread. */
-    void ended(IOException why);
+    void onClosed(IOException cause);
   }
 
   /** Wraps an exception that a frame has caused, so that a bug closes only this connection. */

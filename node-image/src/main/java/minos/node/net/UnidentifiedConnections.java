@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The connections whose other side has not identified itself yet. They have a short time limit for
- * the whole hello. If there are too many, the oldest is closed, so that new ones always get a
+ * The connections that have not sent their hello frame yet. The whole handshake has a short
+ * timeout. If there are too many, the oldest is closed, so that new connections always get a
  * chance.
  */
 final class UnidentifiedConnections {
@@ -18,13 +18,13 @@ final class UnidentifiedConnections {
   private static final long CHECK_INTERVAL_MILLIS = 250;
 
   /** When each connection arrived, the oldest first. */
-  private final LinkedHashMap<Socket, Long> waiting = new LinkedHashMap<>();
+  private final LinkedHashMap<Socket, Long> arrivalNanos = new LinkedHashMap<>();
 
   private final Thread timeoutThread;
 
   UnidentifiedConnections(String name) {
     this.timeoutThread =
-        Thread.ofPlatform().daemon().name(name + "-doorman").unstarted(this::watch);
+        Thread.ofPlatform().daemon().name(name + "-doorman").unstarted(this::evictLoop);
   }
 
   void start() {
@@ -37,20 +37,20 @@ final class UnidentifiedConnections {
   }
 
   void add(Socket socket) {
-    synchronized (waiting) {
-      waiting.put(socket, System.nanoTime());
+    synchronized (arrivalNanos) {
+      arrivalNanos.put(socket, System.nanoTime());
     }
     evictOldest();
   }
 
   /** Removes a connection whose other side has identified itself, or that is closed. */
   void remove(Socket socket) {
-    synchronized (waiting) {
-      waiting.remove(socket);
+    synchronized (arrivalNanos) {
+      arrivalNanos.remove(socket);
     }
   }
 
-  private void watch() {
+  private void evictLoop() {
     try {
       while (true) {
         Thread.sleep(CHECK_INTERVAL_MILLIS);
@@ -61,14 +61,15 @@ final class UnidentifiedConnections {
     }
   }
 
-  /** Closes the connections that are too many or overdue. */
+  /** Closes excess and timed-out connections. */
   private void evictOldest() {
     List<Socket> evicted = new ArrayList<>();
     long oldestAllowed = System.nanoTime() - HELLO_TIMEOUT_NANOS;
-    synchronized (waiting) {
-      while (waiting.size() > MAX_CONNECTIONS
-          || (!waiting.isEmpty() && waiting.firstEntry().getValue() - oldestAllowed < 0)) {
-        evicted.add(waiting.pollFirstEntry().getKey());
+    synchronized (arrivalNanos) {
+      while (arrivalNanos.size() > MAX_CONNECTIONS
+          || (!arrivalNanos.isEmpty()
+              && arrivalNanos.firstEntry().getValue() - oldestAllowed < 0)) {
+        evicted.add(arrivalNanos.pollFirstEntry().getKey());
       }
     }
     evicted.forEach(UnidentifiedConnections::closeQuietly);

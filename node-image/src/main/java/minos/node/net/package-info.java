@@ -1,7 +1,7 @@
 /**
- * The sockets of a server, for peers and clients. Read {@link minos.node.net.Reactor} first: it
- * reads them and passes frames to the {@link minos.node.net.InboundHandler}; whoever sends a frame
- * writes it ({@link minos.node.net.FlushBatcher}).
+ * The sockets of a server, for peers and clients. Start with {@link minos.node.net.Reactor}, which
+ * reads them and passes frames to the {@link minos.node.net.InboundHandler}; the sending thread
+ * does the write ({@link minos.node.net.FlushBatcher}).
  */
 @NullMarked
 package minos.node.net;

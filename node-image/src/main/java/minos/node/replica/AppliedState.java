@@ -17,54 +17,55 @@ final class AppliedState {
   private final RaftRules rules;
   private final ClusterClock clock;
   private StateMachine machine;
-  private Optional<SnapshotMetadata> loading = Optional.empty();
-  private long index;
+  private Optional<SnapshotMetadata> loadingSnapshot = Optional.empty();
+  private long lastApplied;
 
   /**
    * Wraps a state machine.
    *
-   * @param index the index of the last applied entry
+   * @param lastApplied the index of the last applied entry
    * @param clock also timestamps the commands that this server accepts as leader
    */
-  AppliedState(NodeId self, RaftRules rules, ClusterClock clock, StateMachine machine, long index) {
+  AppliedState(
+      NodeId self, RaftRules rules, ClusterClock clock, StateMachine machine, long lastApplied) {
     this.self = self;
     this.rules = rules;
     this.clock = clock;
     this.machine = machine;
-    this.index = index;
+    this.lastApplied = lastApplied;
   }
 
   StateMachine machine() {
     return machine;
   }
 
-  long index() {
-    return index;
+  long lastApplied() {
+    return lastApplied;
   }
 
   /** Whether a snapshot is being loaded; the state is not available meanwhile. */
   boolean isLoading() {
-    return loading.isPresent();
+    return loadingSnapshot.isPresent();
   }
 
   /** Discards the current state before a snapshot is loaded, to save memory. */
   void beginLoading(SnapshotMetadata metadata) {
-    loading = Optional.of(metadata);
+    loadingSnapshot = Optional.of(metadata);
     machine = new StateMachine(RaftRules.OF_THE_PAPER);
   }
 
   /**
    * Replaces the current state with a loaded snapshot.
    *
-   * @return false, without replacing it, if a newer snapshot was requested meanwhile
+   * @return false, changing nothing, if a newer snapshot was requested meanwhile
    */
   boolean tryInstall(SnapshotMetadata metadata, StateMachine restored, long nowNanos) {
-    if (!loading.equals(Optional.of(metadata))) {
+    if (!loadingSnapshot.equals(Optional.of(metadata))) {
       return false;
     }
-    loading = Optional.empty();
+    loadingSnapshot = Optional.empty();
     machine = restored;
-    index = metadata.index();
+    lastApplied = metadata.index();
     clock.advanceTo(machine.timeNanos(), nowNanos);
     return true;
   }
@@ -75,15 +76,15 @@ final class AppliedState {
    * @return the reply to a command; empty for no-op and membership entries
    */
   Optional<Reply> apply(Entry entry, long nowNanos) {
-    if (rules.stopsOnViolation() && entry.index() != index + 1) {
-      throw new IllegalStateException("apply " + entry.index() + " after " + index);
+    if (rules.stopsOnViolation() && entry.index() != lastApplied + 1) {
+      throw new IllegalStateException("apply " + entry.index() + " after " + lastApplied);
     }
     Optional<Reply> reply =
         switch (entry.kind()) {
           case NO_OP, MEMBERSHIP -> Optional.empty();
           case COMMAND -> Optional.of(execute(entry, nowNanos));
         };
-    index = entry.index();
+    lastApplied = entry.index();
     return reply;
   }
 

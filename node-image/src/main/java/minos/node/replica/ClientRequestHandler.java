@@ -31,7 +31,7 @@ final class ClientRequestHandler {
   private final AppliedState state;
   private final ClusterClock clock;
   private final PendingRequests pending = new PendingRequests();
-  private final List<Effect.ServeRead> reads = new ArrayList<>();
+  private final List<Effect.ServeRead> waitingReads = new ArrayList<>();
 
   ClientRequestHandler(RaftCore core, AppliedState state, ClusterClock clock) {
     this.core = core;
@@ -41,35 +41,34 @@ final class ClientRequestHandler {
   }
 
   /** The number of pending requests. */
-  int pending() {
+  int pendingCount() {
     return pending.size();
   }
 
   /**
    * Accepts a request.
    *
-   * @param nowNanos on this server's clock
-   * @return the event for the core; empty if too many requests are pending, and this one was
-   *     rejected
+   * @param nowNanos this server's time
+   * @return the event for the core; empty if the request was rejected because too many are pending
    */
-  Optional<Event> accept(ClientRequest request, Consumer<ClientResponse> answer, long nowNanos) {
+  Optional<Event> accept(ClientRequest request, Consumer<ClientResponse> callback, long nowNanos) {
     if (pending.size() >= rules.maxPendingRequests(Replica.MAX_PENDING_REQUESTS)) {
-      answer.accept(new ClientResponse.Rejected(request.id(), Optional.empty()));
+      callback.accept(new ClientResponse.Rejected(request.id(), Optional.empty()));
       return Optional.empty();
     }
-    long number = pending.add(new PendingRequest(request, answer, predictReply(request)));
+    long number = pending.add(new PendingRequest(request, callback, predictReply(request)));
     return Optional.of(
         switch (request) {
           case ClientRequest.Propose(long ignored, Command command) ->
               new Event.Proposed(
-                  number, new TimestampedCommand(clock.at(nowNanos), command).encode());
+                  number, new TimestampedCommand(clock.timeAt(nowNanos), command).encode());
           case ClientRequest.Read read -> new Event.ReadRequested(number, read.anywhere());
           case ClientRequest.Administer(long ignored, ClusterAdminRequest adminRequest) ->
-              event(number, adminRequest);
+              toEvent(number, adminRequest);
         });
   }
 
-  private static Event event(long number, ClusterAdminRequest adminRequest) {
+  private static Event toEvent(long number, ClusterAdminRequest adminRequest) {
     return switch (adminRequest) {
       case ClusterAdminRequest.Members() -> new Event.ReadRequested(number, false);
       case ClusterAdminRequest.Change(MembershipChange change) ->
@@ -79,7 +78,7 @@ final class ClientRequestHandler {
     };
   }
 
-  /** Predicts the reply to a command; only flawed rules, which never stop a server, need it. */
+  /** Predicts the reply to a command; needed only with flaws, whose rules never stop a server. */
   private Optional<Reply> predictReply(ClientRequest request) {
     return !rules.stopsOnViolation()
             && request instanceof ClientRequest.Propose(long ignored, Command command)
@@ -93,20 +92,20 @@ final class ClientRequestHandler {
    * Answers a read that the core allows, at once or after the state machine has applied its read
    * index.
    *
-   * @param isMachineFree whether the state machine is available now
+   * @param isStateReady whether the state machine is available now
    */
-  void read(Effect.ServeRead read, boolean isMachineFree) {
-    if (read.atIndex() <= state.index() && isMachineFree) {
+  void serveOrQueue(Effect.ServeRead read, boolean isStateReady) {
+    if (read.atIndex() <= state.lastApplied() && isStateReady) {
       serve(read);
     } else {
-      reads.add(read);
+      waitingReads.add(read);
     }
   }
 
   /** Answers the reads whose index was applied; the state machine must be available. */
   void answerReads() {
-    reads.removeIf(read -> {
-      boolean due = read.atIndex() <= state.index();
+    waitingReads.removeIf(read -> {
+      boolean due = read.atIndex() <= state.lastApplied();
       if (due) {
         serve(read);
       }
@@ -117,7 +116,7 @@ final class ClientRequestHandler {
   private void serve(Effect.ServeRead read) {
     Optional<ClientRequest> request = pending.find(read.request()).map(PendingRequest::request);
     if (request.isPresent()
-        && request.get() instanceof ClientRequest.Read(long id, StateQuery query, var a)) {
+        && request.get() instanceof ClientRequest.Read(long id, StateQuery query, var anywhere)) {
       Reply reply = state.machine().query(query);
       pending.answer(read.request(), waiting -> new ClientResponse.Answered(id, reply));
     } else {

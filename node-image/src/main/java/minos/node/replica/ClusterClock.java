@@ -20,7 +20,7 @@ final class ClusterClock {
   }
 
   /** Converts a time of this server's clock to the cluster's time. */
-  long at(long nowNanos) {
+  long timeAt(long nowNanos) {
     return nowNanos * speedFactor + offsetNanos;
   }
 

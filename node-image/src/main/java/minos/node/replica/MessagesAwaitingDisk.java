@@ -19,7 +19,7 @@ final class MessagesAwaitingDisk {
     this.network = network;
   }
 
-  void send(Effect.Send send) {
+  void sendOrHold(Effect.Send send) {
     if (send.afterWrite() <= lastDurableWrite) {
       network.accept(send.to(), send.message());
     } else if (held.size() < MAX_HELD) {
@@ -28,15 +28,15 @@ final class MessagesAwaitingDisk {
   }
 
   /**
-   * Sends the messages that waited for writes up to this number, because these are durable.
+   * Marks all writes up to this number durable, and sends the messages that waited for them.
    *
-   * @return whether this is a higher number than before
+   * @return whether the number is higher than before
    */
-  boolean release(long write) {
-    if (write <= lastDurableWrite) {
+  boolean release(long writeNumber) {
+    if (writeNumber <= lastDurableWrite) {
       return false;
     }
-    lastDurableWrite = write;
+    lastDurableWrite = writeNumber;
     held.removeIf(send -> {
       boolean isDurable = send.afterWrite() <= lastDurableWrite;
       if (isDurable) {

@@ -14,14 +14,14 @@ import minos.raft.RaftRules;
  * @param predictedReply the predicted reply, used only by flawed rules
  */
 record PendingRequest(
-    ClientRequest request, Consumer<ClientResponse> answer, Optional<Reply> predictedReply) {
+    ClientRequest request, Consumer<ClientResponse> callback, Optional<Reply> predictedReply) {
 
   ClientResponse successResponse(Reply reply, RaftRules rules) {
-    Reply given =
+    Reply sentReply =
         predictedReply
-            .filter(other -> !other.equals(reply) && !rules.answersWhatWasExecuted())
+            .filter(predicted -> !predicted.equals(reply) && !rules.answersWhatWasExecuted())
             .orElse(reply);
-    return new ClientResponse.Answered(request.id(), given);
+    return new ClientResponse.Answered(request.id(), sentReply);
   }
 
   ClientResponse abandonedResponse(Optional<NodeId> leader, RaftRules rules) {

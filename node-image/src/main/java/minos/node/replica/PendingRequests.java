@@ -11,7 +11,7 @@ import minos.client.ClientResponse;
  */
 final class PendingRequests {
   private final Map<Long, PendingRequest> pending = new LinkedHashMap<>();
-  private long last;
+  private long lastNumber;
 
   int size() {
     return pending.size();
@@ -19,8 +19,8 @@ final class PendingRequests {
 
   /** Adds a request and returns its number. */
   long add(PendingRequest request) {
-    pending.put(++last, request);
-    return last;
+    pending.put(++lastNumber, request);
+    return lastNumber;
   }
 
   Optional<PendingRequest> find(long number) {
@@ -37,6 +37,6 @@ final class PendingRequests {
     if (request == null) {
       throw new IllegalStateException("second response to request " + number);
     }
-    request.answer().accept(response.apply(request));
+    request.callback().accept(response.apply(request));
   }
 }

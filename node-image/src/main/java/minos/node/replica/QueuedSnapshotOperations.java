@@ -86,12 +86,12 @@ public final class QueuedSnapshotOperations {
         SnapshotMetadata metadata = snapshotInProgress.orElseThrow();
         store.abandon();
         replicaExecutor.accept(
-            replica -> replica.onSnapshotEvent(new Event.SnapshotGivenUp(metadata, why(e))));
+            replica -> replica.onSnapshotEvent(new Event.SnapshotGivenUp(metadata, messageOf(e))));
       }
     });
   }
 
-  private static String why(SnapshotWriteException e) {
+  private static String messageOf(SnapshotWriteException e) {
     return String.valueOf(e.getMessage());
   }
 
@@ -147,13 +147,14 @@ public final class QueuedSnapshotOperations {
         if (effect.offset() == 0) {
           file.verify(); // followers would reject a damaged snapshot again and again
         }
-        send.accept(effect.to(), request(effect, file));
+        send.accept(effect.to(), installRequest(effect, file));
       }
     });
   }
 
   /** The message with the requested chunk. */
-  private static Message request(Effect.SendChunk effect, SnapshotFile file) throws IOException {
+  private static Message installRequest(Effect.SendChunk effect, SnapshotFile file)
+      throws IOException {
     Payload bytes = new Payload(file.read(effect.offset(), effect.maxBytes()));
     boolean last = effect.offset() + bytes.size() >= file.size();
     return new Message.InstallRequest(
@@ -171,23 +172,23 @@ public final class QueuedSnapshotOperations {
     diskExecutor.accept(() -> {
       SnapshotMetadata metadata = effect.mark();
       try {
-        Event.OfSnapshot stored = storeChunk(metadata, effect.chunk());
-        replicaExecutor.accept(replica -> replica.onSnapshotEvent(stored));
+        Event.OfSnapshot event = storeChunk(metadata, effect.chunk());
+        replicaExecutor.accept(replica -> replica.onSnapshotEvent(event));
       } catch (SnapshotWriteException e) {
-        replicaExecutor.accept(
-            replica -> replica.onSnapshotEvent(new Event.ChunksLost(metadata.last(), why(e))));
+        replicaExecutor.accept(replica ->
+            replica.onSnapshotEvent(new Event.ChunksLost(metadata.last(), messageOf(e))));
       }
     });
   }
 
   private Event.OfSnapshot storeChunk(SnapshotMetadata metadata, SnapshotChunk chunk)
       throws IOException {
-    long next = store.receive(chunk.offset(), chunk.bytes().bytes());
-    if (next != chunk.end() || !chunk.last()) {
-      return new Event.ChunkStored(metadata.last(), next);
+    long nextOffset = store.storeChunk(chunk.offset(), chunk.bytes().bytes());
+    if (nextOffset != chunk.end() || !chunk.last()) {
+      return new Event.ChunkStored(metadata.last(), nextOffset);
     }
     return store.finishReceived(metadata)
-        ? new Event.SnapshotReceived(metadata, next)
+        ? new Event.SnapshotReceived(metadata, nextOffset)
         : new Event.ChunkStored(metadata.last(), 0);
   }
 
@@ -204,6 +205,6 @@ public final class QueuedSnapshotOperations {
   private static StateMachine restore(SnapshotFile file, RaftRules rules) throws IOException {
     SnapshotDecoder decoder = new SnapshotDecoder(rules);
     file.readState(decoder::add);
-    return decoder.machine();
+    return decoder.finish();
   }
 }

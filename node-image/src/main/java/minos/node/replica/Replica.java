@@ -30,7 +30,7 @@ public final class Replica {
   /** The maximum number of pending requests; further ones are rejected at once. */
   public static final int MAX_PENDING_REQUESTS = 4096;
 
-  /** Limit for the log entries in one answer, unless a single one is larger. */
+  /** Size limit for the entries in one response, unless one entry is larger. */
   private static final int MAX_ENTRIES_BYTES = 1 << 20;
 
   private final RaftCore core;
@@ -44,7 +44,7 @@ public final class Replica {
 
   private final CommitWatchers watchers;
   private final ClientRequestHandler requests;
-  private final MessagesAwaitingDisk messages;
+  private final MessagesAwaitingDisk heldMessages;
   private final List<Event> batchedEvents = new ArrayList<>();
   private boolean isBatching;
   private DiskSpace diskSpace = DiskSpace.ENOUGH;
@@ -53,17 +53,17 @@ public final class Replica {
   /**
    * Creates a replica.
    *
-   * @param core restored from the disk, without any steps yet
+   * @param core freshly restored from disk, not yet stepped
    * @param machine the state in the core's snapshot; empty if there is no snapshot
    */
-  public Replica(RaftCore core, StateMachine machine, ReplicaEnvironment host) {
+  public Replica(RaftCore core, StateMachine machine, ReplicaEnvironment environment) {
     this.core = core;
-    this.environment = host;
-    this.listener = host.listener();
-    this.snapshot = new SnapshotInProgress(host, listener);
-    this.messages = new MessagesAwaitingDisk(host::send);
+    this.environment = environment;
+    this.listener = environment.listener();
+    this.snapshot = new SnapshotInProgress(environment, listener);
+    this.heldMessages = new MessagesAwaitingDisk(environment::send);
     this.nowNanos = core.nowNanos();
-    ClusterClock clusterClock = new ClusterClock(nowNanos, host.sessionClockSpeed());
+    ClusterClock clusterClock = new ClusterClock(nowNanos, environment.sessionClockSpeed());
     clusterClock.advanceTo(machine.timeNanos(), nowNanos);
     RaftCore.Status status = core.status();
     this.state =
@@ -114,14 +114,14 @@ public final class Replica {
    * @param incarnation the incarnation that the sender claims; {@link Member#UNKNOWN} if it is not
    *     checked
    */
-  public void received(NodeId from, long incarnation, Message message) {
+  public void onMessage(NodeId from, long incarnation, Message message) {
     step(new Event.Received(from, incarnation, message));
   }
 
   /** Called when all writes up to this number are durable. */
-  public void persisted(long write) {
-    if (messages.release(write)) {
-      step(new Event.Persisted(write));
+  public void onPersisted(long writeNumber) {
+    if (heldMessages.release(writeNumber)) {
+      step(new Event.Persisted(writeNumber));
     }
   }
 
@@ -135,22 +135,22 @@ public final class Replica {
   }
 
   /**
-   * Handles a request of a client.
+   * Handles a client request.
    *
-   * @param answer called exactly once, unless the process ends before; must not block
+   * @param callback called exactly once, unless the process dies; must not block
    */
-  public void request(ClientRequest request, Consumer<ClientResponse> answer) {
-    requests.accept(request, answer, nowNanos).ifPresent(this::step);
+  public void onRequest(ClientRequest request, Consumer<ClientResponse> callback) {
+    requests.accept(request, callback, nowNanos).ifPresent(this::step);
   }
 
   /** The number of pending requests. */
   public int pendingRequests() {
-    return requests.pending();
+    return requests.pendingCount();
   }
 
   /** The number of client sessions. */
-  public int sessions() {
-    return state.machine().sessions();
+  public int sessionCount() {
+    return state.machine().sessionCount();
   }
 
   /** The subscribers that wait for committed entries. */
@@ -159,10 +159,10 @@ public final class Replica {
   }
 
   /**
-   * A part of the log, committed or not.
+   * A range of log entries, committed or not.
    *
-   * @param from first index; if it is no longer in the log, the log's first index
-   * @param max limit of entries
+   * @param from the first index; clamped to the start of the log
+   * @param max the maximum entry count
    */
   public List<Entry> entries(long from, int max) {
     List<Entry> entries = core.entries(Math.max(from, core.firstIndex()), MAX_ENTRIES_BYTES);
@@ -179,7 +179,7 @@ public final class Replica {
   }
 
   public boolean isTakingSnapshot() {
-    return snapshot.isUnderWay();
+    return snapshot.isActive();
   }
 
   /** Called when an operation on a snapshot has ended. */
@@ -192,26 +192,26 @@ public final class Replica {
   public void onSnapshotLoaded(SnapshotMetadata metadata, StateMachine restored) {
     if (state.tryInstall(metadata, restored, nowNanos)) {
       listener.snapshotInstalled(metadata.last());
-      catchUp();
+      runPostponed();
     }
   }
 
   /** Continues with postponed effects; to be called when the state machine is available again. */
-  public void catchUp() {
-    while (!postponed.isEmpty() && isMachineFree()) {
+  public void runPostponed() {
+    while (!postponed.isEmpty() && isStateReady()) {
       carryOutNow(postponed.removeFirst());
     }
-    if (isMachineFree()) {
+    if (isStateReady()) {
       serveReads();
     }
   }
 
   /** Whether there are committed entries that are not applied yet. */
-  public boolean isBehind() {
+  public boolean hasUnapplied() {
     return !postponed.isEmpty();
   }
 
-  private boolean isMachineFree() {
+  private boolean isStateReady() {
     return !state.isLoading() && !environment.isStateMachineBusy();
   }
 
@@ -225,7 +225,7 @@ public final class Replica {
 
   /** The index of the last applied entry. */
   public long appliedIndex() {
-    return state.index();
+    return state.lastApplied();
   }
 
   private void carryOut(Effect effect) {
@@ -233,7 +233,7 @@ public final class Replica {
       listener.committed(apply.entry());
     }
     boolean needsMachine = effect instanceof Effect.Apply || effect instanceof Effect.TakeSnapshot;
-    if (needsMachine && !(postponed.isEmpty() && isMachineFree())) {
+    if (needsMachine && !(postponed.isEmpty() && isStateReady())) {
       postponed.addLast(effect);
     } else {
       carryOutNow(effect);
@@ -243,16 +243,16 @@ public final class Replica {
   private void carryOutNow(Effect effect) {
     listener.beforeEffect(effect);
     switch (effect) {
-      case Effect.Send send -> messages.send(send);
+      case Effect.Send send -> heldMessages.sendOrHold(send);
       case Effect.Write write -> environment.persist(write);
       case Effect.Apply apply -> apply(apply);
       case Effect.TakeSnapshot take -> snapshot.begin(take.mark(), state.machine());
-      case Effect.LoadSnapshot load -> load(load.mark());
+      case Effect.LoadSnapshot load -> loadSnapshot(load.mark());
       case Effect.SendChunk chunk -> environment.snapshots().sendChunk(chunk);
       case Effect.StoreChunk chunk -> environment.snapshots().storeChunk(chunk);
       case Effect.Compact compact -> environment.compact(compact.upTo());
       case Effect.ResetLog reset -> environment.resetLog(reset.at());
-      case Effect.ServeRead read -> requests.read(read, isMachineFree());
+      case Effect.ServeRead read -> requests.serveOrQueue(read, isStateReady());
       case Effect.Reject(long number, Optional<NodeId> leader) ->
           requests.answer(number, id -> new ClientResponse.Rejected(id, leader));
       case Effect.NoSpace(long number) -> requests.answer(number, ClientResponse.NoSpace::new);
@@ -266,7 +266,7 @@ public final class Replica {
     }
   }
 
-  private void load(SnapshotMetadata metadata) {
+  private void loadSnapshot(SnapshotMetadata metadata) {
     snapshot.abandon();
     postponed.clear();
     state.beginLoading(metadata);
@@ -284,7 +284,7 @@ public final class Replica {
   }
 
   private void serveReads() {
-    watchers.onApplied(state.index());
+    watchers.onApplied(state.lastApplied());
     requests.answerReads();
   }
 }

@@ -16,14 +16,14 @@ public interface ReplicaEnvironment {
 
   /**
    * Makes entries, term and vote durable after all earlier writes, then calls {@link
-   * Replica#persisted}.
+   * Replica#onPersisted}.
    */
   void persist(Effect.Write write);
 
   /** Removes the log up to this entry, after all earlier writes. */
   void compact(EntryId upTo);
 
-  /** Removes the whole log, after all earlier writes; it continues after this entry. */
+  /** Removes the whole log, after all earlier writes; new entries follow {@code at}. */
   void resetLog(EntryId at);
 
   QueuedSnapshotOperations snapshots();
@@ -38,11 +38,11 @@ public interface ReplicaEnvironment {
     return 1;
   }
 
-  /** Whether the state machine is busy; if so, call {@link Replica#catchUp} afterwards. */
+  /** Whether the state machine is busy; if so, call {@link Replica#runPostponed} afterwards. */
   default boolean isStateMachineBusy() {
     return false;
   }
 
-  /** Called when the server uses another membership; connects to its members. */
+  /** Called when the membership changes; connects to all members. */
   default void membershipChanged(Membership membership) {}
 }

@@ -38,12 +38,12 @@ public interface ReplicaListener {
   /** Called when a snapshot of all entries up to this one is durable. */
   default void snapshotTaken(EntryId last) {}
 
-  /** Called when a snapshot, of this server or its leader, could not be written. */
-  default void snapshotGivenUp(EntryId last, String why) {}
+  /** Called when a local or received snapshot could not be written. */
+  default void snapshotFailed(EntryId last, String why) {}
 
   /** Called when a snapshot up to this entry has replaced the state. */
   default void snapshotInstalled(EntryId last) {}
 
   /** Called when the amount of free disk space has changed. */
-  default void spaceChanged(DiskSpace now) {}
+  default void spaceChanged(DiskSpace space) {}
 }

@@ -10,7 +10,7 @@ import minos.raft.SnapshotMetadata;
 /** A snapshot that is being written piece by piece while the state machine continues. */
 final class SnapshotInProgress {
   /** The approximate size of one piece of a snapshot, small enough not to delay requests. */
-  private static final int SLICE_BYTES = 1 << 16;
+  private static final int PIECE_BYTES = 1 << 16;
 
   private final ReplicaEnvironment environment;
   private final ReplicaListener listener;
@@ -18,7 +18,7 @@ final class SnapshotInProgress {
   private Optional<SnapshotMetadata> metadata = Optional.empty();
 
   /**
-   * The leader's snapshot whose failure was reported last, so that repeated attempts are not
+   * Identifies the last received snapshot that was reported as failed, so that retries are not
    * reported again.
    */
   private Optional<EntryId> lastReportedFailure = Optional.empty();
@@ -37,7 +37,7 @@ final class SnapshotInProgress {
   void writeNextPiece() {
     encoder.ifPresent(activeEncoder ->
         activeEncoder
-            .next(SLICE_BYTES)
+            .nextPiece(PIECE_BYTES)
             .ifPresentOrElse(
                 environment.snapshots()::append,
                 () -> {
@@ -46,7 +46,7 @@ final class SnapshotInProgress {
                 }));
   }
 
-  boolean isUnderWay() {
+  boolean isActive() {
     return encoder.isPresent();
   }
 
@@ -65,12 +65,12 @@ final class SnapshotInProgress {
         if (metadata.equals(Optional.of(snapshot))) {
           discardEncoder();
         }
-        listener.snapshotGivenUp(snapshot.last(), why);
+        listener.snapshotFailed(snapshot.last(), why);
       }
       case Event.ChunksLost(EntryId last, String why) -> {
         if (!lastReportedFailure.equals(Optional.of(last))) {
           lastReportedFailure = Optional.of(last);
-          listener.snapshotGivenUp(last, why);
+          listener.snapshotFailed(last, why);
         }
       }
       case Event.ChunkStored stored -> {}

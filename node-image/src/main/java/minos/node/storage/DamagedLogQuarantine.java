@@ -21,19 +21,19 @@ record DamagedLogQuarantine(Disk disk, TermAndVoteFile ballots) {
    *
    * @return the prefix of the new names of the damaged files
    */
-  String quarantine(LogReader.Outcome scanResult, SortedMap<Long, String> names)
+  String quarantine(LogReader.Outcome scanResult, SortedMap<Long, String> segmentNames)
       throws IOException {
-    long last = scanResult.headers().isEmpty() ? 0 : scanResult.headers().getLast().number();
-    long oldest = ballots.latest().extent().oldest();
+    long lastSegment = scanResult.headers().isEmpty() ? 0 : scanResult.headers().getLast().number();
+    long oldest = ballots.latestSlot().extent().oldest();
     String prefix =
         ballots.recordDamage(
-            new TermAndVoteFile.Extent(oldest, last, scanResult.replay().batches()));
-    for (String name : names.tailMap(last + 1).reversed().values()) {
+            new TermAndVoteFile.Extent(oldest, lastSegment, scanResult.replay().batchCount()));
+    for (String name : segmentNames.tailMap(lastSegment + 1).reversed().values()) {
       disk.rename(name, prefix + name);
       disk.fsyncFolder();
     }
-    if (last > 0 && scanResult.dirtyEnd() > scanResult.goodEnd()) {
-      String name = LogSegments.name(last);
+    if (lastSegment > 0 && scanResult.dirtyEnd() > scanResult.goodEnd()) {
+      String name = LogSegments.fileName(lastSegment);
       copy(name, prefix + name);
       zeroRange(name, scanResult.goodEnd(), scanResult.dirtyEnd());
     }

@@ -8,14 +8,11 @@ import minos.kv.SnapshotDecoder;
 import minos.kv.SnapshotEncoder;
 
 /**
- * Checks that this build can read the format of every file, before it changes anything in a data
- * folder. Damaged files pass; {@link ServerStorage#open} handles them.
+ * Checks that this build can read every file's format, before the server changes the data folder.
+ * Damaged files pass; {@link ServerStorage#open} handles them.
  */
 public final class DataFormatCheck {
-  /**
-   * The number of bytes at the beginning of a snapshot's state that always include its format
-   * version.
-   */
+  /** The format version always lies within this many leading bytes of a snapshot's state. */
   private static final int STATE_HEAD_BYTES = 15;
 
   private DataFormatCheck() {}
@@ -55,7 +52,7 @@ public final class DataFormatCheck {
 
   private static void requireSupportedSnapshot(Disk disk) throws IOException {
     try (SnapshotFile file = SnapshotFile.open(disk, SnapshotStore.FILE)) {
-      long version = SnapshotDecoder.version(file.beginningOfState(STATE_HEAD_BYTES));
+      long version = SnapshotDecoder.readVersion(file.readStatePrefix(STATE_HEAD_BYTES));
       if (version != SnapshotEncoder.VERSION) {
         file.verify();
         throw new UnsupportedFormatException(

@@ -37,7 +37,7 @@ public final class DurableLog implements AutoCloseable {
 
   private final LogSegments segments;
   private final StorageRules rules;
-  private final TermAndVoteFile ballots;
+  private final TermAndVoteFile voteFile;
   private Optional<RecoveredState> recovered;
   private final EntryId base;
   private final List<LogRecord> staged = new ArrayList<>();
@@ -49,51 +49,51 @@ public final class DurableLog implements AutoCloseable {
   /**
    * The settings of a log.
    *
-   * @param owner name of the server; files of another one are refused
-   * @param epoch a random number, used if the folder is new
+   * @param owner the server's name; other servers' files are refused
+   * @param epoch a random id for the folder, if it is new
    * @param segmentBytes maximum size of a segment
    * @param hasPeers whether other servers can restore entries that a damaged log has lost
    */
   public record Settings(
       NodeId owner, long epoch, int segmentBytes, boolean hasPeers, StorageRules rules) {}
 
-  private DurableLog(LogSegments segments, Settings settings, LogRecovery.Found found)
+  private DurableLog(LogSegments segments, Settings settings, LogRecovery.Found recovery)
       throws IOException {
     this.segments = segments;
     this.rules = settings.rules();
-    this.ballots = found.ballots();
-    LogRebuilder replay = found.replay();
+    this.voteFile = recovery.ballots();
+    LogRebuilder replay = recovery.replay();
     this.base = replay.base();
     this.recovered = Optional.of(recoveredState(List.copyOf(replay.entries())));
-    this.manifest = new SegmentManifest(found.headers(), replay);
+    this.manifest = new SegmentManifest(recovery.headers(), replay);
     this.appender =
         new SegmentAppender(
             Math.min(MAX_BUFFER_BYTES, settings.segmentBytes()),
-            found.file(),
-            found.file().size(),
-            found.end(),
+            recovery.file(),
+            recovery.file().size(),
+            recovery.end(),
             replay.lastBatchChecksum());
   }
 
   /**
-   * Opens and reads the log, and creates it if there is none.
+   * Opens and reads the log, creating it if necessary.
    *
-   * @param notice takes one line if a torn write was removed or a damaged part was moved away
-   * @throws LogCorruptedException if files are damaged and no other server can restore what they
-   *     lost
+   * @param logger receives a line if a torn write was removed or damage was quarantined
+   * @throws LogCorruptedException if files are damaged and no other server can restore the lost
+   *     entries
    */
-  public static DurableLog open(Disk disk, Settings settings, Consumer<String> notice)
+  public static DurableLog open(Disk disk, Settings settings, Consumer<String> logger)
       throws IOException {
-    LogSegments segments = new LogSegments(disk, settings.segmentBytes(), settings.rules(), notice);
+    LogSegments segments = new LogSegments(disk, settings.segmentBytes(), settings.rules(), logger);
     return new DurableLog(
-        segments, settings, new LogRecovery(disk, settings, notice, segments).recover());
+        segments, settings, new LogRecovery(disk, settings, logger, segments).recover());
   }
 
   /**
    * The content of the log when it was opened. Can be called once, since the log does not keep
    * entries in memory.
    */
-  public RecoveredState recovered() {
+  public RecoveredState takeRecovered() {
     RecoveredState state =
         recovered.orElseThrow(
             () -> new InvariantViolationException("the recovered log can be read only once"));
@@ -102,7 +102,7 @@ public final class DurableLog implements AutoCloseable {
   }
 
   private RecoveredState recoveredState(List<Entry> entries) {
-    TermAndVoteFile.Slot slot = ballots.latest();
+    TermAndVoteFile.Slot slot = voteFile.latestSlot();
     return new RecoveredState(slot.ballot(), Optional.empty(), entries, slot.damagedIn());
   }
 
@@ -142,7 +142,7 @@ public final class DurableLog implements AutoCloseable {
   private void beginWriting() throws IOException {
     if (failed) {
       throw new IOException(
-          LogSegments.name(manifest.newest().number())
+          LogSegments.fileName(manifest.newest().number())
               + ": cannot write, since an earlier write failed");
     }
     failed = true; // until the commit succeeds
@@ -150,7 +150,7 @@ public final class DurableLog implements AutoCloseable {
 
   private void commitBallot(TermAndVote ballot) throws IOException {
     try {
-      ballots.write(ballots.latest().next(ballot, manifest.extent()));
+      voteFile.write(voteFile.latestSlot().next(ballot, manifest.extent()));
     } catch (IOException e) {
       if (rules.stopsWhenVoteIsLost()) {
         throw e;
@@ -160,8 +160,8 @@ public final class DurableLog implements AutoCloseable {
 
   /** Records in the {@link TermAndVoteFile} which segments are in use. */
   private void persistExtent() throws IOException {
-    TermAndVoteFile.Slot slot = ballots.latest();
-    ballots.write(slot.next(slot.ballot(), manifest.extent()));
+    TermAndVoteFile.Slot slot = voteFile.latestSlot();
+    voteFile.write(slot.next(slot.ballot(), manifest.extent()));
   }
 
   private void fsync() throws IOException {
@@ -182,12 +182,12 @@ public final class DurableLog implements AutoCloseable {
     if (staged.stream().anyMatch(this::replacesEntries) && !rules.deletesConflictsOnDisk()) {
       staged.removeIf(this::replacesEntries);
     }
-    long content = staged.stream().mapToLong(LogRecord::bytes).sum();
-    long bytes = content + LogRecord.BATCH_END_BYTES;
+    long recordBytes = staged.stream().mapToLong(LogRecord::sizeBytes).sum();
+    long bytes = recordBytes + LogRecord.BATCH_END_BYTES;
     if (!appender.hasSpaceFor(bytes)) {
-      beginSegment(false, manifest.last(), appender.lastChecksum(), bytes);
+      beginSegment(false, manifest.lastEntry(), appender.lastChecksum(), bytes);
     }
-    staged.add(manifest.endOfBatch(appender.end(), content));
+    staged.add(manifest.batchTrailer(appender.endOffset(), recordBytes));
     for (LogRecord record : staged) {
       appender.write(record);
       manifest.onAppended(record);
@@ -197,28 +197,29 @@ public final class DurableLog implements AutoCloseable {
   }
 
   private boolean replacesEntries(LogRecord record) {
-    return record.kind() == LogRecord.Kind.CUT || record.index() <= manifest.last().index();
+    return record.kind() == LogRecord.Kind.CUT || record.index() <= manifest.lastEntry().index();
   }
 
-  private void beginSegment(boolean startsOver, EntryId newBase, int newChain, long requiredBytes)
+  private void beginSegment(
+      boolean startsOver, EntryId newBase, int prevChecksum, long requiredBytes)
       throws IOException {
-    SegmentHeader next = manifest.next(startsOver, newBase, newChain);
+    SegmentHeader next = manifest.nextHeader(startsOver, newBase, prevChecksum);
     appender.close();
     Disk.File file = segments.createSegment(next, requiredBytes);
     manifest.add(next);
-    appender.continueIn(file, file.size(), newChain);
+    appender.switchTo(file, file.size(), prevChecksum);
   }
 
   // The next segment
 
   /** Whether {@link #preallocate} has something to do. */
-  public boolean wantsSpare() {
+  public boolean needsSpare() {
     return !segments.isSpareReady();
   }
 
   /** How much disk space was left when a segment was last allocated. */
   public DiskSpace space() {
-    if (!segments.isFull()) {
+    if (!segments.isDiskFull()) {
       return DiskSpace.ENOUGH;
     }
     return appender.isNearlyFull() ? DiskSpace.NONE : DiskSpace.LOW;
@@ -240,41 +241,38 @@ public final class DurableLog implements AutoCloseable {
   // Removing segments
 
   /**
-   * Removes the segments that hold only entries up to this one, which a durable snapshot covers.
-   * The log may still begin earlier.
+   * Removes the segments with no entry after {@code upTo}, which a durable snapshot covers. Some
+   * earlier entries may remain.
    */
   public void compact(EntryId upTo) throws IOException {
     beginWriting();
-    drop(manifest.forgetCoveredBy(upTo));
+    removeSegments(manifest.removeCoveredBy(upTo));
     failed = false;
   }
 
   /** Removes segments, after recording that they are no longer in use. */
-  private void drop(List<SegmentHeader> covered) throws IOException {
+  private void removeSegments(List<SegmentHeader> covered) throws IOException {
     if (!covered.isEmpty()) {
       persistExtent();
-      for (SegmentHeader each : covered) {
-        segments.drop(each.number());
+      for (SegmentHeader header : covered) {
+        segments.remove(header.number());
       }
     }
   }
 
   /**
-   * Removes all entries, since a durable snapshot has replaced them; the log continues after this
-   * entry. If power fails meanwhile, the old log is found either whole or not at all.
+   * Removes all entries, since a durable snapshot has replaced them; new entries follow {@code at}.
+   * If power fails midway, the old log survives either whole or not at all.
    */
   public void reset(EntryId at) throws IOException {
     commit();
     beginWriting();
     Assertion.that(staged.isEmpty(), "staged writes must be committed first");
-    drop(startOver(at));
+    removeSegments(startOver(at));
     failed = false;
   }
 
-  /**
-   * Begins a new segment that can be read on its own, and returns the earlier segments, which are
-   * no longer in use.
-   */
+  /** Starts a self-contained segment, and returns the earlier segments, which are now obsolete. */
   private List<SegmentHeader> startOver(EntryId at) throws IOException {
     beginSegment(true, at, (int) manifest.newest().epoch(), 0);
     return manifest.startOver(at);
@@ -284,18 +282,18 @@ public final class DurableLog implements AutoCloseable {
    * Recovers after the snapshot was lost: records that acknowledged entries may be missing, and
    * quarantines log entries that are useless without the snapshot.
    *
-   * @param found the state that this log held when it was opened
-   * @return the part of that state that remains
+   * @param state the state that this log held when it was opened
+   * @return the remaining state
    */
-  RecoveredState recoverWithoutSnapshot(RecoveredState found) throws IOException {
-    String prefix = ballots.recordDamage(manifest.extent());
+  RecoveredState recoverWithoutSnapshot(RecoveredState state) throws IOException {
+    String prefix = voteFile.recordDamage(manifest.extent());
     if (base.equals(EntryId.NONE)) {
-      return recoveredState(found.log());
+      return recoveredState(state.log());
     }
     List<SegmentHeader> obsoleteSegments = startOver(EntryId.NONE);
     persistExtent();
-    for (SegmentHeader each : obsoleteSegments) {
-      segments.quarantine(each.number(), prefix);
+    for (SegmentHeader header : obsoleteSegments) {
+      segments.quarantine(header.number(), prefix);
     }
     return recoveredState(List.of());
   }
@@ -303,7 +301,7 @@ public final class DurableLog implements AutoCloseable {
   /** Closes the log and records its end, so that the next start notices if something is missing. */
   @Override
   public void close() throws IOException {
-    try (TermAndVoteFile ballotFile = ballots) {
+    try (TermAndVoteFile ballotFile = voteFile) {
       if (!failed) {
         persistExtent();
         ballotFile.fsync();

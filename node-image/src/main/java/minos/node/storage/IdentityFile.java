@@ -16,11 +16,11 @@ public final class IdentityFile {
   /** The name of the file. */
   public static final String FILE = "identity";
 
-  private static final int BYTES = 12;
+  private static final int FILE_BYTES = 12;
 
   /**
-   * The magic number of the file in later versions; the first version, which this build writes, is
-   * not a {@link VersionedBlock}.
+   * The magic number for future versions; version 1, which this build writes, is not a {@link
+   * VersionedBlock}.
    */
   private static final long MAGIC = 0x4d494e4f5349444eL; // "MINOSIDN"
 
@@ -37,15 +37,16 @@ public final class IdentityFile {
    */
   public static long readOrCreate(Disk disk, long randomNumber) throws IOException {
     try (Disk.File file = disk.open(FILE)) {
-      Optional<Long> stored = file.size() < BYTES ? Optional.empty() : decode(file.read(0, BYTES));
+      Optional<Long> stored =
+          file.size() < FILE_BYTES ? Optional.empty() : decode(file.read(0, FILE_BYTES));
       if (stored.isPresent()) {
         return stored.get();
       }
-      long fresh = randomNumber == Member.UNKNOWN ? 1 : randomNumber;
+      long incarnation = randomNumber == Member.UNKNOWN ? 1 : randomNumber;
       file.truncate(0);
-      file.write(0, encode(fresh));
+      file.write(0, encode(incarnation));
       file.fsync();
-      return fresh;
+      return incarnation;
     }
   }
 
@@ -55,14 +56,14 @@ public final class IdentityFile {
    * @throws UnsupportedFormatException if the file is intact but has another version
    */
   static void requireSupported(Disk.File file) throws IOException {
-    if (file.size() > BYTES && file.size() <= VolatileDisk.SECTOR_BYTES) {
+    if (file.size() > FILE_BYTES && file.size() <= VolatileDisk.SECTOR_BYTES) {
       Optional<ByteBuffer> ignored =
           VersionedBlock.open(FILE, file.read(0, (int) file.size()), MAGIC, VERSION);
     }
   }
 
   private static byte[] encode(long incarnation) {
-    byte[] bytes = ByteBuffer.allocate(BYTES).putLong(incarnation).array();
+    byte[] bytes = ByteBuffer.allocate(FILE_BYTES).putLong(incarnation).array();
     ByteBuffer.wrap(bytes).putInt(8, VersionedBlock.checksum(bytes, Long.BYTES));
     return bytes;
   }

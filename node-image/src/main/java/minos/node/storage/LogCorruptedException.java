@@ -9,8 +9,8 @@ import java.io.IOException;
 public final class LogCorruptedException extends IOException {
   private final String description;
 
-  LogCorruptedException(String file, long offset, String what) {
-    this(file + ": corrupted at offset " + offset + " (" + what + ")");
+  LogCorruptedException(String file, long offset, String reason) {
+    this(file + ": corrupted at offset " + offset + " (" + reason + ")");
   }
 
   private LogCorruptedException(String description) {

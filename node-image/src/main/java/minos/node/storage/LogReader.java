@@ -48,14 +48,14 @@ final class LogReader {
   /**
    * Reads the segments in order, up to the first damage.
    *
-   * @param names the file names of the segments, by number
+   * @param segmentNames the file names of the segments, by number
    */
-  Outcome read(SortedMap<Long, String> names) throws IOException {
+  Outcome read(SortedMap<Long, String> segmentNames) throws IOException {
     try {
-      for (long number = slot.extent().oldest(); number <= names.lastKey(); number++) {
-        readSegment(number, LogSegments.name(number), names);
+      for (long number = slot.extent().oldest(); number <= segmentNames.lastKey(); number++) {
+        readSegment(number, LogSegments.fileName(number), segmentNames);
       }
-      checkNothingIsMissing(names);
+      checkNothingIsMissing(segmentNames);
       return new Outcome(replay, headers, goodEnd, dirtyEnd, Optional.empty());
     } catch (LogCorruptedException e) {
       replay.discardOpenBatch();
@@ -63,34 +63,34 @@ final class LogReader {
     }
   }
 
-  private void readSegment(long number, String name, SortedMap<Long, String> names)
+  private void readSegment(long number, String name, SortedMap<Long, String> segmentNames)
       throws IOException {
-    if (!names.containsKey(number)) {
+    if (!segmentNames.containsKey(number)) {
       throw new LogCorruptedException(name, 0, "the file is missing, but a later one exists");
     }
     try (Disk.File file = disk.open(name)) {
-      SegmentHeader header = accept(header(file, number, name), name);
+      SegmentHeader header = linkSegment(readHeader(file, number, name), name);
       headers.add(header);
-      SegmentReader scan = new SegmentReader(name, file, header, replay, rules);
+      SegmentReader reader = new SegmentReader(name, file, header, replay, rules);
       try {
-        dirtyEnd = scan.scan();
+        dirtyEnd = reader.scan();
         checkLength(name, header, file.size());
       } catch (LogCorruptedException e) {
         dirtyEnd = Math.max(file.size(), header.bytes());
         throw e;
       } finally {
-        goodEnd = scan.goodEnd();
+        goodEnd = reader.goodEnd();
       }
     }
-    if (dirtyEnd > goodEnd && number < names.lastKey()) {
+    if (dirtyEnd > goodEnd && number < segmentNames.lastKey()) {
       throw new LogCorruptedException(
           name, goodEnd, "incomplete batch that is not at the end of the log");
     }
   }
 
   /**
-   * Checks that a segment is complete: power failures do not shorten files, and a shortened one
-   * would look like one whose end was never written.
+   * Checks that a segment has its full length: power failures do not shorten files, and a truncated
+   * file would pass for an unfinished write.
    */
   private void checkLength(String name, SegmentHeader header, long bytes)
       throws LogCorruptedException {
@@ -100,7 +100,7 @@ final class LogReader {
     }
   }
 
-  private SegmentHeader header(Disk.File file, long number, String name) throws IOException {
+  private SegmentHeader readHeader(Disk.File file, long number, String name) throws IOException {
     SegmentHeader header =
         SegmentHeader.read(name, file)
             .orElseThrow(() -> new LogCorruptedException(name, 0, "damaged header"));
@@ -111,7 +111,8 @@ final class LogReader {
     return header;
   }
 
-  private SegmentHeader accept(SegmentHeader header, String name) throws LogCorruptedException {
+  private SegmentHeader linkSegment(SegmentHeader header, String name)
+      throws LogCorruptedException {
     if (headers.isEmpty()) {
       replay.startAt(header);
       return header;
@@ -120,21 +121,22 @@ final class LogReader {
     if (mismatch.isPresent()) {
       throw new LogCorruptedException(name, 0, mismatch.get());
     }
-    replay.continueIn(header);
+    replay.enterSegment(header);
     return header;
   }
 
-  private void checkNothingIsMissing(SortedMap<Long, String> names) throws LogCorruptedException {
-    if (names.lastKey() < slot.extent().newest()) {
+  private void checkNothingIsMissing(SortedMap<Long, String> segmentNames)
+      throws LogCorruptedException {
+    if (segmentNames.lastKey() < slot.extent().newest()) {
       throw new LogCorruptedException(
-          LogSegments.name(slot.extent().newest()), 0, "the file is missing");
+          LogSegments.fileName(slot.extent().newest()), 0, "the file is missing");
     }
-    if (replay.batches() < slot.extent().batches()) {
+    if (replay.batchCount() < slot.extent().batches()) {
       throw new LogCorruptedException(
-          LogSegments.name(names.lastKey()),
+          LogSegments.fileName(segmentNames.lastKey()),
           goodEnd,
           "the log ends with batch %s, but batch %s was already fsynced"
-              .formatted(replay.batches(), slot.extent().batches()));
+              .formatted(replay.batchCount(), slot.extent().batches()));
     }
   }
 }

@@ -9,14 +9,14 @@ import minos.raft.Entry;
 import minos.raft.EntryId;
 import minos.raft.Payload;
 
-/** Rebuilds the log from the records of its segments. A batch counts once its trailer was read. */
+/** Rebuilds the log from the records of its segments. A batch takes effect at its trailer. */
 final class LogRebuilder {
   private EntryId base = EntryId.NONE;
   private final List<Entry> entries = new ArrayList<>();
   private final NavigableMap<Long, Long> truncations = new TreeMap<>();
-  private long segment;
-  private long batches;
-  private int completeChecksum;
+  private long segmentNumber;
+  private long batchCount;
+  private int batchChecksum;
 
   // The current batch: what it truncates, and what it then appends.
   private long truncateFrom = Long.MAX_VALUE;
@@ -27,30 +27,30 @@ final class LogRebuilder {
   void startAt(SegmentHeader first) {
     base = first.base();
     entries.clear();
-    batches = first.batches();
-    completeChecksum = first.chain();
-    continueIn(first);
+    batchCount = first.batches();
+    batchChecksum = first.chain();
+    enterSegment(first);
     discardOpenBatch();
   }
 
   /** Continues the log with this segment. */
-  void continueIn(SegmentHeader next) {
-    segment = next.number();
+  void enterSegment(SegmentHeader next) {
+    segmentNumber = next.number();
   }
 
   /** Why a segment cannot follow the last one; empty if it can. */
   Optional<String> whyNotContiguous(SegmentHeader next) {
-    if (next.batches() == batches
-        && next.chain() == completeChecksum
-        && next.base().equals(last())) {
+    if (next.batches() == batchCount
+        && next.chain() == batchChecksum
+        && next.base().equals(lastComplete())) {
       return Optional.empty();
     }
     return Optional.of(
         "this segment continues after batch %s and entry %s, but the segment before ends with batch %s and entry %s"
-            .formatted(next.batches(), next.base(), batches, last()));
+            .formatted(next.batches(), next.base(), batchCount, lastComplete()));
   }
 
-  /** The checksum of the last record, which the checksum of the next one includes. */
+  /** The last record's checksum, which is chained into the next record's. */
   int lastRecordChecksum() {
     return recordChecksum;
   }
@@ -58,7 +58,7 @@ final class LogRebuilder {
   void discardOpenBatch() {
     truncateFrom = Long.MAX_VALUE;
     appended.clear();
-    recordChecksum = completeChecksum;
+    recordChecksum = batchChecksum;
   }
 
   /**
@@ -109,16 +109,16 @@ final class LogRebuilder {
   }
 
   private Optional<String> endBatch(long number) {
-    if (number != batches + 1) {
-      return Optional.of("batch " + number + " where " + (batches + 1) + " is expected");
+    if (number != batchCount + 1) {
+      return Optional.of("batch " + number + " where " + (batchCount + 1) + " is expected");
     }
     if (truncateFrom != Long.MAX_VALUE) {
-      entries.subList(position(truncateFrom), entries.size()).clear();
-      truncations.merge(segment, truncateFrom, Math::min);
+      entries.subList(listIndex(truncateFrom), entries.size()).clear();
+      truncations.merge(segmentNumber, truncateFrom, Math::min);
     }
     entries.addAll(appended);
-    batches = number;
-    completeChecksum = recordChecksum;
+    batchCount = number;
+    batchChecksum = recordChecksum;
     discardOpenBatch();
     return Optional.empty();
   }
@@ -128,15 +128,15 @@ final class LogRebuilder {
     if (!appended.isEmpty()) {
       return appended.getLast().id();
     }
-    return truncateFrom == Long.MAX_VALUE ? last() : idAt(truncateFrom - 1);
+    return truncateFrom == Long.MAX_VALUE ? lastComplete() : idAt(truncateFrom - 1);
   }
 
-  private int position(long index) {
+  private int listIndex(long index) {
     return (int) (index - base.index() - 1);
   }
 
   private EntryId idAt(long index) {
-    return index == base.index() ? base : entries.get(position(index)).id();
+    return index == base.index() ? base : entries.get(listIndex(index)).id();
   }
 
   EntryId base() {
@@ -144,7 +144,7 @@ final class LogRebuilder {
   }
 
   /** The last entry of the complete batches. */
-  EntryId last() {
+  EntryId lastComplete() {
     return entries.isEmpty() ? base : entries.getLast().id();
   }
 
@@ -152,17 +152,17 @@ final class LogRebuilder {
     return entries;
   }
 
-  /** The lowest index that each segment truncates, by the number of the segment. */
+  /** Maps each segment number to the lowest index that the segment truncates. */
   NavigableMap<Long, Long> truncations() {
     return truncations;
   }
 
-  long batches() {
-    return batches;
+  long batchCount() {
+    return batchCount;
   }
 
   /** The checksum of the last record of the last complete batch. */
   int lastBatchChecksum() {
-    return completeChecksum;
+    return batchChecksum;
   }
 }

@@ -16,7 +16,7 @@ import minos.raft.Entry;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record LogRecord(Kind kind, long term, long index, byte[] payload) {
-  static final int HEAD_BYTES = 24;
+  static final int HEADER_BYTES = 24;
 
   /** The maximum length of the payload: one command, which arrived in one frame. */
   static final int MAX_PAYLOAD_BYTES = 17 << 20;
@@ -24,7 +24,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
   private static final int TRAILER_CHECKSUM_BYTES = 4;
 
   /** The size of the record that ends a batch, with its padding. */
-  static final int BATCH_END_BYTES = HEAD_BYTES + 8;
+  static final int BATCH_END_BYTES = HEADER_BYTES + 8;
 
   private static final int CHECKSUM_OFFSET = 4;
   private static final int KIND_OFFSET = 8;
@@ -75,21 +75,21 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
    *
    * @param end offset of the first byte of this record
    */
-  static LogRecord batchEnd(SegmentHeader segment, long number, long start, long end) {
+  static LogRecord batchEnd(SegmentHeader segment, long batchNumber, long batchStart, long end) {
     byte[] trailerChecksum =
         ByteBuffer.allocate(TRAILER_CHECKSUM_BYTES)
-            .putInt(segment.trailerChecksum(number, start, end))
+            .putInt(segment.trailerChecksum(batchNumber, batchStart, end))
             .array();
-    return new LogRecord(Kind.BATCH_END, number, start, trailerChecksum);
+    return new LogRecord(Kind.BATCH_END, batchNumber, batchStart, trailerChecksum);
   }
 
-  int bytes() {
-    return bytes(payload.length);
+  int sizeBytes() {
+    return sizeBytes(payload.length);
   }
 
   /** The size of a record with a payload of this length. */
-  static int bytes(int payloadBytes) {
-    return (HEAD_BYTES + payloadBytes + 7) & ~7;
+  static int sizeBytes(int payloadBytes) {
+    return (HEADER_BYTES + payloadBytes + 7) & ~7;
   }
 
   /**
@@ -97,14 +97,14 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
    *
    * @return its checksum, for the next record
    */
-  int writeTo(ByteBuffer buffer, int checksumBefore) {
+  int writeTo(ByteBuffer buffer, int prevChecksum) {
     int start = buffer.position();
-    buffer.putInt(payload.length).putInt(checksumBefore);
+    buffer.putInt(payload.length).putInt(prevChecksum);
     buffer.putLong(term << 8 | kind.code).putLong(index).put(payload);
-    while (buffer.position() < start + bytes()) {
+    while (buffer.position() < start + sizeBytes()) {
       buffer.put((byte) 0);
     }
-    int checksum = checksum(buffer, start, bytes());
+    int checksum = checksum(buffer, start, sizeBytes());
     buffer.putInt(start + CHECKSUM_OFFSET, checksum);
     return checksum;
   }
@@ -125,7 +125,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
     return buffer.getInt(at + CHECKSUM_OFFSET);
   }
 
-  /** The number of the record's kind, even if this build does not know it. */
+  /** The record's kind code, even if this build does not know it. */
   static long kindCode(ByteBuffer buffer, int at) {
     return buffer.getLong(at + KIND_OFFSET) & 0xff;
   }
@@ -144,7 +144,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
 
   static byte[] payload(ByteBuffer buffer, int at) {
     byte[] payload = new byte[payloadBytes(buffer, at)];
-    buffer.get(at + HEAD_BYTES, payload);
+    buffer.get(at + HEADER_BYTES, payload);
     return payload;
   }
 
@@ -153,10 +153,10 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
    *
    * @param buffer holds the whole record; unchanged afterwards
    */
-  static boolean isIntact(ByteBuffer buffer, int at, int checksumBefore) {
+  static boolean isIntact(ByteBuffer buffer, int at, int prevChecksum) {
     int stored = checksum(buffer, at);
-    buffer.putInt(at + CHECKSUM_OFFSET, checksumBefore);
-    int computed = checksum(buffer, at, bytes(payloadBytes(buffer, at)));
+    buffer.putInt(at + CHECKSUM_OFFSET, prevChecksum);
+    int computed = checksum(buffer, at, sizeBytes(payloadBytes(buffer, at)));
     buffer.putInt(at + CHECKSUM_OFFSET, stored);
     return computed == stored;
   }
@@ -170,7 +170,7 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
   static boolean isBatchEnd(ByteBuffer buffer, int at, SegmentHeader segment, long offset) {
     return payloadBytes(buffer, at) == TRAILER_CHECKSUM_BYTES
         && kind(buffer, at).equals(Optional.of(Kind.BATCH_END))
-        && buffer.getInt(at + HEAD_BYTES)
+        && buffer.getInt(at + HEADER_BYTES)
             == segment.trailerChecksum(term(buffer, at), index(buffer, at), offset);
   }
 }

@@ -10,13 +10,13 @@ import minos.raft.EntryId;
 import minos.raft.NodeId;
 
 /**
- * Reads the log when a server starts, and repairs it: removes an unfinished write, and moves a
- * damaged part to other files.
+ * Reads the log at startup and repairs it: removes a torn write, and quarantines damaged data in
+ * other files.
  */
 record LogRecovery(
     Disk disk, DurableLog.Settings settings, Consumer<String> notice, LogSegments segments) {
   /** Name of the log's only file before version 0.2. */
-  private static final String OLD_FILE = "raft.log";
+  private static final String LEGACY_FILE = "raft.log";
 
   /**
    * The recovered log.
@@ -33,22 +33,22 @@ record LogRecovery(
       long end) {}
 
   Found recover() throws IOException {
-    if (disk.names().contains(OLD_FILE)) {
+    if (disk.names().contains(LEGACY_FILE)) {
       throw new IOException(
-          OLD_FILE
+          LEGACY_FILE
               + ": log of an older version, which this version cannot read; run the older version,"
               + " or move the file away to start with an empty log");
     }
-    disk.delete(LogSegments.SPARE);
+    disk.delete(LogSegments.SPARE_FILE);
     disk.delete(LogSegments.TEMP_FILE);
     TermAndVoteFile ballots = ballots();
-    SortedMap<Long, String> names = segments.list();
-    segments.setNextNumber(names.isEmpty() ? 1 : names.lastKey() + 1);
-    if (names.isEmpty()) {
+    SortedMap<Long, String> segmentNames = segments.list();
+    segments.setNextNumber(segmentNames.isEmpty() ? 1 : segmentNames.lastKey() + 1);
+    if (segmentNames.isEmpty()) {
       return startEmpty(ballots);
     }
-    dropObsoleteSegments(names, ballots);
-    return read(ballots, names);
+    dropObsoleteSegments(segmentNames, ballots);
+    return readAndRepair(ballots, segmentNames);
   }
 
   private TermAndVoteFile ballots() throws IOException {
@@ -61,7 +61,7 @@ record LogRecovery(
       throw new LogCorruptedException(
           TermAndVoteFile.FILE, 0, "the file is missing, but there is a log");
     }
-    NodeId owner = ballots.latest().owner();
+    NodeId owner = ballots.latestSlot().owner();
     if (!owner.equals(settings.owner())) {
       ballots.close();
       throw new IOException(
@@ -71,10 +71,10 @@ record LogRecovery(
   }
 
   private Found startEmpty(TermAndVoteFile ballots) throws IOException {
-    TermAndVoteFile.Slot slot = ballots.latest();
+    TermAndVoteFile.Slot slot = ballots.latestSlot();
     if (slot.extent().newest() > 0) {
       throw new LogCorruptedException(
-          LogSegments.name(slot.extent().newest()),
+          LogSegments.fileName(slot.extent().newest()),
           0,
           "the file is missing, like all other segments");
     }
@@ -88,9 +88,9 @@ record LogRecovery(
 
   private Found createFirstSegment(TermAndVoteFile ballots, SegmentHeader header)
       throws IOException {
-    Optional<String> noSpace = segments.preallocate(() -> {});
-    if (noSpace.isPresent()) {
-      throw new IOException(LogSegments.SPARE + ": " + noSpace.get());
+    Optional<String> spaceError = segments.preallocate(() -> {});
+    if (spaceError.isPresent()) {
+      throw new IOException(LogSegments.SPARE_FILE + ": " + spaceError.get());
     }
     LogRebuilder replay = new LogRebuilder();
     replay.startAt(header);
@@ -99,100 +99,102 @@ record LogRecovery(
   }
 
   /** Removes segments that are no longer in use, left over from a crash. */
-  private void dropObsoleteSegments(SortedMap<Long, String> names, TermAndVoteFile ballots)
+  private void dropObsoleteSegments(SortedMap<Long, String> segmentNames, TermAndVoteFile ballots)
       throws IOException {
-    TermAndVoteFile.Slot slot = ballots.latest();
+    TermAndVoteFile.Slot slot = ballots.latestSlot();
     long oldest = slot.extent().oldest();
-    for (var each : names.tailMap(oldest + 1).entrySet()) {
+    for (var segment : segmentNames.tailMap(oldest + 1).entrySet()) {
       Optional<SegmentHeader> header =
-          header(each.getKey(), each.getValue()).filter(SegmentHeader::startsOver);
+          readHeader(segment.getKey(), segment.getValue()).filter(SegmentHeader::startsOver);
       if (header.isPresent()) {
-        oldest = each.getKey();
+        oldest = segment.getKey();
         TermAndVoteFile.Extent extent =
             new TermAndVoteFile.Extent(oldest, oldest, header.get().batches());
         ballots.write(slot.next(slot.ballot(), extent));
       }
     }
-    while (!names.isEmpty() && names.firstKey() < oldest) {
-      segments.drop(names.firstKey());
-      names.remove(names.firstKey());
+    while (!segmentNames.isEmpty() && segmentNames.firstKey() < oldest) {
+      segments.remove(segmentNames.firstKey());
+      segmentNames.remove(segmentNames.firstKey());
     }
   }
 
-  private Optional<SegmentHeader> header(long number, String name) throws IOException {
+  private Optional<SegmentHeader> readHeader(long number, String name) throws IOException {
     try (Disk.File file = disk.open(name)) {
       return SegmentHeader.read(name, file).filter(header -> header.number() == number);
     }
   }
 
-  private Found read(TermAndVoteFile ballots, SortedMap<Long, String> names) throws IOException {
-    LogReader.Outcome read = new LogReader(disk, ballots.latest(), settings.rules()).read(names);
+  private Found readAndRepair(TermAndVoteFile ballots, SortedMap<Long, String> segmentNames)
+      throws IOException {
+    LogReader.Outcome scan =
+        new LogReader(disk, ballots.latestSlot(), settings.rules()).read(segmentNames);
     DamagedLogQuarantine quarantine = new DamagedLogQuarantine(disk, ballots);
-    if (read.damage().isPresent()) {
+    if (scan.damage().isPresent()) {
       if (settings.rules().endsBeforeBadRecord(true)) {
-        discardDamage(read, names, quarantine);
+        discardDamage(scan, segmentNames, quarantine);
       } else {
-        quarantineDamage(read, names, ballots, quarantine);
+        quarantineDamage(scan, segmentNames, ballots, quarantine);
       }
-    } else if (read.dirtyEnd() > read.goodEnd()) {
-      clearTornTail(read, quarantine);
+    } else if (scan.dirtyEnd() > scan.goodEnd()) {
+      clearTornTail(scan, quarantine);
     }
-    if (read.headers().isEmpty()) {
-      return createFirstSegment(ballots, firstHeader(ballots.latest()));
+    if (scan.headers().isEmpty()) {
+      return createFirstSegment(ballots, firstHeader(ballots.latestSlot()));
     }
-    long last = read.headers().getLast().number();
-    segments.setNextNumber(last + 1);
-    Disk.File file = disk.open(LogSegments.name(last));
-    // After a kill, some writes may be only in the operating system's cache, but the core counts
-    // everything that it finds here as durable.
+    long lastSegment = scan.headers().getLast().number();
+    segments.setNextNumber(lastSegment + 1);
+    Disk.File file = disk.open(LogSegments.fileName(lastSegment));
+    // After a kill, some writes may be only in the page cache, but the Raft core treats all
+    // recovered entries as durable.
     file.fsync();
     disk.fsyncFolder();
-    return new Found(ballots, read.replay(), read.headers(), file, read.goodEnd());
+    return new Found(ballots, scan.replay(), scan.headers(), file, scan.goodEnd());
   }
 
   private void quarantineDamage(
-      LogReader.Outcome read,
-      SortedMap<Long, String> names,
+      LogReader.Outcome scan,
+      SortedMap<Long, String> segmentNames,
       TermAndVoteFile ballots,
       DamagedLogQuarantine quarantine)
       throws IOException {
-    LogCorruptedException why = read.damage().orElseThrow();
-    boolean knowsWhereToBegin =
-        !read.headers().isEmpty() || ballots.latest().extent().oldest() == 1;
-    if (!settings.hasPeers() || !knowsWhereToBegin) {
-      throw why;
+    LogCorruptedException damage = scan.damage().orElseThrow();
+    boolean isLogStartKnown =
+        !scan.headers().isEmpty() || ballots.latestSlot().extent().oldest() == 1;
+    if (!settings.hasPeers() || !isLogStartKnown) {
+      throw damage;
     }
-    String prefix = quarantine.quarantine(read, names);
+    String prefix = quarantine.quarantine(scan, segmentNames);
     notice.accept(
-        why.description()
+        damage.description()
             + "; renamed to "
             + prefix
             + "*; entries after "
-            + read.replay().last().index()
+            + scan.replay().lastComplete().index()
             + " may be lost, so this server does not vote or lead until it has received them from"
             + " a leader of a later term");
   }
 
   private void discardDamage(
-      LogReader.Outcome read, SortedMap<Long, String> names, DamagedLogQuarantine quarantine)
+      LogReader.Outcome scan, SortedMap<Long, String> segmentNames, DamagedLogQuarantine quarantine)
       throws IOException {
-    long last = read.headers().isEmpty() ? 0 : read.headers().getLast().number();
-    for (String name : names.tailMap(last + 1).values()) {
+    long lastSegment = scan.headers().isEmpty() ? 0 : scan.headers().getLast().number();
+    for (String name : segmentNames.tailMap(lastSegment + 1).values()) {
       disk.delete(name);
     }
-    if (last > 0) {
-      quarantine.zeroRange(LogSegments.name(last), read.goodEnd(), read.dirtyEnd());
+    if (lastSegment > 0) {
+      quarantine.zeroRange(LogSegments.fileName(lastSegment), scan.goodEnd(), scan.dirtyEnd());
     }
   }
 
-  private void clearTornTail(LogReader.Outcome read, DamagedLogQuarantine quarantine)
+  private void clearTornTail(LogReader.Outcome scan, DamagedLogQuarantine quarantine)
       throws IOException {
-    String name = LogSegments.name(read.headers().getLast().number());
+    String name = LogSegments.fileName(scan.headers().getLast().number());
     notice.accept(
         "%s: removed an unfinished write from offset %s to %s, which was never acknowledged"
-            .formatted(name, read.goodEnd(), read.dirtyEnd()));
+            .formatted(name, scan.goodEnd(), scan.dirtyEnd()));
     if (settings.rules().clearsTornWrites()) {
-      quarantine.zeroRange(name, read.goodEnd(), read.dirtyEnd());
+      quarantine.zeroRange(name, scan.goodEnd(), scan.dirtyEnd());
     }
   }
 }

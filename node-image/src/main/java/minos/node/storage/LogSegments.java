@@ -19,59 +19,56 @@ import minos.raft.StorageRules;
  * <p>Another thread may call {@link #preallocate}.
  */
 public final class LogSegments {
-  static final String SPARE = "spare";
+  static final String SPARE_FILE = "spare";
   static final String TEMP_FILE = "segment.new";
   public static final String PREFIX = "log-";
-  private static final Pattern NAME = Pattern.compile(PREFIX + "([0-9]{10})");
+  private static final Pattern NAME_PATTERN = Pattern.compile(PREFIX + "([0-9]{10})");
   private static final int PIECE_BYTES = 256 << 10;
 
-  /**
-   * The first segment is smaller than the limit by this factor; each is twice as large as the one
-   * before.
-   */
+  /** First segment size = maximum size / this; each further segment doubles the size. */
   private static final int FIRST_SEGMENT_DIVISOR = 16;
 
   private final Disk disk;
   private final int maxBytes;
   private final StorageRules rules;
-  private final Consumer<String> notice;
+  private final Consumer<String> logger;
 
   /** Size of the spare; 0 if there is none. */
   private long spareBytes;
 
   private long nextNumber = 1;
-  private boolean full;
+  private boolean diskFull;
 
   /**
    * Manages the segments on a disk.
    *
    * @param maxBytes the maximum size of a segment, unless a single batch is larger
    */
-  LogSegments(Disk disk, int maxBytes, StorageRules rules, Consumer<String> notice) {
-    this.notice = notice;
+  LogSegments(Disk disk, int maxBytes, StorageRules rules, Consumer<String> logger) {
+    this.logger = logger;
     this.disk = disk;
     this.maxBytes = maxBytes;
     this.rules = rules;
   }
 
-  public static String name(long number) {
+  public static String fileName(long number) {
     return PREFIX + "%010d".formatted(number);
   }
 
   static boolean isSegment(String name) {
-    return NAME.matcher(name).matches();
+    return NAME_PATTERN.matcher(name).matches();
   }
 
   /** The names of all segments by number. */
   SortedMap<Long, String> list() throws IOException {
-    SortedMap<Long, String> found = new TreeMap<>();
+    SortedMap<Long, String> names = new TreeMap<>();
     for (String name : disk.names()) {
-      Matcher matcher = NAME.matcher(name);
+      Matcher matcher = NAME_PATTERN.matcher(name);
       if (matcher.matches()) {
-        found.put(Long.parseLong(matcher.group(1)), name);
+        names.put(Long.parseLong(matcher.group(1)), name);
       }
     }
-    return found;
+    return names;
   }
 
   /** The size of the segment with this number. */
@@ -92,19 +89,19 @@ public final class LogSegments {
   /**
    * Allocates the spare file if there is none, which may take long.
    *
-   * @param betweenPieces runs between pieces of the work, so that the disk can serve other writes
+   * @param betweenPieces runs between chunks, so that the disk can serve other writes
    * @return the reason if there is no space for the file
-   * @throws IOException if an fsync fails; do not try again
+   * @throws IOException if an fsync fails; do not retry
    */
   Optional<String> preallocate(Runnable betweenPieces) throws IOException {
     if (isSpareReady()) {
       return Optional.empty();
     }
-    long capacityBytes = expectedCapacity();
-    disk.delete(SPARE);
-    Optional<String> allocationError = fill(capacityBytes, betweenPieces);
+    long capacityBytes = nextCapacity();
+    disk.delete(SPARE_FILE);
+    Optional<String> allocationError = zeroFillSpare(capacityBytes, betweenPieces);
     if (allocationError.isPresent()) {
-      disk.delete(SPARE);
+      disk.delete(SPARE_FILE);
     }
     disk.fsyncFolder();
     recordAllocation(allocationError, capacityBytes);
@@ -113,32 +110,33 @@ public final class LogSegments {
 
   private synchronized void recordAllocation(Optional<String> allocationError, long capacityBytes) {
     spareBytes = allocationError.isPresent() ? 0 : capacityBytes;
-    if (full != allocationError.isPresent()) {
-      full = allocationError.isPresent();
-      notice.accept(
+    if (diskFull != allocationError.isPresent()) {
+      diskFull = allocationError.isPresent();
+      logger.accept(
           allocationError
               .map(why ->
-                  SPARE
+                  SPARE_FILE
                       + ": no disk space for "
                       + capacityBytes
                       + " bytes ("
                       + why
                       + "); a leader rejects writes until there is enough")
-              .orElse(SPARE + ": disk space is available again"));
+              .orElse(SPARE_FILE + ": disk space is available again"));
     }
   }
 
   /** Whether the last attempt to allocate a segment failed for lack of space. */
-  synchronized boolean isFull() {
-    return full;
+  synchronized boolean isDiskFull() {
+    return diskFull;
   }
 
-  private synchronized long expectedCapacity() {
+  private synchronized long nextCapacity() {
     return capacity(nextNumber);
   }
 
-  private Optional<String> fill(long capacityBytes, Runnable betweenPieces) throws IOException {
-    try (Disk.File spare = disk.open(SPARE)) {
+  private Optional<String> zeroFillSpare(long capacityBytes, Runnable betweenPieces)
+      throws IOException {
+    try (Disk.File spare = disk.open(SPARE_FILE)) {
       for (long at = 0; at < capacityBytes; at += PIECE_BYTES) {
         ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, capacityBytes - at));
         try {
@@ -161,7 +159,7 @@ public final class LogSegments {
    */
   synchronized Disk.File createSegment(SegmentHeader header, long requiredBytes)
       throws IOException {
-    String tempName = isSpareReady() ? SPARE : TEMP_FILE;
+    String tempName = isSpareReady() ? SPARE_FILE : TEMP_FILE;
     if (!isSpareReady()) {
       disk.delete(TEMP_FILE);
     }
@@ -173,24 +171,24 @@ public final class LogSegments {
     }
     spareBytes = 0;
     nextNumber = header.number() + 1;
-    disk.rename(tempName, name(header.number()));
+    disk.rename(tempName, fileName(header.number()));
     if (rules.fsyncsDirectories()) {
       disk.fsyncFolder();
     }
-    return disk.open(name(header.number()));
+    return disk.open(fileName(header.number()));
   }
 
   /** Renames a damaged segment, durably, so that it is no longer part of the log. */
   void quarantine(long number, String prefix) throws IOException {
-    disk.rename(name(number), prefix + name(number));
+    disk.rename(fileName(number), prefix + fileName(number));
     disk.fsyncFolder();
   }
 
   /**
    * Removes a segment, durably; callers begin with the oldest, so that a crash never leaves a gap.
    */
-  void drop(long number) throws IOException {
-    disk.delete(name(number));
+  void remove(long number) throws IOException {
+    disk.delete(fileName(number));
     disk.fsyncFolder();
   }
 }

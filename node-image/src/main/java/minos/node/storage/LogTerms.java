@@ -4,12 +4,12 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import minos.raft.EntryId;
 
-/** The terms of all entries in a log, stored as the first index of each run of equal terms. */
+/** The terms of all log entries, run-length encoded as a map from first index to term. */
 final class LogTerms {
   private final NavigableMap<Long, Long> runs = new TreeMap<>();
   private long lastIndex;
 
-  /** Creates the terms of an empty log that continues after this entry. */
+  /** Starts with an empty log whose first entry will follow {@code base}. */
   LogTerms(EntryId base) {
     startAfter(base);
   }

@@ -9,44 +9,45 @@ final class SegmentAppender implements AutoCloseable {
   private final ByteBuffer buffer;
   private Disk.File file;
   private long capacity;
-  private long end;
+  private long endOffset;
   private int lastChecksum;
 
   /**
    * Creates an appender for an open segment.
    *
    * @param bufferBytes the size of the write buffer
-   * @param end the offset of the next record
+   * @param endOffset the offset of the next record
    * @param lastChecksum the checksum of the previous record
    */
-  SegmentAppender(int bufferBytes, Disk.File file, long capacity, long end, int lastChecksum) {
+  SegmentAppender(
+      int bufferBytes, Disk.File file, long capacity, long endOffset, int lastChecksum) {
     this.buffer = ByteBuffer.allocateDirect(bufferBytes);
     this.file = file;
     this.capacity = capacity;
-    this.end = end;
+    this.endOffset = endOffset;
     this.lastChecksum = lastChecksum;
   }
 
-  /** Continues in another file, after the header of that file. */
-  void continueIn(Disk.File next, long nextCapacity, int previousChecksum) {
+  /** Switches to a new segment file, right after its header. */
+  void switchTo(Disk.File next, long nextCapacity, int previousChecksum) {
     file = next;
     capacity = nextCapacity;
-    end = SegmentHeader.BYTES;
+    endOffset = SegmentHeader.BYTES;
     lastChecksum = previousChecksum;
   }
 
   /** Whether the segment has space for this many bytes. */
   boolean hasSpaceFor(long bytes) {
-    return end + bytes <= capacity;
+    return endOffset + bytes <= capacity;
   }
 
-  /** Whether more than three quarters of the segment are used. */
+  /** Whether at least three quarters of the segment are used. */
   boolean isNearlyFull() {
-    return end >= capacity - capacity / 4;
+    return endOffset >= capacity - capacity / 4;
   }
 
-  long end() {
-    return end;
+  long endOffset() {
+    return endOffset;
   }
 
   int lastChecksum() {
@@ -54,14 +55,14 @@ final class SegmentAppender implements AutoCloseable {
   }
 
   void write(LogRecord record) throws IOException {
-    if (record.bytes() > buffer.remaining()) {
+    if (record.sizeBytes() > buffer.remaining()) {
       flush();
     }
-    if (record.bytes() > buffer.capacity()) {
-      ByteBuffer large = ByteBuffer.allocate(record.bytes());
-      lastChecksum = record.writeTo(large, lastChecksum);
-      file.write(end, large.flip());
-      end += record.bytes();
+    if (record.sizeBytes() > buffer.capacity()) {
+      ByteBuffer largeBuffer = ByteBuffer.allocate(record.sizeBytes());
+      lastChecksum = record.writeTo(largeBuffer, lastChecksum);
+      file.write(endOffset, largeBuffer.flip());
+      endOffset += record.sizeBytes();
     } else {
       lastChecksum = record.writeTo(buffer, lastChecksum);
     }
@@ -71,9 +72,9 @@ final class SegmentAppender implements AutoCloseable {
   void flush() throws IOException {
     int length = buffer.flip().remaining();
     if (length > 0) {
-      file.write(end, buffer);
+      file.write(endOffset, buffer);
     }
-    end += length;
+    endOffset += length;
     buffer.clear();
   }
 

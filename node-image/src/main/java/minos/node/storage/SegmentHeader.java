@@ -33,10 +33,7 @@ record SegmentHeader(
 
   private static final long MAGIC = 0x4d494e4f534c4f47L; // "MINOSLOG"
 
-  /**
-   * Version of everything that a segment may contain. It increases with every new layout, kind of
-   * record or kind of command.
-   */
+  /** The segment format version. Increase it with every new layout, record kind or command kind. */
   private static final int VERSION = 2;
 
   SegmentHeader withFileBytes(long fileBytes) {
@@ -44,7 +41,7 @@ record SegmentHeader(
   }
 
   byte[] encode() {
-    ByteBuffer buffer = VersionedBlock.begin(BYTES, MAGIC, VERSION);
+    ByteBuffer buffer = VersionedBlock.allocate(BYTES, MAGIC, VERSION);
     buffer.putLong(epoch).putLong(number);
     buffer.put((byte) (startsOver ? 1 : 0)).putLong(base.term()).putLong(base.index());
     buffer.putLong(batches).putInt(chain);
@@ -72,15 +69,15 @@ record SegmentHeader(
     EntryId base = new EntryId(buffer.getLong(), buffer.getLong());
     long batches = buffer.getLong();
     int chain = buffer.getInt();
-    NodeId owner = new NodeId(VersionedBlock.name(buffer));
+    NodeId owner = new NodeId(VersionedBlock.getName(buffer));
     return new SegmentHeader(
         epoch, owner, number, startsOver, base, batches, chain, buffer.getLong());
   }
 
   /** Computes the checksum that identifies the end of a batch at this position. */
   int trailerChecksum(long batch, long start, long end) {
-    ByteBuffer all = ByteBuffer.allocate(40).putLong(epoch).putLong(number);
-    all.putLong(batch).putLong(start).putLong(end);
-    return VersionedBlock.checksum(all.array(), all.capacity());
+    ByteBuffer buffer = ByteBuffer.allocate(40).putLong(epoch).putLong(number);
+    buffer.putLong(batch).putLong(start).putLong(end);
+    return VersionedBlock.checksum(buffer.array(), buffer.capacity());
   }
 }

@@ -17,23 +17,23 @@ final class SegmentManifest {
 
   private final LogTerms terms;
 
-  /** The lowest index that each segment truncates, by the number of the segment. */
+  /** Maps each segment number to the lowest index that the segment truncates. */
   private final NavigableMap<Long, Long> truncations;
 
-  private long batches;
+  private long batchCount;
 
   /**
    * Creates the manifest of a recovered log.
    *
    * @param headers the headers of the segments that were read, in order
-   * @param replay their content
+   * @param rebuilder their content
    */
-  SegmentManifest(List<SegmentHeader> headers, LogRebuilder replay) {
+  SegmentManifest(List<SegmentHeader> headers, LogRebuilder rebuilder) {
     this.headers = new ArrayDeque<>(headers);
-    this.batches = replay.batches();
-    this.truncations = replay.truncations();
-    this.terms = new LogTerms(replay.base());
-    replay.entries().forEach(entry -> terms.append(entry.index(), entry.term()));
+    this.batchCount = rebuilder.batchCount();
+    this.truncations = rebuilder.truncations();
+    this.terms = new LogTerms(rebuilder.base());
+    rebuilder.entries().forEach(entry -> terms.append(entry.index(), entry.term()));
   }
 
   /** The segment that is being written. */
@@ -41,13 +41,13 @@ final class SegmentManifest {
     return headers.getLast();
   }
 
-  /** The last entry of the log; if the log is empty, the entry before its first. */
-  EntryId last() {
+  /** The last entry of the log; if the log is empty, its base entry. */
+  EntryId lastEntry() {
     return terms.last();
   }
 
   TermAndVoteFile.Extent extent() {
-    return new TermAndVoteFile.Extent(headers.getFirst().number(), newest().number(), batches);
+    return new TermAndVoteFile.Extent(headers.getFirst().number(), newest().number(), batchCount);
   }
 
   /**
@@ -56,8 +56,8 @@ final class SegmentManifest {
    * @param start offset of the batch in the newest segment
    * @param contentBytes size of its records, without the trailer
    */
-  LogRecord endOfBatch(long start, long contentBytes) {
-    return LogRecord.batchEnd(newest(), batches + 1, start, start + contentBytes);
+  LogRecord batchTrailer(long start, long contentBytes) {
+    return LogRecord.batchEnd(newest(), batchCount + 1, start, start + contentBytes);
   }
 
   /** Updates this list after a record was appended to the newest segment. */
@@ -68,7 +68,7 @@ final class SegmentManifest {
         terms.truncateFrom(record.index());
         truncations.merge(newest().number(), record.index(), Math::min);
       }
-      case BATCH_END -> batches++;
+      case BATCH_END -> batchCount++;
       case NOTHING -> {}
     }
   }
@@ -80,7 +80,7 @@ final class SegmentManifest {
    * @param base the entry before the segment's first entry
    * @param previousChecksum the checksum that its first record depends on
    */
-  SegmentHeader next(boolean startsOver, EntryId base, int previousChecksum) {
+  SegmentHeader nextHeader(boolean startsOver, EntryId base, int previousChecksum) {
     SegmentHeader before = newest();
     return new SegmentHeader(
         before.epoch(),
@@ -88,7 +88,7 @@ final class SegmentManifest {
         before.number() + 1,
         startsOver,
         base,
-        batches,
+        batchCount,
         previousChecksum,
         0);
   }
@@ -98,39 +98,39 @@ final class SegmentManifest {
   }
 
   /**
-   * Removes the segments that contain only entries up to this one.
+   * Removes the segments with no entry after {@code upTo}.
    *
    * @return the headers of the removed segments, in order
    */
-  List<SegmentHeader> forgetCoveredBy(EntryId upTo) {
-    long first =
+  List<SegmentHeader> removeCoveredBy(EntryId upTo) {
+    long firstKept =
         headers.stream()
-            .filter(each -> each.base().index() <= upTo.index() && mayBeFirst(each))
+            .filter(header -> header.base().index() <= upTo.index() && mayBeFirst(header))
             .mapToLong(SegmentHeader::number)
             .reduce(headers.getFirst().number(), (before, last) -> last);
-    return forgetBefore(first);
+    return removeBefore(firstKept);
   }
 
   /**
-   * Removes all segments but the newest, which continues after this entry.
+   * Removes all segments but the newest, whose entries follow {@code at}.
    *
    * @return the headers of the removed segments, in order
    */
   List<SegmentHeader> startOver(EntryId at) {
     terms.startAfter(at);
-    return forgetBefore(newest().number());
+    return removeBefore(newest().number());
   }
 
-  private List<SegmentHeader> forgetBefore(long first) {
-    List<SegmentHeader> forgotten = new ArrayList<>();
-    while (headers.getFirst().number() < first) {
-      forgotten.add(headers.removeFirst());
+  private List<SegmentHeader> removeBefore(long firstKept) {
+    List<SegmentHeader> removed = new ArrayList<>();
+    while (headers.getFirst().number() < firstKept) {
+      removed.add(headers.removeFirst());
     }
-    truncations.headMap(first).clear();
-    return forgotten;
+    truncations.headMap(firstKept).clear();
+    return removed;
   }
 
-  /** A log can begin with a segment only if no later record truncates the entry before it. */
+  /** A segment can start the log only if no later record truncates the segment's base entry. */
   private boolean mayBeFirst(SegmentHeader segment) {
     long base = segment.base().index();
     return truncations.tailMap(segment.number()).values().stream().allMatch(cut -> cut > base);

@@ -28,9 +28,9 @@ final class SegmentReader {
   private final String name;
   private final Disk.File file;
   private final SegmentHeader header;
-  private final LogRebuilder replay;
+  private final LogRebuilder rebuilder;
   private final StorageRules rules;
-  private final long size;
+  private final long fileSize;
 
   private ByteBuffer window = ByteBuffer.allocate(0);
   private long windowStart;
@@ -39,14 +39,14 @@ final class SegmentReader {
   private long goodEnd = SegmentHeader.BYTES;
 
   SegmentReader(
-      String name, Disk.File file, SegmentHeader header, LogRebuilder replay, StorageRules rules)
+      String name, Disk.File file, SegmentHeader header, LogRebuilder rebuilder, StorageRules rules)
       throws IOException {
     this.name = name;
     this.file = file;
     this.header = header;
-    this.replay = replay;
+    this.rebuilder = rebuilder;
     this.rules = rules;
-    this.size = file.size();
+    this.fileSize = file.size();
   }
 
   /** The offset after the last complete batch, even if {@link #scan} has thrown. */
@@ -67,10 +67,10 @@ final class SegmentReader {
     while (more) {
       more = readNextRecord();
     }
-    replay.discardOpenBatch();
+    rebuilder.discardOpenBatch();
     long dirtyEnd = dirtyEnd();
     // Trailers can be recognized anywhere, so search for one after the first bad record.
-    for (long at = position; at < dirtyEnd && at + LogRecord.BATCH_END_BYTES <= size; at += 8) {
+    for (long at = position; at < dirtyEnd && at + LogRecord.BATCH_END_BYTES <= fileSize; at += 8) {
       int index = loadWindow(at, LogRecord.BATCH_END_BYTES);
       if (LogRecord.isBatchEnd(window, index, header, at)) {
         requireTornWrite(
@@ -88,19 +88,19 @@ final class SegmentReader {
    * @return whether there was one
    */
   private boolean readNextRecord() throws IOException {
-    if (position + LogRecord.HEAD_BYTES > size) {
+    if (position + LogRecord.HEADER_BYTES > fileSize) {
       return false;
     }
-    int head = loadWindow(position, LogRecord.HEAD_BYTES);
+    int head = loadWindow(position, LogRecord.HEADER_BYTES);
     int payloadBytes = LogRecord.payloadBytes(window, head);
     if (payloadBytes < 0
         || payloadBytes > LogRecord.MAX_PAYLOAD_BYTES
-        || position + LogRecord.bytes(payloadBytes) > size) {
+        || position + LogRecord.sizeBytes(payloadBytes) > fileSize) {
       return false;
     }
-    int at = loadWindow(position, LogRecord.bytes(payloadBytes));
+    int at = loadWindow(position, LogRecord.sizeBytes(payloadBytes));
     Optional<LogRecord.Kind> kind = LogRecord.kind(window, at);
-    boolean intact = LogRecord.isIntact(window, at, replay.lastRecordChecksum());
+    boolean intact = LogRecord.isIntact(window, at, rebuilder.lastRecordChecksum());
     if (intact && kind.isEmpty()) {
       throw new UnsupportedFormatException(
           name,
@@ -110,7 +110,7 @@ final class SegmentReader {
       return false;
     }
     replayRecord(kind.get(), at);
-    position += LogRecord.bytes(payloadBytes);
+    position += LogRecord.sizeBytes(payloadBytes);
     if (kind.get() == LogRecord.Kind.BATCH_END) {
       goodEnd = position;
     }
@@ -119,26 +119,26 @@ final class SegmentReader {
 
   private void replayRecord(LogRecord.Kind kind, int at) throws LogCorruptedException {
     long index = LogRecord.index(window, at);
-    boolean isEnd = kind == LogRecord.Kind.BATCH_END;
-    if (isEnd && index != goodEnd) {
+    boolean isTrailer = kind == LogRecord.Kind.BATCH_END;
+    if (isTrailer && index != goodEnd) {
       throw corrupted(position, "unexpected end of a batch that begins at offset " + index);
     }
     Optional<String> error =
-        replay.applyRecord(
+        rebuilder.applyRecord(
             kind,
             LogRecord.term(window, at),
             index,
-            isEnd ? Payload.EMPTY : new Payload(LogRecord.payload(window, at)),
+            isTrailer ? Payload.EMPTY : new Payload(LogRecord.payload(window, at)),
             LogRecord.checksum(window, at));
     if (error.isPresent()) {
       throw corrupted(position, error.get());
     }
   }
 
-  /** The end of the last byte that is not zero, but at least {@link #goodEnd}. */
+  /** The offset after the last non-zero byte, but at least {@link #goodEnd}. */
   private long dirtyEnd() throws IOException {
     long end = goodEnd;
-    for (long from = goodEnd; from < size; from = windowStart + window.capacity()) {
+    for (long from = goodEnd; from < fileSize; from = windowStart + window.capacity()) {
       int start = loadWindow(from, 1);
       byte[] bytes = window.array();
       int last = bytes.length;
@@ -152,9 +152,9 @@ final class SegmentReader {
     return end;
   }
 
-  private void requireTornWrite(long number, long start, long end) throws IOException {
-    if (number != replay.batches() + 1 || start != goodEnd || !hasUnwrittenSector(end)) {
-      throw corrupted(position, "wrong checksum before the end of batch " + number);
+  private void requireTornWrite(long batchNumber, long start, long end) throws IOException {
+    if (batchNumber != rebuilder.batchCount() + 1 || start != goodEnd || !hasUnwrittenSector(end)) {
+      throw corrupted(position, "wrong checksum before the end of batch " + batchNumber);
     }
   }
 
@@ -179,20 +179,20 @@ final class SegmentReader {
   }
 
   /**
-   * Moves the window so that it covers these bytes.
+   * Loads this byte range into the window.
    *
-   * @return their position in the window
+   * @return the range's position in the window
    */
   private int loadWindow(long offset, int length) throws IOException {
     if (offset < windowStart || offset + length > windowStart + window.capacity()) {
-      int wanted = (int) Math.min(size - offset, Math.max(length, WINDOW_BYTES));
-      window = ByteBuffer.wrap(file.read(offset, wanted));
+      int readLength = (int) Math.min(fileSize - offset, Math.max(length, WINDOW_BYTES));
+      window = ByteBuffer.wrap(file.read(offset, readLength));
       windowStart = offset;
     }
     return (int) (offset - windowStart);
   }
 
-  private LogCorruptedException corrupted(long offset, String what) {
-    return new LogCorruptedException(name, offset, what);
+  private LogCorruptedException corrupted(long offset, String reason) {
+    return new LogCorruptedException(name, offset, reason);
   }
 }

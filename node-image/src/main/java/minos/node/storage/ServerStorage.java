@@ -9,7 +9,7 @@ import minos.raft.RecoveredState;
 /**
  * A server's persistent state: log and snapshots.
  *
- * @param durable what they held when they were opened
+ * @param durable the state recovered at startup
  */
 public record ServerStorage(DurableLog log, SnapshotStore snapshots, RecoveredState durable)
     implements Closeable {
@@ -20,11 +20,11 @@ public record ServerStorage(DurableLog log, SnapshotStore snapshots, RecoveredSt
    * @throws SnapshotCorruptedException if the snapshot is damaged or missing, and neither the log
    *     nor other servers can restore it
    */
-  public static ServerStorage open(Disk disk, DurableLog.Settings settings, Consumer<String> notice)
+  public static ServerStorage open(Disk disk, DurableLog.Settings settings, Consumer<String> logger)
       throws IOException {
-    DurableLog log = DurableLog.open(disk, settings, notice);
+    DurableLog log = DurableLog.open(disk, settings, logger);
     try {
-      return new StorageRecovery(disk, settings, notice, log, log.recovered()).recover();
+      return new StorageRecovery(disk, settings, logger, log, log.takeRecovered()).recover();
     } catch (IOException e) {
       log.close();
       throw e;

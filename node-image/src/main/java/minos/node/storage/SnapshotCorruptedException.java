@@ -14,8 +14,8 @@ public final class SnapshotCorruptedException extends IOException {
    *
    * @param metadata the snapshot's metadata, if that is intact
    */
-  SnapshotCorruptedException(String file, String what, Optional<SnapshotMetadata> metadata) {
-    this(file + ": corrupted: " + what, metadata);
+  SnapshotCorruptedException(String file, String reason, Optional<SnapshotMetadata> metadata) {
+    this(file + ": corrupted: " + reason, metadata);
   }
 
   private SnapshotCorruptedException(String description, Optional<SnapshotMetadata> metadata) {

@@ -31,32 +31,33 @@ public final class SnapshotFile implements AutoCloseable {
     this.name = name;
     this.file = file;
     this.size = file.size();
-    ByteBuffer head = ByteBuffer.wrap(read(0, SnapshotWriter.HEAD_BYTES));
-    long magic = head.remaining() == SnapshotWriter.HEAD_BYTES ? head.getLong() : 0;
+    ByteBuffer header = ByteBuffer.wrap(read(0, SnapshotWriter.PREAMBLE_BYTES));
+    long magic = header.remaining() == SnapshotWriter.PREAMBLE_BYTES ? header.getLong() : 0;
     int version = version(magic);
     if (version > 0 && version < SUPPORTED_VERSION) {
       throw new UnsupportedFormatException(
-          name, version, SUPPORTED_VERSION); // its header has no checksum
+          name, version, SUPPORTED_VERSION); // old headers have no checksum
     }
-    int length = version >= SUPPORTED_VERSION ? head.getInt() : -1;
-    this.stateOffset = SnapshotWriter.HEAD_BYTES + (long) length + SnapshotWriter.HEAD_CHECK_BYTES;
+    int length = version >= SUPPORTED_VERSION ? header.getInt() : -1;
+    this.stateOffset =
+        SnapshotWriter.PREAMBLE_BYTES + (long) length + SnapshotWriter.HEADER_CRC_BYTES;
     if (length < 0 || stateOffset + SnapshotWriter.TRAILER_BYTES > size) {
       throw new SnapshotCorruptedException(name, "damaged header", Optional.empty());
     }
     this.metadata = metadata(length, version);
   }
 
-  /** The version in the first eight bytes of a file; 0 if it is no snapshot. */
+  /** The format version in a magic number; 0 if the file is not a snapshot. */
   private static int version(long magic) {
     boolean isSnapshot = magic >>> Byte.SIZE == SnapshotWriter.MAGIC >>> Byte.SIZE;
     return isSnapshot ? Math.max(0, (int) (magic & 0xff) - '0') : 0;
   }
 
   private SnapshotMetadata metadata(int length, int version) throws IOException {
-    byte[] head = read(0, (int) stateOffset);
-    int checksumOffset = head.length - SnapshotWriter.HEAD_CHECK_BYTES;
-    if (VersionedBlock.checksum(head, checksumOffset)
-        != ByteBuffer.wrap(head).getInt(checksumOffset)) {
+    byte[] header = read(0, (int) stateOffset);
+    int checksumOffset = header.length - SnapshotWriter.HEADER_CRC_BYTES;
+    if (VersionedBlock.checksum(header, checksumOffset)
+        != ByteBuffer.wrap(header).getInt(checksumOffset)) {
       throw new SnapshotCorruptedException(name, "wrong checksum of the header", Optional.empty());
     }
     if (version > SUPPORTED_VERSION) {
@@ -64,7 +65,7 @@ public final class SnapshotFile implements AutoCloseable {
     }
     try {
       return MessageCodec.SNAPSHOT_METADATA.decode(
-          new Decoder(read(SnapshotWriter.HEAD_BYTES, length)));
+          new Decoder(read(SnapshotWriter.PREAMBLE_BYTES, length)));
     } catch (MalformedBytesException e) {
       throw new SnapshotCorruptedException(name, "its header " + e.getMessage(), Optional.empty());
     }
@@ -74,7 +75,7 @@ public final class SnapshotFile implements AutoCloseable {
    * Opens a snapshot and reads its header.
    *
    * @throws SnapshotCorruptedException if the header is damaged
-   * @throws UnsupportedFormatException if it is intact and of another version
+   * @throws UnsupportedFormatException if it is intact but has another version
    */
   static SnapshotFile open(Disk disk, String name) throws IOException {
     Disk.File file = disk.open(name);
@@ -101,8 +102,8 @@ public final class SnapshotFile implements AutoCloseable {
     return available == 0 ? new byte[0] : file.read(offset, available);
   }
 
-  /** The first bytes of the state; fewer if the state is shorter. */
-  byte[] beginningOfState(int length) throws IOException {
+  /** The first bytes of the state; fewer at the end of the file. */
+  byte[] readStatePrefix(int length) throws IOException {
     return read(stateOffset, length);
   }
 

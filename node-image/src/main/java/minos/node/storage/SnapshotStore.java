@@ -8,8 +8,8 @@ import minos.raft.StorageRules;
 
 /**
  * Stores a server's newest snapshot. A snapshot is written to a temporary file, fsynced and read
- * back before it replaces the last one, so a wrong checksum in the final file means that it was
- * damaged later. Only one thread at a time may use it.
+ * back before it replaces the previous one, so a wrong checksum in the final file means later
+ * damage. Not thread-safe.
  */
 public final class SnapshotStore implements AutoCloseable {
   /** The name of the file with the newest snapshot. */
@@ -66,10 +66,10 @@ public final class SnapshotStore implements AutoCloseable {
   }
 
   /**
-   * Begins a snapshot of this server's own state; replaces an unfinished one.
+   * Begins a local snapshot, discarding an unfinished one.
    *
-   * @throws SnapshotWriteException if it cannot be written, like {@link #append} and {@link
-   *     #finish}; then call {@link #abandon}
+   * @throws SnapshotWriteException if a write fails, here or in {@link #append} or {@link #finish};
+   *     then call {@link #abandon}
    */
   public void begin(SnapshotMetadata metadata) throws IOException {
     abandon();
@@ -126,13 +126,13 @@ public final class SnapshotStore implements AutoCloseable {
   /**
    * Stores a chunk of a leader's snapshot.
    *
-   * @param offset 0 to start again, otherwise the end of the chunk before
+   * @param offset 0 to restart, otherwise the end of the previous chunk
    * @return offset of the next chunk
-   * @throws SnapshotWriteException if it cannot be written; all chunks are discarded then
+   * @throws SnapshotWriteException if the write fails; all chunks are then discarded
    */
-  public long receive(long offset, byte[] chunk) throws IOException {
+  public long storeChunk(long offset, byte[] chunk) throws IOException {
     if (offset == 0) {
-      dropReceived();
+      discardReceived();
       incomingWriter = Optional.of(new SnapshotWriter(recreate(RECEIVED_TEMP_FILE)));
     }
     if (incomingWriter.isEmpty() || incomingWriter.get().size() != offset) {
@@ -141,7 +141,7 @@ public final class SnapshotStore implements AutoCloseable {
     try {
       incomingWriter.get().append(chunk);
     } catch (SnapshotWriteException e) {
-      dropReceived();
+      discardReceived();
       throw e;
     }
     return incomingWriter.get().size();
@@ -174,7 +174,7 @@ public final class SnapshotStore implements AutoCloseable {
     }
   }
 
-  private void dropReceived() throws IOException {
+  private void discardReceived() throws IOException {
     if (incomingWriter.isPresent()) {
       incomingWriter.get().close();
       incomingWriter = Optional.empty();
@@ -193,9 +193,9 @@ public final class SnapshotStore implements AutoCloseable {
 
   /** Gives a snapshot its final name, or deletes it if the existing one is at least as new. */
   private void promoteIfNewer(String name) throws IOException {
-    SnapshotFile fresh = SnapshotFile.open(disk, name);
-    long index = fresh.metadata().index();
-    fresh.close(); // a file can be open only once
+    SnapshotFile newFile = SnapshotFile.open(disk, name);
+    long index = newFile.metadata().index();
+    newFile.close(); // a file can be open only once
     if (newest.isPresent() && !rules.replacesSnapshot(newest.get().metadata().index(), index)) {
       disk.delete(name);
       return;
@@ -214,6 +214,6 @@ public final class SnapshotStore implements AutoCloseable {
       newest.get().close();
     }
     abandon();
-    dropReceived();
+    discardReceived();
   }
 }

@@ -15,11 +15,11 @@ import minos.wire.MessageCodec;
  * that a build can tell a snapshot of a newer version from a damaged one.
  */
 final class SnapshotWriter implements AutoCloseable {
-  /** The number at the beginning of a snapshot; its last digit is the version of the content. */
+  /** The magic number of a snapshot; its last character is the format version. */
   static final long MAGIC = 0x4d696e6f73536e32L; // "MinosSn2"
 
-  static final int HEAD_BYTES = 12;
-  static final int HEAD_CHECK_BYTES = 4;
+  static final int PREAMBLE_BYTES = 12;
+  static final int HEADER_CRC_BYTES = 4;
   static final int TRAILER_BYTES = 16;
   private static final int TRAILER_MAGIC = 0x456e6421; // "End!"
 
@@ -34,12 +34,12 @@ final class SnapshotWriter implements AutoCloseable {
 
   void writeHeader(SnapshotMetadata metadata) throws IOException {
     byte[] bytes = MessageCodec.SNAPSHOT_METADATA.toBytes(metadata);
-    ByteBuffer head =
-        ByteBuffer.allocate(HEAD_BYTES + bytes.length + HEAD_CHECK_BYTES)
+    ByteBuffer header =
+        ByteBuffer.allocate(PREAMBLE_BYTES + bytes.length + HEADER_CRC_BYTES)
             .putLong(MAGIC)
             .putInt(bytes.length)
             .put(bytes);
-    append(head.putInt(VersionedBlock.checksum(head.array(), head.position())).array());
+    append(header.putInt(VersionedBlock.checksum(header.array(), header.position())).array());
   }
 
   /**

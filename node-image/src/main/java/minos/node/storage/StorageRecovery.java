@@ -10,10 +10,10 @@ import minos.raft.RecoveredState;
 import minos.raft.SnapshotMetadata;
 
 /**
- * Checks whether the log and the newest snapshot are consistent when a server starts, and repairs
- * them if not. Removes a log that a received snapshot has superseded, if power failed before the
- * removal. Renames a damaged snapshot; unless the log still holds all entries of that snapshot,
- * acknowledged entries may be lost, see {@link minos.raft.StorageRules#mayVoteWith}.
+ * Reconciles the log and the newest snapshot at startup. Removes a log that a received snapshot
+ * superseded but that a power failure left behind. Renames a damaged snapshot; acknowledged entries
+ * may then be lost, unless the log still holds all of the snapshot's entries. See {@link
+ * minos.raft.StorageRules#mayVoteWith}.
  *
  * @param log the log that was just opened
  * @param found the state recovered from the log
@@ -35,8 +35,8 @@ record StorageRecovery(
 
   private ServerStorage recoverWithSnapshots(SnapshotStore snapshots) throws IOException {
     Optional<SnapshotMetadata> metadata = snapshots.newest().map(SnapshotFile::metadata);
-    EntryId included = metadata.map(SnapshotMetadata::last).orElse(EntryId.NONE);
-    if (log.base().index() > included.index()) {
+    EntryId lastIncluded = metadata.map(SnapshotMetadata::last).orElse(EntryId.NONE);
+    if (log.base().index() > lastIncluded.index()) {
       snapshots.close();
       throw new SnapshotCorruptedException(
           SnapshotStore.FILE,
@@ -46,22 +46,24 @@ record StorageRecovery(
           metadata);
     }
     RecoveredState combined = found.with(metadata, found.log());
-    boolean isEmptyWithOtherBase = found.log().isEmpty() && !log.base().equals(included);
+    boolean isEmptyWithOtherBase = found.log().isEmpty() && !log.base().equals(lastIncluded);
     if (combined.isLogSuperseded() || isEmptyWithOtherBase) {
-      log.reset(included);
+      log.reset(lastIncluded);
       return new ServerStorage(log, snapshots, found.with(metadata, List.of()));
     }
     return new ServerStorage(log, snapshots, combined);
   }
 
-  private ServerStorage recoverWithoutSnapshot(SnapshotCorruptedException why) throws IOException {
+  private ServerStorage recoverWithoutSnapshot(SnapshotCorruptedException damage)
+      throws IOException {
     boolean nothingIsLost =
         log.base().equals(EntryId.NONE)
-            && why.metadata()
+            && damage
+                .metadata()
                 .map(metadata -> logContains(metadata.last()))
                 .orElse(!settings.hasPeers());
     if (!nothingIsLost && !settings.hasPeers()) {
-      throw why;
+      throw damage;
     }
     String prefix = TermAndVoteFile.quarantinePrefix(found.ballot().term());
     RecoveredState remaining = nothingIsLost ? found : log.recoverWithoutSnapshot(found);
@@ -70,7 +72,7 @@ record StorageRecovery(
       disk.fsyncFolder();
     }
     notice.accept(
-        why.description()
+        damage.description()
             + "; renamed to "
             + prefix
             + "*; "
@@ -82,7 +84,7 @@ record StorageRecovery(
   }
 
   private boolean logContains(EntryId last) {
-    int place = Math.toIntExact(last.index() - 1);
-    return place < found.log().size() && found.log().get(place).id().equals(last);
+    int position = Math.toIntExact(last.index() - 1);
+    return position < found.log().size() && found.log().get(position).id().equals(last);
   }
 }

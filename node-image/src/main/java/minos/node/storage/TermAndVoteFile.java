@@ -10,13 +10,13 @@ import minos.raft.NodeId;
 import minos.raft.TermAndVote;
 
 /**
- * Stores term and vote in a small file with two slots. A new ballot is written to one slot and
- * fsynced, then to the other, which the next fsync covers. So if one slot is torn or damaged, the
+ * Stores term and vote (the ballot) in a small file with two slots. An update writes and fsyncs one
+ * slot, then writes the other, leaving it to the next fsync. So if one slot is torn or damaged, the
  * other is still valid.
  */
 public final class TermAndVoteFile implements AutoCloseable {
   public static final String FILE = "ballot";
-  private static final String NEW_FILE = "ballot.new";
+  private static final String TEMP_FILE = "ballot.new";
 
   /** The distance between the two slots in bytes, so that each has its own page. */
   private static final int SLOT_DISTANCE = 4096;
@@ -38,12 +38,12 @@ public final class TermAndVoteFile implements AutoCloseable {
   record Slot(
       long epoch, NodeId owner, long sequence, TermAndVote ballot, long damagedIn, Extent extent) {
 
-    Slot next(TermAndVote newer, Extent newExtent) {
-      return new Slot(epoch, owner, sequence + 1, newer, damagedIn, newExtent);
+    Slot next(TermAndVote newBallot, Extent newExtent) {
+      return new Slot(epoch, owner, sequence + 1, newBallot, damagedIn, newExtent);
     }
 
-    Slot damaged(TermAndVote newer, Extent remainingExtent) {
-      return new Slot(epoch, owner, sequence + 1, newer, ballot.term(), remainingExtent);
+    Slot withDamage(TermAndVote newBallot, Extent remainingExtent) {
+      return new Slot(epoch, owner, sequence + 1, newBallot, ballot.term(), remainingExtent);
     }
   }
 
@@ -56,7 +56,7 @@ public final class TermAndVoteFile implements AutoCloseable {
    * @param batches number of batches
    */
   record Extent(long oldest, long newest, long batches) {
-    static final Extent NOTHING = new Extent(1, 0, 0);
+    static final Extent EMPTY = new Extent(1, 0, 0);
   }
 
   private TermAndVoteFile(Disk.File file, Slot latest, int latestSlotIndex) {
@@ -67,14 +67,14 @@ public final class TermAndVoteFile implements AutoCloseable {
 
   /** Creates the file; it is durable when this returns. */
   static TermAndVoteFile create(Disk disk, NodeId owner, long epoch) throws IOException {
-    Slot emptySlot = new Slot(epoch, owner, 1, TermAndVote.NONE, 0, Extent.NOTHING);
-    disk.delete(NEW_FILE);
-    try (Disk.File file = disk.open(NEW_FILE)) {
+    Slot emptySlot = new Slot(epoch, owner, 1, TermAndVote.NONE, 0, Extent.EMPTY);
+    disk.delete(TEMP_FILE);
+    try (Disk.File file = disk.open(TEMP_FILE)) {
       file.write(0, encode(emptySlot));
       file.write(SLOT_DISTANCE, encode(emptySlot));
       file.fsync();
     }
-    disk.rename(NEW_FILE, FILE);
+    disk.rename(TEMP_FILE, FILE);
     disk.fsyncFolder();
     return new TermAndVoteFile(disk.open(FILE), emptySlot, 0);
   }
@@ -84,17 +84,17 @@ public final class TermAndVoteFile implements AutoCloseable {
    *
    * @throws LogCorruptedException if no slot is valid, since the term must not start from 0 again
    */
-  static TermAndVoteFile open(Disk disk, Consumer<String> notice) throws IOException {
+  static TermAndVoteFile open(Disk disk, Consumer<String> logger) throws IOException {
     Disk.File file = disk.open(FILE);
     try {
-      return open(file, notice);
+      return open(file, logger);
     } catch (IOException e) {
       file.close();
       throw e;
     }
   }
 
-  private static TermAndVoteFile open(Disk.File file, Consumer<String> notice) throws IOException {
+  private static TermAndVoteFile open(Disk.File file, Consumer<String> logger) throws IOException {
     Optional<Slot> first = read(file, 0);
     Optional<Slot> second = read(file, 1);
     if (first.isEmpty() && second.isEmpty()) {
@@ -103,20 +103,20 @@ public final class TermAndVoteFile implements AutoCloseable {
     boolean takeSecond =
         first.isEmpty() || (second.isPresent() && second.get().sequence > first.get().sequence);
     Slot latest = takeSecond ? second.orElseThrow() : first.orElseThrow();
-    TermAndVoteFile ballots = new TermAndVoteFile(file, latest, takeSecond ? 1 : 0);
+    TermAndVoteFile voteFile = new TermAndVoteFile(file, latest, takeSecond ? 1 : 0);
     if (first.isEmpty() || second.isEmpty()) {
-      notice.accept(
+      logger.accept(
           FILE + ": slot " + (takeSecond ? 1 : 2) + " of two is damaged; using the other one");
     }
     if (!first.equals(second)) {
-      ballots.write(latest); // write the other slot, too, with an fsync
+      voteFile.write(latest); // write the other slot, too, with an fsync
     } else {
       file.fsync();
     }
-    return ballots;
+    return voteFile;
   }
 
-  Slot latest() {
+  Slot latestSlot() {
     return latest;
   }
 
@@ -139,7 +139,7 @@ public final class TermAndVoteFile implements AutoCloseable {
    */
   String recordDamage(Extent remainingExtent) throws IOException {
     long term = latest.ballot().term();
-    write(latest.damaged(new TermAndVote(term + 1, Optional.empty()), remainingExtent));
+    write(latest.withDamage(new TermAndVote(term + 1, Optional.empty()), remainingExtent));
     fsync();
     return quarantinePrefix(term);
   }
@@ -160,7 +160,7 @@ public final class TermAndVoteFile implements AutoCloseable {
   }
 
   private static byte[] encode(Slot slot) {
-    ByteBuffer buffer = VersionedBlock.begin(SLOT_BYTES, MAGIC, VERSION);
+    ByteBuffer buffer = VersionedBlock.allocate(SLOT_BYTES, MAGIC, VERSION);
     buffer.putLong(slot.epoch).putLong(slot.sequence);
     buffer.putLong(slot.ballot.term()).putLong(slot.damagedIn);
     buffer.putLong(slot.extent.oldest).putLong(slot.extent.newest);
@@ -174,7 +174,7 @@ public final class TermAndVoteFile implements AutoCloseable {
    * Reads a slot.
    *
    * @return empty if it is damaged
-   * @throws UnsupportedFormatException if it is intact and of another version
+   * @throws UnsupportedFormatException if it is intact but has another version
    */
   static Optional<Slot> read(Disk.File file, int slotIndex) throws IOException {
     long position = (long) slotIndex * SLOT_DISTANCE;
@@ -190,8 +190,8 @@ public final class TermAndVoteFile implements AutoCloseable {
     long term = buffer.getLong();
     long damagedIn = buffer.getLong();
     Extent extent = new Extent(buffer.getLong(), buffer.getLong(), buffer.getLong());
-    NodeId owner = new NodeId(VersionedBlock.name(buffer));
-    String votedFor = VersionedBlock.name(buffer);
+    NodeId owner = new NodeId(VersionedBlock.getName(buffer));
+    String votedFor = VersionedBlock.getName(buffer);
     TermAndVote ballot =
         new TermAndVote(
             term, votedFor.isEmpty() ? Optional.empty() : Optional.of(new NodeId(votedFor)));

@@ -3,8 +3,8 @@ package minos.node.storage;
 import java.io.IOException;
 
 /**
- * A file is intact, but its format is unknown to this build. It is not damaged, since another build
- * can read it, so nothing may be changed.
+ * A file is intact, but its format is unknown to this build. Another build can read it, so recovery
+ * must not change anything.
  */
 public final class UnsupportedFormatException extends IOException {
   UnsupportedFormatException(String file, long version, long supported) {
@@ -16,11 +16,11 @@ public final class UnsupportedFormatException extends IOException {
   /**
    * Reports unknown content in a file.
    *
-   * @param what a clause that describes the unknown content
+   * @param description a clause that describes the unknown content
    */
-  UnsupportedFormatException(String file, String what) {
+  UnsupportedFormatException(String file, String description) {
     super(
         "%s: %s, which this build does not know; start this server with the newer build that wrote the file"
-            .formatted(file, what));
+            .formatted(file, description));
   }
 }

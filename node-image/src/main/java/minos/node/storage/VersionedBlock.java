@@ -17,7 +17,7 @@ final class VersionedBlock {
   private VersionedBlock() {}
 
   /** Creates a block of this size, to be filled with content and then {@link #seal sealed}. */
-  static ByteBuffer begin(int bytes, long magic, int version) {
+  static ByteBuffer allocate(int bytes, long magic, int version) {
     return ByteBuffer.allocate(bytes).putLong(magic).putInt(version);
   }
 
@@ -61,7 +61,7 @@ final class VersionedBlock {
     buffer.putInt(bytes.length).put(bytes);
   }
 
-  static String name(ByteBuffer buffer) {
+  static String getName(ByteBuffer buffer) {
     byte[] bytes = new byte[buffer.getInt()];
     buffer.get(bytes);
     return new String(bytes, StandardCharsets.UTF_8);

@@ -53,8 +53,8 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the rule that the outcome of a change without an answer is unknown (§8): the
-          // client reports a failure, but the change may take effect.
+          // Breaks the rule that an unanswered write has an unknown outcome (§8): the client
+          // reports a failure, but the write may take effect.
           new Flaw(
               "CL06",
               "A client reports a change as failed when its time limit is reached.",
@@ -68,8 +68,8 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the rule that the outcome of a deposed leader's commands is unknown (§8):
-          // clients are told that their commands failed, although these may still be committed.
+          // Breaks the rule that a deposed leader's pending commands have an unknown outcome (§8):
+          // clients receive a failure, although the commands may still commit.
           new Flaw(
               "CL07",
               "A deposed leader reports its pending commands as failed, although they may still"

@@ -103,7 +103,7 @@ final class CommitFlaws {
           },
 
           // Breaks the rule that a leader commits any index that a majority holds (figure 2): it
-          // looks only at its last index, so commits wait as long as writes continue.
+          // checks only its last index, so commits stall while writes continue.
           new Flaw(
               "CM10",
               "A leader commits only when a majority has its last entry, not when it has an"

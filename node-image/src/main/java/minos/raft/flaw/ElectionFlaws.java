@@ -193,8 +193,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a server asks whether it could win before it campaigns (Pre-Vote,
-          // dissertation §9.6), so it deposes the leader when it returns from a partition.
+          // Breaks the rule that a server runs a Pre-Vote before it campaigns (dissertation §9.6),
+          // so it deposes the leader when it returns from a partition.
           new Flaw(
               "EL14",
               "A server starts elections without a Pre-Vote, and returns from a partition with a"
@@ -268,8 +268,8 @@ final class ElectionFlaws {
               FlawVisibility.SERVICE,
               FlawVisibility.CLIENTS) {
             @Override
-            public boolean stepsDown(boolean response, long messageTerm, long currentTerm) {
-              return !response && messageTerm > currentTerm;
+            public boolean stepsDown(boolean isResponse, long messageTerm, long currentTerm) {
+              return !isResponse && messageTerm > currentTerm;
             }
           },
 
@@ -302,13 +302,13 @@ final class ElectionFlaws {
               "Isolate a learner until its election timeout has passed.",
               FlawVisibility.STEPS) {
             @Override
-            public boolean mayCampaign(boolean learner) {
+            public boolean mayCampaign(boolean isLearner) {
               return true;
             }
           },
 
           // Breaks the rule that a leadership transfer ends when the leader steps down
-          // (dissertation §3.10): if it is elected again, it rejects all requests.
+          // (dissertation §3.10): if re-elected, the server rejects all requests.
           new Flaw(
               "LT01",
               "A leader that was deposed during a leadership transfer rejects requests when it"

@@ -45,9 +45,9 @@ public abstract class Flaw implements RaftRules {
    * @param id short and stable, for example {@code CM01}
    * @param title one sentence: what the server does wrong
    * @param citation where this bug has been found
-   * @param breaks the property that it violates
-   * @param schedule how to make the violation visible
-   * @param shows who can observe it, at least one
+   * @param breaks the violated property
+   * @param schedule how to trigger the violation
+   * @param shows who can observe the flaw; not empty
    */
   public record Card(
       String id,

@@ -11,8 +11,8 @@ public enum FlawVisibility {
   /** Clients, because requests are answered late or never, or cost too much. */
   SERVICE,
   /**
-   * Only a test that was written for the flaw. In a run it cannot be told apart from correct
-   * servers, which stop in the same situation.
+   * Only a test written for the flaw. An ordinary run cannot detect it, since correct servers stop
+   * in the same situation.
    */
   SCENE
 }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** The list of all flaws. */
 public final class Flaws {
-  private static final List<Flaw> ALL =
+  private static final List<Flaw> BUILT_IN =
       Stream.of(
               ClientFlaws.ALL,
               CommitFlaws.ALL,
@@ -26,18 +26,20 @@ public final class Flaws {
 
   /** The flaws that come with Minos; the instances have no state, so servers can share them. */
   public static List<Flaw> builtIn() {
-    return ALL;
+    return BUILT_IN;
   }
 
   /**
-   * All flaws: the built-in flaws, then the flaws that jars on the class path provide as services.
+   * All flaws: first the built-in flaws, then any that {@code ServiceLoader} finds on the class
+   * path.
    */
   public static List<Flaw> all() {
     return Stream.concat(
-            ALL.stream(),
+            BUILT_IN.stream(),
             ServiceLoader.load(Flaw.class).stream()
                 .map(ServiceLoader.Provider::get)
-                .filter(added -> ALL.stream().noneMatch(flaw -> hasId(flaw, added.card().id()))))
+                .filter(provided ->
+                    BUILT_IN.stream().noneMatch(flaw -> hasId(flaw, provided.card().id()))))
         .toList();
   }
 
@@ -46,8 +48,8 @@ public final class Flaws {
    *
    * @param id for example {@code RD01}
    */
-  public static Optional<Flaw> named(String id) {
-    return ALL.stream()
+  public static Optional<Flaw> byId(String id) {
+    return BUILT_IN.stream()
         .filter(flaw -> hasId(flaw, id))
         .findFirst()
         .or(() -> all().stream().filter(flaw -> hasId(flaw, id)).findFirst());

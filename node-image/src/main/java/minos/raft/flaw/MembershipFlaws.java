@@ -24,8 +24,8 @@ final class MembershipFlaws {
             }
           },
 
-          // Breaks the rule that a membership change waits for the one before (dissertation, figure
-          // 4.1), so two majorities need not overlap and two leaders can be elected.
+          // Breaks the rule that membership changes run one at a time (dissertation, figure 4.1),
+          // so two majorities need not overlap and two leaders can be elected.
           new Flaw(
               "MB02",
               "A leader begins a membership change before the last one is committed.",
@@ -34,7 +34,7 @@ final class MembershipFlaws {
               "Let two operators change the members at the same time.",
               FlawVisibility.STEPS) {
             @Override
-            public boolean mayBeginChange(boolean anotherUnderWay) {
+            public boolean mayBeginChange(boolean isChangePending) {
               return true;
             }
           },

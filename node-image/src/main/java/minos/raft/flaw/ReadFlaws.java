@@ -8,7 +8,7 @@ final class ReadFlaws {
   static final List<Flaw> ALL =
       List.of(
           // Breaks the rule that a leader asks a majority before it serves reads (§8), so a deposed
-          // leader answers with old values.
+          // leader serves stale reads.
           new Flaw(
               "RD01",
               "A leader answers reads without confirming with a majority that it still leads.",
@@ -17,13 +17,13 @@ final class ReadFlaws {
               "Isolate the leader together with a reader, and write through its successor.",
               FlawVisibility.CLIENTS) {
             @Override
-            public boolean isConfirmedLeader(int confirming, int quorum) {
+            public boolean isConfirmedLeader(int ackCount, int quorum) {
               return true;
             }
           },
 
           // Breaks the rule that a new leader commits its no-op before it serves reads (§8), so
-          // clients miss writes of the last leader.
+          // reads miss the previous leader's writes.
           new Flaw(
               "RD02",
               "A new leader serves reads before it knows what is committed.",
@@ -39,7 +39,7 @@ final class ReadFlaws {
           },
 
           // Breaks the rule that a read waits for a new round of heartbeats (dissertation §6.4), so
-          // a deposed leader answers with old values.
+          // a deposed leader serves stale reads.
           new Flaw(
               "RD04",
               "A late answer to an earlier heartbeat confirms a leader's newest read.",
@@ -49,13 +49,13 @@ final class ReadFlaws {
               FlawVisibility.CLIENTS,
               FlawVisibility.STEPS) {
             @Override
-            public long roundConfirmed(long echoed, long newest) {
-              return newest;
+            public long roundConfirmed(long replyRound, long currentRound) {
+              return currentRound;
             }
           },
 
           // Breaks the rule that a majority must confirm a leader before it serves reads (§8), so a
-          // deposed leader answers with old values.
+          // deposed leader serves stale reads.
           new Flaw(
               "RD06",
               "One server less than a majority is enough to confirm a leader before it serves"
@@ -65,13 +65,13 @@ final class ReadFlaws {
               "Partition five servers: the leader with one other, and the remaining three.",
               FlawVisibility.CLIENTS) {
             @Override
-            public boolean isConfirmedLeader(int confirming, int quorum) {
-              return confirming >= quorum - 1;
+            public boolean isConfirmedLeader(int ackCount, int quorum) {
+              return ackCount >= quorum - 1;
             }
           },
 
           // Breaks the rule that a read waits until the state machine has applied the read index
-          // (dissertation §6.4), so clients read old values.
+          // (dissertation §6.4), so reads can be stale.
           new Flaw(
               "RD07",
               "A read does not wait until the state machine has applied the read index.",
@@ -85,8 +85,8 @@ final class ReadFlaws {
             }
           },
 
-          // Breaks the rule that a lease is shorter than the election timeout by the clock drift
-          // (dissertation §6.4.1), so a leader with a slow clock answers reads with old values.
+          // Breaks the rule that lease = election timeout / (1 + clock drift) (dissertation
+          // §6.4.1), so a leader with a slow clock serves stale reads.
           new Flaw(
               "RD08",
               "A leader's lease lasts for a whole election timeout, without a margin for clock"
@@ -103,7 +103,7 @@ final class ReadFlaws {
           },
 
           // Breaks the rule that a leadership transfer ends the lease (dissertation §6.4.1), so the
-          // old leader answers reads with old values.
+          // old leader serves stale reads.
           new Flaw(
               "RD10",
               "A leader keeps its lease after it has asked another server to take over.",
@@ -117,8 +117,8 @@ final class ReadFlaws {
             }
           },
 
-          // Breaks the rule that timers and leases use a monotonic clock: when the wall clock is
-          // set, a deposed leader answers reads with old values.
+          // Breaks the rule that timers and leases use a monotonic clock: when the wall clock
+          // jumps, a deposed leader serves stale reads.
           new Flaw(
               "RD11",
               "Election timers and leases run on the wall clock, which can be set.",
@@ -134,7 +134,7 @@ final class ReadFlaws {
           },
 
           // Breaks the rule that a follower asks the leader for a read index before it answers
-          // (dissertation §6.4), so clients read old values.
+          // (dissertation §6.4), so reads can be stale.
           new Flaw(
               "RD12",
               "A follower answers reads from its own state without asking the leader.",

@@ -8,8 +8,8 @@ import minos.raft.Role;
 final class ReplicationFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that matchIndex counts only replicated entries (figure 2), so entries
-          // are committed that exist only on the leader.
+          // Breaks the rule that matchIndex counts only replicated entries (figure 2), so the
+          // leader commits entries that no follower has.
           new Flaw(
               "RP01",
               "A leader counts an entry as replicated as soon as it has sent it.",
@@ -20,13 +20,13 @@ final class ReplicationFlaws {
               FlawVisibility.CLIENTS,
               FlawVisibility.DISKS) {
             @Override
-            public long replicatedUpTo(long acknowledged, long sent) {
+            public long replicatedUpTo(long ackedIndex, long sent) {
               return sent;
             }
           },
 
-          // Breaks the rule that a follower checks the entry before the new ones (§5.3), so logs
-          // can have gaps and differ.
+          // Breaks the rule that a follower checks prevLogTerm before appending (§5.3), so logs can
+          // have gaps and diverge.
           new Flaw(
               "RP02",
               "A follower appends entries without checking the entry before them.",
@@ -36,7 +36,7 @@ final class ReplicationFlaws {
               FlawVisibility.STEPS,
               FlawVisibility.CLIENTS) {
             @Override
-            public boolean isConsistent(EntryId previous, long ownTerm, long lastTerm) {
+            public boolean isConsistent(EntryId previous, long localTerm, long lastTerm) {
               return true;
             }
           },
@@ -69,7 +69,7 @@ final class ReplicationFlaws {
               FlawVisibility.STEPS,
               FlawVisibility.SERVICE) {
             @Override
-            public boolean isConsistent(EntryId previous, long ownTerm, long lastTerm) {
+            public boolean isConsistent(EntryId previous, long localTerm, long lastTerm) {
               return previous.term() == lastTerm;
             }
           },
@@ -119,8 +119,8 @@ final class ReplicationFlaws {
               FlawVisibility.STEPS,
               FlawVisibility.SERVICE) {
             @Override
-            public long matchAfter(long match, long acknowledged) {
-              return acknowledged;
+            public long matchAfter(long matchIndex, long ackedIndex) {
+              return ackedIndex;
             }
           },
 
@@ -136,13 +136,13 @@ final class ReplicationFlaws {
               FlawVisibility.STEPS,
               FlawVisibility.SERVICE) {
             @Override
-            public long mayAgreeUpTo(long match, long hint) {
+            public long mayAgreeUpTo(long matchIndex, long hint) {
               return hint;
             }
           },
 
-          // Breaks the rule that matchIndex increases only on success (figure 2), so entries are
-          // committed that followers have rejected.
+          // Breaks the rule that matchIndex increases only on success (figure 2), so the leader
+          // commits entries that followers rejected.
           new Flaw(
               "RP11",
               "A leader counts a rejection as an acknowledgement.",
@@ -188,8 +188,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that a follower gets a snapshot whenever the log no longer has its next
-          // entry (§7), so it stays behind until the next write.
+          // Breaks the rule that a follower gets a snapshot whenever its next entry was compacted
+          // (§7), so the follower lags until the next write.
           new Flaw(
               "RP15",
               "A leader sends a lagging follower no snapshot while its own log is empty.",

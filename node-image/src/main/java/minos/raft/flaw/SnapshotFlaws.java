@@ -57,7 +57,7 @@ final class SnapshotFlaws {
           },
 
           // Breaks the rule that a server loads the configuration of an installed snapshot (figure
-          // 13), so it continues to use old members.
+          // 13), so it keeps a stale membership.
           new Flaw(
               "SN07",
               "After installing a snapshot, a server continues to use its old membership.",
@@ -67,8 +67,8 @@ final class SnapshotFlaws {
                   + " down.",
               FlawVisibility.STEPS) {
             @Override
-            public Membership membershipInstalled(Membership ofSnapshot, Membership known) {
-              return known;
+            public Membership membershipInstalled(Membership fromSnapshot, Membership previous) {
+              return previous;
             }
           },
 

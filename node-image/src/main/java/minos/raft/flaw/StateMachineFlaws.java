@@ -32,8 +32,7 @@ final class StateMachineFlaws {
           },
 
           // Breaks the rule that all servers apply the same commands in the same order (§5.4.3): a
-          // server that cannot decode a committed command skips it, so its data differ from those
-          // of the other servers.
+          // server skips a committed command that it cannot decode, so its state diverges.
           new Flaw(
               "SM02",
               "A server skips a committed command that it cannot decode.",

@@ -69,8 +69,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that a record counts only with the right checksum, so half a write
-          // becomes an entry of the log.
+          // Breaks the rule that a record is valid only if its checksum matches, so a torn write
+          // becomes a log entry.
           new Flaw(
               "ST05",
               "A partly written record counts as an entry.",
@@ -85,8 +85,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that a server may remove only unfinished writes from the end of its
-          // log, so a damaged record removes the acknowledged entries after it.
+          // Breaks the rule that a server may truncate only torn writes at the end of its log, so
+          // the acknowledged entries after a damaged record are lost.
           new Flaw(
               "ST06",
               "A damaged record in the middle of the log is taken for its end.",
@@ -97,7 +97,7 @@ final class StorageFlaws {
               FlawVisibility.CLIENTS,
               FlawVisibility.DISKS) {
             @Override
-            public boolean endsBeforeBadRecord(boolean promised) {
+            public boolean endsBeforeBadRecord(boolean maybeAcked) {
               return true;
             }
           },
@@ -117,8 +117,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that a new file needs an fsync of its directory to be on stable storage
-          // (figure 2), so a power failure can remove a whole file of the log.
+          // Breaks the rule that a new file is durable only after an fsync of its directory (figure
+          // 2), so a power failure can lose a whole log segment.
           new Flaw(
               "ST09",
               "A new log file is used before an fsync of its directory.",
@@ -148,7 +148,7 @@ final class StorageFlaws {
           },
 
           // Breaks Raft's assumption that servers keep their persistent state: a server with a
-          // wiped disk still counts as the old one, so committed entries can be lost.
+          // wiped disk keeps its identity, so committed entries can be lost.
           new Flaw(
               "ST12",
               "A server whose disk was wiped counts as the old one.",
@@ -158,7 +158,7 @@ final class StorageFlaws {
               FlawVisibility.STEPS,
               FlawVisibility.CLIENTS) {
             @Override
-            public boolean isSameServer(long named, long claimed) {
+            public boolean isSameServer(long recorded, long claimed) {
               return true;
             }
           });

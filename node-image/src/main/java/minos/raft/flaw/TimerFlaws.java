@@ -33,7 +33,7 @@ final class TimerFlaws {
               "Pause processes for seconds (SIGSTOP), let them continue, and count the elections.",
               FlawVisibility.SERVICE) {
             @Override
-            public boolean wasPaused(long lateNanos, long timeoutMinNanos) {
+            public boolean wasPaused(long overdueNanos, long timeoutMinNanos) {
               return false;
             }
           },

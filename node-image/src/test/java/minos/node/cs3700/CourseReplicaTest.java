@@ -136,7 +136,7 @@ class CourseReplicaTest {
 
   @Test
   void with_a_flaw_that_answers_too_soon_says_ok_when_it_is_deposed() {
-    start(Flaws.named("CM07").orElseThrow());
+    start(Flaws.byId("CM07").orElseThrow());
     String first = elect();
     unreachable.add(first);
     put(first, "M1", "x", "7");

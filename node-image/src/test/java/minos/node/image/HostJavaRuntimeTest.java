@@ -85,8 +85,8 @@ class HostJavaRuntimeTest {
 
   @Test
   void is_held_against_what_a_container_says_of_itself() {
-    assertEquals(Optional.of(BOOKWORM), BaseImage.read("x86_64\nglibc 2.36\n"));
-    assertEquals(Optional.empty(), BaseImage.read("x86_64\ngetconf: not found\n"));
+    assertEquals(Optional.of(BOOKWORM), BaseImage.parse("x86_64\nglibc 2.36\n"));
+    assertEquals(Optional.empty(), BaseImage.parse("x86_64\ngetconf: not found\n"));
   }
 
   private String refusal(String system, String processor) {

@@ -68,7 +68,7 @@ class ImageBuildContextTest {
 
   @Test
   void needs_no_Java_of_this_machine_if_another_image_has_one() throws IOException {
-    ImageBuildContext.write(folder, new ImageJavaRuntime.OfImage("some-jdk:21"));
+    ImageBuildContext.write(folder, new ImageJavaRuntime.FromImage("some-jdk:21"));
 
     String dockerfile = Files.readString(folder.resolve("Dockerfile"));
     assertTrue(dockerfile.contains("\nFROM some-jdk:21 AS jdk\nRUN \"$JAVA_HOME/bin/jlink\""));

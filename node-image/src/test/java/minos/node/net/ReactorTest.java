@@ -204,11 +204,11 @@ class ReactorTest {
     private volatile Optional<RuntimeException> bug = Optional.empty();
 
     Owner(FrameStream stream, int silenceMillis) throws IOException {
-      this.transport = reactor.transport(stream, outbox, MAX_BYTES, silenceMillis, this);
+      this.transport = reactor.transportFor(stream, outbox, MAX_BYTES, silenceMillis, this);
     }
 
     @Override
-    public void received(Frame frame) {
+    public void onFrame(Frame frame) {
       bug.ifPresent(unforeseen -> {
         throw unforeseen;
       });
@@ -216,12 +216,12 @@ class ReactorTest {
     }
 
     @Override
-    public void written(List<Frame> frames) {
+    public void onWritten(List<Frame> frames) {
       written.addAll(frames);
     }
 
     @Override
-    public void ended(IOException why) {
+    public void onClosed(IOException why) {
       ends.add(why);
     }
   }

@@ -35,7 +35,7 @@ class SubscriptionSenderTest {
     assertTrue(feed.subscribe(5));
     server.tell(entries(5, 6));
     List<Long> whileWriting = List.copyOf(server.froms);
-    feed.written(sent);
+    feed.onWritten(sent);
     server.tell(entries(7, 7));
 
     assertEquals(List.of(5L), whileWriting);
@@ -49,7 +49,7 @@ class SubscriptionSenderTest {
     assertTrue(feed.subscribe(5));
     server.tell(entries(5, 6));
 
-    feed.written(List.of(new Frame.Pong()));
+    feed.onWritten(List.of(new Frame.Pong()));
 
     assertEquals(List.of(5L), server.froms);
   }
@@ -59,7 +59,7 @@ class SubscriptionSenderTest {
     assertTrue(feed.subscribe(5));
 
     server.tell(new InboundHandler.News.Compacted(90));
-    feed.written(sent);
+    feed.onWritten(sent);
 
     assertEquals(List.of(new Frame.SubscriptionEnded(new SubscriptionEnd.Compacted(90))), sent);
     assertEquals(List.of(5L), server.froms);
@@ -76,7 +76,7 @@ class SubscriptionSenderTest {
     List<Frame> inTime = List.copyOf(sent);
     nowSeconds = 11;
     assertTrue(feed.checkProgress());
-    feed.written(sent);
+    feed.onWritten(sent);
 
     assertEquals(List.of(new Frame.Committed(entries(5, 6))), inTime);
     assertEquals(new Frame.SubscriptionEnded(new SubscriptionEnd.TooSlow(7)), sent.getLast());
@@ -158,7 +158,7 @@ class SubscriptionSenderTest {
     }
 
     @Override
-    public boolean awaitEntries(long from, Consumer<News> news) {
+    public boolean watchEntries(long from, Consumer<News> news) {
       froms.add(from);
       if (!busy) {
         waiting.add(news);
@@ -167,7 +167,7 @@ class SubscriptionSenderTest {
     }
 
     @Override
-    public void cancel(Consumer<News> news) {
+    public void cancelWatch(Consumer<News> news) {
       waiting.remove(news);
     }
 
@@ -177,17 +177,17 @@ class SubscriptionSenderTest {
     }
 
     @Override
-    public void received(Frame.Caller peer, Frame.Peer message) {
+    public void onMessage(Frame.Caller peer, Frame.Peer message) {
       throw new AssertionError("no peer in this test");
     }
 
     @Override
-    public void request(Frame.Ask question, Consumer<ClientResponse> answer) {
+    public void onRequest(Frame.Ask question, Consumer<ClientResponse> answer) {
       throw new AssertionError("no question in this test");
     }
 
     @Override
-    public void request(ServerAdminRequest request, Consumer<ServerAdminResponse> answer) {
+    public void onRequest(ServerAdminRequest request, Consumer<ServerAdminResponse> answer) {
       throw new AssertionError("no question in this test");
     }
   }

@@ -14,8 +14,8 @@ class ClusterClockTest {
   void begins_at_zero_whatever_the_machines_clock_says() {
     ClusterClock clock = new ClusterClock(-5_000, 1);
 
-    assertEquals(0, clock.at(-5_000));
-    assertEquals(7, clock.at(-4_993));
+    assertEquals(0, clock.timeAt(-5_000));
+    assertEquals(7, clock.timeAt(-4_993));
   }
 
   @Test
@@ -24,6 +24,6 @@ class ClusterClockTest {
     clock.advanceTo(1_000, 110);
     clock.advanceTo(900, 120);
 
-    assertEquals(1_015, clock.at(125));
+    assertEquals(1_015, clock.timeAt(125));
   }
 }

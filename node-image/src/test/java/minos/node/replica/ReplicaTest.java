@@ -45,9 +45,9 @@ class ReplicaTest {
   void sends_a_vote_only_after_term_and_vote_are_durable() {
     Replica replica = replica(N1, N2, N3);
 
-    replica.received(N2, 1, new Message.VoteRequest(1, EntryId.NONE, false));
+    replica.onMessage(N2, 1, new Message.VoteRequest(1, EntryId.NONE, false));
     List<Message> before = List.copyOf(sent);
-    replica.persisted(writes.getLast().number());
+    replica.onPersisted(writes.getLast().number());
 
     assertEquals(List.of(), before);
     assertEquals(List.of(new Message.VoteReply(1, true)), sent);
@@ -71,10 +71,10 @@ class ReplicaTest {
   void answers_a_command_and_a_read_once_they_are_committed_and_applied() {
     Replica replica = leaderOfItself();
 
-    replica.request(new ClientRequest.Propose(7, new Command.OpenSession()), answers::add);
+    replica.onRequest(new ClientRequest.Propose(7, new Command.OpenSession()), answers::add);
     List<ClientResponse> before = List.copyOf(answers);
-    replica.persisted(writes.getLast().number());
-    replica.request(new ClientRequest.Read(8, new StateQuery.Get("x")), answers::add);
+    replica.onPersisted(writes.getLast().number());
+    replica.onRequest(new ClientRequest.Read(8, new StateQuery.Get("x")), answers::add);
 
     assertEquals(List.of(), before);
     assertEquals(
@@ -90,13 +90,13 @@ class ReplicaTest {
     Replica replica = leaderOfItself();
     busy = true;
 
-    replica.request(new ClientRequest.Propose(7, new Command.OpenSession()), answers::add);
-    replica.persisted(writes.getLast().number());
-    replica.request(new ClientRequest.Read(8, new StateQuery.Get("x")), answers::add);
+    replica.onRequest(new ClientRequest.Propose(7, new Command.OpenSession()), answers::add);
+    replica.onPersisted(writes.getLast().number());
+    replica.onRequest(new ClientRequest.Read(8, new StateQuery.Get("x")), answers::add);
     List<ClientResponse> before = List.copyOf(answers);
-    assertTrue(replica.isBehind());
+    assertTrue(replica.hasUnapplied());
     busy = false;
-    replica.catchUp();
+    replica.runPostponed();
 
     assertEquals(List.of(), before);
     assertEquals(
@@ -110,7 +110,7 @@ class ReplicaTest {
   void rejects_what_it_cannot_lead_when_no_leader_shows_up() {
     Replica replica = replica(N1, N2, N3);
 
-    replica.request(new ClientRequest.Propose(7, new Command.OpenSession()), answers::add);
+    replica.onRequest(new ClientRequest.Propose(7, new Command.OpenSession()), answers::add);
     List<ClientResponse> before = List.copyOf(answers);
     replica.tick(SECOND);
 
@@ -122,11 +122,11 @@ class ReplicaTest {
   void rejects_requests_beyond_its_limit_of_pending_ones() {
     Replica replica = leaderOfItself();
     for (int i = 0; i < Replica.MAX_PENDING_REQUESTS; i++) {
-      replica.request(new ClientRequest.Propose(i, new Command.OpenSession()), answers::add);
+      replica.onRequest(new ClientRequest.Propose(i, new Command.OpenSession()), answers::add);
     }
     List<ClientResponse> before = List.copyOf(answers);
 
-    replica.request(new ClientRequest.Propose(-1, new Command.OpenSession()), answers::add);
+    replica.onRequest(new ClientRequest.Propose(-1, new Command.OpenSession()), answers::add);
 
     assertEquals(List.of(), before);
     assertEquals(List.of(new ClientResponse.Rejected(-1, Optional.empty())), answers);
@@ -135,8 +135,8 @@ class ReplicaTest {
   private Replica leaderOfItself() {
     Replica replica = replica(N1);
     replica.tick(replica.nextDeadlineNanos());
-    replica.persisted(writes.getLast().number());
-    replica.persisted(writes.getLast().number());
+    replica.onPersisted(writes.getLast().number());
+    replica.onPersisted(writes.getLast().number());
     assertEquals(1, replica.appliedIndex(), "the entry that opens the term");
     assertTrue(replica.nextDeadlineNanos() > 0);
     return replica;
@@ -167,7 +167,7 @@ class ReplicaTest {
           public ReplicaListener listener() {
             return new ReplicaListener() {
               @Override
-              public void snapshotGivenUp(EntryId last, String why) {
+              public void snapshotFailed(EntryId last, String why) {
                 givenUp.add(last);
               }
             };

@@ -42,7 +42,7 @@ class CompactedLogTest {
     log.compact(new EntryId(2, 5));
 
     assertEquals(
-        List.of(entry(2, 4, LARGE), entry(2, 5, "z")), after(3, open(disk).recovered().log()));
+        List.of(entry(2, 4, LARGE), entry(2, 5, "z")), after(3, open(disk).takeRecovered().log()));
     assertEquals(List.of(), notices);
   }
 
@@ -67,7 +67,8 @@ class CompactedLogTest {
           log = open(disk);
           int base = (int) log.base().index();
           assertTrue(base <= committed, "seed " + seed);
-          assertEquals(model.subList(base, model.size()), log.recovered().log(), "seed " + seed);
+          assertEquals(
+              model.subList(base, model.size()), log.takeRecovered().log(), "seed " + seed);
           assertEquals(base == 0 ? EntryId.NONE : model.get(base - 1).id(), log.base());
         }
       }

@@ -165,7 +165,7 @@ class DamagedLogTest {
     Entry next =
         new Entry(new EntryId(5, kept + 1), Entry.Kind.COMMAND, new Payload(new byte[] {9}));
     try (DurableLog log = open(disk, true)) {
-      assertEquals(kept, log.recovered().log().size(), where);
+      assertEquals(kept, log.takeRecovered().log().size(), where);
       commit(log, Optional.of(new TermAndVote(5, Optional.empty())), next);
     }
     RecoveredState again = found(disk);
@@ -197,7 +197,7 @@ class DamagedLogTest {
     int chain = 7; // of the first record: the epoch
     ByteBuffer segment = ByteBuffer.wrap(all(disk, name));
     int start = SegmentHeader.BYTES;
-    int bytes = LogRecord.bytes(LogRecord.payloadBytes(segment, start));
+    int bytes = LogRecord.sizeBytes(LogRecord.payloadBytes(segment, start));
     segment.put(start + 15, (byte) 6).putInt(start + 4, chain);
     CRC32C crc = new CRC32C();
     crc.update(segment.array(), start, bytes);
@@ -278,7 +278,7 @@ class DamagedLogTest {
   }
 
   private RecoveredState found(Disk disk) throws IOException {
-    return open(disk, true).recovered();
+    return open(disk, true).takeRecovered();
   }
 
   private DurableLog open(Disk disk, boolean hasPeers) throws IOException {

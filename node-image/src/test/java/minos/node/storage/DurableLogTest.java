@@ -51,7 +51,7 @@ class DurableLogTest {
   @Test
   void starts_with_nothing() throws IOException {
     try (DurableLog log = open(new MemoryDisk())) {
-      assertEquals(RecoveredState.EMPTY, log.recovered());
+      assertEquals(RecoveredState.EMPTY, log.takeRecovered());
     }
   }
 
@@ -73,7 +73,7 @@ class DurableLogTest {
                   entry(1, 1, "a"),
                   entry(2, 2, "B"),
                   new Entry(id(2, 3), Entry.Kind.NO_OP, Payload.EMPTY))),
-          again.recovered());
+          again.takeRecovered());
       assertEquals(List.of(), notices);
     }
   }
@@ -113,7 +113,7 @@ class DurableLogTest {
     disk.open(SECOND).write(600, new byte[] {0, 0, 0, 40, 1, 2, 3, 4, 5});
 
     DurableLog again = open(disk);
-    RecoveredState found = again.recovered();
+    RecoveredState found = again.takeRecovered();
 
     assertEquals(List.of(entry(1, 1, "kept")), found.log());
     assertEquals(0, found.damagedIn());
@@ -124,7 +124,7 @@ class DurableLogTest {
                 + " acknowledged"),
         notices);
     commit(again, write(Optional.empty(), 0, entry(1, 2, "after")));
-    assertEquals(2, open(disk).recovered().log().size());
+    assertEquals(2, open(disk).takeRecovered().log().size());
   }
 
   @Test
@@ -193,8 +193,8 @@ class DurableLogTest {
     commit(open(disk), write(ballot(1, "n1"), 0, entry(1, 1, "a")));
     DurableLog again = open(disk);
 
-    assertEquals(1, again.recovered().log().size());
-    assertThrows(InvariantViolationException.class, again::recovered);
+    assertEquals(1, again.takeRecovered().log().size());
+    assertThrows(InvariantViolationException.class, again::takeRecovered);
   }
 
   @Test
@@ -207,11 +207,11 @@ class DurableLogTest {
 
     DurableLog again = open(disk);
     assertEquals(id(1, 2), again.base());
-    RecoveredState found = again.recovered();
+    RecoveredState found = again.takeRecovered();
     assertEquals(List.of(large(3), large(4)), found.log());
     assertEquals(0, found.damagedIn());
     commit(again, write(Optional.empty(), 0, entry(1, 5, "e")));
-    assertEquals(3, open(disk).recovered().log().size());
+    assertEquals(3, open(disk).takeRecovered().log().size());
   }
 
   @Test
@@ -224,7 +224,7 @@ class DurableLogTest {
 
     DurableLog again = open(disk);
     assertEquals(id(7, 100), again.base());
-    assertEquals(List.of(entry(7, 101, "z")), again.recovered().log());
+    assertEquals(List.of(entry(7, 101, "z")), again.takeRecovered().log());
     assertEquals(List.of("ballot", "log-0000000006", "log-0000000007"), List.copyOf(disk.names()));
   }
 
@@ -247,7 +247,7 @@ class DurableLogTest {
       below.crash(new Random(seed));
 
       DurableLog again = open(below);
-      RecoveredState found = again.recovered();
+      RecoveredState found = again.takeRecovered();
 
       if (again.base().equals(EntryId.NONE)) {
         assertEquals(4, found.log().size(), "seed " + seed);
@@ -291,7 +291,7 @@ class DurableLogTest {
     RecoveredState promised = RecoveredState.EMPTY;
     for (int life = 0; life < 6; life++) {
       DurableLog log = DurableLog.open(disk, settings(SELF, EPOCH + life), notices::add);
-      assertEquals(promised, log.recovered(), seed);
+      assertEquals(promised, log.takeRecovered(), seed);
       for (int i = random.nextInt(5); i > 0; i--) {
         Effect.Write write = randomWrite(promised, random);
         log.stage(write);
@@ -314,7 +314,7 @@ class DurableLogTest {
     log.writeStaged();
     disk.crash(random);
     List<String> before = List.copyOf(notices);
-    RecoveredState found = open(disk).recovered();
+    RecoveredState found = open(disk).takeRecovered();
     RecoveredState whole = after(promised, write);
     if (!found.equals(promised) && !found.equals(whole)) {
       fail("neither before nor after: " + found + "; notices " + before);

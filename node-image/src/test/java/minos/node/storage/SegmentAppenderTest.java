@@ -70,7 +70,7 @@ class SegmentAppenderTest {
     segment.flush();
 
     assertEquals(chain, segment.lastChecksum());
-    assertEquals(1000 + expected.position(), segment.end());
+    assertEquals(1000 + expected.position(), segment.endOffset());
     byte[] bytes = new byte[expected.flip().remaining()];
     expected.get(bytes);
     assertArrayEquals(bytes, file.read(1000, bytes.length));
@@ -84,7 +84,7 @@ class SegmentAppenderTest {
     segment.write(record(1, 8));
 
     assertEquals(0, file.size());
-    assertEquals(1000, segment.end(), "as far as the file goes");
+    assertEquals(1000, segment.endOffset(), "as far as the file goes");
   }
 
   @Test
@@ -95,7 +95,7 @@ class SegmentAppenderTest {
 
     segment.flush();
 
-    assertEquals(1032, segment.end());
+    assertEquals(1032, segment.endOffset());
     assertEquals(1032, file.size());
   }
 
@@ -104,11 +104,11 @@ class SegmentAppenderTest {
     SegmentAppender segment = segmentUpTo(4090);
     Disk.File next = new MemoryDisk().open("next");
 
-    segment.continueIn(next, 1024, 7);
+    segment.switchTo(next, 1024, 7);
     segment.write(record(1, 8));
     segment.flush();
 
-    assertEquals(512 + 32, segment.end());
+    assertEquals(512 + 32, segment.endOffset());
     assertEquals(512 + 32, next.size());
     assertEquals(0, file.size());
     assertEquals(record(1, 8).writeTo(ByteBuffer.allocate(32), 7), segment.lastChecksum());

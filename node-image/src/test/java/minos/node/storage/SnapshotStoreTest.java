@@ -148,7 +148,7 @@ class SnapshotStoreTest {
 
     for (int from = 0; from < file.length; from += 100) {
       byte[] part = sender.newest().orElseThrow().read(from, 100);
-      assertEquals(from + part.length, store.receive(from, part));
+      assertEquals(from + part.length, store.storeChunk(from, part));
     }
     boolean right = store.finishReceived(mark(5));
 
@@ -161,10 +161,10 @@ class SnapshotStoreTest {
   void says_where_the_next_chunk_must_begin() throws IOException {
     SnapshotStore store = SnapshotStore.open(disk, RaftRules.OF_THE_PAPER);
 
-    assertEquals(0, store.receive(100, new byte[100]), "nothing is there yet");
-    assertEquals(100, store.receive(0, new byte[100]));
-    assertEquals(100, store.receive(300, new byte[100]), "there is a gap");
-    assertEquals(60, store.receive(0, new byte[60]), "begun anew");
+    assertEquals(0, store.storeChunk(100, new byte[100]), "nothing is there yet");
+    assertEquals(100, store.storeChunk(0, new byte[100]));
+    assertEquals(100, store.storeChunk(300, new byte[100]), "there is a gap");
+    assertEquals(60, store.storeChunk(0, new byte[60]), "begun anew");
   }
 
   @Test
@@ -176,9 +176,9 @@ class SnapshotStoreTest {
     byte[] damaged = file(sender);
     damaged[1000] ^= 1;
 
-    store.receive(0, damaged);
+    store.storeChunk(0, damaged);
     boolean damagedIsRight = store.finishReceived(mark(5));
-    store.receive(0, file(sender));
+    store.storeChunk(0, file(sender));
     boolean anotherIsRight = store.finishReceived(mark(6));
 
     assertFalse(damagedIsRight);
@@ -250,11 +250,11 @@ class SnapshotStoreTest {
     FailingDisk full = new FailingDisk(disk);
     SnapshotStore store = SnapshotStore.open(full, RaftRules.OF_THE_PAPER);
     full.limitTo(150);
-    assertEquals(100, store.receive(0, new byte[100]));
+    assertEquals(100, store.storeChunk(0, new byte[100]));
 
-    assertThrows(SnapshotWriteException.class, () -> store.receive(100, new byte[100]));
+    assertThrows(SnapshotWriteException.class, () -> store.storeChunk(100, new byte[100]));
 
-    assertEquals(0, store.receive(200, new byte[100]));
-    assertEquals(100, store.receive(0, new byte[100]));
+    assertEquals(0, store.storeChunk(200, new byte[100]));
+    assertEquals(100, store.storeChunk(0, new byte[100]));
   }
 }

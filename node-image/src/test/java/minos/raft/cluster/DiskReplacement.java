@@ -21,7 +21,7 @@ final class DiskReplacement {
   static boolean isSafe(
       RandomClusterServer server, List<RandomClusterServer> all, SafetyChecker oracle) {
     Optional<Membership> committed = oracle.membershipChecker().committed();
-    Optional<EntryId> at = oracle.membershipChecker().committedIn();
+    Optional<EntryId> at = oracle.membershipChecker().committedEntry();
     if (!server.isUp() || committed.isEmpty() || at.isEmpty()) {
       return false;
     }

@@ -107,7 +107,7 @@ public final class RandomCluster implements RandomClusterServer.SimulatedIo {
         steps,
         clients.stream().mapToLong(RandomClient::answered).sum(),
         oracle.termsWithLeader(),
-        oracle.membershipChecker().changes(),
+        oracle.membershipChecker().changeCount(),
         operators.stream().mapToLong(RandomOperator::done).sum(),
         faults.wipes(),
         oracle.commitChecker().installedSnapshots());

@@ -103,7 +103,7 @@ final class RandomClusterDisk implements PersistentState {
   }
 
   @Override
-  public TermAndVote ballot() {
+  public TermAndVote termAndVote() {
     return ballot;
   }
 

@@ -59,7 +59,7 @@ final class RandomClusterSnapshots {
     if (copy.filter(current -> current == begun).isEmpty()) {
       return;
     }
-    Optional<byte[]> piece = begun.next(SLICE_BYTES);
+    Optional<byte[]> piece = begun.nextPiece(SLICE_BYTES);
     if (piece.isPresent()) {
       taken.writeBytes(piece.get());
       server.later(() -> slice(mark, begun));
@@ -126,7 +126,7 @@ final class RandomClusterSnapshots {
     try {
       SnapshotDecoder restoring = new SnapshotDecoder(rules);
       restoring.add(server.disk().snapshot().get().bytes());
-      return restoring.machine();
+      return restoring.finish();
     } catch (MalformedBytesException e) {
       throw new PropertyViolationError("Snapshots", e.getMessage());
     }

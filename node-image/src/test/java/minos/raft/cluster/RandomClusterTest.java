@@ -113,7 +113,7 @@ class RandomClusterTest {
   @MethodSource("flawsAndWhatExposesThem")
   @Tag("computing")
   void detects_every_flaw(String id, FlawDetections.Exposure exposure) {
-    Flaw flaw = Flaws.named(id).orElseThrow();
+    Flaw flaw = Flaws.byId(id).orElseThrow();
 
     Optional<String> breach = Optional.empty();
     for (long seed = exposure.seed(); seed < exposure.seed() + 200 && breach.isEmpty(); seed++) {

@@ -42,7 +42,7 @@ class FlawsTest {
   void is_found_by_its_id_and_says_all_of_itself(Flaw flaw) {
     Flaw.Card card = flaw.card();
 
-    assertEquals(Optional.of(flaw), Flaws.named(card.id()));
+    assertEquals(Optional.of(flaw), Flaws.byId(card.id()));
     assertTrue(card.id().matches("[A-Z]{2}\\d\\d"), card.id());
     assertTrue(card.title().endsWith("."), card.title());
     assertTrue(card.schedule().endsWith("."), card.schedule());
@@ -52,6 +52,6 @@ class FlawsTest {
 
   @Test
   void that_is_unknown_is_not_found() {
-    assertEquals(Optional.empty(), Flaws.named("XX99"));
+    assertEquals(Optional.empty(), Flaws.byId("XX99"));
   }
 }

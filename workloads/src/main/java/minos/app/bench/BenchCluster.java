@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 import minos.local.LocalProgram;
 
-/** Server processes whose speed is measured; they are stopped when it is closed. */
+/** The server processes of a benchmark; closing the cluster kills them. */
 abstract class BenchCluster implements AutoCloseable {
-  static final int SERVERS = 3;
+  static final int SERVER_COUNT = 3;
   private static final int HTTP_TIMEOUT_MILLIS = 2000;
 
   final String name;
   final Path folder;
-  private final Map<String, Process> running = new LinkedHashMap<>();
+  private final Map<String, Process> processes = new LinkedHashMap<>();
 
   /** CPU time of processes that have ended. */
   private long endedCpuNanos;
@@ -53,12 +53,12 @@ abstract class BenchCluster implements AutoCloseable {
   }
 
   void start(String server, LocalProgram program) throws IOException {
-    running.put(server, program.inFolder(folder).startWithLog(folder.resolve(server + ".log")));
+    processes.put(server, program.inFolder(folder).startWithLog(folder.resolve(server + ".log")));
   }
 
   /** Kills a process with {@code kill -9}, and waits until it has ended. */
   void kill(String server) {
-    Process process = running.remove(server);
+    Process process = processes.remove(server);
     if (process != null) {
       endedCpuNanos += cpuNanos(process.toHandle());
       process.destroyForcibly().onExit().join();
@@ -71,7 +71,7 @@ abstract class BenchCluster implements AutoCloseable {
    * @throws IOException if a process has exited, with its last line of output
    */
   void requireRunning() throws IOException {
-    for (Map.Entry<String, Process> process : running.entrySet()) {
+    for (Map.Entry<String, Process> process : processes.entrySet()) {
       if (!process.getValue().isAlive()) {
         List<String> logLines = Files.readAllLines(folder.resolve(process.getKey() + ".log"));
         throw new IOException(
@@ -81,19 +81,19 @@ abstract class BenchCluster implements AutoCloseable {
   }
 
   /** The peak memory of the largest process in bytes; 0 if the system does not report it. */
-  long peakBytes() throws IOException {
+  long peakRssBytes() throws IOException {
     long peak = 0;
-    for (Process process : running.values()) {
+    for (Process process : processes.values()) {
       Path status = Path.of("/proc", Long.toString(process.pid()), "status");
       if (Files.isReadable(status)) {
-        peak = Math.max(peak, peakBytes(Files.readAllLines(status)));
+        peak = Math.max(peak, peakRssBytes(Files.readAllLines(status)));
       }
     }
     return peak;
   }
 
   /** Parses the peak memory in {@code /proc/PID/status}: "VmHWM: 191234 kB". */
-  static long peakBytes(List<String> status) {
+  static long peakRssBytes(List<String> status) {
     return status.stream()
         .filter(line -> line.startsWith("VmHWM:"))
         .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
@@ -104,7 +104,7 @@ abstract class BenchCluster implements AutoCloseable {
   /** The CPU time of all processes so far. */
   long cpuNanos() {
     return endedCpuNanos
-        + running.values().stream().mapToLong(process -> cpuNanos(process.toHandle())).sum();
+        + processes.values().stream().mapToLong(process -> cpuNanos(process.toHandle())).sum();
   }
 
   /** The CPU time of a process so far; 0 once it has exited. */
@@ -114,8 +114,8 @@ abstract class BenchCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    running.values().forEach(Process::destroyForcibly);
-    running.values().forEach(process -> process.onExit().join());
-    running.clear();
+    processes.values().forEach(Process::destroyForcibly);
+    processes.values().forEach(process -> process.onExit().join());
+    processes.clear();
   }
 }

@@ -21,10 +21,9 @@ import minos.wire.Frame;
 import minos.wire.FrameCodec;
 
 /**
- * A connection to the leader with its own session, which always keeps the same number of requests
- * unanswered.
+ * A connection to the leader, with its own session and a fixed number of outstanding requests.
  *
- * <p>Each answer is followed by the next request at once. Not thread-safe.
+ * <p>Each response triggers the next request. Not thread-safe.
  */
 final class BenchConnection implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 20;
@@ -48,9 +47,9 @@ final class BenchConnection implements AutoCloseable {
   private Optional<ClientResponse> firstError = Optional.empty();
 
   /**
-   * Connects, opens a session, and then waits for answers with the selector.
+   * Connects, opens a session, and registers with the selector.
    *
-   * @param keys keys of the requests
+   * @param keys supplies the request keys
    * @throws IOException also if this server is not the leader
    */
   BenchConnection(NodeId server, InetSocketAddress address, KeySequence keys, Selector selector)
@@ -62,12 +61,12 @@ final class BenchConnection implements AutoCloseable {
       write(new Frame.Hello(Optional.empty(), Optional.of(server)));
       write(new Frame.Ask(new ClientRequest.Propose(0, new OpenSession())));
       flush();
-      ClientResponse response = firstAnswer();
+      ClientResponse response = awaitResponse();
       if (!(response
-          instanceof ClientResponse.Answered(long id, Reply.SessionOpened(long opened)))) {
+          instanceof ClientResponse.Answered(long id, Reply.SessionOpened(long sessionId)))) {
         throw new IOException(server + " did not open a session: " + response);
       }
-      this.session = opened;
+      this.session = sessionId;
       channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
     } catch (IOException | RuntimeException e) {
       channel.close();
@@ -75,7 +74,7 @@ final class BenchConnection implements AutoCloseable {
     }
   }
 
-  private ClientResponse firstAnswer() throws IOException {
+  private ClientResponse awaitResponse() throws IOException {
     while (true) {
       if (channel.read(in) < 0) {
         throw new EOFException("connection closed");
@@ -90,7 +89,7 @@ final class BenchConnection implements AutoCloseable {
   }
 
   /** Sends the first request of each slot. */
-  void begin(int slots, BenchLoad.Kind kind, long now) throws IOException {
+  void startLoad(int slots, BenchLoad.Kind kind, long now) throws IOException {
     startNanos = new long[slots];
     sequences = new long[slots];
     outstandingCount = slots;
@@ -110,14 +109,14 @@ final class BenchConnection implements AutoCloseable {
         write(
             new Frame.Ask(
                 new ClientRequest.Propose(
-                    id, new InSession(session, lastSequence, acknowledged(), put))));
+                    id, new InSession(session, lastSequence, ackedSequence(), put))));
       }
       case GET -> write(new Frame.Ask(new ClientRequest.Read(id, new StateQuery.Get(keys.next()))));
     }
   }
 
   /** The highest sequence number up to which all requests have been answered. */
-  private long acknowledged() {
+  private long ackedSequence() {
     long lowest = lastSequence;
     for (long sequence : sequences) {
       if (sequence > 0) {
@@ -128,7 +127,7 @@ final class BenchConnection implements AutoCloseable {
   }
 
   /**
-   * Reads the answers that have arrived, and sends the next requests.
+   * Reads the available responses, and sends the next requests.
    *
    * @param kind kind of the next requests; empty to send none
    * @return number of failed requests
@@ -138,7 +137,7 @@ final class BenchConnection implements AutoCloseable {
     if (channel.read(in) < 0) {
       throw new EOFException("a server closed its connection");
     }
-    long failed = 0;
+    long failures = 0;
     in.flip();
     for (Optional<ClientResponse> next = readResponse(); next.isPresent(); next = readResponse()) {
       ClientResponse response = next.get();
@@ -146,7 +145,7 @@ final class BenchConnection implements AutoCloseable {
       sequences[slot] = 0;
       samples.add(now - startNanos[slot]);
       if (!isSuccess(response)) {
-        failed++;
+        failures++;
         firstError = firstError.or(() -> Optional.of(response));
       }
       if (kind.isPresent()) {
@@ -157,7 +156,7 @@ final class BenchConnection implements AutoCloseable {
     }
     in.compact();
     flush();
-    return failed;
+    return failures;
   }
 
   /** The first error response, if there was one. */

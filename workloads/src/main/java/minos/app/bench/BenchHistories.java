@@ -22,9 +22,9 @@ final class BenchHistories {
   private BenchHistories() {}
 
   /** A history with enough keys that each gets a few hundred operations. */
-  static HistoryShape onManyKeys(Kind kind, int operations, int clients) {
+  static HistoryShape multiKeyShape(Kind kind, int operations, int clients) {
     return HistoryShape.of(kind, operations, clients)
-        .keys(Math.max(1, operations / OPERATIONS_PER_KEY));
+        .withKeyCount(Math.max(1, operations / OPERATIONS_PER_KEY));
   }
 
   static String displayName(String constant) {
@@ -35,10 +35,10 @@ final class BenchHistories {
     return "%s%s, %,d ops, %d clients%s%s%s"
         .formatted(
             displayName(shape.kind().name()),
-            shape.keys() > 1 ? " x" + shape.keys() : "",
+            shape.keyCount() > 1 ? " x" + shape.keyCount() : "",
             shape.operations(),
             shape.processes(),
-            shape.values() > 0 ? ", " + shape.values() + " values" : "",
+            shape.distinctValues() > 0 ? ", " + shape.distinctValues() + " values" : "",
             shape.crashRate() > 0 ? ", " + shape.crashRate() * 100 + " % crashed" : "",
             shape.isFalsified() ? ", invalid" : "");
   }

@@ -3,13 +3,13 @@ package minos.app.bench;
 import java.time.Duration;
 
 /**
- * The load of a measurement: the kind of requests, and how many are always unanswered.
+ * The load of a measurement: the kind of requests, and how many are outstanding.
  *
  * @param warmUp duration of the same load before the measurement
- * @param time duration of the measurement
+ * @param duration duration of the measurement
  */
-record BenchLoad(Kind kind, int outstanding, Duration warmUp, Duration time) {
-  /** Loads with at least this many unanswered requests use several connections. */
+record BenchLoad(Kind kind, int outstanding, Duration warmUp, Duration duration) {
+  /** Loads with at least this many outstanding requests use several connections. */
   private static final int MULTI_CONNECTION_THRESHOLD = 64;
 
   private static final int CONNECTIONS = 4;
@@ -28,8 +28,8 @@ record BenchLoad(Kind kind, int outstanding, Duration warmUp, Duration time) {
     return outstanding < MULTI_CONNECTION_THRESHOLD ? 1 : CONNECTIONS;
   }
 
-  /** The number of unanswered requests on each connection. */
-  int perConnection() {
+  /** The outstanding requests per connection. */
+  int pipelineDepth() {
     return Math.max(1, outstanding / connections());
   }
 }

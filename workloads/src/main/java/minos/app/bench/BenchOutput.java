@@ -4,7 +4,7 @@ import java.util.Locale;
 import minos.check.Validity;
 import minos.cli.Console;
 
-/** Prints the figures of benchmarks, which look the same in every locale. */
+/** Prints benchmark results, independently of the locale. */
 record BenchOutput(Console console) {
   @SuppressWarnings("AnnotateFormatMethod") // that annotation is not on the class path
   void printLine(String format, Object... values) {
@@ -12,7 +12,7 @@ record BenchOutput(Console console) {
   }
 
   /** Prints the verdict on a history, and the milliseconds of its first and its best check. */
-  void printRow(String history, Validity validity, double first, double best) {
-    printLine("%-60s %-8s %9.1f %9.1f", history, validity, first, best);
+  void printRow(String history, Validity validity, double firstMillis, double bestMillis) {
+    printLine("%-60s %-8s %9.1f %9.1f", history, validity, firstMillis, bestMillis);
   }
 }

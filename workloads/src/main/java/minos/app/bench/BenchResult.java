@@ -35,8 +35,8 @@ record BenchResult(double opsPerSecond, double p50, double p99, double cpuMicros
         rounds.stream().mapToLong(BenchResult::failed).sum());
   }
 
-  private static double median(List<BenchResult> rounds, ToDoubleFunction<BenchResult> number) {
-    return rounds.stream().mapToDouble(number).sorted().toArray()[rounds.size() / 2];
+  private static double median(List<BenchResult> rounds, ToDoubleFunction<BenchResult> metric) {
+    return rounds.stream().mapToDouble(metric).sorted().toArray()[rounds.size() / 2];
   }
 
   @Override

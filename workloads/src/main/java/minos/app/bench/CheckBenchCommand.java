@@ -1,8 +1,8 @@
 package minos.app.bench;
 
 import static minos.app.bench.BenchHistories.displayName;
+import static minos.app.bench.BenchHistories.multiKeyShape;
 import static minos.app.bench.BenchHistories.name;
-import static minos.app.bench.BenchHistories.onManyKeys;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ final class CheckBenchCommand implements Callable<Integer> {
       names = "--logs",
       paramLabel = "DIR",
       description = "Also check all of Jepsen's logs (.log) of cas-registers in this folder.")
-  private @Nullable Path logs;
+  private @Nullable Path logFolder;
 
   @Option(
       names = "--ops",
@@ -81,7 +81,7 @@ final class CheckBenchCommand implements Callable<Integer> {
           "Only check some of the histories, with Minos and with this shell command, and compare"
               + " the times. In it, {} is a file of JSON lines and {model} the name of its model;"
               + " it exits with 0 if the history is linearizable, and with 1 if not.")
-  private @Nullable String peer;
+  private @Nullable String peerCommand;
 
   @Option(
       names = "--porcupine",
@@ -110,8 +110,8 @@ final class CheckBenchCommand implements Callable<Integer> {
               "--porcupine no longer builds porcupine; to compare, build a program with it and name"
                   + " that in --peer 'COMMAND {}'");
     }
-    if (porcupine != null || peer != null) {
-      new PeerBenchmark(out.console(), Optional.ofNullable(peer)).measure(ops);
+    if (porcupine != null || peerCommand != null) {
+      new PeerBenchmark(out.console(), Optional.ofNullable(peerCommand)).measure(ops);
       return ExitCode.VALID;
     }
     Runtime runtime = Runtime.getRuntime();
@@ -119,13 +119,13 @@ final class CheckBenchCommand implements Callable<Integer> {
         "heap limit %,d MB, %d processors; milliseconds of processor time for the first check in"
             + " this process, and for the best of several",
         runtime.maxMemory() >> 20, runtime.availableProcessors());
-    if (logs != null) {
-      measureLogs(logs);
+    if (logFolder != null) {
+      measureLogs(logFolder);
     }
     for (CrashedWritesGenerator.Kind kind : CrashedWritesGenerator.Kind.values()) {
-      for (int crashed : new int[] {24, 1000}) {
-        Columns history = Columns.of(CrashedWritesGenerator.of(crashed, kind, false));
-        String name = "writes of crashed clients: " + crashed + " " + displayName(kind.name());
+      for (int crashCount : new int[] {24, 1000}) {
+        Columns history = Columns.of(CrashedWritesGenerator.of(crashCount, kind, false));
+        String name = "writes of crashed clients: " + crashCount + " " + displayName(kind.name());
         measure(name, Linearizability.ofRecorded(new Register()), history);
       }
     }
@@ -146,9 +146,9 @@ final class CheckBenchCommand implements Callable<Integer> {
     int smallOps = Math.min(ops, 10_000);
 
     List<HistoryShape> shapes = new ArrayList<>();
-    shapes.add(onManyKeys(Kind.REGISTER, ops, 5));
-    shapes.add(onManyKeys(Kind.REGISTER, ops, 20));
-    shapes.add(onManyKeys(Kind.REGISTER, ops, 20).withDistinctValues(5));
+    shapes.add(multiKeyShape(Kind.REGISTER, ops, 5));
+    shapes.add(multiKeyShape(Kind.REGISTER, ops, 20));
+    shapes.add(multiKeyShape(Kind.REGISTER, ops, 20).withDistinctValues(5));
     shapes.add(HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01));
     shapes.add(HistoryShape.of(Kind.REGISTER, ops, 20).falsified());
     for (int processes : new int[] {5, 20, 100}) {
@@ -179,7 +179,7 @@ final class CheckBenchCommand implements Callable<Integer> {
       shapes.addAll(List.of(plain, plain.withCrashRate(0.01), plain.falsified()));
     }
 
-    shapes.add(onManyKeys(Kind.GROWING_TEXT, mediumOps, 10));
+    shapes.add(multiKeyShape(Kind.GROWING_TEXT, mediumOps, 10));
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps, 10));
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, smallOps / 10, 10).falsified());
     shapes.add(HistoryShape.of(Kind.GROWING_TEXT, Math.min(ops, 300), 50));
@@ -238,20 +238,20 @@ final class CheckBenchCommand implements Callable<Integer> {
   }
 
   private void measure(String name, Checker checker, Columns history) {
-    double first = 0;
-    double best = Double.MAX_VALUE;
+    double firstMillis = 0;
+    double bestMillis = Double.MAX_VALUE;
     Verdict verdict = Verdict.unknown(name, "");
     for (int round = 0; round < ROUNDS; round++) {
       long startNanos = CpuTime.nanos();
       verdict = checker.check(history, new Budget(CHECK_TIME_LIMIT, CpuTime::nanos));
       double millis = (CpuTime.nanos() - startNanos) / NANOS_PER_MILLI;
-      first = round == 0 ? millis : first;
-      best = Math.min(best, millis);
+      firstMillis = round == 0 ? millis : firstMillis;
+      bestMillis = Math.min(bestMillis, millis);
       if (millis > CHECK_TIME_LIMIT.toMillis() / 4.0) {
         break;
       }
     }
-    out.printRow(name, verdict.validity(), first, best);
+    out.printRow(name, verdict.validity(), firstMillis, bestMillis);
   }
 
   /** Reads all logs first, so that only checking is measured. */

@@ -19,8 +19,8 @@ import minos.kv.Reply;
 import minos.raft.NodeId;
 
 /**
- * Sends a new request for each answer, so that the number of unanswered requests stays the same,
- * and measures the latency of each.
+ * Sends a new request for each response, so that a fixed number is outstanding, and measures their
+ * latencies.
  */
 final class ClosedLoopLoad implements AutoCloseable {
   private static final long DRAIN_NANOS = 5_000_000_000L;
@@ -28,7 +28,7 @@ final class ClosedLoopLoad implements AutoCloseable {
   private final List<BenchConnection> connections = new ArrayList<>();
   private final Selector selector = Selector.open();
   private final BenchLoad load;
-  private long failed;
+  private long failures;
 
   /**
    * Opens the connections to a server.
@@ -51,19 +51,19 @@ final class ClosedLoopLoad implements AutoCloseable {
   /**
    * Runs the warm-up and then the measurement.
    *
-   * @param cpu CPU time used so far by servers and client, in nanoseconds
+   * @param cpuClock CPU time used so far by servers and client, in nanoseconds
    */
-  BenchResult measure(LongSupplier cpu) throws IOException {
-    begin();
+  BenchResult measure(LongSupplier cpuClock) throws IOException {
+    startLoad();
     LatencySamples ignored = runFor(load.warmUp());
-    failed = 0;
-    long cpuBefore = cpu.getAsLong();
+    failures = 0;
+    long cpuBefore = cpuClock.getAsLong();
     long startNanos = systemNanos();
-    LatencySamples samples = runFor(load.time());
+    LatencySamples samples = runFor(load.duration());
     double seconds = (systemNanos() - startNanos) / 1e9;
-    long cpuNanos = cpu.getAsLong() - cpuBefore;
+    long cpuNanos = cpuClock.getAsLong() - cpuBefore;
     drain();
-    return BenchResult.of(samples, seconds, cpuNanos, failed);
+    return BenchResult.of(samples, seconds, cpuNanos, failures);
   }
 
   /**
@@ -74,8 +74,8 @@ final class ClosedLoopLoad implements AutoCloseable {
    *     comparable
    */
   void runWhile(BooleanSupplier condition, Supplier<LatencySamples> samples) throws IOException {
-    begin();
-    while (failed == 0 && condition.getAsBoolean()) {
+    startLoad();
+    while (failures == 0 && condition.getAsBoolean()) {
       pollOnce(Optional.of(load.kind()), samples.get());
     }
     for (BenchConnection connection : connections) {
@@ -87,8 +87,8 @@ final class ClosedLoopLoad implements AutoCloseable {
   }
 
   /** Explains in one line why a request failed. */
-  static String describeFailure(ClientResponse refusal) {
-    return switch (refusal) {
+  static String describeFailure(ClientResponse response) {
+    return switch (response) {
       case ClientResponse.Rejected(long id, Optional<NodeId> newLeader) ->
           leadershipLost(newLeader);
       case ClientResponse.Indeterminate(long id, Optional<NodeId> newLeader) ->
@@ -109,16 +109,16 @@ final class ClosedLoopLoad implements AutoCloseable {
         + "; the machine is overloaded, try again when it is idle";
   }
 
-  private void begin() throws IOException {
+  private void startLoad() throws IOException {
     for (BenchConnection connection : connections) {
-      connection.begin(load.perConnection(), load.kind(), systemNanos());
+      connection.startLoad(load.pipelineDepth(), load.kind(), systemNanos());
     }
   }
 
   private LatencySamples runFor(Duration time) throws IOException {
     LatencySamples samples = new LatencySamples();
-    long end = systemNanos() + time.toNanos();
-    while (systemNanos() < end) {
+    long deadline = systemNanos() + time.toNanos();
+    while (systemNanos() < deadline) {
       pollOnce(Optional.of(load.kind()), samples);
     }
     return samples;
@@ -127,9 +127,9 @@ final class ClosedLoopLoad implements AutoCloseable {
   /** Waits for the last requests, so that the next measurement starts with none outstanding. */
   private void drain() throws IOException {
     LatencySamples ignored = new LatencySamples();
-    long end = systemNanos() + DRAIN_NANOS;
+    long deadline = systemNanos() + DRAIN_NANOS;
     while (!connections.stream().allMatch(BenchConnection::isIdle)) {
-      if (systemNanos() > end) {
+      if (systemNanos() > deadline) {
         throw new IOException("requests without an answer 5 s after the last one was sent");
       }
       pollOnce(Optional.empty(), ignored);
@@ -140,7 +140,7 @@ final class ClosedLoopLoad implements AutoCloseable {
     selector.select(100);
     long now = systemNanos();
     for (SelectionKey key : selector.selectedKeys()) {
-      failed += ((BenchConnection) key.attachment()).processResponses(kind, now, samples);
+      failures += ((BenchConnection) key.attachment()).processResponses(kind, now, samples);
     }
     selector.selectedKeys().clear();
   }

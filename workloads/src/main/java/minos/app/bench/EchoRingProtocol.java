@@ -12,9 +12,8 @@ import minos.process.message.MessageProtocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A protocol for programs that return each message, such as {@code cat}: Minos passes the answer of
- * each program on to the next one, in a ring. Messages from outside the ring are returned to their
- * sender.
+ * A protocol for echo programs such as {@code cat}: Minos forwards each program's output to the
+ * next program in a ring. Messages from outside the ring go back to their sender.
  */
 final class EchoRingProtocol implements MessageProtocol {
   private static final String READY = "ready";
@@ -28,7 +27,7 @@ final class EchoRingProtocol implements MessageProtocol {
   }
 
   @Override
-  public void begin(MessageNetwork network) {
+  public void beforeStart(MessageNetwork network) {
     messageNetwork = network;
   }
 
@@ -41,20 +40,17 @@ final class EchoRingProtocol implements MessageProtocol {
    * echo arrives.
    */
   void ping(Runnable onEcho) {
-    messageNetwork().join(OUTSIDE_SENDER, message -> onEcho.run());
+    messageNetwork().register(OUTSIDE_SENDER, message -> onEcho.run());
     messageNetwork()
-        .send(OUTSIDE_SENDER, nodes.getFirst(), JsonTrees.object().put(OUTSIDE_SENDER, true));
+        .send(OUTSIDE_SENDER, nodes.getFirst(), JsonTrees.newObject().put(OUTSIDE_SENDER, true));
   }
 
-  /**
-   * Sends this number of messages, each as long as those of a real store; they then circulate in
-   * the ring.
-   */
-  void start(int messages) {
-    for (int number = 0; number < messages; number++) {
+  /** Injects messages of a realistic size, which then circulate in the ring. */
+  void start(int count) {
+    for (int number = 0; number < count; number++) {
       String node = nodes.get(number % nodes.size());
       ObjectNode message =
-          JsonTrees.object().put("type", "append").put("term", 7).put("index", number);
+          JsonTrees.newObject().put("type", "append").put("term", 7).put("index", number);
       messageNetwork().send(next(node), node, message.put("entry", "put register 3 to " + number));
     }
   }
@@ -75,7 +71,7 @@ final class EchoRingProtocol implements MessageProtocol {
 
   @Override
   public Optional<ObjectNode> firstMessage(String node) {
-    return Optional.of(JsonTrees.object().put(READY, true));
+    return Optional.of(JsonTrees.newObject().put(READY, true));
   }
 
   @Override

@@ -31,7 +31,7 @@ record ElleBenchmark(String classPath, BenchOutput out) {
     Path folder = Files.createTempDirectory("minos-elle-");
     Path script = folder.resolve("elle.clj");
     Path file = folder.resolve("history.edn");
-    Path answer = folder.resolve("answer");
+    Path resultFile = folder.resolve("answer");
     try {
       Files.writeString(script, BundledText.of(ElleBenchmark.class, SCRIPT));
       try (Writer edn = Files.newBufferedWriter(file)) {
@@ -44,21 +44,21 @@ record ElleBenchmark(String classPath, BenchOutput out) {
               .withArguments("-cp", classPath, "clojure.main", script.toString())
               .withArguments(
                   kind.name().toLowerCase(Locale.ROOT), file.toString(), String.valueOf(rounds))
-              .runRedirected(Duration.ofDays(1), Optional.empty(), Optional.of(answer));
-      String[] words = Files.readString(answer).strip().split(" ", -1);
-      if (words.length != 3) {
+              .runRedirected(Duration.ofDays(1), Optional.empty(), Optional.of(resultFile));
+      String[] fields = Files.readString(resultFile).strip().split(" ", -1);
+      if (fields.length != 3) {
         out.printLine(
             "  Elle failed: %s", elle.output().lines().findFirst().orElse("it printed nothing"));
         return;
       }
       Validity validity =
           Map.of("true", Validity.VALID, "false", Validity.INVALID)
-              .getOrDefault(words[0], Validity.UNKNOWN);
+              .getOrDefault(fields[0], Validity.UNKNOWN);
       out.printRow(
           "  the same with Elle, elapsed",
           validity,
-          Double.parseDouble(words[1]),
-          Double.parseDouble(words[2]));
+          Double.parseDouble(fields[1]),
+          Double.parseDouble(fields[2]));
     } finally {
       Folders.delete(folder);
     }

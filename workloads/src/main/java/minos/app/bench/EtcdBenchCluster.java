@@ -24,7 +24,7 @@ final class EtcdBenchCluster extends BenchCluster {
     super("etcd", folder);
     this.client = new H2loadClient(folder);
 
-    for (int i = 0; i < 2 * SERVERS; i++) {
+    for (int i = 0; i < 2 * SERVER_COUNT; i++) {
       ports.add(FreePorts.find());
     }
   }
@@ -39,10 +39,10 @@ final class EtcdBenchCluster extends BenchCluster {
 
   void startAll() throws IOException {
     String cluster =
-        IntStream.range(0, SERVERS)
+        IntStream.range(0, SERVER_COUNT)
             .mapToObj(server -> "e" + server + "=" + peerUrl(server))
             .collect(Collectors.joining(","));
-    for (int server = 0; server < SERVERS; server++) {
+    for (int server = 0; server < SERVER_COUNT; server++) {
       start(
           "e" + server,
           LocalProgram.of(
@@ -63,26 +63,27 @@ final class EtcdBenchCluster extends BenchCluster {
   }
 
   private String peerUrl(int server) {
-    return "http://127.0.0.1:" + ports.get(SERVERS + server);
+    return "http://127.0.0.1:" + ports.get(SERVER_COUNT + server);
   }
 
   @Override
   BenchResult measure(BenchLoad load) throws IOException {
-    String leader = Retry.until("an etcd leader", ELECTION_WAIT, this::leader);
-    long before = cpuNanos();
+    String leader = Retry.until("an etcd leader", ELECTION_WAIT, this::leaderUrl);
+    long cpuBefore = cpuNanos();
     Path log = client.run(leader, load);
-    long spent = cpuNanos() - before + client.cpuNanos();
+    long cpuSpent = cpuNanos() - cpuBefore + client.cpuNanos();
     // CPU time includes the warm-up, which the log leaves out.
-    double share = (double) load.time().toNanos() / load.warmUp().plus(load.time()).toNanos();
+    double measuredShare =
+        (double) load.duration().toNanos() / load.warmUp().plus(load.duration()).toNanos();
     try (Stream<String> lines = Files.lines(log)) {
-      return H2loadClient.parseResult(lines, load, (long) (spent * share));
+      return H2loadClient.parseResult(lines, load, (long) (cpuSpent * measuredShare));
     }
   }
 
   /** The URL of the leader, according to the metrics. */
-  private String leader() throws IOException {
+  private String leaderUrl() throws IOException {
     requireRunning();
-    for (int server = 0; server < SERVERS; server++) {
+    for (int server = 0; server < SERVER_COUNT; server++) {
       if (httpGet(url(server) + "/metrics").lines().anyMatch("etcd_server_is_leader 1"::equals)) {
         return url(server);
       }

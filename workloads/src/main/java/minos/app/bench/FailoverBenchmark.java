@@ -30,13 +30,13 @@ record FailoverBenchmark(RaftServers servers) {
             servers.addresses(), Credentials.NONE, TIMEOUT, 1, RealTime::systemNanos)) {
       for (int i = 0; i < kills; i++) {
         write(client, i);
-        samples.add(killLeader(client, i));
+        samples.add(timeFailover(client, i));
       }
     }
     return samples;
   }
 
-  private long killLeader(SocketClient client, int number) throws IOException {
+  private long timeFailover(SocketClient client, int number) throws IOException {
     NodeId leader = Retry.until("a leader", TIMEOUT, servers::leader);
     long startNanos = systemNanos();
     servers.kill(leader.name());

@@ -38,10 +38,10 @@ final class H2loadClient {
     Path log = folder.resolve("requests.log");
     Path body = folder.resolve("request.bin");
     Files.deleteIfExists(log);
-    Files.write(body, grpc(request(load.kind())));
+    Files.write(body, grpcFrame(request(load.kind())));
     await(
         LocalProgram.of(command(url, load, body, log)).startWithLog(folder.resolve("h2load.log")),
-        load.warmUp().plus(load.time()).plusSeconds(30));
+        load.warmUp().plus(load.duration()).plusSeconds(30));
     if (!Files.exists(log)) {
       throw new IOException("h2load wrote no log");
     }
@@ -49,32 +49,32 @@ final class H2loadClient {
   }
 
   private static List<String> command(String url, BenchLoad load, Path body, Path log) {
-    String call =
+    String method =
         switch (load.kind()) {
           case PUT -> "Put";
           case GET -> "Range";
         };
     return List.of(
         "h2load",
-        "--duration=" + load.time().toSeconds(),
+        "--duration=" + load.duration().toSeconds(),
         "--warm-up-time=" + load.warmUp().toSeconds(),
         "--clients=" + load.connections(),
-        "--max-concurrent-streams=" + load.perConnection(),
+        "--max-concurrent-streams=" + load.pipelineDepth(),
         "--threads=1",
         "--data=" + body,
         "--log-file=" + log,
         "--header=content-type: application/grpc",
         "--header=te: trailers",
-        url + SERVICE + call);
+        url + SERVICE + method);
   }
 
-  private void await(Process process, Duration limit) throws IOException {
+  private void await(Process process, Duration timeout) throws IOException {
     cpuNanos = 0;
     try {
       // The CPU time is not available once the process has exited.
       boolean hasExited =
           Polling.until(
-              limit,
+              timeout,
               () -> {
                 cpuNanos = Math.max(cpuNanos, BenchCluster.cpuNanos(process.toHandle()));
                 return !process.isAlive();
@@ -102,7 +102,7 @@ final class H2loadClient {
         failed++;
       }
     }
-    return BenchResult.of(samples, load.time().toNanos() / 1e9, cpuNanos, failed);
+    return BenchResult.of(samples, load.duration().toNanos() / 1e9, cpuNanos, failed);
   }
 
   /**
@@ -118,7 +118,7 @@ final class H2loadClient {
   }
 
   /** Adds the gRPC frame: a flag for no compression, and the length. */
-  private static byte[] grpc(byte[] message) {
+  private static byte[] grpcFrame(byte[] message) {
     return ByteBuffer.allocate(5 + message.length)
         .put((byte) 0)
         .putInt(message.length)

@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code minos bench harness}: measures the harness alone, in real time, with every line on disk.
+ * {@code minos bench harness}: measures the harness alone, in real time, including history writes.
  */
 @Command(
     name = "harness",
@@ -52,7 +52,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "1000000,5000000",
       description = "Number of operations in each round (default: ${DEFAULT-VALUE}).")
-  private List<Integer> rounds = List.of();
+  private List<Integer> opsPerRound = List.of();
 
   HarnessBenchCommand(Console console) {
     this.out = new BenchOutput(console);
@@ -62,7 +62,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Path file = Files.createTempFile("minos-bench-", ".jsonl");
     try {
-      for (int ops : rounds) {
+      for (int ops : opsPerRound) {
         measure(ops, file);
       }
     } finally {
@@ -81,7 +81,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
       Runner runner = new Runner(plan(ops), cluster, time, op -> append(writer, op), status -> {});
 
       runner.run();
-      heap = OnlineCheckBenchmark.bytesInUse();
+      heap = OnlineCheckBenchmark.heapAfterGc();
     }
     double seconds = (time.nanos() - startNanos) / NANOS_PER_SECOND;
     out.printLine(

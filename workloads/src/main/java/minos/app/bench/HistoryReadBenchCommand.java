@@ -1,6 +1,6 @@
 package minos.app.bench;
 
-import static minos.app.bench.BenchHistories.onManyKeys;
+import static minos.app.bench.BenchHistories.multiKeyShape;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -61,17 +61,17 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Path folder = Files.createTempDirectory("minos-bench-");
     try {
-      write(folder);
-      compare(FILES.stream().map(folder::resolve).toList());
-      check(folder);
+      writeFormats(folder);
+      compareReads(FILES.stream().map(folder::resolve).toList());
+      measureCheck(folder);
     } finally {
       Folders.delete(folder);
     }
     return ExitCode.VALID;
   }
 
-  private void write(Path folder) throws IOException {
-    Columns history = HardHistoryGenerator.of(onManyKeys(Kind.REGISTER, ops, PROCESSES));
+  private void writeFormats(Path folder) throws IOException {
+    Columns history = HardHistoryGenerator.of(multiKeyShape(Kind.REGISTER, ops, PROCESSES));
     BenchHistories.write(history, HistoryFormat.JSON_LINES, folder.resolve("events.jsonl"));
     BenchHistories.write(history, HistoryFormat.CSV, folder.resolve("events.csv"));
     try {
@@ -93,7 +93,7 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
   }
 
   /** Reads the files alternately, so that other load on the machine affects all of them equally. */
-  private void compare(List<Path> files) throws IOException {
+  private void compareReads(List<Path> files) throws IOException {
     List<LatencySamples> times = files.stream().map(file -> new LatencySamples()).toList();
     for (int round = 0; round < ROUNDS; round++) {
       for (int file = 0; file < files.size(); file++) {
@@ -118,20 +118,20 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
     return CpuTime.nanos() - startNanos;
   }
 
-  private void check(Path folder) throws IOException {
+  private void measureCheck(Path folder) throws IOException {
     long startNanos = clock.nanos();
     CommandResult result =
         LocalProgram.java()
             .withArguments("-cp", System.getProperty("java.class.path"), Main.class.getName())
             .withArguments("check", folder.toString())
             .run(Duration.ofDays(1));
-    Duration took = Duration.ofNanos(clock.nanos() - startNanos);
+    Duration elapsed = Duration.ofNanos(clock.nanos() - startNanos);
     if (!result.succeeded()) {
-      throw new IllegalStateException("the check " + result.failure().replace('\n', ' '));
+      throw new IllegalStateException("the check " + result.failureMessage().replace('\n', ' '));
     }
     out.printLine(
         "a run's folder with %,d operations checked in %.1f s, from the start of Java to its"
             + " end",
-        ops, took.toMillis() / 1e3);
+        ops, elapsed.toMillis() / 1e3);
   }
 }

@@ -1,9 +1,6 @@
 package minos.app.bench;
 
-/**
- * Returns the keys of a fixed set one after another, and starts again after the last. Not
- * thread-safe.
- */
+/** Cycles through a fixed set of keys. Not thread-safe. */
 final class KeySequence {
   private final int count;
   private int last;

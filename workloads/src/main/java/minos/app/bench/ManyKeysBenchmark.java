@@ -14,23 +14,23 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
       new BenchLoad(BenchLoad.Kind.PUT, OUTSTANDING, Duration.ZERO, Duration.ZERO);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** The minimum time that a comparison needs with a snapshot in progress, and also without one. */
+  /** The minimum sampling time, both during and between snapshots. */
   private static final Duration MIN_SAMPLE_TIME = Duration.ofSeconds(10);
 
-  void run(int count) throws IOException {
-    String phase = String.format(Locale.ROOT, "while writing %,d keys", count);
-    ClosedLoopLoad loop = servers.connect(PUTS, new KeySequence(count));
+  void run(int keyCount) throws IOException {
+    String phase = String.format(Locale.ROOT, "while writing %,d keys", keyCount);
+    ClosedLoopLoad loop = servers.connect(PUTS, new KeySequence(keyCount));
     try (loop) {
-      LatencySamples written = new LatencySamples();
+      LatencySamples samples = new LatencySamples();
       long startNanos = systemNanos();
-      loop.runWhile(() -> written.size() < count, () -> written);
-      out.printLine("%,d keys of 256 bytes written in %.1f s", count, secondsSince(startNanos));
+      loop.runWhile(() -> samples.size() < keyCount, () -> samples);
+      out.printLine("%,d keys of 256 bytes written in %.1f s", keyCount, secondsSince(startNanos));
       phase = "during snapshots";
       reportSnapshots(loop);
     } catch (IOException e) {
       throw new IOException(phase + ": " + e.getMessage(), e);
     }
-    reportRestart(count);
+    reportRestart(keyCount);
   }
 
   /** Compares the latency with and without a snapshot in progress. */
@@ -38,10 +38,10 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
     LatencySamples withoutSnapshot = new LatencySamples();
     LatencySamples duringSnapshot = new LatencySamples();
     LatencySamples unclassified = new LatencySamples();
-    long end = systemNanos() + TIMEOUT.toNanos();
+    long deadline = systemNanos() + TIMEOUT.toNanos();
     try (SnapshotWatch watch = new SnapshotWatch(servers)) {
       loop.runWhile(
-          () -> !watch.hasSeenBothFor(MIN_SAMPLE_TIME) && systemNanos() < end,
+          () -> !watch.hasSampledEach(MIN_SAMPLE_TIME) && systemNanos() < deadline,
           () ->
               switch (watch.currentPhase()) {
                 case QUIET -> withoutSnapshot;
@@ -50,9 +50,9 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
               });
     }
     if (withoutSnapshot.size() == 0 || duringSnapshot.size() == 0) {
-      String what = duringSnapshot.size() == 0 ? "no snapshot" : "snapshots all the time";
+      String problem = duringSnapshot.size() == 0 ? "no snapshot" : "snapshots all the time";
       out.printLine(
-          "nothing to compare: within %d s the servers took %s", TIMEOUT.toSeconds(), what);
+          "nothing to compare: within %d s the servers took %s", TIMEOUT.toSeconds(), problem);
       return;
     }
     double quietMillis = withoutSnapshot.percentile(99) / 1e6;
@@ -68,8 +68,8 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
         duringSnapshot.size());
   }
 
-  private void reportRestart(int count) throws IOException {
-    long peak = servers.peakBytes();
+  private void reportRestart(int keyCount) throws IOException {
+    long peak = servers.peakRssBytes();
     NodeId leader = servers.leader();
     servers.kill(leader.name());
 
@@ -80,9 +80,9 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
     out.printLine(
         "a killed server with %,d keys catches up within %.1f s after its restart; peak"
             + " memory of a server %,d MB (maximum heap %s)",
-        count,
+        keyCount,
         secondsSince(startNanos),
-        Math.max(peak, servers.peakBytes()) >> 20,
+        Math.max(peak, servers.peakRssBytes()) >> 20,
         RaftServers.MAX_HEAP);
     if (servers.term(newLeader) != term) {
       out.printLine(

@@ -1,6 +1,6 @@
 package minos.app.bench;
 
-import static minos.app.bench.BenchHistories.onManyKeys;
+import static minos.app.bench.BenchHistories.multiKeyShape;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,10 +17,7 @@ import minos.history.Columns;
 import minos.history.Op;
 import minos.time.RealTime;
 
-/**
- * Compares the time and memory of checking a history while it is recorded with those of checking it
- * afterwards.
- */
+/** Compares the time and memory of online and offline checking. */
 final class OnlineCheckBenchmark {
 
   /** Operations on each object that grows, such as a set. */
@@ -34,7 +31,7 @@ final class OnlineCheckBenchmark {
   private final BenchOutput out;
   private final RealTime clock = new RealTime();
   private final List<Op> batch = new ArrayList<>();
-  private long nanos;
+  private long checkNanos;
   private long peakRetainedEvents;
 
   OnlineCheckBenchmark(BenchOutput out) {
@@ -49,21 +46,21 @@ final class OnlineCheckBenchmark {
     out.printLine(
         "checked while operations arrive: milliseconds, most events held at once, heap used at "
             + "the end; then milliseconds to check the whole history afterwards");
-    measure(onManyKeys(Kind.REGISTER, ops, 20).withCrashRate(0.001), true);
+    measure(multiKeyShape(Kind.REGISTER, ops, 20).withCrashRate(0.001), true);
     measure(HistoryShape.of(Kind.REGISTER, ops, 20).withCrashRate(0.01), true);
     measure(HistoryShape.of(Kind.REGISTER, ops, 100).withCrashRate(0.01), true);
     measure(HistoryShape.of(Kind.QUEUE, ops, 20).withCrashRate(0.01), true);
     measure(HistoryShape.of(Kind.SET, Math.min(ops, 100_000), 20).withCrashRate(0.01), true);
-    int soak = Math.multiplyExact(SOAK_FACTOR, ops);
-    measure(onManyKeys(Kind.REGISTER, soak, 20).withCrashRate(0.001), false);
+    int soakOps = Math.multiplyExact(SOAK_FACTOR, ops);
+    measure(multiKeyShape(Kind.REGISTER, soakOps, 20).withCrashRate(0.001), false);
     for (Kind kind : List.of(Kind.COUNTER, Kind.GROWING_SET, Kind.LIST)) {
-      int objects = Math.max(1, soak / OPERATIONS_PER_OBJECT);
-      measure(HistoryShape.of(kind, soak, 20).withCrashRate(0.001).keys(objects), false);
+      int objects = Math.max(1, soakOps / OPERATIONS_PER_OBJECT);
+      measure(HistoryShape.of(kind, soakOps, 20).withCrashRate(0.001).withKeyCount(objects), false);
     }
   }
 
   private void measure(HistoryShape shape, boolean comparesOffline) {
-    nanos = 0;
+    checkNanos = 0;
     peakRetainedEvents = 0;
     LinearizabilityMonitor monitor =
         LinearizabilityMonitor.ofRecorded(shape.kind().model(), Long.MAX_VALUE);
@@ -76,15 +73,15 @@ final class OnlineCheckBenchmark {
           }
         });
     feedBatch(monitor);
-    long bytes = bytesInUse();
+    long bytes = heapAfterGc();
     long startNanos = clock.nanos();
     Validity validity = monitor.close().validity();
-    nanos += clock.nanos() - startNanos;
+    checkNanos += clock.nanos() - startNanos;
     out.printLine(
         "%-60s %-8s %9.1f %,9d kept %,5d MB %s",
         BenchHistories.name(shape),
         validity,
-        nanos / NANOS_PER_MILLI,
+        checkNanos / NANOS_PER_MILLI,
         peakRetainedEvents,
         bytes >> 20,
         comparesOffline ? String.format(Locale.ROOT, "%9.1f", measureOfflineMillis(shape)) : "");
@@ -98,12 +95,12 @@ final class OnlineCheckBenchmark {
       peakRetainedEvents =
           Math.max(peakRetainedEvents, progress.events() - progress.checkedEvents());
     }
-    nanos += clock.nanos() - startNanos;
+    checkNanos += clock.nanos() - startNanos;
     batch.clear();
   }
 
   /** The size of the heap after a garbage collection. */
-  static long bytesInUse() {
+  static long heapAfterGc() {
     System.gc();
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }

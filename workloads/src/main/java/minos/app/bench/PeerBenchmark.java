@@ -1,6 +1,6 @@
 package minos.app.bench;
 
-import static minos.app.bench.BenchHistories.onManyKeys;
+import static minos.app.bench.BenchHistories.multiKeyShape;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,9 +32,9 @@ import minos.time.RealTime;
 /**
  * Checks the same files with Minos and with another checker, a program that the user provides.
  *
- * @param peer a shell command; empty to measure only Minos
+ * @param peerCommand a shell command; empty to measure only Minos
  */
-record PeerBenchmark(Console console, Optional<String> peer) {
+record PeerBenchmark(Console console, Optional<String> peerCommand) {
   private static final int ROUNDS = 3;
 
   private static final double NANOS_PER_MILLI = 1e6;
@@ -64,17 +64,18 @@ record PeerBenchmark(Console console, Optional<String> peer) {
    */
   void measure(int operationsMax) throws IOException, BadArguments {
     BadArguments.unless(
-        peer.isEmpty() || peer.get().contains("{}"),
+        peerCommand.isEmpty() || peerCommand.get().contains("{}"),
         "--peer: the command needs {} where the history's file goes");
     console.say(
         "elapsed milliseconds to read and check a file, best of %d: Minos in this process on one thread%s"
             .formatted(
-                ROUNDS, peer.isPresent() ? ", then the peer from its start to its end" : ""));
+                ROUNDS,
+                peerCommand.isPresent() ? ", then the peer from its start to its end" : ""));
     Path file = Files.createTempFile("minos-bench-", ".jsonl");
     try {
       for (HistoryShape shape : shapes(operationsMax)) {
         BenchHistories.write(HardHistoryGenerator.of(shape), HistoryFormat.JSON_LINES, file);
-        console.say(row(BenchHistories.name(shape), shape.kind().model(), file));
+        console.say(measureRow(BenchHistories.name(shape), shape.kind().model(), file));
       }
       for (SampleObject<?> object : SampleObject.all()) {
         measureCustomModel(object, Math.min(operationsMax, 2_500), file);
@@ -88,39 +89,41 @@ record PeerBenchmark(Console console, Optional<String> peer) {
     int mediumOps = Math.min(operationsMax, 100_000);
     int smallOps = Math.min(operationsMax, 10_000);
     return List.of(
-        onManyKeys(Kind.REGISTER, mediumOps, 5),
-        onManyKeys(Kind.REGISTER, mediumOps, 20),
+        multiKeyShape(Kind.REGISTER, mediumOps, 5),
+        multiKeyShape(Kind.REGISTER, mediumOps, 20),
         HistoryShape.of(Kind.REGISTER, smallOps, 20),
         HistoryShape.of(Kind.REGISTER, smallOps, 5).withDistinctValues(5),
         HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5),
         HistoryShape.of(Kind.REGISTER, smallOps, 20).withDistinctValues(5).falsified(),
         HistoryShape.of(Kind.GROWING_TEXT, Math.min(smallOps, 300), 10),
-        onManyKeys(Kind.GROWING_TEXT, smallOps, 10),
+        multiKeyShape(Kind.GROWING_TEXT, smallOps, 10),
         HistoryShape.of(Kind.TEXT, Math.min(smallOps, 1_712), 50));
   }
 
   private void measureCustomModel(SampleObject<?> object, int operations, Path file)
       throws IOException, BadArguments {
-    for (int percent : new int[] {0, 2}) {
-      for (boolean isWrong : new boolean[] {false, true}) {
+    for (int timeoutPercent : new int[] {0, 2}) {
+      for (boolean isFalsified : new boolean[] {false, true}) {
         History history =
-            new SampleClients(operations, 8, percent / 100.0, isWrong, 1).history(object);
+            new SampleClients(operations, 8, timeoutPercent / 100.0, isFalsified, 1)
+                .history(object);
         BenchHistories.write(Columns.of(history), HistoryFormat.JSON_LINES, file);
         String name =
             "own model: %s, %,d, %d %% timeouts%s"
-                .formatted(object.name(), operations, percent, isWrong ? ", wrong" : "");
-        console.say(row(name, object.model(), file));
+                .formatted(object.name(), operations, timeoutPercent, isFalsified ? ", wrong" : "");
+        console.say(measureRow(name, object.model(), file));
       }
     }
   }
 
-  private String row(String name, Model<?> model, Path file) throws IOException, BadArguments {
+  private String measureRow(String name, Model<?> model, Path file)
+      throws IOException, BadArguments {
     Timing minosTiming = measureFastest(() -> checkWithMinos(model, file));
     String row = "%-60s".formatted(name) + minosTiming.cells();
-    if (peer.isEmpty()) {
+    if (peerCommand.isEmpty()) {
       return row;
     }
-    String command = peer.get().replace("{model}", model.name());
+    String command = peerCommand.get().replace("{model}", model.name());
     Timing peerTiming = measureFastest(() -> checkWithPeer(command, file));
     return row
         + "  "
@@ -158,6 +161,6 @@ record PeerBenchmark(Console console, Optional<String> peer) {
     BadArguments.unless(!result.isProgramMissing(), "--peer: the shell cannot start " + command);
     return result.succeeded()
         ? Validity.VALID
-        : result.exit() == 1 ? Validity.INVALID : Validity.UNKNOWN;
+        : result.exitCode() == 1 ? Validity.INVALID : Validity.UNKNOWN;
   }
 }

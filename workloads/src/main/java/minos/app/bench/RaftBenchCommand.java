@@ -40,10 +40,10 @@ final class RaftBenchCommand implements Callable<Integer> {
   private static final int MAX_KEYS = 9_000_000;
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /** The warm-ups for puts and for reads each last this many times as long as one measurement. */
+  /** Warm-up time (for puts, and again for reads) = this * measurement time. */
   private static final int WARM_UP_FACTOR = 3;
 
-  private static final Duration CORE_TIME = Duration.ofSeconds(2);
+  private static final Duration CORE_BENCH_TIME = Duration.ofSeconds(2);
 
   private final BenchOutput out;
   private final RealTime clock = new RealTime();
@@ -71,7 +71,7 @@ final class RaftBenchCommand implements Callable<Integer> {
   private int rounds;
 
   @Option(names = "--etcd", description = "Also measure etcd; needs etcd and h2load on the PATH.")
-  private boolean etcd;
+  private boolean includeEtcd;
 
   @Option(
       names = "--keys",
@@ -85,13 +85,13 @@ final class RaftBenchCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "0",
       description = "Number of kills of the leader, to measure the time to the next write.")
-  private int failover;
+  private int leaderKills;
 
   @Option(
       names = "--data",
       paramLabel = "DIR",
       description = "Data folder of the servers (default: a temporary folder).")
-  private Path data = Path.of(System.getProperty("java.io.tmpdir"));
+  private Path dataFolder = Path.of(System.getProperty("java.io.tmpdir"));
 
   RaftBenchCommand(Console console) {
     this.out = new BenchOutput(console);
@@ -100,11 +100,11 @@ final class RaftBenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadArguments, ClusterFailed, IOException {
     validate();
-    Path folder = Files.createTempDirectory(data, "minos-bench-");
+    Path folder = Files.createTempDirectory(dataFolder, "minos-bench-");
     try {
-      double ignored = new RaftCoreBenchmark().run(CORE_TIME, clock::nanos); // warm-up
-      double steps = new RaftCoreBenchmark().run(CORE_TIME, clock::nanos);
-      out.printLine("protocol core alone: %,.0f steps per second in one thread", steps);
+      double ignored = new RaftCoreBenchmark().run(CORE_BENCH_TIME, clock::nanos); // warm-up
+      double stepsPerSecond = new RaftCoreBenchmark().run(CORE_BENCH_TIME, clock::nanos);
+      out.printLine("protocol core alone: %,.0f steps per second in one thread", stepsPerSecond);
       measure(folder);
       return ExitCode.VALID;
     } catch (IOException e) {
@@ -119,14 +119,14 @@ final class RaftBenchCommand implements Callable<Integer> {
       BadArguments.unless(
           level >= 1 && level <= 2048, "--outstanding " + level + ": must be 1 to 2048");
     }
-    if (seconds < 1 || rounds < 1 || failover < 0 || keys < 0 || keys > MAX_KEYS) {
+    if (seconds < 1 || rounds < 1 || leaderKills < 0 || keys < 0 || keys > MAX_KEYS) {
       throw new BadArguments(
           "--seconds and --rounds must be at least 1, --failover at least 0, --keys 0 to "
               + MAX_KEYS);
     }
-    BadArguments.unless(Files.isDirectory(data), "--data " + data + ": no such folder");
+    BadArguments.unless(Files.isDirectory(dataFolder), "--data " + dataFolder + ": no such folder");
     List<String> missing = EtcdBenchCluster.missingPrograms();
-    if (etcd && !missing.isEmpty()) {
+    if (includeEtcd && !missing.isEmpty()) {
       throw new BadArguments(
           "--etcd: missing on the PATH: "
               + String.join(", ", missing)
@@ -141,7 +141,7 @@ final class RaftBenchCommand implements Callable<Integer> {
       List<BenchCluster> systems = new ArrayList<>();
       servers.startAll();
       systems.add(servers);
-      if (etcd) {
+      if (includeEtcd) {
         etcdCluster.startAll();
         systems.add(etcdCluster);
       }
@@ -152,8 +152,8 @@ final class RaftBenchCommand implements Callable<Integer> {
       if (keys > 0) {
         new ManyKeysBenchmark(servers, out).run(keys);
       }
-      if (failover > 0) {
-        reportFailover(new FailoverBenchmark(servers).run(failover));
+      if (leaderKills > 0) {
+        reportFailover(new FailoverBenchmark(servers).run(leaderKills));
       }
     }
   }

@@ -47,9 +47,9 @@ final class RaftCoreBenchmark {
   double run(Duration time, LongSupplier clock) {
     NodeId leader = elect();
     long startNanos = clock.getAsLong();
-    long end = startNanos + time.toNanos();
+    long deadline = startNanos + time.toNanos();
     steps = 0;
-    while (clock.getAsLong() < end) {
+    while (clock.getAsLong() < deadline) {
       for (int i = 0; i < BATCH_SIZE; i++) {
         pendingEvents.add(new PendingEvent(leader, new Event.Proposed(++requests, COMMAND)));
         drainEvents();
@@ -80,7 +80,7 @@ final class RaftCoreBenchmark {
       RaftCore core = cores.get(next.server());
       if (core != null) {
         steps++;
-        core.step(next.event(), effect -> carryOut(next.server(), effect));
+        core.step(next.event(), effect -> applyEffect(next.server(), effect));
       }
     }
   }
@@ -89,7 +89,7 @@ final class RaftCoreBenchmark {
    * Queues the event that an effect causes. A completed write goes to the front, so that a message
    * is delivered only after the preceding write.
    */
-  private void carryOut(NodeId from, Effect effect) {
+  private void applyEffect(NodeId from, Effect effect) {
     if (effect instanceof Effect.Send send) {
       pendingEvents.addLast(new PendingEvent(send.to(), new Event.Received(from, send.message())));
     } else if (effect instanceof Effect.Write write) {

@@ -37,7 +37,7 @@ final class RaftServers extends BenchCluster {
 
   RaftServers(Path folder) throws IOException {
     super("minos", folder);
-    for (int i = 0; i < SERVERS; i++) {
+    for (int i = 0; i < SERVER_COUNT; i++) {
       NodeId server = new NodeId("n" + (i + 1));
       addresses.put(
           server, new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.find()));
@@ -74,7 +74,7 @@ final class RaftServers extends BenchCluster {
         .collect(Collectors.joining(","));
   }
 
-  /** Finds the leader in the status of the servers. */
+  /** Finds the leader by querying each server. */
   NodeId leader() throws IOException {
     requireRunning();
     StringBuilder errors = new StringBuilder();

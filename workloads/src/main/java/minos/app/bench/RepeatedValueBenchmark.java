@@ -27,40 +27,40 @@ final class RepeatedValueBenchmark {
   private static final Duration CHECK_TIME_LIMIT = Duration.ofSeconds(10);
 
   private final BenchOutput out;
-  private final List<Double> millis = new ArrayList<>();
-  private int undecided;
+  private final List<Double> checkMillis = new ArrayList<>();
+  private int unknownCount;
 
   RepeatedValueBenchmark(BenchOutput out) {
     this.out = out;
   }
 
-  /** Checks one history for each seed; the shapes take turns. */
+  /** Checks one history per seed, cycling through the shapes. */
   void measure(int seeds) {
     for (int seed = 1; seed <= seeds; seed++) {
       measure(shape(seed));
     }
-    if (!millis.isEmpty()) {
-      Collections.sort(millis);
+    if (!checkMillis.isEmpty()) {
+      Collections.sort(checkMillis);
       out.printLine(
           "%d registers with %d values, 20 to 100 clients, 0.1 to 1 %% crashed: median %.1f ms,"
               + " slowest %.1f ms, %d unknown after %d s",
-          millis.size(),
+          checkMillis.size(),
           VALUES,
-          millis.get(millis.size() / 2),
-          millis.getLast(),
-          undecided,
+          checkMillis.get(checkMillis.size() / 2),
+          checkMillis.getLast(),
+          unknownCount,
           CHECK_TIME_LIMIT.toSeconds());
     }
   }
 
   private static HistoryShape shape(int seed) {
-    int turn = seed / CLIENTS.length;
+    int cycle = seed / CLIENTS.length;
     return HistoryShape.of(
             Kind.REGISTER,
-            OPERATIONS[turn / CRASH_RATES.length % OPERATIONS.length],
+            OPERATIONS[cycle / CRASH_RATES.length % OPERATIONS.length],
             CLIENTS[seed % CLIENTS.length])
         .withDistinctValues(VALUES)
-        .withCrashRate(CRASH_RATES[turn % CRASH_RATES.length])
+        .withCrashRate(CRASH_RATES[cycle % CRASH_RATES.length])
         .seed(seed);
   }
 
@@ -70,20 +70,20 @@ final class RepeatedValueBenchmark {
     long startNanos = CpuTime.nanos();
     Validity validity =
         checker.check(history, new Budget(CHECK_TIME_LIMIT, CpuTime::nanos)).validity();
-    millis.add((CpuTime.nanos() - startNanos) / NANOS_PER_MILLI);
+    checkMillis.add((CpuTime.nanos() - startNanos) / NANOS_PER_MILLI);
     if (validity == Validity.UNKNOWN) {
-      undecided++;
+      unknownCount++;
       out.printLine("unknown: %s, seed %d", BenchHistories.name(shape), shape.seed());
     }
   }
 
-  /** Generates a history; one in four has a result that is certainly wrong, if that is possible. */
+  /** Generates a history; one in four is made non-linearizable, if possible. */
   private static Columns history(HistoryShape shape) {
     if (shape.seed() % FALSIFY_EVERY_NTH == 0) {
       try {
         return HardHistoryGenerator.of(shape.falsified());
       } catch (IllegalArgumentException e) {
-        // With 100 clients, each value is always being written by somebody.
+        // With 100 clients, every value always has a pending write.
       }
     }
     return HardHistoryGenerator.of(shape);

@@ -21,12 +21,12 @@ final class Retry {
    * @throws IOException with the last failure, when the limit is reached
    */
   static <T> T until(String description, Duration limit, Callable<T> task) throws IOException {
-    long end = systemNanos() + limit.toNanos();
+    long deadline = systemNanos() + limit.toNanos();
     while (true) {
       try {
         return Attempt.at(task).orThrow(IOException.class);
       } catch (IOException e) {
-        if (systemNanos() > end) {
+        if (systemNanos() > deadline) {
           throw new IOException(
               "gave up after %s s of waiting for %s: %s"
                   .formatted(limit.toSeconds(), description, e.getMessage()),

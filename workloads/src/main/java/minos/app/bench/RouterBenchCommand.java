@@ -41,7 +41,7 @@ final class RouterBenchCommand implements Callable<Integer> {
       description =
           "Duration of the measurement, after a warm-up of the same length (default:"
               + " ${DEFAULT-VALUE}).")
-  private Duration time = Duration.ZERO;
+  private Duration duration = Duration.ZERO;
 
   RouterBenchCommand(Console console) {
     this.out = new BenchOutput(console);
@@ -49,7 +49,7 @@ final class RouterBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadArguments, ClusterFailed {
-    BadArguments.unless(!time.isZero(), "--time 0s: must be longer than 0, such as 5s");
+    BadArguments.unless(!duration.isZero(), "--time 0s: must be longer than 0, such as 5s");
     RealTime clock = new RealTime();
     Deployment deployment =
         new Deployment("cat", World.PROCESS, PROGRAMS, List.of(), "").running(List.of("cat"));
@@ -64,20 +64,20 @@ final class RouterBenchCommand implements Callable<Integer> {
           "router: %d programs answer %s after they were started",
           PROGRAMS, Durations.readable(clock.nanos()));
       ring.start(MESSAGES);
-      clock.await(time, () -> false);
+      clock.await(duration, () -> false);
       measure(ring, clock);
     }
     return ExitCode.VALID;
   }
 
   private void measure(EchoRingProtocol ring, RealTime clock) {
-    long messages = ring.messageNetwork().nodeMessageCount();
+    long countBefore = ring.messageNetwork().nodeMessageCount();
     long startNanos = clock.nanos();
     long cpuBefore = BenchCluster.cpuNanos(ProcessHandle.current());
-    clock.await(time, () -> false);
+    clock.await(duration, () -> false);
     long nanos = clock.nanos() - startNanos;
     long cpuNanos = BenchCluster.cpuNanos(ProcessHandle.current()) - cpuBefore;
-    long relayedMessages = ring.messageNetwork().nodeMessageCount() - messages;
+    long relayedMessages = ring.messageNetwork().nodeMessageCount() - countBefore;
     out.printLine(
         "router: %,.0f messages per second between programs, each logged; %.1f us of processor time"
             + " per message in Minos",

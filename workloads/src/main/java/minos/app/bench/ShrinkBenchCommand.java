@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
 final class ShrinkBenchCommand implements Callable<Integer> {
   private static final int OPERATIONS_MAX = 10;
   private static final int FAULTS_MAX = 5;
-  private static final List<String> FAULTS =
+  private static final List<String> FAULT_SETS =
       List.of(
           RunDescription.EMPTY.get(RunOptions.FAULTS), "kill-all", "kill-leader,partition-leader");
 
@@ -56,7 +56,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
   private final RealTime clock = new RealTime();
   private final Console console;
   private final InstalledExtensions extensions;
-  private final List<RunSchedule> shrunk = new ArrayList<>();
+  private final List<RunSchedule> shrunkRuns = new ArrayList<>();
 
   @Option(
       names = "--flaw",
@@ -100,13 +100,13 @@ final class ShrinkBenchCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, ClusterFailed {
     SystemUnderTest system = extensions.system(RunDescription.EMPTY.get(RunOptions.SYSTEM));
     InstalledExtensions.requireFlaws(flaws, system);
-    List<String> all = flaws.isEmpty() ? detectableFlaws(system) : flaws;
+    List<String> selectedFlaws = flaws.isEmpty() ? detectableFlaws(system) : flaws;
     console.say(
         TABLE.line("flaw", "on", "operations", "faults", "nodes", "clients", "ends at", "took"));
-    for (String flaw : all) {
+    for (String flaw : selectedFlaws) {
       shrink(flaw, system);
     }
-    if (shrunk.isEmpty()) {
+    if (shrunkRuns.isEmpty()) {
       console.say("no run failed");
       return ExitCode.UNKNOWN;
     }
@@ -115,12 +115,12 @@ final class ShrinkBenchCommand implements Callable<Integer> {
     console.say(
         "median of %d flaws: %d operations, %d faults, %d nodes, %d clients, %s"
             .formatted(
-                shrunk.size(),
+                shrunkRuns.size(),
                 operations,
                 faults,
-                median(RunSchedule::nodes),
-                median(RunSchedule::clients),
-                Durations.readable(median(RunSchedule::end))));
+                median(RunSchedule::nodeCount),
+                median(RunSchedule::clientCount),
+                Durations.readable(median(RunSchedule::endNanos))));
     return operations <= OPERATIONS_MAX && faults <= FAULTS_MAX ? ExitCode.VALID : ExitCode.UNKNOWN;
   }
 
@@ -140,7 +140,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
         extensions.workloads().stream()
             .filter(workload -> system.refuses(workload.name()).isEmpty())
             .toList();
-    for (String faults : FAULTS) {
+    for (String faults : FAULT_SETS) {
       for (Workload workload : supportedWorkloads) {
         for (int seed = 1; seed <= seeds; seed++) {
           Test test = test(flaw, workload, faults, seed, system);
@@ -157,7 +157,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
         }
       }
     }
-    int runs = FAULTS.size() * supportedWorkloads.size() * seeds;
+    int runs = FAULT_SETS.size() * supportedWorkloads.size() * seeds;
     console.say(TABLE.line(flaw, "none of " + runs + " runs failed"));
   }
 
@@ -175,16 +175,16 @@ final class ShrinkBenchCommand implements Callable<Integer> {
                 false,
                 (what, before, after, trials) -> {})
             .run();
-    shrunk.add(minimal);
+    shrunkRuns.add(minimal);
     console.say(
         TABLE.line(
             flaw,
             runLabel,
             original.operationCount() + " to " + minimal.operationCount(),
             original.faults().size() + " to " + minimal.faults().size(),
-            original.nodes() + " to " + minimal.nodes(),
-            original.clients() + " to " + minimal.clients(),
-            Durations.readable(minimal.end()),
+            original.nodeCount() + " to " + minimal.nodeCount(),
+            original.clientCount() + " to " + minimal.clientCount(),
+            Durations.readable(minimal.endNanos()),
             Durations.readable(clock.nanos() - startNanos)));
   }
 
@@ -200,7 +200,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
             .with(RunOptions.SEED, seed));
   }
 
-  private long median(ToLongFunction<RunSchedule> figure) {
-    return shrunk.stream().mapToLong(figure).sorted().toArray()[shrunk.size() / 2];
+  private long median(ToLongFunction<RunSchedule> metric) {
+    return shrunkRuns.stream().mapToLong(metric).sorted().toArray()[shrunkRuns.size() / 2];
   }
 }

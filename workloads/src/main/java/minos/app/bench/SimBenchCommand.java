@@ -113,39 +113,41 @@ final class SimBenchCommand implements Callable<Integer> {
     BadArguments.unless(repeatedSeeds >= 1, "--twice " + repeatedSeeds + ": must be at least 1");
     Path folder = Files.createTempDirectory("minos-bench-");
     try {
-      RunRequest first =
-          run.request(World.SIM, options.find(RunOptions.SEED).orElse(FIRST_SEED), folder);
-      Validity oneByOne = runSequentially(first);
-      Validity parallel = runInParallel(first);
-      return checkDeterminism(first.test()) ? ExitCode.of(oneByOne.and(parallel)) : ExitCode.FAILED;
+      RunRequest request =
+          run.toRequest(World.SIM, options.find(RunOptions.SEED).orElse(FIRST_SEED), folder);
+      Validity sequential = runSequentially(request);
+      Validity parallel = runInParallel(request);
+      return checkDeterminism(request.test())
+          ? ExitCode.of(sequential.and(parallel))
+          : ExitCode.FAILED;
     } finally {
       Folders.delete(folder);
     }
   }
 
-  private Validity runSequentially(RunRequest first) throws FileAccessException, ClusterFailed {
+  private Validity runSequentially(RunRequest request) throws FileAccessException, ClusterFailed {
     List<RepeatedRuns.Result> results = new ArrayList<>();
-    new RepeatedRuns(first, runs, 1, RunListener.NONE).run(results::add);
+    new RepeatedRuns(request, runs, 1, RunListener.NONE).run(results::add);
     List<Long> nanos = results.stream().map(RepeatedRuns.Result::nanos).sorted().toList();
-    say(
+    printLine(
         "%s runs of %s one by one: first %s, median %s, longest %s"
             .formatted(
                 runs,
-                Durations.label(first.test().time()),
+                Durations.label(request.test().time()),
                 Durations.readable(results.getFirst().nanos()),
                 Durations.readable(nanos.get(nanos.size() / 2)),
                 Durations.readable(nanos.getLast())));
-    return worst(results);
+    return worstValidity(results);
   }
 
-  private Validity runInParallel(RunRequest first) throws FileAccessException, ClusterFailed {
+  private Validity runInParallel(RunRequest request) throws FileAccessException, ClusterFailed {
     int threads = Runtime.getRuntime().availableProcessors();
     List<RepeatedRuns.Result> results = new ArrayList<>();
     long startNanos = clock.nanos();
-    new RepeatedRuns(first, runs, threads, RunListener.NONE).run(results::add);
+    new RepeatedRuns(request, runs, threads, RunListener.NONE).run(results::add);
     long perMinute = Math.round(runs * NANOS_PER_MINUTE / Math.max(1, clock.nanos() - startNanos));
-    say("%s at a time: %s runs per minute".formatted(threads, perMinute));
-    return worst(results);
+    printLine("%s at a time: %s runs per minute".formatted(threads, perMinute));
+    return worstValidity(results);
   }
 
   /**
@@ -164,22 +166,24 @@ final class SimBenchCommand implements Callable<Integer> {
   private boolean checkDeterminism(Test test) throws BadArguments {
     Workload workload = extensions.workload(test.clients().workload());
     SystemUnderTest system = extensions.system(test.deployment().system());
-    List<RepeatResult> seeds =
+    List<RepeatResult> results =
         IntStream.range(0, repeatedSeeds)
             .parallel()
             .mapToObj(number -> runTwice(test.withSeed(test.seed() + number), workload, system))
             .toList();
-    long steps = seeds.stream().mapToLong(RepeatResult::steps).sum();
-    long nanos = Math.max(1, seeds.stream().mapToLong(RepeatResult::nanos).sum());
-    say("%,d protocol steps per second and thread".formatted(Math.round(steps * 1e9 / nanos)));
-    long mismatches = seeds.stream().filter(seed -> seed.digest().isEmpty()).count();
-    MessageDigest all = Sha256.newDigest();
-    seeds.forEach(seed -> all.update(seed.digest().orElse("").getBytes(StandardCharsets.US_ASCII)));
-    say(
+    long steps = results.stream().mapToLong(RepeatResult::steps).sum();
+    long nanos = Math.max(1, results.stream().mapToLong(RepeatResult::nanos).sum());
+    printLine(
+        "%,d protocol steps per second and thread".formatted(Math.round(steps * 1e9 / nanos)));
+    long mismatches = results.stream().filter(result -> result.digest().isEmpty()).count();
+    MessageDigest totalDigest = Sha256.newDigest();
+    results.forEach(result ->
+        totalDigest.update(result.digest().orElse("").getBytes(StandardCharsets.US_ASCII)));
+    printLine(
         "%,d seeds twice: ".formatted(repeatedSeeds)
             + (mismatches == 0
                 ? "equal histories each time; sha256 of all: "
-                    + HexFormat.of().formatHex(all.digest())
+                    + HexFormat.of().formatHex(totalDigest.digest())
                 : mismatches + " gave DIFFERENT histories"));
     return mismatches == 0;
   }
@@ -189,13 +193,13 @@ final class SimBenchCommand implements Callable<Integer> {
     try {
       // The messages that nodes receive are a lower bound of their protocol steps.
       List<String> nodes = test.nodeNames();
-      BitSet toNodes = new BitSet();
+      BitSet sentToNodes = new BitSet();
       LongAdder steps = new LongAdder();
       Consumer<Traced> counter =
           event -> {
             if (event instanceof Traced.Sent sent) {
-              toNodes.set((int) sent.message(), nodes.contains(sent.to()));
-            } else if (event instanceof Traced.Received it && toNodes.get((int) it.message())) {
+              sentToNodes.set((int) sent.message(), nodes.contains(sent.to()));
+            } else if (event instanceof Traced.Received it && sentToNodes.get((int) it.message())) {
               steps.increment();
             }
           };
@@ -220,13 +224,13 @@ final class SimBenchCommand implements Callable<Integer> {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  private static Validity worst(List<RepeatedRuns.Result> results) {
+  private static Validity worstValidity(List<RepeatedRuns.Result> results) {
     return results.stream()
         .map(RepeatedRuns.Result::validity)
         .reduce(Validity.VALID, Validity::and);
   }
 
-  private void say(String line) {
+  private void printLine(String line) {
     console.say("simulation, " + line);
   }
 }

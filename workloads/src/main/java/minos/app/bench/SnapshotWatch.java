@@ -20,13 +20,13 @@ final class SnapshotWatch implements AutoCloseable {
   }
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-  private static final long UNKNOWN_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final RaftServers servers;
 
   private volatile Phase currentPhase = Phase.UNKNOWN;
   private final AtomicLong quietNanos = new AtomicLong();
-  private final AtomicLong busyNanos = new AtomicLong();
+  private final AtomicLong snapshotNanos = new AtomicLong();
   private volatile boolean closed;
 
   SnapshotWatch(RaftServers servers) {
@@ -38,32 +38,29 @@ final class SnapshotWatch implements AutoCloseable {
     return currentPhase;
   }
 
-  /**
-   * Whether the observed time with a snapshot in progress, and the time without one, have each
-   * reached this duration.
-   */
-  boolean hasSeenBothFor(Duration time) {
-    return Math.min(quietNanos.get(), busyNanos.get()) >= time.toNanos();
+  /** Whether both QUIET and SNAPSHOT have been observed for at least this long. */
+  boolean hasSampledEach(Duration time) {
+    return Math.min(quietNanos.get(), snapshotNanos.get()) >= time.toNanos();
   }
 
   private void watch() {
-    long before = systemNanos();
-    long lastBusy = before - UNKNOWN_NANOS;
+    long lastPoll = systemNanos();
+    long lastBusy = lastPoll - SETTLE_NANOS;
     while (!closed) {
       Polling.pause(POLL_INTERVAL);
       Attempt<Boolean> answer = Attempt.at(servers::isTakingSnapshot);
-      long time = systemNanos();
+      long now = systemNanos();
       if (answer instanceof Attempt.Succeeded<Boolean>(Boolean isBusy) && isBusy) {
-        lastBusy = time;
-        busyNanos.addAndGet(time - before);
+        lastBusy = now;
+        snapshotNanos.addAndGet(now - lastPoll);
         currentPhase = Phase.SNAPSHOT;
-      } else if (answer instanceof Attempt.Failed || time - lastBusy < UNKNOWN_NANOS) {
+      } else if (answer instanceof Attempt.Failed || now - lastBusy < SETTLE_NANOS) {
         currentPhase = Phase.UNKNOWN;
       } else {
-        quietNanos.addAndGet(time - before);
+        quietNanos.addAndGet(now - lastPoll);
         currentPhase = Phase.QUIET;
       }
-      before = time;
+      lastPoll = now;
     }
   }
 

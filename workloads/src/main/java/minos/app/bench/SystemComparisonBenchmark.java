@@ -29,19 +29,19 @@ record SystemComparisonBenchmark(List<BenchCluster> systems, BenchOutput out) {
   void run(List<Integer> outstanding, Duration time, int rounds) throws IOException {
     for (BenchLoad.Kind kind : BenchLoad.Kind.values()) {
       for (int level : outstanding) {
-        report(new BenchLoad(kind, level, time, time), rounds);
+        measure(new BenchLoad(kind, level, time, time), rounds);
       }
     }
   }
 
-  private void report(BenchLoad load, int rounds) throws IOException {
-    Map<BenchCluster, List<BenchResult>> figures = new LinkedHashMap<>();
+  private void measure(BenchLoad load, int rounds) throws IOException {
+    Map<BenchCluster, List<BenchResult>> results = new LinkedHashMap<>();
     for (int round = 0; round < rounds; round++) {
       for (BenchCluster system : systems) {
-        figures.computeIfAbsent(system, key -> new ArrayList<>()).add(system.measure(load));
+        results.computeIfAbsent(system, key -> new ArrayList<>()).add(system.measure(load));
       }
     }
-    List<BenchResult> medians = figures.values().stream().map(BenchResult::median).toList();
+    List<BenchResult> medians = results.values().stream().map(BenchResult::median).toList();
     for (int i = 0; i < systems.size(); i++) {
       out.printLine(
           "%s %4d outstanding  %-6s %s",

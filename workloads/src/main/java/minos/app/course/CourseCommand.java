@@ -110,19 +110,20 @@ public final class CourseCommand implements Callable<Integer> {
               .formatted(PARALLEL_MAX, seeds, parallel));
     }
     List<String> programCommand = programCommand();
-    List<PlannedTest> all = planTests(CourseTestLoader.of(tests));
+    List<PlannedTest> plannedTests = planTests(CourseTestLoader.of(tests));
     results.prepare(console);
     console.say(
-        "course CS3700: %s, %d at a time".formatted(CourseReport.count(all.size()), parallel));
+        "course CS3700: %s, %d at a time"
+            .formatted(CourseReport.formatCount(plannedTests.size()), parallel));
     StatusLine status = new StatusLine(console, new RealTime()::nanos);
     RunListener listener = parallel == 1 ? status : status.warningsOnly();
     RunSeries runs = new RunSeries();
-    ConsoleTestRun.onInterrupt(status, "no further test begins", runs::stop, runs::removeClusters);
+    ConsoleTestRun.handleCtrlC(status, "no further test begins", runs::stop, runs::removeClusters);
     CourseReport report = new CourseReport(console);
     report.printHeading();
     List<FileAccessException> failures = new ArrayList<>();
     runs.runAll(
-        all,
+        plannedTests,
         parallel,
         planned -> run(planned, programCommand, runs, listener),
         result -> {
@@ -132,27 +133,27 @@ public final class CourseCommand implements Callable<Integer> {
           } catch (FileAccessException e) {
             failures.add(e);
           }
-          if (result.scored().isEmpty() && result.planned().equals(all.getFirst())) {
+          if (result.scored().isEmpty() && result.planned().equals(plannedTests.getFirst())) {
             runs.stop(); // the program would not start for the others either
           }
         });
     if (!failures.isEmpty()) {
       throw failures.getFirst();
     }
-    report.printTotals(all.size());
-    return ExitCode.of(report.worst(all.size()));
+    report.printTotals(plannedTests.size());
+    return ExitCode.of(report.worstValidity(plannedTests.size()));
   }
 
   private TestOutcome run(
       PlannedTest planned, List<String> programCommand, RunSeries runs, RunListener listener)
       throws FileAccessException {
-    Test test = CourseTestBuilder.test(planned.course(), planned.seed(), programCommand);
+    Test test = CourseTestBuilder.test(planned.config(), planned.seed(), programCommand);
     RunRequest request =
         RunRequest.of(test, ObjectWorkloads.READ_WRITE, new Cs3700(), results.folder());
     try {
       FinishedRun finished = runs.execute(request, listener);
       return new TestOutcome(
-          planned, Optional.of(ScoredRun.of(planned.course(), planned.seed(), finished)), "");
+          planned, Optional.of(ScoredRun.of(planned.config(), planned.seed(), finished)), "");
     } catch (ClusterFailed e) {
       return new TestOutcome(planned, Optional.empty(), String.valueOf(e.getMessage()));
     }
@@ -162,15 +163,16 @@ public final class CourseCommand implements Callable<Integer> {
     BadArguments.unless(
         !program.isBlank(),
         "--program is empty; give the command of a replica, such as ./3700kvstore");
-    return ArgumentChecks.parsed("--program " + program + ": ", () -> CommandSplitter.of(program));
+    return ArgumentChecks.parseOrReject(
+        "--program " + program + ": ", () -> CommandSplitter.of(program));
   }
 
-  private List<PlannedTest> planTests(List<CourseTestConfiguration> courses) {
-    return courses.stream()
-        .flatMap(course -> {
-          long first = seed == null ? course.seed() : seed;
-          return LongStream.range(first, first + seeds)
-              .mapToObj(each -> new PlannedTest(course, each));
+  private List<PlannedTest> planTests(List<CourseTestConfiguration> configs) {
+    return configs.stream()
+        .flatMap(config -> {
+          long firstSeed = seed == null ? config.seed() : seed;
+          return LongStream.range(firstSeed, firstSeed + seeds)
+              .mapToObj(each -> new PlannedTest(config, each));
         })
         .toList();
   }

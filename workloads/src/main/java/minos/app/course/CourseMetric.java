@@ -25,7 +25,7 @@ enum CourseMetric {
   }
 
   /** The name in configuration files. */
-  String field() {
+  String jsonKey() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -27,7 +27,7 @@ final class CourseReport {
   private final Map<Grade, Integer> gradeCounts = new EnumMap<>(Grade.class);
 
   /** A test to run, and its random seed. */
-  record PlannedTest(CourseTestConfiguration course, long seed) {}
+  record PlannedTest(CourseTestConfiguration config, long seed) {}
 
   /** The result of a test: its scores, or the reason why there are none. */
   record TestOutcome(PlannedTest planned, Optional<ScoredRun> scored, String failure) {}
@@ -42,28 +42,28 @@ final class CourseReport {
     printRow(titles);
   }
 
-  static String count(int tests) {
+  static String formatCount(int tests) {
     return tests == 1 ? "1 test" : tests + " tests";
   }
 
   /** Name of the test, or of the file without its folder. */
-  private static String name(CourseTestConfiguration course) {
-    return course.name().substring(course.name().lastIndexOf('/') + 1);
+  private static String name(CourseTestConfiguration config) {
+    return config.name().substring(config.name().lastIndexOf('/') + 1);
   }
 
   void print(TestOutcome result) throws FileAccessException {
     if (result.scored().isEmpty()) {
       verdicts.add(Validity.UNKNOWN);
-      printRow(List.of(name(result.planned().course()), result.planned().seed(), "UNKNOWN"));
+      printRow(List.of(name(result.planned().config()), result.planned().seed(), "UNKNOWN"));
       console.say("  why     " + result.failure());
       return;
     }
     ScoredRun run = result.scored().get();
     verdicts.add(run.validity());
-    run.tiers().values().forEach(grade -> gradeCounts.merge(grade, 1, Integer::sum));
+    run.grades().values().forEach(grade -> gradeCounts.merge(grade, 1, Integer::sum));
     List<Object> cells =
         new ArrayList<>(
-            List.of(name(run.course()), run.seed(), VerdictLine.verdict(run.validity())));
+            List.of(name(run.config()), run.seed(), VerdictLine.verdict(run.validity())));
     Stream.of(CourseMetric.values()).map(metric -> cell(run, metric)).forEach(cells::add);
     printRow(cells);
     run.shortfalls().forEach(line -> console.say("  why     " + line));
@@ -75,12 +75,12 @@ final class CourseReport {
 
   private static String cell(ScoredRun run, CourseMetric metric) {
     double value = run.scores().of(metric);
-    String shown =
+    String formatted =
         metric == CourseMetric.MEDIAN_LATENCY
             ? Double.isInfinite(value) ? "none" : String.format(Locale.ROOT, "%.2f ms", 1e3 * value)
             : String.format(Locale.ROOT, "%,.0f", value);
-    Grade grade = run.tiers().get(metric);
-    return grade == null ? shown : shown + " (" + grade.number() + ")";
+    Grade grade = run.grades().get(metric);
+    return grade == null ? formatted : formatted + " (" + grade.number() + ")";
   }
 
   private void printRow(List<Object> cells) {
@@ -93,27 +93,27 @@ final class CourseReport {
    * @param plannedCount number of planned tests
    */
   void printTotals(int plannedCount) {
-    String graded =
+    String gradeSummary =
         Stream.of(Grade.values())
             .map(grade ->
                 "%s (%d) %d"
                     .formatted(grade.label(), grade.number(), gradeCounts.getOrDefault(grade, 0)))
             .collect(Collectors.joining(", "));
-    console.say("scores: " + graded);
+    console.say("scores: " + gradeSummary);
     console.say(
         "%s: %d passed, %d not linearizable, %d unknown"
             .formatted(
                 verdicts.size() == plannedCount
-                    ? count(plannedCount)
-                    : "stopped after " + verdicts.size() + " of " + count(plannedCount),
+                    ? formatCount(plannedCount)
+                    : "stopped after " + verdicts.size() + " of " + formatCount(plannedCount),
                 Collections.frequency(verdicts, Validity.VALID),
                 Collections.frequency(verdicts, Validity.INVALID),
                 Collections.frequency(verdicts, Validity.UNKNOWN)));
   }
 
   /** The worst verdict of all planned tests; a test that did not run counts as unknown. */
-  Validity worst(int plannedCount) {
-    Validity seen = verdicts.stream().reduce(Validity.VALID, Validity::and);
-    return verdicts.size() == plannedCount ? seen : seen.and(Validity.UNKNOWN);
+  Validity worstValidity(int plannedCount) {
+    Validity combined = verdicts.stream().reduce(Validity.VALID, Validity::and);
+    return verdicts.size() == plannedCount ? combined : combined.and(Validity.UNKNOWN);
   }
 }

@@ -49,18 +49,18 @@ final class CourseTestBuilder {
    *
    * @param program command line of a replica
    */
-  static Test test(CourseTestConfiguration course, long seed, List<String> program) {
-    Optional<FaultScript> script = faults(course);
-    int keys = Math.clamp(course.load().requests() / REQUESTS_PER_KEY, 1, KEYS_MAX);
+  static Test test(CourseTestConfiguration config, long seed, List<String> program) {
+    Optional<FaultScript> script = faults(config);
+    int keys = Math.clamp(config.load().requests() / REQUESTS_PER_KEY, 1, KEYS_MAX);
     return new Test(
-        new Deployment("cs3700", World.PROCESS, course.replicas(), List.of(), "")
+        new Deployment("cs3700", World.PROCESS, config.replicas(), List.of(), "")
             .running(program)
             .numberedFrom(Cs3700.FIRST_NODE),
         new ClientPlan("read-write", CLIENTS, 0, keys)
-            .withOps(requests(course.load(), keys, new Seed(seed).child("requests"))),
+            .withOps(requests(config.load(), keys, new Seed(seed).child("requests"))),
         new FaultSelection(
             script.map(FaultScript::labels).orElse(List.of()), script, FaultTiming.DEFAULT),
-        Duration.ofNanos(endNanos(course.load()) + nanos(1)),
+        Duration.ofNanos(endNanos(config.load()) + nanos(1)),
         seed);
   }
 
@@ -71,21 +71,22 @@ final class CourseTestBuilder {
   private static OpScript requests(Load configuredLoad, int keys, Seed seed) {
     double secondsPerRequest = configuredLoad.lifetime() / configuredLoad.requests();
     List<Op> load = new ArrayList<>();
-    Set<Long> written = new HashSet<>();
+    Set<Long> writtenKeys = new HashSet<>();
     Seed requestSeed = seed;
     for (int request = 0; request < configuredLoad.requests(); request++) {
       long key = requestSeed.child("key").below(keys);
-      boolean reads =
-          !written.add(key) && requestSeed.child("mix").uniform() < configuredLoad.mix();
+      boolean isRead =
+          !writtenKeys.add(key)
+              && requestSeed.child("mix").uniform() < configuredLoad.readFraction();
       load.add(
-          new Invocation(reads ? "read" : "write", key, reads ? null : (Long) (request + 1L))
+          new Invocation(isRead ? "read" : "write", key, isRead ? null : (Long) (request + 1L))
               .op(
                   request,
                   nanos(configuredLoad.startWait() + request * secondsPerRequest),
                   request % CLIENTS));
       requestSeed = requestSeed.next();
     }
-    // Keeps the test running until its end; like the final reads, it does not count.
+    // This unscored read keeps the test running until its end.
     load.add(read(configuredLoad.requests(), endNanos(configuredLoad), 0));
     List<Op> finalReads = LongStream.range(0, keys).mapToObj(key -> read(0, 0, key)).toList();
     return new OpScript(load, finalReads);
@@ -100,57 +101,60 @@ final class CourseTestBuilder {
     return nanos(load.startWait() + load.lifetime() + load.endWait());
   }
 
-  private static Optional<FaultScript> faults(CourseTestConfiguration course) {
+  private static Optional<FaultScript> faults(CourseTestConfiguration config) {
     List<Entry> entries = new ArrayList<>();
-    double drops = course.faults().drops();
-    if (drops > 0) {
+    double dropRate = config.faults().dropRate();
+    if (dropRate > 0) {
       Map<String, Long> amounts = new TreeMap<>();
-      Deployment.nodeNames(Cs3700.FIRST_NODE, course.replicas())
-          .forEach(node -> amounts.put(node, Math.round(PERMILLE * drops)));
-      Fault loss = new Fault.Resolved(named("packets-loss-all"), new FaultValue.Amounts(amounts));
+      Deployment.nodeNames(Cs3700.FIRST_NODE, config.replicas())
+          .forEach(node -> amounts.put(node, Math.round(PERMILLE * dropRate)));
+      Fault loss =
+          new Fault.Resolved(faultByLabel("packets-loss-all"), new FaultValue.Amounts(amounts));
       entries.add(new Entry(loss, 0, OptionalLong.empty()));
     }
-    List<Event> events = course.faults().events();
-    for (int at = 0; at < events.size(); at++) {
-      Event event = events.get(at);
+    List<Event> events = config.faults().events();
+    for (int index = 0; index < events.size(); index++) {
+      Event event = events.get(index);
       if (event.kind() != Kind.PART_END) {
         entries.add(
             new Entry(
-                fault(event.kind()), time(course, event), endNanos(course, event.kind(), at)));
+                fault(event.kind()),
+                eventNanos(config, event),
+                endNanos(config, event.kind(), index)));
       }
     }
     return entries.isEmpty()
         ? Optional.empty()
-        : Optional.of(new FaultScript(course.name(), entries));
+        : Optional.of(new FaultScript(config.name(), entries));
   }
 
   private static Fault fault(Kind kind) {
     return switch (kind) {
-      case KILL_LEADER -> named("kill-for-good-leader");
-      case KILL_NON_LEADER -> named("kill-for-good-follower");
-      case PART_EASY -> named("partition-followers");
-      case PART_HARD -> named("partition-leader");
+      case KILL_LEADER -> faultByLabel("kill-for-good-leader");
+      case KILL_NON_LEADER -> faultByLabel("kill-for-good-follower");
+      case PART_EASY -> faultByLabel("partition-followers");
+      case PART_HARD -> faultByLabel("partition-leader");
       case PART_END -> throw new IllegalArgumentException("part_end is not a fault");
     };
   }
 
   /** End of a fault. The next partition replaces the current one, as in the course. */
-  private static OptionalLong endNanos(CourseTestConfiguration course, Kind kind, int at) {
-    List<Event> events = course.faults().events();
+  private static OptionalLong endNanos(CourseTestConfiguration config, Kind kind, int index) {
+    List<Event> events = config.faults().events();
     return kind.isKill()
         ? OptionalLong.empty()
-        : events.subList(at + 1, events.size()).stream()
+        : events.subList(index + 1, events.size()).stream()
             .filter(later -> !later.kind().isKill())
-            .mapToLong(later -> time(course, later))
+            .mapToLong(later -> eventNanos(config, later))
             .findFirst();
   }
 
   /** Time since the start of the test. */
-  private static long time(CourseTestConfiguration course, Event event) {
-    return nanos(course.load().startWait() + event.time());
+  private static long eventNanos(CourseTestConfiguration config, Event event) {
+    return nanos(config.load().startWait() + event.time());
   }
 
-  private static Fault named(String label) {
+  private static Fault faultByLabel(String label) {
     return Fault.byLabel(label).orElseThrow();
   }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * A test of the course, as its configuration file defines it.
  *
- * @param benchmarks limits for scores
+ * @param gradeLimits limits for scores
  */
 record CourseTestConfiguration(
     String name,
@@ -15,32 +15,33 @@ record CourseTestConfiguration(
     Load load,
     Faults faults,
     Tolerance tolerance,
-    Map<CourseMetric, GradeLimits> benchmarks) {
+    Map<CourseMetric, GradeLimits> gradeLimits) {
   /**
    * The requests of the clients.
    *
    * @param requests number of requests of all clients, sent evenly during the lifetime
-   * @param mix fraction of requests that are reads
+   * @param readFraction fraction of requests that are reads
    * @param lifetime seconds in which clients send requests; the test also takes {@code startWait}
    *     before and {@code endWait} after that
    */
-  record Load(int requests, double mix, double startWait, double lifetime, double endWait) {}
+  record Load(
+      int requests, double readFraction, double startWait, double lifetime, double endWait) {}
 
   /**
    * What goes wrong during the test.
    *
-   * @param drops fraction of messages between replicas that are lost
+   * @param dropRate fraction of messages between replicas that are lost
    */
-  record Faults(double drops, List<Event> events) {}
+  record Faults(double dropRate, List<Event> events) {}
 
   /**
    * How many requests may fail in a test that passes.
    *
    * @param maxGetFail fraction of gets that may have no answer
    * @param maxPutFail fraction of puts that may have no answer
-   * @param maxGenerationFail fraction of requests that clients may never send
+   * @param maxUnsent fraction of requests that clients may never send
    */
-  record Tolerance(double maxGetFail, double maxPutFail, double maxGenerationFail) {}
+  record Tolerance(double maxGetFail, double maxPutFail, double maxUnsent) {}
 
   /** A fault or its end, in seconds after the start of the requests. */
   record Event(Kind kind, double time) {}

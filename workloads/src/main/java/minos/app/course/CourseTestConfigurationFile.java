@@ -100,7 +100,7 @@ final class CourseTestConfigurationFile {
                 number(tests, "maximum_get_fail_fraction", 0.5, 0, 1),
                 number(tests, "maximum_put_fail_fraction", 0.5, 0, 1),
                 number(tests, "maximum_get_generation_fail_fraction", 0.1, 0, 1)),
-            benchmarks(tests.path("benchmarks")));
+            gradeLimits(tests.path("benchmarks")));
     BadArguments.unless(mistakes.isEmpty(), String.join("\n", mistakes));
     return configuration;
   }
@@ -113,10 +113,10 @@ final class CourseTestConfigurationFile {
     if (!array.isMissingNode() && !array.isArray()) {
       addMistake("events", "must be a list of objects with type and time, not " + array);
     }
-    for (int at = 0; at < array.size(); at++) {
-      String field = "events[" + at + "]";
-      JsonNode type = array.get(at).path("type");
-      JsonNode time = array.get(at).path("time");
+    for (int i = 0; i < array.size(); i++) {
+      String field = "events[" + i + "]";
+      JsonNode type = array.get(i).path("type");
+      JsonNode time = array.get(i).path("time");
       if (types.contains(type.asText())) {
         events.add(
             new Event(Kind.valueOf(type.asText().toUpperCase(Locale.ROOT)), time.asDouble()));
@@ -135,27 +135,27 @@ final class CourseTestConfigurationFile {
     return events.stream().sorted(Comparator.comparingDouble(Event::time)).toList();
   }
 
-  private Map<CourseMetric, GradeLimits> benchmarks(JsonNode node) {
-    Map<CourseMetric, GradeLimits> benchmarks = new EnumMap<>(CourseMetric.class);
+  private Map<CourseMetric, GradeLimits> gradeLimits(JsonNode node) {
+    Map<CourseMetric, GradeLimits> gradeLimits = new EnumMap<>(CourseMetric.class);
     for (CourseMetric metric : CourseMetric.values()) {
-      JsonNode limits = node.path(metric.field());
+      JsonNode limits = node.path(metric.jsonKey());
       if (limits.isMissingNode()) {
         continue;
       }
       if (limits.isArray()
           && limits.size() == 3
           && limits.valueStream().allMatch(JsonNode::isNumber)) {
-        benchmarks.put(
+        gradeLimits.put(
             metric,
             new GradeLimits(
                 limits.get(0).asDouble(), limits.get(1).asDouble(), limits.get(2).asDouble()));
       } else {
         addMistake(
-            "tests.benchmarks." + metric.field(),
+            "tests.benchmarks." + metric.jsonKey(),
             "must be three numbers (bonus, full, partial), not " + limits);
       }
     }
-    return benchmarks;
+    return gradeLimits;
   }
 
   private double requiredNumber(String field, double min, double max) {
@@ -189,8 +189,8 @@ final class CourseTestConfigurationFile {
     return value.asDouble();
   }
 
-  private void addMistake(String field, String what) {
-    mistakes.add(name + ": " + field + ": " + what);
+  private void addMistake(String field, String problem) {
+    mistakes.add(name + ": " + field + ": " + problem);
   }
 
   private static String formatNumber(double number) {

@@ -43,21 +43,21 @@ final class CourseTestLoader {
    * @throws BadArguments with all mistakes in all files, one line each
    */
   static List<CourseTestConfiguration> of(List<String> namesOrFiles) throws BadArguments {
-    List<CourseTestConfiguration> all = new ArrayList<>();
+    List<CourseTestConfiguration> configs = new ArrayList<>();
     List<String> mistakes = new ArrayList<>();
     for (String nameOrFile : namesOrFiles.isEmpty() ? NAMES : namesOrFiles) {
       try {
-        all.add(CourseTestConfigurationFile.read(nameOrFile, text(nameOrFile)));
+        configs.add(CourseTestConfigurationFile.read(nameOrFile, readConfig(nameOrFile)));
       } catch (BadArguments e) {
         mistakes.add(String.valueOf(e.getMessage()));
       }
     }
     BadArguments.unless(mistakes.isEmpty(), String.join("\n", mistakes));
-    return all;
+    return configs;
   }
 
-  private static String text(String nameOrFile) throws BadArguments {
-    Optional<String> bundledText = shipped(nameOrFile);
+  private static String readConfig(String nameOrFile) throws BadArguments {
+    Optional<String> bundledText = readBundled(nameOrFile);
     if (bundledText.isPresent()) {
       return bundledText.get();
     }
@@ -75,7 +75,7 @@ final class CourseTestLoader {
   }
 
   /** Loads the configuration of a test that comes with Minos. */
-  static Optional<String> shipped(String name) {
+  static Optional<String> readBundled(String name) {
     return NAMES.contains(name)
         ? Optional.of(BundledText.of(CourseTestLoader.class, name + SUFFIX))
         : Optional.empty();

@@ -1,7 +1,7 @@
 package minos.app.course;
 
 /**
- * The limits of a measured value for each grade: smaller values reach the grade.
+ * The exclusive upper limit of a metric for each grade.
  *
  * @param partial the limit for partial credit; values at or above it get no credit
  */

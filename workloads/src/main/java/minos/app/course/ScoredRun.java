@@ -19,18 +19,18 @@ import minos.results.FinishedRun;
 import minos.schema.StoredJsonFormat;
 
 /**
- * The result of a test of the course: the verdict of Minos, and the scores of the course.
+ * The result of a course test: Minos's verdict and the course's scores.
  *
  * @param shortfalls see {@link Scores#shortfalls}
- * @param tiers tiers of the metrics that have limits
+ * @param grades the grade of each metric that has limits
  */
 record ScoredRun(
-    CourseTestConfiguration course,
+    CourseTestConfiguration config,
     long seed,
     FinishedRun finished,
     Scores scores,
     List<String> shortfalls,
-    Map<CourseMetric, Grade> tiers) {
+    Map<CourseMetric, Grade> grades) {
   private static final String FILE = "course.json";
   private static final long MAX_MARGIN_NANOS = 500_000_000;
 
@@ -39,15 +39,15 @@ record ScoredRun(
    *
    * @throws FileAccessException if the message log is missing, or the folder cannot be written
    */
-  static ScoredRun of(CourseTestConfiguration course, long seed, FinishedRun finished)
+  static ScoredRun of(CourseTestConfiguration config, long seed, FinishedRun finished)
       throws FileAccessException {
-    Scores scores = computeScores(course, finished);
-    Map<CourseMetric, Grade> tiers = new EnumMap<>(CourseMetric.class);
-    course
-        .benchmarks()
-        .forEach((metric, limits) -> tiers.put(metric, limits.grade(scores.of(metric))));
+    Scores scores = computeScores(config, finished);
+    Map<CourseMetric, Grade> grades = new EnumMap<>(CourseMetric.class);
+    config
+        .gradeLimits()
+        .forEach((metric, limits) -> grades.put(metric, limits.grade(scores.of(metric))));
     ScoredRun scored =
-        new ScoredRun(course, seed, finished, scores, scores.shortfalls(course), tiers);
+        new ScoredRun(config, seed, finished, scores, scores.shortfalls(config), grades);
     finished.folder().write(FILE, scored.json());
     return scored;
   }
@@ -60,24 +60,24 @@ record ScoredRun(
     return shortfalls.isEmpty() ? historyValidity : historyValidity.and(Validity.UNKNOWN);
   }
 
-  private static Scores computeScores(CourseTestConfiguration course, FinishedRun finished)
+  private static Scores computeScores(CourseTestConfiguration config, FinishedRun finished)
       throws FileAccessException {
     List<Op> invocations =
         finished.history().ops().stream()
             .filter(op -> op.type() == Op.Type.INVOKE && !op.isByNemesis())
             .toList();
-    long loadEndNanos = CourseTestBuilder.endNanos(course.load());
+    long loadEndNanos = CourseTestBuilder.endNanos(config.load());
     int requestCount = (int) invocations.stream().filter(op -> op.time() < loadEndNanos).count();
-    long end = nanosToFinalReads(invocations, requestCount);
-    Scores.Accumulator count = new Scores.Accumulator(finished.info().test().nodeNames());
-    Path log = finished.folder().nodes().resolve("messages.jsonl");
+    long cutoffNanos = nanosToFinalReads(invocations, requestCount);
+    Scores.Accumulator accumulator = new Scores.Accumulator(finished.info().test().nodeNames());
+    Path log = finished.folder().nodesFolder().resolve("messages.jsonl");
     try (BufferedReader lines = Files.newBufferedReader(log)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode message = JSON.readTree(line);
         long time = message.path("time").asLong();
         if (message.path("event").asText().equals("sent")
-            && time - count.firstRequestNanos().orElse(time) < end) {
-          count.addMessage(
+            && time - accumulator.firstRequestNanos().orElse(time) < cutoffNanos) {
+          accumulator.addMessage(
               time,
               message.path("source").asText(),
               message.path("target").asText(),
@@ -88,13 +88,12 @@ record ScoredRun(
     } catch (IOException e) {
       throw new FileAccessException("cannot compute the scores: " + log + ": " + e.getMessage());
     }
-    return count.scores(requestCount);
+    return accumulator.scores(requestCount);
   }
 
   /**
-   * The time between the first request and the first message of the final reads. The first request
-   * may have been sent late, so that later requests seem early; a part of the pause before the
-   * reads is subtracted as a margin.
+   * The time from the first request to the final reads, minus up to half the pause before them. The
+   * margin allows for a late first request, which makes later ones seem early.
    *
    * @param requestCount number of requests before the final reads
    */
@@ -102,19 +101,19 @@ record ScoredRun(
     if (invocations.size() <= requestCount) {
       return Long.MAX_VALUE;
     }
-    long reads = invocations.get(requestCount).time();
-    long pause = reads - invocations.get(requestCount - 1).time();
-    return reads - Math.min(MAX_MARGIN_NANOS, pause / 2) - invocations.getFirst().time();
+    long readsStart = invocations.get(requestCount).time();
+    long pause = readsStart - invocations.get(requestCount - 1).time();
+    return readsStart - Math.min(MAX_MARGIN_NANOS, pause / 2) - invocations.getFirst().time();
   }
 
   private String json() {
     ObjectNode root = StoredJsonFormat.COURSE.newObject();
-    root.put("test", course.name()).put("seed", seed).put("verdict", validity().name());
+    root.put("test", config.name()).put("seed", seed).put("verdict", validity().name());
     for (CourseMetric metric : CourseMetric.values()) {
-      root.put(metric.field(), scores.of(metric));
+      root.put(metric.jsonKey(), scores.of(metric));
     }
-    ObjectNode grades = root.putObject("tiers");
-    tiers.forEach((metric, grade) -> grades.put(metric.field(), grade.number()));
+    ObjectNode tiersJson = root.putObject("tiers");
+    grades.forEach((metric, grade) -> tiersJson.put(metric.jsonKey(), grade.number()));
     shortfalls.forEach(root.putArray("shortfalls")::add);
     return JsonTrees.prettyPrint(root);
   }

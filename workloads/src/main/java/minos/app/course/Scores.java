@@ -17,7 +17,7 @@ import minos.app.course.CourseTestConfiguration.Load;
  * @param messages number of messages between replicas
  * @param requests number of requests, by type ({@code get} and {@code put})
  * @param unanswered number of requests without an answer, by type
- * @param refused number of requests that were answered with {@code fail}
+ * @param failReplies number of requests that were answered with {@code fail}
  * @param duplicates number of repeated answers
  * @param sentRequests number of requests that clients sent
  * @param medianLatency in seconds; empty if no request was answered
@@ -26,7 +26,7 @@ record Scores(
     long messages,
     Map<String, Long> requests,
     Map<String, Long> unanswered,
-    long refused,
+    long failReplies,
     long duplicates,
     long sentRequests,
     OptionalDouble medianLatency) {
@@ -39,26 +39,26 @@ record Scores(
   double of(CourseMetric metric) {
     return switch (metric) {
       case TOTAL_MSGS -> messages;
-      case FAILURES -> refused + unanswered.values().stream().mapToLong(Long::longValue).sum();
+      case FAILURES -> failReplies + unanswered.values().stream().mapToLong(Long::longValue).sum();
       case DUPLICATES -> duplicates;
       case MEDIAN_LATENCY -> medianLatency.orElse(Double.POSITIVE_INFINITY);
     };
   }
 
   /** Describes the requirements of the course that the test does not meet, one line each. */
-  List<String> shortfalls(CourseTestConfiguration course) {
+  List<String> shortfalls(CourseTestConfiguration config) {
     List<String> lines = new ArrayList<>();
-    Load load = course.load();
-    addShortfall("get", course.tolerance().maxGetFail(), lines);
-    addShortfall("put", course.tolerance().maxPutFail(), lines);
+    Load load = config.load();
+    addShortfall("get", config.tolerance().maxGetFail(), lines);
+    addShortfall("put", config.tolerance().maxPutFail(), lines);
     long unsent = load.requests() - sentRequests;
-    if (unsent > course.tolerance().maxGenerationFail() * load.requests()) {
+    if (unsent > config.tolerance().maxUnsent() * load.requests()) {
       lines.add(
           "%d of %d requests were not sent, since all clients were waiting for answers"
               .formatted(unsent, load.requests()));
     }
     double minMessages =
-        load.requests() * course.replicas() * (1 - load.mix()) * MESSAGES_PER_PUT_MIN;
+        load.requests() * config.replicas() * (1 - load.readFraction()) * MESSAGES_PER_PUT_MIN;
     if (messages < minMessages) {
       lines.add(
           String.format(
@@ -86,7 +86,7 @@ record Scores(
     private final List<Long> latencies = new ArrayList<>();
     private OptionalLong firstRequestNanos = OptionalLong.empty();
     private long messages;
-    private long fails;
+    private long failReplies;
     private long duplicates;
 
     /** A request and whether it was answered. */
@@ -101,22 +101,22 @@ record Scores(
       return firstRequestNanos;
     }
 
-    void addMessage(long nanos, String source, String target, String type, String mid) {
+    void addMessage(long nanos, String source, String target, String type, String messageId) {
       if (!nodes.contains(source)) {
         firstRequestNanos =
             firstRequestNanos.isPresent() ? firstRequestNanos : OptionalLong.of(nanos);
-        requestsById.put(mid, new SentRequest(type, nanos, false));
+        requestsById.put(messageId, new SentRequest(type, nanos, false));
         requests.merge(type, 1L, Long::sum);
         return;
       }
-      SentRequest request = requestsById.get(mid);
+      SentRequest request = requestsById.get(messageId);
       if (nodes.contains(target)) {
         messages++;
       } else if (request != null && request.answered) {
         duplicates++;
       } else if (request != null) {
-        requestsById.put(mid, new SentRequest(request.requestType, request.nanos, true));
-        fails += type.equals("fail") ? 1 : 0;
+        requestsById.put(messageId, new SentRequest(request.requestType, request.nanos, true));
+        failReplies += type.equals("fail") ? 1 : 0;
         latencies.add(nanos - request.nanos);
       }
     }
@@ -136,7 +136,7 @@ record Scores(
           messages,
           Map.copyOf(requests),
           Map.copyOf(unanswered),
-          fails,
+          failReplies,
           duplicates,
           sentRequests,
           latencies.isEmpty()

@@ -20,10 +20,10 @@ final class FlawText {
   static List<String> catalogue(List<Card> cards, int columns) {
     List<String> lines = new ArrayList<>();
     for (ViolatedProperty property : ViolatedProperty.values()) {
-      List<Card> breaking = cards.stream().filter(card -> card.breaks() == property).toList();
-      if (!breaking.isEmpty()) {
+      List<Card> group = cards.stream().filter(card -> card.breaks() == property).toList();
+      if (!group.isEmpty()) {
         lines.add(name(property) + ": " + meaning(property));
-        breaking.forEach(card -> lines.addAll(brief(card, columns)));
+        group.forEach(card -> lines.addAll(summary(card, columns)));
         lines.add("");
       }
     }
@@ -31,7 +31,7 @@ final class FlawText {
     return lines;
   }
 
-  private static List<String> brief(Card card, int columns) {
+  private static List<String> summary(Card card, int columns) {
     List<String> lines = new ArrayList<>();
     lines.addAll(WordWrap.hanging("  " + pad(card.id(), 6), card.title(), columns));
     lines.addAll(WordWrap.hanging(CARD_INDENT + "shows:  ", card.schedule(), columns));
@@ -40,7 +40,7 @@ final class FlawText {
   }
 
   /** Formats all details of a flaw, with a command that shows its effect. */
-  static List<String> full(Card card, int columns) {
+  static List<String> details(Card card, int columns) {
     List<String> lines = new ArrayList<>();
     lines.addAll(WordWrap.hanging(card.id() + "  ", card.title(), columns));
     lines.addAll(

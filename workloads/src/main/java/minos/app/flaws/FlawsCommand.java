@@ -51,7 +51,7 @@ public final class FlawsCommand implements Callable<Integer> {
     } else if (ids.isEmpty()) {
       FlawText.catalogue(cards, console.columns()).forEach(console::say);
     } else {
-      cards.forEach(card -> FlawText.full(card, console.columns()).forEach(console::say));
+      cards.forEach(card -> FlawText.details(card, console.columns()).forEach(console::say));
     }
     return ExitCode.VALID;
   }
@@ -62,12 +62,13 @@ public final class FlawsCommand implements Callable<Integer> {
     if (ids.isEmpty()) {
       return all;
     }
-    List<String> known = all.stream().map(Card::id).toList();
+    List<String> knownIds = all.stream().map(Card::id).toList();
     List<Card> selectedCards = new ArrayList<>();
     for (String id : ids) {
       selectedCards.add(
-          Flaws.named(id.toUpperCase(Locale.ROOT))
-              .orElseThrow(() -> new BadArguments(ClosestMatch.unknownMessage("flaw", id, known)))
+          Flaws.byId(id.toUpperCase(Locale.ROOT))
+              .orElseThrow(
+                  () -> new BadArguments(ClosestMatch.unknownMessage("flaw", id, knownIds)))
               .card());
     }
     return selectedCards;

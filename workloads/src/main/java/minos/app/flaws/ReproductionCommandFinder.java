@@ -29,7 +29,7 @@ final class ReproductionCommandFinder {
   }
 
   private static boolean needsScenarioTest(String flaw) {
-    return Flaws.named(flaw).orElseThrow().card().shows().contains(FlawVisibility.SCENE);
+    return Flaws.byId(flaw).orElseThrow().card().shows().contains(FlawVisibility.SCENE);
   }
 
   /** Returns a note on what to expect from the command that shows a flaw. */

@@ -76,13 +76,13 @@ public final class InitCommand implements Callable<Integer> {
       description =
           "A command that writes a key: curl, grpcurl, or the client of the store. Not needed for"
               + " Redis, etcd and SQL.")
-  private String write = "";
+  private String writeCommand = "";
 
   @Option(
       names = "--read",
       paramLabel = "COMMAND",
       description = "A command that reads the same key.")
-  private String read = "";
+  private String readCommand = "";
 
   public InitCommand(Console console) {
     this.console = console;
@@ -96,7 +96,8 @@ public final class InitCommand implements Callable<Integer> {
     BadArguments.unless(
         !Files.exists(file), file + " exists and was not changed; rename it, or name another file");
     BadArguments.unless(
-        write.isEmpty() == read.isEmpty() && (read.isEmpty() || !startCommands.isEmpty()),
+        writeCommand.isEmpty() == readCommand.isEmpty()
+            && (readCommand.isEmpty() || !startCommands.isEmpty()),
         "--write and --read need each other, and --start");
     WatchedDescription.Result description;
     try {
@@ -109,23 +110,23 @@ public final class InitCommand implements Callable<Integer> {
     description
         .text()
         .lines()
-        .filter(line -> line.contains(DescriptionText.OPEN))
+        .filter(line -> line.contains(DescriptionText.OPEN_PREFIX))
         .forEach(line -> console.say("  " + line.strip()));
     if (startCommands.isEmpty()) {
       console.say("Answer what is open, then: " + MinosCommandName.get() + " try " + file);
       return ExitCode.VALID;
     }
     long trialStartMillis = WallClock.now().toEpochMilli();
-    int code = new TryCommand(console).perform(file, RunDescription.EMPTY);
+    int exitCode = new TryCommand(console).perform(file, RunDescription.EMPTY);
     Optional<Path> reusedDataFile =
-        description.data().stream()
+        description.dataFiles().stream()
             .filter(it -> it.toFile().lastModified() > trialStartMillis)
             .findFirst();
     reusedDataFile.ifPresent(it ->
         console.complain(
             "%sthe servers still write to %s; make them use {data} before a run, which would begin with old values"
-                .formatted(DescriptionText.OPEN, it)));
-    return reusedDataFile.isEmpty() ? code : ExitCode.UNKNOWN;
+                .formatted(DescriptionText.OPEN_PREFIX, it)));
+    return reusedDataFile.isEmpty() ? exitCode : ExitCode.UNKNOWN;
   }
 
   private WatchedDescription.Result describe(Path folder) throws IOException, BadArguments {
@@ -134,51 +135,57 @@ public final class InitCommand implements Callable<Integer> {
     }
     List<String> commands = new ArrayList<>();
     for (String start : startCommands) {
-      boolean isFile = start.matches("(\\S*/)?Procfile[\\w.-]*");
+      boolean isProcfile = start.matches("(\\S*/)?Procfile[\\w.-]*");
       BadArguments.unless(
-          !isFile || Files.isRegularFile(folder.resolve(start)),
+          !isProcfile || Files.isRegularFile(folder.resolve(start)),
           "--start " + start + ": no such file in " + folder);
       commands.addAll(
-          isFile ? DocumentedCommands.ofProcfile(folder.resolve(start)) : List.of(start));
+          isProcfile ? DocumentedCommands.ofProcfile(folder.resolve(start)) : List.of(start));
     }
     return startCommands.isEmpty()
         ? new WatchedDescription.Result(DescriptionDraft.of(folder, console::complain), List.of())
         : WatchedDescription.of(
-            folder, commands, read.isEmpty() ? List.of() : List.of(write, read), console::say);
+            folder,
+            commands,
+            readCommand.isEmpty() ? List.of() : List.of(writeCommand, readCommand),
+            console::say);
   }
 
   /**
    * Lists the documented commands and, on a terminal, lets the user choose. Only chosen commands
    * are run.
    */
-  private void promptForCommands(List<String> offers) throws IOException {
+  private void promptForCommands(List<String> suggestions) throws IOException {
     console.say(
         "Minos can watch your cluster: init --start COMMAND --write 'curl ...' --read 'curl ...'");
-    for (int at = 0; at < offers.size(); at++) {
-      console.say("%4d  %s".formatted(at + 1, Paint.harmless(offers.get(at))));
+    for (int i = 0; i < suggestions.size(); i++) {
+      console.say("%4d  %s".formatted(i + 1, Paint.harmless(suggestions.get(i))));
     }
     if (console.live()) {
       BufferedReader in =
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
       startCommands =
-          ask(in, "What starts the cluster? Numbers, a command, or Enter to skip: ", offers);
-      write =
+          ask(in, "What starts the cluster? Numbers, a command, or Enter to skip: ", suggestions);
+      writeCommand =
           startCommands.isEmpty()
               ? ""
-              : String.join("", ask(in, "Which command writes a key? ", offers));
-      read = write.isEmpty() ? "" : String.join("", ask(in, "Which command reads it? ", offers));
+              : String.join("", ask(in, "Which command writes a key? ", suggestions));
+      readCommand =
+          writeCommand.isEmpty()
+              ? ""
+              : String.join("", ask(in, "Which command reads it? ", suggestions));
     }
   }
 
-  private List<String> ask(BufferedReader in, String question, List<String> offers)
+  private List<String> ask(BufferedReader in, String question, List<String> suggestions)
       throws IOException {
     console.print(question);
     String answer = Objects.requireNonNullElse(in.readLine(), "").strip();
     return Stream.of(answer.split(answer.matches("[\\d ,]+") ? "[ ,]+" : "\n"))
         .filter(it -> !it.isEmpty())
         .map(it ->
-            it.matches("[1-9]\\d?") && Integer.parseInt(it) <= offers.size()
-                ? offers.get(Integer.parseInt(it) - 1)
+            it.matches("[1-9]\\d?") && Integer.parseInt(it) <= suggestions.size()
+                ? suggestions.get(Integer.parseInt(it) - 1)
                 : it)
         .toList();
   }

@@ -65,12 +65,13 @@ public final class TryCommand implements Callable<Integer> {
 
   /** Returns the exit code. */
   int perform(Path file, RunDescription options) throws BadArguments, ClusterFailed {
-    StoreTrial trial = ArgumentChecks.parsed("", () -> StoreTrial.of(file, options.storeChoices()));
-    World world = ArgumentChecks.parsed("", () -> trial.world(options.world()));
-    int count = ArgumentChecks.parsed("", () -> trial.nodes(options));
+    StoreTrial trial =
+        ArgumentChecks.parseOrReject("", () -> StoreTrial.of(file, options.storeChoices()));
+    World world = ArgumentChecks.parseOrReject("", () -> trial.chooseWorld(options.world()));
+    int nodeCount = ArgumentChecks.parseOrReject("", () -> trial.nodeCount(options));
     console.say("starting " + trial.name() + " ...");
     boolean asExpected =
-        trial.run(world, count, HostsOption.of(options, world, count), new Printer());
+        trial.run(world, nodeCount, HostsOption.forNodes(options, world, nodeCount), new Printer());
     console.say("");
     if (!asExpected) {
       console.say("Some answers were not understood as expected: correct " + file + ".");
@@ -87,7 +88,7 @@ public final class TryCommand implements Callable<Integer> {
 
     /** Prints a step when it begins; called again while the step lasts. */
     @Override
-    public void at(String next, String share) {
+    public void at(String next, String detail) {
       if (!next.equals(step)) {
         step = next;
         console.say("  " + next);
@@ -95,7 +96,7 @@ public final class TryCommand implements Callable<Integer> {
     }
 
     @Override
-    public void started(String node, String command, String address) {
+    public void onStarted(String node, String command, String address) {
       console.say(node + "  " + command.strip());
       if (!address.isEmpty()) {
         console.say("    listens at " + address);
@@ -103,7 +104,7 @@ public final class TryCommand implements Callable<Integer> {
     }
 
     @Override
-    public void tried(StoreTrial.Step step) {
+    public void onStep(StoreTrial.Step step) {
       console.say("");
       console.say(step.operation());
       console.say("  sent        " + step.request());
@@ -120,7 +121,7 @@ public final class TryCommand implements Callable<Integer> {
     }
 
     @Override
-    public void logged(String node, String output) {
+    public void onServerLog(String node, String output) {
       console.say("");
       console.say(node + ": " + output);
     }

@@ -27,11 +27,11 @@ final class IgnoredMaelstromOptions {
   private boolean logMessages;
 
   /** The number of nodes, if they are listed by name. */
-  OptionalInt nodes() {
+  OptionalInt nodeCount() {
     return names.isEmpty() ? OptionalInt.empty() : OptionalInt.of(names.size());
   }
 
-  /** Explains for each option that was given what to use instead, in one line. */
+  /** One line for each given option, saying what to use instead. */
   List<String> notes() {
     List<String> notes = new ArrayList<>();
     if (!names.isEmpty()) {

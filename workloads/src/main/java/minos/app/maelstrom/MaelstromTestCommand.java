@@ -172,30 +172,33 @@ public final class MaelstromTestCommand implements Callable<Integer> {
 
   private List<String> runArguments(List<String> notes) throws BadArguments {
     rejectUnicodeDashes();
-    int nodes = nodeCount == null ? ignoredOptions.nodes().orElse(5) : nodeCount;
+    int nodes = nodeCount == null ? ignoredOptions.nodeCount().orElse(5) : nodeCount;
     List<String> runArguments = new ArrayList<>(List.of("run", "--system", "maelstrom"));
-    add(runArguments, "--workload", workload);
-    add(runArguments, "--program", program());
-    add(runArguments, "--nodes", nodes);
-    add(runArguments, "--time", millis("--time-limit", 1000 * timeLimit));
+    addOption(runArguments, "--workload", workload);
+    addOption(runArguments, "--program", program());
+    addOption(runArguments, "--nodes", nodes);
+    addOption(runArguments, "--time", formatMillis("--time-limit", 1000 * timeLimit));
     BadArguments.unless(rate > 0, "--rate " + rate + ": must be greater than 0");
-    add(runArguments, "--rate", Double.toString(rate).replaceFirst("\\.0$", ""));
-    add(runArguments, "--concurrency", clients(nodes));
-    add(runArguments, "--latency", latencyArgument());
-    add(runArguments, "--faults", nemesis);
+    addOption(runArguments, "--rate", Double.toString(rate).replaceFirst("\\.0$", ""));
+    addOption(runArguments, "--concurrency", clientCount(nodes));
+    addOption(runArguments, "--latency", latencyArgument());
+    addOption(runArguments, "--faults", nemesis);
     if (nemesisInterval != null && !nemesis.equals("none")) {
-      add(runArguments, "--fault-interval", millis("--nemesis-interval", 1000 * nemesisInterval));
+      addOption(
+          runArguments,
+          "--fault-interval",
+          formatMillis("--nemesis-interval", 1000 * nemesisInterval));
     }
-    add(runArguments, "--keys", keyCount);
+    addOption(runArguments, "--keys", keyCount);
     String settings = workloadOptions.settings(workload, notes);
     if (!settings.isEmpty()) {
-      add(runArguments, "--set", settings);
+      addOption(runArguments, "--set", settings);
     }
     if (testCount != 1) {
-      add(runArguments, "--runs", testCount);
+      addOption(runArguments, "--runs", testCount);
     }
-    add(runArguments, "--seed", seed);
-    add(runArguments, "--results", results);
+    addOption(runArguments, "--seed", seed);
+    addOption(runArguments, "--results", results);
     return runArguments;
   }
 
@@ -213,7 +216,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
   }
 
   /** Adds an option, unless it has no value. */
-  private static void add(List<String> runArguments, String option, @Nullable Object value) {
+  private static void addOption(List<String> runArguments, String option, @Nullable Object value) {
     if (value != null) {
       runArguments.add(option);
       runArguments.add(value.toString());
@@ -228,7 +231,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
     if (latency == 0) {
       return "0s";
     }
-    String mean = millis("--latency", latency);
+    String mean = formatMillis("--latency", latency);
     return latencyDistribution.equals("constant") ? mean : latencyDistribution + ":" + mean;
   }
 
@@ -247,7 +250,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
    * Returns the number of clients; {@code --concurrency} sets it in total, or for each node if it
    * ends with {@code n}.
    */
-  private int clients(int nodes) throws BadArguments {
+  private int clientCount(int nodes) throws BadArguments {
     BadArguments.unless(
         concurrency.matches("[1-9][0-9]{0,4}n?"),
         "--concurrency "
@@ -258,7 +261,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
     return concurrency.endsWith("n") ? number * nodes : number;
   }
 
-  private static String millis(String option, double millis) throws BadArguments {
+  private static String formatMillis(String option, double millis) throws BadArguments {
     BadArguments.unless(
         millis >= 1 && Double.isFinite(millis), option + ": must be greater than 0");
     return String.format(Locale.ROOT, "%dms", Math.round(millis)).replaceFirst("000ms$", "s");

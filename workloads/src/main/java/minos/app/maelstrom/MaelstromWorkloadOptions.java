@@ -58,29 +58,29 @@ final class MaelstromWorkloadOptions {
         consistency == null || !consistency.contains(","),
         "--consistency-models %s: choose one, since the strongest includes the others"
             .formatted(consistency));
-    Map<String, String> given = new TreeMap<>();
-    put(given, "consistency", consistency);
-    put(given, "max-txn-length", transactionLength);
-    put(given, "max-writes-per-key", writesPerKey);
-    put(given, "topology", topology);
+    Map<String, String> settings = new TreeMap<>();
+    putIfSet(settings, "consistency", consistency);
+    putIfSet(settings, "max-txn-length", transactionLength);
+    putIfSet(settings, "max-writes-per-key", writesPerKey);
+    putIfSet(settings, "topology", topology);
     for (Workload each : InstalledExtensions.installed().workloads()) {
       if (each.name().equals(workload)) {
-        given.keySet().stream()
+        settings.keySet().stream()
             .filter(name -> !each.settings().containsKey(name))
             .map(name -> name.equals("consistency") ? "consistency-models" : name)
             .forEach(name -> notes.add("--" + name + " has no effect on workload " + workload));
-        given.keySet().retainAll(each.settings().keySet());
+        settings.keySet().retainAll(each.settings().keySet());
       }
     }
-    put(given, WorkloadSettings.AVAILABILITY, availability);
-    return given.entrySet().stream()
+    putIfSet(settings, WorkloadSettings.AVAILABILITY, availability);
+    return settings.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining(","));
   }
 
-  private static void put(Map<String, String> given, String name, @Nullable String value) {
+  private static void putIfSet(Map<String, String> settings, String name, @Nullable String value) {
     if (value != null) {
-      given.put(name, value);
+      settings.put(name, value);
     }
   }
 }

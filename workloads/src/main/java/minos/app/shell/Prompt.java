@@ -17,7 +17,7 @@ import org.jline.terminal.TerminalBuilder;
 /** The interactive prompt, with history, completion and Ctrl-C. */
 record Prompt(Terminal terminal, ShellCluster cluster) implements AutoCloseable {
   static final String TEXT = "minos> ";
-  private static final String HISTORY = ".minos_history";
+  private static final String HISTORY_FILE = ".minos_history";
 
   static Prompt open(ShellCluster cluster) throws IOException {
     // Uses programs such as stty instead of native code, which newer JDKs warn about.
@@ -65,14 +65,14 @@ record Prompt(Terminal terminal, ShellCluster cluster) implements AutoCloseable 
             .appName("minos")
             .completer(new ShellCompleter(session, cluster))
             .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true);
-    history().ifPresent(file -> builder.variable(LineReader.HISTORY_FILE, file));
+    historyFile().ifPresent(file -> builder.variable(LineReader.HISTORY_FILE, file));
     return builder.build();
   }
 
   /** The history file; empty if it cannot be written. */
-  private static Optional<Path> history() {
+  private static Optional<Path> historyFile() {
     String home = System.getProperty("user.home", "");
-    Path file = Path.of(home).resolve(HISTORY);
+    Path file = Path.of(home).resolve(HISTORY_FILE);
     boolean writable =
         !home.isEmpty() && Files.isWritable(Files.exists(file) ? file : Path.of(home));
     return writable ? Optional.of(file) : Optional.empty();

@@ -69,14 +69,14 @@ public final class ShellCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description =
           "Data folder of the servers; existing data is used (default: a temporary folder).")
-  private @Nullable Path data;
+  private @Nullable Path dataFolder;
 
   @Option(
       names = "--connect",
       paramLabel = "HOST:PORT",
       split = ",",
       description = "Connect to the cluster of these servers instead of starting one.")
-  private List<String> connect = new ArrayList<>();
+  private List<String> seedAddresses = new ArrayList<>();
 
   @Option(
       names = "--tls-cert",
@@ -94,13 +94,13 @@ public final class ShellCommand implements Callable<Integer> {
       names = "--tls-ca",
       paramLabel = "FILE",
       description = "Certificate authority of the servers (PEM).")
-  private @Nullable Path authority;
+  private @Nullable Path caFile;
 
   @Option(
       names = "--client-token-file",
       paramLabel = "FILE",
       description = "File with the token that the servers require.")
-  private @Nullable Path token;
+  private @Nullable Path tokenFile;
 
   /**
    * Creates the command.
@@ -117,12 +117,14 @@ public final class ShellCommand implements Callable<Integer> {
     BadArguments.unless(
         nodes >= 1 && nodes <= NODES_MAX, "--nodes " + nodes + ": must be 1 to " + NODES_MAX);
     BadArguments.unless(
-        connect.isEmpty() || data == null, "--connect and --data cannot be combined");
-    boolean secured = token != null || certificate != null || key != null || authority != null;
+        seedAddresses.isEmpty() || dataFolder == null, "--connect and --data cannot be combined");
+    boolean hasCredentials =
+        tokenFile != null || certificate != null || key != null || caFile != null;
     BadArguments.unless(
-        !connect.isEmpty() || !secured, "--tls-... and --client-token-file need --connect");
+        !seedAddresses.isEmpty() || !hasCredentials,
+        "--tls-... and --client-token-file need --connect");
     boolean isInteractive = console.live() && Boolean.getBoolean("minos.keyboard");
-    try (ShellCluster cluster = cluster()) {
+    try (ShellCluster cluster = openCluster()) {
       Thread shutdownHook = new Thread(() -> closeQuietly(cluster), "end-of-shell");
       Runtime.getRuntime().addShutdownHook(shutdownHook);
       try {
@@ -133,28 +135,28 @@ public final class ShellCommand implements Callable<Integer> {
     }
   }
 
-  private ShellCluster cluster() throws BadArguments, ClusterFailed {
-    if (!connect.isEmpty()) {
+  private ShellCluster openCluster() throws BadArguments, ClusterFailed {
+    if (!seedAddresses.isEmpty()) {
       List<HostPort> servers = new ArrayList<>();
-      for (String server : connect) {
-        servers.add(ArgumentChecks.parsed("--connect: ", () -> HostPort.parse(server)));
+      for (String server : seedAddresses) {
+        servers.add(ArgumentChecks.parseOrReject("--connect: ", () -> HostPort.parse(server)));
       }
-      return ConnectedCluster.to(servers, credentials());
+      return ConnectedCluster.connect(servers, credentials());
     }
-    return EmbeddedCluster.start(nodes, Optional.ofNullable(data), console::complain);
+    return EmbeddedCluster.start(nodes, Optional.ofNullable(dataFolder), console::complain);
   }
 
   private Credentials credentials() throws BadArguments {
     Optional<LogAndSecurityOptions.TlsFiles> tls = Optional.empty();
-    if (certificate != null && key != null && authority != null) {
-      tls = Optional.of(new LogAndSecurityOptions.TlsFiles(certificate, key, authority));
-    } else if (certificate != null || key != null || authority != null) {
+    if (certificate != null && key != null && caFile != null) {
+      tls = Optional.of(new LogAndSecurityOptions.TlsFiles(certificate, key, caFile));
+    } else if (certificate != null || key != null || caFile != null) {
       throw new BadArguments("--tls-cert, --tls-key and --tls-ca must be given together");
     }
     try {
       return new LogAndSecurityOptions(
-              Optional.empty(), tls, Optional.ofNullable(token), List.of(), false)
-          .credentials();
+              Optional.empty(), tls, Optional.ofNullable(tokenFile), List.of(), false)
+          .loadCredentials();
     } catch (IOException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
@@ -184,23 +186,23 @@ public final class ShellCommand implements Callable<Integer> {
       ShellInterpreter interpreter = new ShellInterpreter(session, console::say);
       BufferedReader lines =
           new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8));
-      int worst = ExitCode.VALID;
+      int worstCode = ExitCode.VALID;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         console.say(Prompt.TEXT + line);
         VerbResult result = interpreter.run(line);
         if (result instanceof VerbResult.Quit) {
           break;
         }
-        worst = Math.max(worst, code(result));
+        worstCode = Math.max(worstCode, exitCode(result));
       }
-      return worst;
+      return worstCode;
     }
   }
 
-  private static int code(VerbResult result) {
+  private static int exitCode(VerbResult result) {
     return switch (result) {
       case VerbResult.Ok ok -> ExitCode.VALID;
-      case VerbResult.Quit bye -> ExitCode.VALID;
+      case VerbResult.Quit quit -> ExitCode.VALID;
       case VerbResult.Unknown unknown -> ExitCode.UNKNOWN;
       case VerbResult.Failed failed -> ExitCode.FAILED;
     };

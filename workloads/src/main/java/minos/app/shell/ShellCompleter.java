@@ -20,17 +20,17 @@ import org.jline.reader.ParsedLine;
 record ShellCompleter(ShellSession session, ShellCluster cluster) implements Completer {
   @Override
   public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
-    of(line.words().subList(0, line.wordIndex()))
+    completions(line.words().subList(0, line.wordIndex()))
         .forEach(word -> candidates.add(new Candidate(ShellWords.quotedIfNeeded(word))));
   }
 
   /** Returns the possible next words. */
-  Collection<String> of(List<String> before) {
-    if (before.isEmpty()) {
+  Collection<String> completions(List<String> priorWords) {
+    if (priorWords.isEmpty()) {
       return Verbs.allByName().keySet();
     }
-    return Verbs.named(before.getFirst())
-        .flatMap(verb -> verb.parameter(before.size()))
+    return Verbs.named(priorWords.getFirst())
+        .flatMap(verb -> verb.parameter(priorWords.size()))
         .map(this::candidates)
         .orElse(List.of());
   }
@@ -40,7 +40,7 @@ record ShellCompleter(ShellSession session, ShellCluster cluster) implements Com
       case "NODE" ->
           new TreeSet<>(cluster.addresses().keySet().stream().map(NodeId::name).toList());
       case "COMMAND" -> Verbs.allByName().keySet();
-      case "KEY", "COUNTER", "SET", "LIST", "LOCK", "LABEL", "QID" -> session.names();
+      case "KEY", "COUNTER", "SET", "LIST", "LOCK", "LABEL", "QID" -> session.objectNames();
       default -> parameter.contains("|") ? List.of(parameter.split("\\|", -1)) : List.of();
     };
   }

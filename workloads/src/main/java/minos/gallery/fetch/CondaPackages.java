@@ -23,22 +23,22 @@ final class CondaPackages {
 
   private CondaPackages() {}
 
-  /** Returns the first client that this machine has, or the preferred one if it has none. */
-  static RegistryClient client(RegistryClientRunner clients) {
+  /** Returns the first installed client, or micromamba if none is installed. */
+  static RegistryClient client(RegistryClientRunner runner) {
     return CLIENTS.stream()
-        .filter(client -> clients.unavailableReason(client).isEmpty())
+        .filter(client -> runner.unavailableReason(client).isEmpty())
         .findFirst()
         .orElse(CLIENTS.getFirst());
   }
 
   /**
-   * Creates an environment in {@code folder/root/usr}, where Debian's packages have their files,
-   * too, and makes its programs available in {@code folder/.minos/bin}. The folder must not move
-   * later, since some files contain its path.
+   * Creates an environment in {@code folder/root/usr}, the same location as for Debian packages,
+   * and makes its programs available in {@code folder/.minos/bin}. The folder must not move later,
+   * since some files contain its path.
    *
    * @param packages {@code name=version}
    */
-  static void fetch(List<String> packages, Path folder, RegistryClientRunner clients)
+  static void fetch(List<String> packages, Path folder, RegistryClientRunner runner)
       throws PackagesUnavailableException, IOException {
     Path root = folder.resolve("root");
     Files.createDirectories(root.resolve("lib")); // Dockerfiles copy it, too
@@ -53,7 +53,7 @@ final class CondaPackages {
                 "--prefix=" + root.resolve("usr")));
     // With a single =, 8.0 would also match 8.0.23.
     packages.forEach(each -> arguments.add(each.replace("=", "==")));
-    clients.run(client(clients), folder, arguments);
+    runner.run(client(runner), folder, arguments);
     UnpackedPrograms.writeWrappers(root, folder);
   }
 }

@@ -50,16 +50,16 @@ final class DebianBasePackages {
 
   private DebianBasePackages() {}
 
-  /** A list of installed packages, as dpkg keeps it, so that apt fetches none of them. */
-  static String status() {
+  /** A dpkg status file that lists these packages as installed, so that apt skips them. */
+  static String dpkgStatus() {
     return NAMES.stream()
         .sorted()
-        .map(DebianBasePackages::installed)
+        .map(DebianBasePackages::statusEntry)
         .collect(Collectors.joining("\n"));
   }
 
-  /** Multi-Arch, since others depend on {@code perl:any}. */
-  private static String installed(String name) {
+  /** Sets Multi-Arch, since packages depend on {@code perl:any}. */
+  private static String statusEntry(String name) {
     return """
     Package: %s
     Status: install ok installed

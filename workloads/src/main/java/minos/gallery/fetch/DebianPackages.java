@@ -18,7 +18,7 @@ import minos.local.Folders;
  *
  * @param aptFolder the folder for the release's package lists
  */
-record DebianPackages(Path aptFolder, String release, RegistryClientRunner clients) {
+record DebianPackages(Path aptFolder, String release, RegistryClientRunner runner) {
   static final RegistryClient CLIENT =
       new RegistryClient(
           "apt-get",
@@ -53,7 +53,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner clien
     Files.createDirectories(root.resolve("lib"));
     Files.createDirectories(root.resolve("usr"));
     for (Path file : Folders.children(archives)) {
-      clients.run(UNPACKER, folder, List.of("-x", file.toString(), root.toString()));
+      runner.run(UNPACKER, folder, List.of("-x", file.toString(), root.toString()));
     }
     Folders.delete(archives);
     UnpackedPrograms.writeWrappers(root, folder);
@@ -63,10 +63,10 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner clien
       throws PackagesUnavailableException, IOException {
     Files.createDirectories(aptFolder.resolve("lists/partial"));
     Files.createDirectories(aptFolder.resolve("cache/archives/partial"));
-    Files.writeString(aptFolder.resolve("status"), DebianBasePackages.status());
-    Files.writeString(aptFolder.resolve("sources.list"), source());
+    Files.writeString(aptFolder.resolve("status"), DebianBasePackages.dpkgStatus());
+    Files.writeString(aptFolder.resolve("sources.list"), aptSource());
     runApt(aptFolder, "update");
-    List<String> chosen = new ArrayList<>();
+    List<String> downloadArgs = new ArrayList<>();
     List<String> arguments = new ArrayList<>(List.of("--simulate", "install"));
     arguments.addAll(packages);
     for (String line : runApt(aptFolder, arguments.toArray(String[]::new))) {
@@ -75,31 +75,31 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner clien
         if (installLine.group(1).equals(packages.getFirst())) {
           requireVersion(installLine.group(1), installLine.group(2), version);
         }
-        chosen.add(installLine.group(1) + "=" + installLine.group(2));
+        downloadArgs.add(installLine.group(1) + "=" + installLine.group(2));
       }
     }
-    chosen.addFirst("download");
-    List<String> unused = runApt(archives, chosen.toArray(String[]::new));
+    downloadArgs.addFirst("download");
+    List<String> unused = runApt(archives, downloadArgs.toArray(String[]::new));
   }
 
   /** Returns the apt source of the release, on the Debian mirror that this machine already uses. */
-  private String source() throws PackagesUnavailableException {
+  private String aptSource() throws PackagesUnavailableException {
     Optional<String> mirror =
         DebianMirror.find(
-            clients.run(CLIENT, aptFolder, List.of("-o", NO_LOCK, "--print-uris", "update")),
+            runner.run(CLIENT, aptFolder, List.of("-o", NO_LOCK, "--print-uris", "update")),
             origins());
     if (mirror.isEmpty()) {
       throw new PackagesUnavailableException(
           "apt has no mirror of Debian among its sources; this store needs one");
     }
-    String keys = Files.exists(KEYRING) ? "[signed-by=" + KEYRING + "] " : "";
-    return "deb %s%s %s main\n".formatted(keys, mirror.get(), release);
+    String signedBy = Files.exists(KEYRING) ? "[signed-by=" + KEYRING + "] " : "";
+    return "deb %s%s %s main\n".formatted(signedBy, mirror.get(), release);
   }
 
-  /** The origins of this machine's sources, as far as apt has their lists. */
+  /** The origins of this machine's apt sources whose lists are downloaded. */
   private List<String> origins() {
     try {
-      return clients.run(
+      return runner.run(
           CLIENT,
           aptFolder,
           List.of("-o", NO_LOCK, "indextargets", "--format", DebianMirror.ORIGIN_FORMAT));
@@ -110,7 +110,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner clien
 
   private List<String> runApt(Path folder, String... arguments)
       throws PackagesUnavailableException {
-    List<String> words = new ArrayList<>();
+    List<String> aptArguments = new ArrayList<>();
     for (String option :
         List.of(
             "Dir::Etc::sourcelist=" + aptFolder.resolve("sources.list"),
@@ -124,19 +124,19 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner clien
             "Acquire::Retries=3",
             "APT::Update::Error-Mode=any", // else a missing network is only a warning
             NO_LOCK)) {
-      words.addAll(List.of("-o", option));
+      aptArguments.addAll(List.of("-o", option));
     }
-    words.addAll(List.of(arguments));
-    return clients.run(CLIENT, folder, words);
+    aptArguments.addAll(List.of(arguments));
+    return runner.run(CLIENT, folder, aptArguments);
   }
 
   /**
    * Checks that Debian still has the wanted version: releases get newer versions of some packages,
    * which may lack the bug.
    */
-  private void requireVersion(String name, String found, String wanted)
+  private void requireVersion(String name, String actual, String wanted)
       throws PackagesUnavailableException {
-    String upstream = found.replaceFirst("^\\d+:", "");
+    String upstream = actual.replaceFirst("^\\d+:", "");
     if (!upstream.matches(Pattern.quote(wanted) + "([^0-9].*)?")) {
       throw new PackagesUnavailableException(
           "Debian %s has version %s of %s, not %s any more"

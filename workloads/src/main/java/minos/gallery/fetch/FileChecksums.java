@@ -26,7 +26,7 @@ record FileChecksums(Map<String, String> files) {
     Map<String, String> sums = new TreeMap<>();
     for (Path file : Folders.files(folder)) {
       if (isFile(file)) {
-        sums.put(folder.relativize(file).toString(), sum(file));
+        sums.put(folder.relativize(file).toString(), checksum(file));
       }
     }
     return new FileChecksums(sums);
@@ -48,11 +48,11 @@ record FileChecksums(Map<String, String> files) {
             .collect(Collectors.joining());
   }
 
-  /** Finds a file in a folder that is missing or has another content; empty if there is none. */
+  /** Returns the first file in the folder that is missing or modified, if any. */
   Optional<String> firstChangedFile(Path folder) throws IOException {
     for (Map.Entry<String, String> file : new TreeMap<>(files).entrySet()) {
       Path path = folder.resolve(file.getKey());
-      if (!isFile(path) || !sum(path).equals(file.getValue())) {
+      if (!isFile(path) || !checksum(path).equals(file.getValue())) {
         return Optional.of(file.getKey());
       }
     }
@@ -63,7 +63,7 @@ record FileChecksums(Map<String, String> files) {
     return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
   }
 
-  private static String sum(Path file) throws IOException {
+  private static String checksum(Path file) throws IOException {
     MessageDigest digest = Sha256.newDigest();
     Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
     return HexFormat.of().formatHex(digest.digest());

@@ -19,10 +19,10 @@ final class MavenPackages {
   private MavenPackages() {}
 
   /** Copies the jars of all artifacts to {@code folder/lib}. */
-  static void fetch(List<String> artifacts, Path folder, RegistryClientRunner clients)
+  static void fetch(List<String> artifacts, Path folder, RegistryClientRunner runner)
       throws PackagesUnavailableException, IOException {
     Path pom = Files.writeString(folder.resolve("pom.xml"), pom(artifacts));
-    clients.run(
+    runner.run(
         CLIENT,
         folder,
         List.of(

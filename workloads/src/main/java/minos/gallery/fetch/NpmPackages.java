@@ -12,12 +12,12 @@ final class NpmPackages {
 
   private NpmPackages() {}
 
-  /** Installs the packages and what they need in {@code folder/node_modules}. */
-  static void fetch(List<String> packages, Path folder, RegistryClientRunner clients)
+  /** Installs the packages and their dependencies in {@code folder/node_modules}. */
+  static void fetch(List<String> packages, Path folder, RegistryClientRunner runner)
       throws PackagesUnavailableException {
     List<String> arguments =
         new ArrayList<>(List.of("install", "--no-audit", "--no-fund", "--prefix", "."));
     arguments.addAll(packages);
-    clients.run(CLIENT, folder, arguments);
+    runner.run(CLIENT, folder, arguments);
   }
 }

@@ -1,9 +1,9 @@
 package minos.gallery.fetch;
 
 /**
- * A program that fetches packages from a registry, such as {@code npm}, or prepares them.
+ * A program, such as {@code npm}, that fetches packages from a registry or prepares them.
  *
- * @param progressLabel what it does, for the progress of the start
+ * @param progressLabel its step, as shown in the startup progress
  * @param installHint what to do if it is missing
  */
 record RegistryClient(String program, String progressLabel, String installHint) {

@@ -15,10 +15,10 @@ import minos.local.LocalProgram;
 /**
  * Runs the command-line clients of package registries, such as {@code npm}.
  *
- * @param path folders to find them in, as in the variable PATH
+ * @param searchPath folders to find them in, as in the variable PATH
  * @param progress receives the names of the files that they fetch
  */
-record RegistryClientRunner(String path, StartProgress progress) {
+record RegistryClientRunner(String searchPath, StartProgress progress) {
   private static final Pattern ERROR =
       Pattern.compile("(?i)(\\[error\\]|e:|npm err|\\w*error|critical|└─).*");
   private static final Pattern COLORS = Pattern.compile("\\e\\[[0-9;]*m");
@@ -43,7 +43,7 @@ record RegistryClientRunner(String path, StartProgress progress) {
 
   /** Why a client cannot be used on this machine; empty if it can. */
   Optional<String> unavailableReason(RegistryClient client) {
-    return LocalProgram.find(client.program(), path).isPresent()
+    return LocalProgram.find(client.program(), searchPath).isPresent()
         ? Optional.empty()
         : Optional.of(client.program() + " is missing: " + client.installHint());
   }
@@ -62,13 +62,13 @@ record RegistryClientRunner(String path, StartProgress progress) {
       throw new PackagesUnavailableException(missing.get());
     }
     LocalProgram program =
-        LocalProgram.of(LocalProgram.find(client.program(), path).orElseThrow().toString())
+        LocalProgram.of(LocalProgram.find(client.program(), searchPath).orElseThrow().toString())
             .withArguments(arguments)
             .inFolder(folder)
-            .withEnvironment("PATH", path)
+            .withEnvironment("PATH", searchPath)
             .withEnvironment("LC_ALL", "C.UTF-8");
     try {
-      return output(client, program.start());
+      return awaitOutput(client, program.start());
     } catch (IOException e) {
       throw new PackagesUnavailableException(
           "cannot run " + client.program() + ": " + e.getMessage());
@@ -79,7 +79,7 @@ record RegistryClientRunner(String path, StartProgress progress) {
     }
   }
 
-  private List<String> output(RegistryClient client, Process process)
+  private List<String> awaitOutput(RegistryClient client, Process process)
       throws IOException, InterruptedException, PackagesUnavailableException {
     String step = client.progressLabel() + " with " + client.program();
     progress.at(step, "");
@@ -89,13 +89,13 @@ record RegistryClientRunner(String path, StartProgress progress) {
       for (String raw = output.readLine(); raw != null; raw = output.readLine()) {
         String line = COLORS.matcher(raw).replaceAll("");
         lines.add(line);
-        Matcher fetching = PROGRESS_PREFIX.matcher(line);
-        if (fetching.lookingAt()) {
-          progress.at(step, shortened(line.substring(fetching.end())));
+        Matcher progressMatch = PROGRESS_PREFIX.matcher(line);
+        if (progressMatch.lookingAt()) {
+          progress.at(step, shortened(line.substring(progressMatch.end())));
         }
       }
       if (process.waitFor() != 0) {
-        throw new PackagesUnavailableException(client.program() + " failed: " + error(lines));
+        throw new PackagesUnavailableException(client.program() + " failed: " + errorLine(lines));
       }
       return lines;
     } finally {
@@ -104,7 +104,7 @@ record RegistryClientRunner(String path, StartProgress progress) {
   }
 
   /** The first line that looks like an error, or else the last one. */
-  private static String error(List<String> lines) {
+  private static String errorLine(List<String> lines) {
     List<String> nonBlankLines =
         lines.stream().map(String::strip).filter(line -> !line.isEmpty()).toList();
     for (int i = 0; i < nonBlankLines.size(); i++) {

@@ -12,27 +12,23 @@ import minos.cluster.StartProgress;
 import minos.local.Folders;
 
 /**
- * The stores that were fetched, each version in a folder of its own: its packages, and the files of
- * the gallery that describe it.
+ * The cache of fetched stores. Each version has a folder with its packages and its gallery files.
  *
  * @param root a folder in the user's cache folder
- * @param path the folders to search for registry clients, as in the variable PATH
+ * @param searchPath the folders to search for registry clients, as in the variable PATH
  */
-public record StoreCache(Path root, String path) {
+public record StoreCache(Path root, String searchPath) {
   private static final RegistryClient COMPILER =
       new RegistryClient(
           "javac",
           "compiling its server",
           "install a JDK 17 or later (Debian: apt-get install default-jdk)");
 
-  /**
-   * The file with the checksums of the fetched files; it is written after them, into the same
-   * folder.
-   */
-  private static final String CHECKSUMS = "sha256sums";
+  /** Lists the checksums of the fetched files; written last, into the same folder. */
+  private static final String CHECKSUM_FILE = "sha256sums";
 
-  private static final String LIBRARIES = "lib";
-  private static final String JAVA = ".java";
+  private static final String LIB_FOLDER = "lib";
+  private static final String JAVA_SUFFIX = ".java";
 
   /** The folder, next to the stores' folders, with the sources that all Java servers share. */
   private static final String SHARED_SOURCES = "java";
@@ -46,7 +42,7 @@ public record StoreCache(Path root, String path) {
 
   /** Why the packages cannot be fetched on this machine; empty if they can, or already were. */
   public Optional<String> unavailableReason(String store, StorePackages packages) {
-    if (Files.exists(folder(store, packages).resolve(CHECKSUMS))) {
+    if (Files.exists(folder(store, packages).resolve(CHECKSUM_FILE))) {
       return Optional.empty();
     }
     List<RegistryClient> clients = new ArrayList<>();
@@ -59,7 +55,7 @@ public record StoreCache(Path root, String path) {
     if (!packages.npm().isEmpty()) {
       clients.add(NpmPackages.CLIENT);
     }
-    RegistryClientRunner runner = new RegistryClientRunner(path, StartProgress.NONE);
+    RegistryClientRunner runner = new RegistryClientRunner(searchPath, StartProgress.NONE);
     if (!packages.conda().isEmpty()) {
       clients.add(CondaPackages.client(runner));
     }
@@ -74,18 +70,18 @@ public record StoreCache(Path root, String path) {
    * @param galleryFolder the folder with the store's description and related files
    * @throws PackagesUnavailableException if the packages cannot be fetched, or were changed since
    */
-  public Path provide(
+  public Path ensureFetched(
       String store, StorePackages packages, Path galleryFolder, StartProgress progress)
       throws PackagesUnavailableException {
-    return provide(store, packages, galleryFolder, Optional.empty(), progress);
+    return ensureFetched(store, packages, galleryFolder, Optional.empty(), progress);
   }
 
   /**
-   * Returns the folder of a version, also for a store whose sources run inside Minos.
+   * Like the other overload, but supports stores whose sources run inside Minos.
    *
    * @param minosClassPath the class path with the Minos classes that such sources use
    */
-  public Path provide(
+  public Path ensureFetched(
       String store,
       StorePackages packages,
       Path galleryFolder,
@@ -93,10 +89,10 @@ public record StoreCache(Path root, String path) {
       StartProgress progress)
       throws PackagesUnavailableException {
     Path folder = folder(store, packages);
-    RegistryClientRunner clients = new RegistryClientRunner(path, progress);
+    RegistryClientRunner runner = new RegistryClientRunner(searchPath, progress);
     try {
       CacheLock.withLock(
-          folder, () -> prepare(folder, packages, galleryFolder, minosClassPath, clients));
+          folder, () -> prepare(folder, packages, galleryFolder, minosClassPath, runner));
       return folder;
     } catch (IOException e) {
       throw new PackagesUnavailableException(
@@ -109,25 +105,25 @@ public record StoreCache(Path root, String path) {
       StorePackages packages,
       Path galleryFolder,
       Optional<String> minosClassPath,
-      RegistryClientRunner clients)
+      RegistryClientRunner runner)
       throws IOException, PackagesUnavailableException {
-    if (Files.exists(folder.resolve(CHECKSUMS))) {
+    if (Files.exists(folder.resolve(CHECKSUM_FILE))) {
       requireUnchanged(folder);
     } else {
-      fetch(packages, folder, clients);
+      fetch(packages, folder, runner);
     }
     copy(galleryFolder, folder);
     if (!sources(folder).isEmpty()) {
       if (minosClassPath.isEmpty()) {
         copy(galleryFolder.resolveSibling(SHARED_SOURCES), folder);
       }
-      compile(folder, minosClassPath, clients);
+      compile(folder, minosClassPath, runner);
     }
   }
 
   /**
-   * Returns the folder of a version; its name depends on the packages, so that a Minos that needs
-   * other packages uses another folder.
+   * Returns the folder of a version. Its name includes a hash of the package list, so a changed
+   * list gets a new folder.
    */
   private Path folder(String store, StorePackages packages) {
     return root.resolve(store)
@@ -138,7 +134,8 @@ public record StoreCache(Path root, String path) {
   private static void requireUnchanged(Path folder)
       throws IOException, PackagesUnavailableException {
     Optional<String> changed =
-        FileChecksums.parse(Files.readString(folder.resolve(CHECKSUMS))).firstChangedFile(folder);
+        FileChecksums.parse(Files.readString(folder.resolve(CHECKSUM_FILE)))
+            .firstChangedFile(folder);
     if (changed.isPresent()) {
       throw new PackagesUnavailableException(
           "%s is not as it was fetched (wrong checksum); delete %s to fetch it again"
@@ -146,37 +143,37 @@ public record StoreCache(Path root, String path) {
     }
   }
 
-  /** Fetches packages. The folder is complete, and will be used, once it has its checksums. */
-  private void fetch(StorePackages packages, Path folder, RegistryClientRunner clients)
+  /** Fetches packages. The checksum file, written last, marks the folder as complete. */
+  private void fetch(StorePackages packages, Path folder, RegistryClientRunner runner)
       throws IOException, PackagesUnavailableException {
     Folders.delete(folder);
     Files.createDirectory(folder);
     try {
-      fetchInto(folder, packages, clients);
+      fetchInto(folder, packages, runner);
     } catch (IOException | PackagesUnavailableException e) {
       Folders.delete(folder);
       throw e;
     }
-    Path sums = folder.resolveSibling(folder.getFileName() + "." + CHECKSUMS);
+    Path sums = folder.resolveSibling(folder.getFileName() + "." + CHECKSUM_FILE);
     Files.writeString(sums, FileChecksums.of(folder).text());
-    Files.move(sums, folder.resolve(CHECKSUMS), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(sums, folder.resolve(CHECKSUM_FILE), StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private void fetchInto(Path folder, StorePackages packages, RegistryClientRunner clients)
+  private void fetchInto(Path folder, StorePackages packages, RegistryClientRunner runner)
       throws IOException, PackagesUnavailableException {
     if (!packages.debian().isEmpty()) {
       Path lists = root.resolveSibling("apt").resolve(packages.release());
-      new DebianPackages(lists, packages.release(), clients)
+      new DebianPackages(lists, packages.release(), runner)
           .fetch(packages.debian(), packages.version(), folder);
     }
     if (!packages.maven().isEmpty()) {
-      MavenPackages.fetch(packages.maven(), folder, clients);
+      MavenPackages.fetch(packages.maven(), folder, runner);
     }
     if (!packages.npm().isEmpty()) {
-      NpmPackages.fetch(packages.npm(), folder, clients);
+      NpmPackages.fetch(packages.npm(), folder, runner);
     }
     if (!packages.conda().isEmpty()) {
-      CondaPackages.fetch(packages.conda(), folder, clients);
+      CondaPackages.fetch(packages.conda(), folder, runner);
     }
   }
 
@@ -196,7 +193,7 @@ public record StoreCache(Path root, String path) {
 
   /** Compiles the gallery's own servers for stores that are Java libraries. */
   private static void compile(
-      Path folder, Optional<String> minosClassPath, RegistryClientRunner clients)
+      Path folder, Optional<String> minosClassPath, RegistryClientRunner runner)
       throws IOException, PackagesUnavailableException {
     List<String> sources =
         sources(folder).stream().filter(name -> !isCompiled(folder, name)).toList();
@@ -217,20 +214,20 @@ public record StoreCache(Path root, String path) {
                 "-cp",
                 classPath,
                 "-d",
-                LIBRARIES));
+                LIB_FOLDER));
     arguments.addAll(sources);
-    clients.run(COMPILER, folder, arguments);
+    runner.run(COMPILER, folder, arguments);
   }
 
   private static List<String> sources(Path folder) throws IOException {
     return Folders.children(folder).stream()
         .map(file -> file.getFileName().toString())
-        .filter(name -> name.endsWith(JAVA))
+        .filter(name -> name.endsWith(JAVA_SUFFIX))
         .toList();
   }
 
   private static boolean isCompiled(Path folder, String source) {
-    Path compiled = folder.resolve(LIBRARIES).resolve(source.replace(JAVA, ".class"));
+    Path compiled = folder.resolve(LIB_FOLDER).resolve(source.replace(JAVA_SUFFIX, ".class"));
     return compiled.toFile().lastModified() > folder.resolve(source).toFile().lastModified();
   }
 }

@@ -3,15 +3,15 @@ package minos.gallery.fetch;
 import java.util.List;
 
 /**
- * The packages that a version of a store consists of.
+ * The packages of one version of a store.
  *
  * @param debian names of Debian packages, whose dependencies are fetched, too
- * @param release the Debian release that has them; empty without such packages
- * @param version the version that the first Debian package must have
- * @param maven artifacts {@code group:name:version}; with {@code @jar} at the end without their
+ * @param release their Debian release; empty if there are no Debian packages
+ * @param version the required version of the first Debian package
+ * @param maven artifacts as {@code group:name:version}; the suffix {@code @jar} excludes
  *     dependencies
- * @param npm packages {@code name@version}
- * @param conda packages {@code name=version} of conda-forge
+ * @param npm packages as {@code name@version}
+ * @param conda conda-forge packages as {@code name=version}
  */
 public record StorePackages(
     List<String> debian,

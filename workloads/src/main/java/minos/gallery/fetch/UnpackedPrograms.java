@@ -22,7 +22,7 @@ final class UnpackedPrograms {
 
   private final Path root;
   private final String loader;
-  private final String libraries;
+  private final String libraryPath;
 
   private UnpackedPrograms(Path root) throws IOException {
     this.root = root;
@@ -32,7 +32,7 @@ final class UnpackedPrograms {
             .map(file -> root.relativize(file).toString())
             .findFirst()
             .orElse("");
-    this.libraries = libraries(root);
+    this.libraryPath = libraryPath(root);
   }
 
   /**
@@ -62,11 +62,11 @@ final class UnpackedPrograms {
         .formatted(
             loader.isEmpty() || !needsLoader(program)
                 ? ""
-                : ROOT_PREFIX + loader + "\" --library-path \"" + libraries + "\" ",
+                : ROOT_PREFIX + loader + "\" --library-path \"" + libraryPath + "\" ",
             name);
   }
 
-  /** Whether it is a binary that uses shared libraries. */
+  /** Whether the program is dynamically linked. */
   private static boolean needsLoader(Path program) throws IOException {
     try (InputStream in = Files.newInputStream(program)) {
       String start = new String(in.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1);
@@ -74,7 +74,7 @@ final class UnpackedPrograms {
     }
   }
 
-  private static String libraries(Path root) throws IOException {
+  private static String libraryPath(Path root) throws IOException {
     try (Stream<Path> files = Files.walk(root)) {
       return files
           .filter(file -> file.getFileName().toString().matches("lib.*\\.so\\.\\d.*"))

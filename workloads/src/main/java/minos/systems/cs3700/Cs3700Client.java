@@ -12,16 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client of CS3700 replicas; it sends each request to the last known leader.
  *
- * <p>Like the course's own clients, it sees which replicas have exited and then picks another one.
- * A redirected {@code get} is sent again. A redirected or failed {@code put} has an unknown
- * outcome, since a deposed leader may redirect a request that others commit later. So a correct
- * replica never fails by bad luck.
+ * <p>Like the course's own clients, it avoids replicas that have exited. A redirected {@code get}
+ * is retried. A redirected or failed {@code put} has an unknown outcome, since a deposed leader may
+ * redirect a request that other replicas commit later. This prevents false alarms for correct
+ * replicas.
  */
 final class Cs3700Client implements Client {
-  /**
-   * The maximum number of redirects that a read follows; it needs fewer to find the leader unless
-   * there is an election.
-   */
+  /** The maximum number of redirects that a read follows; reached only during an election. */
   private static final int REDIRECTS_MAX = 3;
 
   private final String name;
@@ -35,7 +32,8 @@ final class Cs3700Client implements Client {
   private String lastLeader = Cs3700Protocol.NO_LEADER;
 
   /** The current operation. */
-  private record Asked(String mid, Op op, String node, int redirects, Consumer<Completion> done) {
+  private record Asked(
+      String messageId, Op op, String node, int redirects, Consumer<Completion> done) {
     boolean isRead() {
       return op.f().equals("read");
     }
@@ -48,21 +46,21 @@ final class Cs3700Client implements Client {
     this.process = process;
     this.protocol = protocol;
     this.network = network;
-    network.join(name, this::receive);
+    network.register(name, this::receive);
   }
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    send(invocation, protocol.target(process, lastLeader, network::hasReceiver), 0, done);
+    send(invocation, protocol.chooseReplica(process, lastLeader, network::hasReceiver), 0, done);
   }
 
   private void send(Op op, String node, int redirects, Consumer<Completion> done) {
-    Asked next = new Asked(protocol.freshId(), op, node, redirects, done);
+    Asked next = new Asked(protocol.newMessageId(), op, node, redirects, done);
     pending = next;
     ObjectNode message =
         protocol
             .message(id, protocol.id(node), next.isRead() ? "get" : "put")
-            .put("MID", next.mid)
+            .put("MID", next.messageId)
             .put("key", String.valueOf(op.key()));
     if (!next.isRead()) {
       message.put("value", String.valueOf(op.value()));
@@ -72,7 +70,7 @@ final class Cs3700Client implements Client {
 
   private void receive(ObjectNode message) {
     Asked request = pending;
-    if (request == null || !request.mid.equals(message.path("MID").asText())) {
+    if (request == null || !request.messageId.equals(message.path("MID").asText())) {
       return; // a late answer, or a duplicate
     }
     pending = null;
@@ -82,13 +80,14 @@ final class Cs3700Client implements Client {
     switch (type) {
       case "ok" -> {
         Object value =
-            request.isRead() ? value(message.path("value").asText()) : request.op.value();
+            request.isRead() ? parseValue(message.path("value").asText()) : request.op.value();
         request.done.accept(new Completion(Op.Type.OK, value, Map.of("node", request.node)));
       }
       case "redirect" -> {
-        // Followers name a killed leader until the election; asking it would block this client.
-        boolean leaderRuns = leader.isPresent() && network.hasReceiver(leader.get());
-        if (request.isRead() && leaderRuns && request.redirects < REDIRECTS_MAX) {
+        // Followers redirect to a killed leader until the next election; a request to it would
+        // hang.
+        boolean isLeaderRunning = leader.isPresent() && network.hasReceiver(leader.get());
+        if (request.isRead() && isLeaderRunning && request.redirects < REDIRECTS_MAX) {
           send(request.op, leader.get(), request.redirects + 1, request.done);
         } else {
           completeWithError(request, "redirected to " + leader.orElse("no replica"));
@@ -99,11 +98,8 @@ final class Cs3700Client implements Client {
     }
   }
 
-  /**
-   * Converts a value to a number if possible; returns any other string unchanged, and null if it is
-   * empty.
-   */
-  private static @Nullable Object value(String text) {
+  /** Parses a number if possible; otherwise returns the string, or null for the empty string. */
+  private static @Nullable Object parseValue(String text) {
     if (text.isEmpty()) {
       return null;
     }
@@ -124,6 +120,6 @@ final class Cs3700Client implements Client {
 
   @Override
   public void close() {
-    network.leave(name);
+    network.unregister(name);
   }
 }

@@ -29,23 +29,20 @@ import minos.process.message.MessageProtocol;
 final class Cs3700Protocol implements MessageProtocol {
   static final String BROADCAST = "FFFF";
   static final String NO_LEADER = BROADCAST;
-  private static final String ID = "[0-9A-Fa-f]{4}";
+  private static final String ID_PATTERN = "[0-9A-Fa-f]{4}";
   private static final int FIRST_CLIENT_ID = 0x1000;
   private static final int CLIENT_ID_COUNT = 0xE000;
 
   private final List<String> nodes;
   private final Map<String, String> namesById = new HashMap<>();
 
-  /**
-   * The id of the leader that each node named last; the node that sent the latest message comes
-   * last.
-   */
+  /** The leader id that each node last reported, with the most recent sender last. */
   private final Map<String, String> leaders = new LinkedHashMap<>();
 
   private long nextMessageId;
 
-  /** Whether a replica has sent a message with another id than its own. */
-  private boolean hasForeignIds;
+  /** Whether a replica has sent a {@code src} other than its own id. */
+  private boolean sawWrongSrc;
 
   Cs3700Protocol(List<String> nodes) {
     this.nodes = nodes;
@@ -68,22 +65,22 @@ final class Cs3700Protocol implements MessageProtocol {
   }
 
   /**
-   * Returns the replica for a client's next request: the leader. While no replica names a leader,
-   * the client uses the leader from its last response, as in the course. Otherwise a short election
-   * would look like a failed request, although the old leader is often elected again. If that
-   * replica has exited, too, the clients spread over the running replicas.
+   * Returns the replica for a client's next request: the leader. While no replica reports a leader,
+   * the client falls back to the leader in its last response, as in the course. Otherwise a short
+   * election would look like a failed request, although the old leader is often re-elected. If the
+   * fallback has exited, too, the clients spread over the running replicas.
    *
-   * @param lastLeader id of the leader according to the last response to this client
-   * @param running whether a replica is still running
+   * @param lastLeader the leader id in the last response to this client
+   * @param isRunning whether a replica is still running
    */
-  String target(int process, String lastLeader, Predicate<String> running) {
-    return Stream.of(leader(), lastLeader)
+  String chooseReplica(int process, String lastLeader, Predicate<String> isRunning) {
+    return Stream.of(leaderId(), lastLeader)
         .flatMap(id -> node(id).stream())
-        .filter(running)
+        .filter(isRunning)
         .findFirst()
         .orElseGet(() -> {
-          List<String> living = nodes.stream().filter(running).toList();
-          List<String> candidates = living.isEmpty() ? nodes : living;
+          List<String> runningNodes = nodes.stream().filter(isRunning).toList();
+          List<String> candidates = runningNodes.isEmpty() ? nodes : runningNodes;
           return candidates.get(process % candidates.size());
         });
   }
@@ -115,12 +112,12 @@ final class Cs3700Protocol implements MessageProtocol {
       }
     }
     for (String field : List.of("src", "dst", "leader")) {
-      if (!message.path(field).asText().matches(ID)) {
+      if (!message.path(field).asText().matches(ID_PATTERN)) {
         return new Interpretation.Invalid(
             "sent a message whose '" + field + "' does not have four hexadecimal digits");
       }
     }
-    hasForeignIds |= !message.path("src").asText().equals(id(node));
+    sawWrongSrc |= !message.path("src").asText().equals(id(node));
     synchronized (leaders) {
       leaders.remove(node);
       leaders.put(node, message.path("leader").asText());
@@ -147,20 +144,20 @@ final class Cs3700Protocol implements MessageProtocol {
   }
 
   /** Creates a new id for a message of a client. */
-  String freshId() {
+  String newMessageId() {
     return "M" + nextMessageId++;
   }
 
   ObjectNode message(String source, String target, String type) {
-    return JsonTrees.object()
+    return JsonTrees.newObject()
         .put("src", source)
         .put("dst", target)
-        .put("leader", leader())
+        .put("leader", leaderId())
         .put("type", type);
   }
 
-  /** The leader according to the last message that named one. */
-  String leader() {
+  /** The most recently reported leader id. */
+  String leaderId() {
     return List.copyOf(reportedLeaders().values()).reversed().stream()
         .filter(id -> !id.equals(NO_LEADER))
         .findFirst()
@@ -173,14 +170,14 @@ final class Cs3700Protocol implements MessageProtocol {
    */
   @Override
   public List<String> remarks() {
-    return hasForeignIds
+    return sawWrongSrc
         ? List.of(
             "the program sent messages whose 'src' is not the id of the replica; the course's"
                 + " simulator tolerates that")
         : List.of();
   }
 
-  /** The nodes that consider themselves leader; first the one that most nodes follow. */
+  /** The nodes that claim to be leader, by descending follower count. */
   @Override
   public List<String> primaries() {
     Map<String, String> reportedLeaders = reportedLeaders();

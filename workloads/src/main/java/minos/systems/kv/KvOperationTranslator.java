@@ -19,7 +19,7 @@ import minos.systems.kv.KvRequest.Answer;
  */
 public record KvOperationTranslator(Op invocation, KvRequest request) {
   /** Field of an operation: the kind of object. */
-  private static final String OBJECT = "object";
+  private static final String OBJECT_FIELD = "object";
 
   /** What to do after a reply. */
   public sealed interface Step {
@@ -36,15 +36,15 @@ public record KvOperationTranslator(Op invocation, KvRequest request) {
    * @throws IllegalArgumentException if the store has no such operation, or an argument is wrong
    */
   public static KvOperationTranslator of(Op op) {
-    Object object = op.extra().getOrDefault(OBJECT, "register");
+    Object object = op.extra().getOrDefault(OBJECT_FIELD, "register");
     KvRequest first =
         switch (object.toString()) {
-          case "register" -> new ObjectOperationTranslator(op).onRegister();
-          case "counter" -> new ObjectOperationTranslator(op).onCounter();
-          case "set" -> new ObjectOperationTranslator(op).onSet();
-          case "list" -> new ObjectOperationTranslator(op).onList();
-          case "queue" -> new ObjectOperationTranslator(op).onQueue();
-          case "lock" -> new ObjectOperationTranslator(op).onLock();
+          case "register" -> new ObjectOperationTranslator(op).registerRequest();
+          case "counter" -> new ObjectOperationTranslator(op).counterRequest();
+          case "set" -> new ObjectOperationTranslator(op).setRequest();
+          case "list" -> new ObjectOperationTranslator(op).listRequest();
+          case "queue" -> new ObjectOperationTranslator(op).queueRequest();
+          case "lock" -> new ObjectOperationTranslator(op).lockRequest();
           case "cluster" -> MembershipOperationTranslator.of(op);
           default ->
               throw new IllegalArgumentException(
@@ -74,27 +74,28 @@ public record KvOperationTranslator(Op invocation, KvRequest request) {
       case CallOutcome.Ok(var reply) ->
           switch (request.interpreter().apply(reply)) {
             case Answer.Ok(var value) ->
-                new Step.End(new Completion(Op.Type.OK, value, extra(node)));
-            case Answer.Fail(String why) -> failed(Op.Type.FAIL, why, node);
+                new Step.End(new Completion(Op.Type.OK, value, extraFields(node)));
+            case Answer.Fail(String why) -> endWithError(Op.Type.FAIL, why, node);
             case Answer.FollowUp(KvRequest next) ->
                 new Step.NextRequest(new KvOperationTranslator(invocation, next));
           };
       case CallOutcome.Administered(var view) ->
           new Step.End(
-              new Completion(Op.Type.OK, MembershipOperationTranslator.voters(view), extra(node)));
-      case CallOutcome.Rejected(String why) -> failed(Op.Type.FAIL, why, node);
+              new Completion(
+                  Op.Type.OK, MembershipOperationTranslator.voters(view), extraFields(node)));
+      case CallOutcome.Rejected(String why) -> endWithError(Op.Type.FAIL, why, node);
       case CallOutcome.Indeterminate(String why) ->
-          failed(request.mayTakeEffect() ? Op.Type.INFO : Op.Type.FAIL, why, node);
+          endWithError(request.mayTakeEffect() ? Op.Type.INFO : Op.Type.FAIL, why, node);
     };
   }
 
-  private Step failed(Op.Type type, String why, Optional<String> node) {
-    Map<String, Object> extra = extra(node);
+  private Step endWithError(Op.Type type, String why, Optional<String> node) {
+    Map<String, Object> extra = extraFields(node);
     extra.put("error", why);
     return new Step.End(new Completion(type, invocation.value(), extra));
   }
 
-  private static Map<String, Object> extra(Optional<String> node) {
+  private static Map<String, Object> extraFields(Optional<String> node) {
     Map<String, Object> extra = new TreeMap<>();
     node.ifPresent(name -> extra.put("node", name));
     return extra;

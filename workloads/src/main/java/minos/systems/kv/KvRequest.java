@@ -29,29 +29,31 @@ record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer>
 
   /** Creates a read. */
   static <R extends Reply> KvRequest query(
-      StateQuery query, Class<R> expected, Function<R, Answer> interpreter) {
-    return new KvRequest(new ClientCall.Ask(query, false), false, expecting(expected, interpreter));
+      StateQuery query, Class<R> replyType, Function<R, Answer> interpreter) {
+    return new KvRequest(
+        new ClientCall.Ask(query, false), false, withTypeCheck(replyType, interpreter));
   }
 
-  /** Creates the change that the operation requests. */
+  /** Creates a request that changes state. */
   static <R extends Reply> KvRequest change(
-      Change change, Class<R> expected, Function<R, Answer> interpreter) {
-    return new KvRequest(new ClientCall.Change(change), true, expecting(expected, interpreter));
+      Change change, Class<R> replyType, Function<R, Answer> interpreter) {
+    return new KvRequest(
+        new ClientCall.Change(change), true, withTypeCheck(replyType, interpreter));
   }
 
-  /** A copy for a change that must come before the operation, such as creating a queue. */
+  /** A copy marked as a setup step of the operation, such as creating a queue. */
   KvRequest asPreparation() {
     return new KvRequest(call, false, interpreter);
   }
 
-  private static <R extends Reply> Function<Reply, Answer> expecting(
-      Class<R> expected, Function<R, Answer> interpreter) {
+  private static <R extends Reply> Function<Reply, Answer> withTypeCheck(
+      Class<R> replyType, Function<R, Answer> interpreter) {
     return reply -> {
-      if (expected.isInstance(reply)) {
-        return interpreter.apply(expected.cast(reply));
+      if (replyType.isInstance(reply)) {
+        return interpreter.apply(replyType.cast(reply));
       }
-      if (reply instanceof Reply.WrongKind(var name, var found)) {
-        return new Answer.Fail(name + " is a " + found.name().toLowerCase(Locale.ROOT));
+      if (reply instanceof Reply.WrongKind(var name, var actualKind)) {
+        return new Answer.Fail(name + " is a " + actualKind.name().toLowerCase(Locale.ROOT));
       }
       if (reply instanceof Reply.Held(var owner)) {
         return new Answer.Fail("held by " + owner);

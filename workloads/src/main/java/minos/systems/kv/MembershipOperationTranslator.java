@@ -50,12 +50,12 @@ final class MembershipOperationTranslator {
   /** Creates one membership change for all servers that the value of the operation names. */
   private static KvRequest changeRequest(
       Op op, Function<String, MembershipChange> changeForServer) {
-    MembershipChange all =
+    MembershipChange combined =
         Arrays.stream(String.valueOf(op.value()).split(","))
             .map(changeForServer)
             .reduce(MembershipChange::and)
             .orElseThrow();
-    return adminRequest(new ClusterAdminRequest.Change(all), true);
+    return adminRequest(new ClusterAdminRequest.Change(combined), true);
   }
 
   /** The names of the voters; during a change, only the new voters. */

@@ -29,18 +29,18 @@ import minos.systems.kv.KvRequest.Answer.Ok;
  */
 record ObjectOperationTranslator(Op op, String name) {
   /** Field of an operation: the owner of the lock (default: the process). */
-  private static final String OWNER = "owner";
+  private static final String OWNER_FIELD = "owner";
 
   ObjectOperationTranslator(Op op) {
     this(op, OpArguments.key(op));
   }
 
-  KvRequest onRegister() {
+  KvRequest registerRequest() {
     return switch (op.f()) {
-      case "read", "get" -> query(new StateQuery.Get(name), Reply.Value.class, this::element);
+      case "read", "get" -> query(new StateQuery.Get(name), Reply.Value.class, this::parseValue);
       case "write", "put" -> write(new Change.Put(name, OpArguments.text(op)), Reply.Done.class);
       case "delete" -> write(new Change.Delete(name), Reply.Done.class);
-      case "cas" -> compareAndSet(OperationArguments.pair(op));
+      case "cas" -> compareAndSet(OperationArguments.casPair(op));
       default -> throw OpArguments.unknown(op, "registers", "read, write, cas, delete, get, put");
     };
   }
@@ -54,7 +54,7 @@ record ObjectOperationTranslator(Op op, String name) {
         reply -> reply.matched() ? new Ok(op.value()) : new Fail("value differed"));
   }
 
-  KvRequest onCounter() {
+  KvRequest counterRequest() {
     return switch (op.f()) {
       case "add" ->
           write(
@@ -66,7 +66,7 @@ record ObjectOperationTranslator(Op op, String name) {
   }
 
   /** {@code contains} returns {@code true} or {@code false}, and {@code read} all elements. */
-  KvRequest onSet() {
+  KvRequest setRequest() {
     return switch (op.f()) {
       case "add" -> write(new StoredSet.Add(name, OpArguments.text(op)), Reply.Changed.class);
       case "remove" -> write(new StoredSet.Remove(name, OpArguments.text(op)), Reply.Changed.class);
@@ -85,7 +85,7 @@ record ObjectOperationTranslator(Op op, String name) {
   }
 
   /** {@code read} returns all elements. */
-  KvRequest onList() {
+  KvRequest listRequest() {
     return switch (op.f()) {
       case "append" -> write(new StoredList.Append(name, OpArguments.text(op)), Reply.Amount.class);
       case "read" ->
@@ -102,8 +102,8 @@ record ObjectOperationTranslator(Op op, String name) {
    * if this owner does not hold it. {@code read} returns the token of the holder, null if the lock
    * is free.
    */
-  KvRequest onLock() {
-    String owner = op.extra().getOrDefault(OWNER, "process " + op.process()).toString();
+  KvRequest lockRequest() {
+    String owner = op.extra().getOrDefault(OWNER_FIELD, "process " + op.process()).toString();
     return switch (op.f()) {
       case "acquire" ->
           change(
@@ -123,16 +123,16 @@ record ObjectOperationTranslator(Op op, String name) {
   }
 
   /** {@code dequeue} and {@code peek} return an element, null if the queue is empty. */
-  KvRequest onQueue() {
+  KvRequest queueRequest() {
     return switch (op.f()) {
       case "enqueue" -> {
         String element = OpArguments.text(op);
         yield withQueueId(id -> write(new StoredQueue.Push(id, element), Reply.Done.class));
       }
       case "dequeue" ->
-          withQueueId(id -> change(new StoredQueue.Pop(id), Reply.Value.class, this::element));
+          withQueueId(id -> change(new StoredQueue.Pop(id), Reply.Value.class, this::parseValue));
       case "peek" ->
-          withQueueId(id -> query(new StoredQueue.Top(id), Reply.Value.class, this::element));
+          withQueueId(id -> query(new StoredQueue.Top(id), Reply.Value.class, this::parseValue));
       case "size" ->
           withQueueId(
               id -> query(new StoredQueue.Size(id), Reply.Amount.class, it -> new Ok(it.amount())));
@@ -140,7 +140,7 @@ record ObjectOperationTranslator(Op op, String name) {
     };
   }
 
-  /** A first request looks up the id of the queue, and a second one creates it if there is none. */
+  /** Looks up the queue's id, creating the queue if needed, and then sends the request. */
   private KvRequest withQueueId(LongFunction<KvRequest> request) {
     Function<Reply.QueueId, Answer> proceed =
         it -> new FollowUp(request.apply(it.id().orElseThrow()));
@@ -156,7 +156,7 @@ record ObjectOperationTranslator(Op op, String name) {
     return change(change, expected, reply -> new Ok(op.value()));
   }
 
-  private Answer element(Reply.Value reply) {
+  private Answer parseValue(Reply.Value reply) {
     return new Ok(reply.value().map(Long::valueOf).orElse(null));
   }
 }

@@ -19,32 +19,29 @@ import minos.history.Op;
 
 /** Changes the membership of the reference store, with a separate client for each request. */
 public final class RaftKvMembers implements Members {
-  /**
-   * The first process number for membership requests, which is greater than that of any process of
-   * a test.
-   */
+  /** The first process number for membership requests; above all process numbers of a test. */
   private static final int FIRST_ADMIN_PROCESS = 1_000_000;
 
   /**
-   * The time limit for membership requests: several times that of one call, since a change waits
-   * for the one before.
+   * The timeout of membership requests: several call timeouts, since each change waits for the
+   * previous change.
    */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
   private static final Completion NO_ANSWER = new Completion(Op.Type.INFO, null, Map.of());
 
   private final Cluster cluster;
-  private final UnaryOperator<String> address;
+  private final UnaryOperator<String> peerAddress;
   private int nextAdminProcess = FIRST_ADMIN_PROCESS;
 
   /**
    * Creates the membership interface of a cluster.
    *
-   * @param address returns the address of a node, as the other nodes see it
+   * @param peerAddress returns the address of a node, as the other nodes see it
    */
-  public RaftKvMembers(Cluster cluster, UnaryOperator<String> address) {
+  public RaftKvMembers(Cluster cluster, UnaryOperator<String> peerAddress) {
     this.cluster = cluster;
-    this.address = address;
+    this.peerAddress = peerAddress;
   }
 
   private record AdminRequest(String f, String value) {}
@@ -59,8 +56,8 @@ public final class RaftKvMembers implements Members {
   }
 
   @Override
-  public List<String> ask(List<Wish> wishes) {
-    List<AdminRequest> requests = wishes.stream().map(this::toRequest).toList();
+  public List<String> ask(List<Wish> changes) {
+    List<AdminRequest> requests = changes.stream().map(this::toRequest).toList();
     List<Completion> answers = sendAll(requests);
     return IntStream.range(0, requests.size())
         .mapToObj(i ->
@@ -72,8 +69,8 @@ public final class RaftKvMembers implements Members {
         .toList();
   }
 
-  private AdminRequest toRequest(Wish wish) {
-    return switch (wish) {
+  private AdminRequest toRequest(Wish change) {
+    return switch (change) {
       case Wish.Add(String node) -> new AdminRequest("add", withAddresses(List.of(node)));
       case Wish.Learn(List<String> nodes) -> new AdminRequest("add-learner", withAddresses(nodes));
       case Wish.Remove(List<String> nodes) -> new AdminRequest("remove", String.join(",", nodes));
@@ -83,7 +80,7 @@ public final class RaftKvMembers implements Members {
 
   private String withAddresses(List<String> nodes) {
     return nodes.stream()
-        .map(node -> node + "=" + address.apply(node))
+        .map(node -> node + "=" + peerAddress.apply(node))
         .collect(Collectors.joining(","));
   }
 

@@ -24,14 +24,15 @@ public record SocketKvClient(SocketClient client, boolean readsAnywhere, Time ti
     send(KvOperationTranslator.of(invocation), done);
   }
 
-  private void send(KvOperationTranslator call, Consumer<Completion> done) {
+  private void send(KvOperationTranslator translator, Consumer<Completion> done) {
     client.call(
-        call.call(readsAnywhere), outcome -> time.after(0, () -> onOutcome(call, outcome, done)));
+        translator.call(readsAnywhere),
+        outcome -> time.after(0, () -> onOutcome(translator, outcome, done)));
   }
 
   private void onOutcome(
-      KvOperationTranslator call, CallOutcome outcome, Consumer<Completion> done) {
-    switch (call.nextStep(outcome, Optional.empty())) {
+      KvOperationTranslator translator, CallOutcome outcome, Consumer<Completion> done) {
+    switch (translator.nextStep(outcome, Optional.empty())) {
       case KvOperationTranslator.Step.NextRequest(KvOperationTranslator next) -> send(next, done);
       case KvOperationTranslator.Step.End(Completion completion) -> done.accept(completion);
     }

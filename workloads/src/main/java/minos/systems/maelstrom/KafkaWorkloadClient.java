@@ -31,7 +31,7 @@ final class KafkaWorkloadClient {
   /** The positions after the operation under way, if it succeeds. */
   private final Map<String, Long> pendingPositions = new TreeMap<>();
 
-  private final Map<String, List<Object>> received = new TreeMap<>();
+  private final Map<String, List<Object>> messagesByLog = new TreeMap<>();
   private @Nullable Object result;
 
   /**
@@ -48,8 +48,8 @@ final class KafkaWorkloadClient {
    *
    * @throws IllegalArgumentException if the workload does not have this operation
    */
-  ObjectNode begin(Op op) {
-    received.clear();
+  ObjectNode startOperation(Op op) {
+    messagesByLog.clear();
     pendingPositions.clear();
     result = op.value();
     JsonNode value = JSON.valueToTree(op.value());
@@ -67,11 +67,11 @@ final class KafkaWorkloadClient {
       }
       case "poll" -> {
         pendingPositions.putAll(positions);
-        yield poll();
+        yield pollRequest();
       }
       case "poll-all" -> {
         logs.forEach(log -> pendingPositions.put(log, 0L));
-        yield poll();
+        yield pollRequest();
       }
       default -> throw new IllegalArgumentException("workload kafka does not support " + op.f());
     };
@@ -81,11 +81,11 @@ final class KafkaWorkloadClient {
     return JSON.createObjectNode().put("type", type);
   }
 
-  private ObjectNode poll() {
-    return withOffsets("poll", pendingPositions);
+  private ObjectNode pollRequest() {
+    return offsetsRequest("poll", pendingPositions);
   }
 
-  private static ObjectNode withOffsets(String type, Map<String, Long> offsets) {
+  private static ObjectNode offsetsRequest(String type, Map<String, Long> offsets) {
     ObjectNode body = request(type);
     offsets.forEach(body.putObject(OFFSETS)::put);
     return body;
@@ -95,34 +95,36 @@ final class KafkaWorkloadClient {
    * Returns the next request of an operation after a successful answer; empty if the operation is
    * complete.
    */
-  Optional<ObjectNode> next(Op op, JsonNode answer) {
+  Optional<ObjectNode> nextRequest(Op op, JsonNode answer) {
     switch (answer.path("type").asText()) {
       case "send_ok" ->
           result = answer.path("offset").isIntegralNumber() ? answer.path("offset").asLong() : null;
       case "list_committed_offsets_ok" -> assign(op, answer.path(OFFSETS));
       case "poll_ok" -> {
-        Map<String, Long> polled = recordMessages(answer.path("msgs"));
-        if (!polled.isEmpty()) {
+        Map<String, Long> lastOffsets = recordMessages(answer.path("msgs"));
+        if (!lastOffsets.isEmpty()) {
           return Optional.of(
-              op.f().equals("poll") ? withOffsets("commit_offsets", polled) : poll());
+              op.f().equals("poll")
+                  ? offsetsRequest("commit_offsets", lastOffsets)
+                  : pollRequest());
         }
-        result = Map.copyOf(received);
+        result = Map.copyOf(messagesByLog);
       }
       default -> {
         positions.putAll(pendingPositions);
-        result = Map.copyOf(received);
+        result = Map.copyOf(messagesByLog);
       }
     }
     return Optional.empty();
   }
 
   /**
-   * Changes the assigned logs: those that were assigned before keep their positions, the others
-   * begin at the committed offsets.
+   * Assigns logs: already assigned logs keep their positions, and new logs start at their committed
+   * offsets.
    */
   private void assign(Op op, JsonNode committed) {
     Map<String, Long> assigned = new TreeMap<>();
-    for (JsonNode each : JsonTrees.tree(op.value())) {
+    for (JsonNode each : JsonTrees.toTree(op.value())) {
       String log = each.asText();
       assigned.put(log, positions.getOrDefault(log, committed.path(log).asLong()));
     }
@@ -132,20 +134,20 @@ final class KafkaWorkloadClient {
 
   /** Records the messages of a poll; returns the last offset of each log that has advanced. */
   private Map<String, Long> recordMessages(JsonNode messages) {
-    Map<String, Long> polled = new TreeMap<>();
+    Map<String, Long> lastOffsets = new TreeMap<>();
     for (Map.Entry<String, JsonNode> log : messages.properties()) {
       for (JsonNode pair : log.getValue()) {
-        received
+        messagesByLog
             .computeIfAbsent(log.getKey(), none -> new ArrayList<>())
             .add(JSON.convertValue(pair, Object.class));
         long offset = pair.path(0).asLong();
         if (offset >= pendingPositions.getOrDefault(log.getKey(), 0L)) {
           pendingPositions.put(log.getKey(), offset + 1);
-          polled.put(log.getKey(), offset);
+          lastOffsets.put(log.getKey(), offset);
         }
       }
     }
-    return polled;
+    return lastOffsets;
   }
 
   /** Returns the result of the completed operation. */

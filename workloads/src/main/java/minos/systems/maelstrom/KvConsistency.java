@@ -38,8 +38,8 @@ sealed interface KvConsistency {
   }
 
   /**
-   * Lets clients see old states, but no client ever sees an older state than before. A change
-   * applies to the latest state, which its client sees from then on.
+   * Allows stale reads, but each client's reads are monotonic. A change applies to the latest
+   * state, and advances its client to that state.
    */
   final class Sequential implements KvConsistency {
     /** Number of states to keep. */
@@ -56,11 +56,11 @@ sealed interface KvConsistency {
 
     @Override
     public @Nullable JsonNode visibleValue(String client, JsonNode key) {
-      long from =
+      long oldestState =
           Math.max(lastSeenByClient.getOrDefault(client, 0L), latestState - RETAINED_STATES + 1);
-      long at = from + random.nextLong(latestState - from + 1);
-      lastSeenByClient.put(client, at);
-      return valueAt(key, at);
+      long chosenState = oldestState + random.nextLong(latestState - oldestState + 1);
+      lastSeenByClient.put(client, chosenState);
+      return valueAt(key, chosenState);
     }
 
     @Override
@@ -129,11 +129,11 @@ sealed interface KvConsistency {
     private void gossip(JsonNode key) {
       int source = random.nextInt(REPLICAS);
       int target = random.nextInt(REPLICAS);
-      TimestampedValue sent = replicas.get(source).get(key);
-      TimestampedValue known = replicas.get(target).get(key);
+      TimestampedValue sourceValue = replicas.get(source).get(key);
+      TimestampedValue targetValue = replicas.get(target).get(key);
       clocks[target] = Math.max(clocks[target], clocks[source]);
-      if (sent != null && (known == null || known.time < sent.time)) {
-        replicas.get(target).put(key, sent);
+      if (sourceValue != null && (targetValue == null || targetValue.time < sourceValue.time)) {
+        replicas.get(target).put(key, sourceValue);
       }
     }
   }

@@ -36,12 +36,12 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
 
   private ObjectNode read(String client, JsonNode key) {
     JsonNode current = consistency.visibleValue(client, key);
-    return current == null ? noKey(key) : ok("read").set("value", current);
+    return current == null ? missingKeyError(key) : ok("read").set("value", current);
   }
 
   /**
-   * Performs a compare-and-set, which fails if the value that the client sees does not match, even
-   * if that value is old. Otherwise it must also succeed on the latest value, which it changes.
+   * Performs a compare-and-set on the latest value. The expected value must match both the client's
+   * possibly stale view and the latest value.
    */
   private ObjectNode cas(String client, JsonNode key, JsonNode request) {
     ObjectNode errorOnVisible = casError(consistency.visibleValue(client, key), key, request);
@@ -58,7 +58,7 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
   private static @Nullable ObjectNode casError(
       @Nullable JsonNode current, JsonNode key, JsonNode request) {
     if (current == null) {
-      return request.path("create_if_not_exists").asBoolean() ? null : noKey(key);
+      return request.path("create_if_not_exists").asBoolean() ? null : missingKeyError(key);
     }
     JsonNode expected = value(request, "from");
     return Objects.equals(current, expected)
@@ -72,14 +72,14 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
   }
 
   private static ObjectNode ok(String type) {
-    return JsonTrees.object().put("type", type + "_ok");
+    return JsonTrees.newObject().put("type", type + "_ok");
   }
 
-  private static ObjectNode noKey(JsonNode key) {
+  private static ObjectNode missingKeyError(JsonNode key) {
     return error(KEY_DOES_NOT_EXIST, "key does not exist: " + key);
   }
 
   private static ObjectNode error(int code, String text) {
-    return JsonTrees.object().put("type", "error").put("code", code).put("text", text);
+    return JsonTrees.newObject().put("type", "error").put("code", code).put("text", text);
   }
 }

@@ -20,7 +20,7 @@ final class MaelstromClient implements Client {
   private int node;
   private final MaelstromProtocol protocol;
   private final MessageNetwork network;
-  private final Optional<KafkaWorkloadClient> consumer;
+  private final Optional<KafkaWorkloadClient> kafkaClient;
   private @Nullable PendingOperation pending;
 
   /** A request that has no answer yet. */
@@ -29,19 +29,22 @@ final class MaelstromClient implements Client {
   /**
    * The operation under way.
    *
-   * @param open requests without an answer, by id
+   * @param openRequests requests without an answer, by id
    * @param answers answers so far, by node, if all nodes are asked
    */
   private record PendingOperation(
-      Op op, Map<Long, OpenRequest> open, Map<String, Object> answers, Consumer<Completion> done) {}
+      Op op,
+      Map<Long, OpenRequest> openRequests,
+      Map<String, Object> answers,
+      Consumer<Completion> done) {}
 
   MaelstromClient(String name, int process, MaelstromProtocol protocol, MessageNetwork network) {
     this.name = name;
     this.node = process % protocol.nodes().size();
     this.protocol = protocol;
     this.network = network;
-    this.consumer = protocol.newConsumer();
-    network.join(name, this::receive);
+    this.kafkaClient = protocol.newKafkaClient();
+    network.register(name, this::receive);
   }
 
   @Override
@@ -58,22 +61,22 @@ final class MaelstromClient implements Client {
       send(
           next,
           target,
-          consumer
-              .map(each -> each.begin(invocation))
-              .orElseGet(() -> protocol.rpc().request(invocation)));
+          kafkaClient
+              .map(each -> each.startOperation(invocation))
+              .orElseGet(() -> protocol.translator().request(invocation)));
     }
   }
 
   private void send(PendingOperation operation, String target, ObjectNode request) {
-    long id = protocol.freshId();
-    operation.open.put(id, new OpenRequest(target, request.path("type").asText()));
+    long id = protocol.newRequestId();
+    operation.openRequests.put(id, new OpenRequest(target, request.path("type").asText()));
     network.send(name, target, protocol.message(name, target, request.put("msg_id", id)));
   }
 
   /**
-   * Why a message violates the protocol as an answer to this client; empty if it is a correct
-   * answer, or not an answer. As in Maelstrom, late and repeated answers are ignored, and so are
-   * answers of other nodes to which the request was forwarded.
+   * Describes how a reply to this client violates the protocol; empty for a valid reply or a
+   * non-reply. As in Maelstrom, late and duplicate replies are ignored, and so are replies from
+   * nodes to which the request was forwarded.
    *
    * @param from the sending node
    */
@@ -85,13 +88,13 @@ final class MaelstromClient implements Client {
     String type = body.path("type").asText();
     JsonNode id = body.path("in_reply_to");
     if (!id.isIntegralNumber()) {
-      return operation.open.values().stream()
-              .anyMatch(open -> open.node.equals(from) && type.equals(open.type + "_ok"))
+      return operation.openRequests.values().stream()
+              .anyMatch(request -> request.node.equals(from) && type.equals(request.type + "_ok"))
           ? Optional.of("answered a client without 'in_reply_to'")
           : Optional.empty();
     }
-    OpenRequest open = operation.open.get(id.asLong());
-    if (open == null) {
+    OpenRequest request = operation.openRequests.get(id.asLong());
+    if (request == null) {
       return Optional.empty();
     }
     if (type.equals("error")) {
@@ -99,7 +102,7 @@ final class MaelstromClient implements Client {
           ? Optional.empty()
           : Optional.of("sent an error whose 'code' is not a whole number");
     }
-    String expected = open.type + "_ok";
+    String expected = request.type + "_ok";
     return type.equals(expected)
         ? Optional.empty()
         : Optional.of("answered with '%s' instead of '%s'".formatted(type, expected));
@@ -108,37 +111,37 @@ final class MaelstromClient implements Client {
   private void receive(ObjectNode message) {
     JsonNode body = message.path("body");
     PendingOperation operation = pending;
-    OpenRequest open =
-        operation == null ? null : operation.open.remove(body.path("in_reply_to").asLong());
-    if (operation == null || open == null) {
+    OpenRequest request =
+        operation == null ? null : operation.openRequests.remove(body.path("in_reply_to").asLong());
+    if (operation == null || request == null) {
       return;
     }
-    if (protocol.rpc().readsZero(body)) {
+    if (protocol.translator().hasZeroRead(body)) {
       protocol.addRemark(
           "the program returned 0 for keys that do not exist; Maelstrom's protocol asks for null");
     }
-    Completion completion = protocol.rpc().completion(operation.op, open.node, body);
-    if (consumer.isPresent() && completion.type() == Op.Type.OK) {
-      continueWith(consumer.get(), operation, open.node, body);
+    Completion completion = protocol.translator().completion(operation.op, request.node, body);
+    if (kafkaClient.isPresent() && completion.type() == Op.Type.OK) {
+      continueKafka(kafkaClient.get(), operation, request.node, body);
       return;
     }
     if (!WorkloadRpcTranslator.isReadAll(operation.op) || completion.type() != Op.Type.OK) {
       complete(operation, completion);
       return;
     }
-    operation.answers.put(open.node, Objects.requireNonNullElse(completion.value(), List.of()));
-    if (operation.open.isEmpty()) {
+    operation.answers.put(request.node, Objects.requireNonNullElse(completion.value(), List.of()));
+    if (operation.openRequests.isEmpty()) {
       complete(operation, new Completion(Op.Type.OK, operation.answers, Map.of()));
     }
   }
 
-  private void continueWith(
-      KafkaWorkloadClient reader, PendingOperation operation, String target, JsonNode answer) {
-    Optional<ObjectNode> next = reader.next(operation.op, answer);
+  private void continueKafka(
+      KafkaWorkloadClient kafka, PendingOperation operation, String target, JsonNode answer) {
+    Optional<ObjectNode> next = kafka.nextRequest(operation.op, answer);
     if (next.isPresent()) {
       send(operation, target, next.get());
     } else {
-      complete(operation, new Completion(Op.Type.OK, reader.result(), Map.of("node", target)));
+      complete(operation, new Completion(Op.Type.OK, kafka.result(), Map.of("node", target)));
     }
   }
 
@@ -149,6 +152,6 @@ final class MaelstromClient implements Client {
 
   @Override
   public void close() {
-    network.leave(name);
+    network.unregister(name);
   }
 }

@@ -20,33 +20,33 @@ import minos.workload.maelstrom.BroadcastTopology;
  * Maelstrom's protocol: one JSON object per line, with {@code src}, {@code dest} and {@code body}.
  *
  * <p>A program first receives {@code init} with its id and all node ids, and in broadcast workloads
- * {@code topology} with its neighbours. It is ready once it has answered, and only then receives
- * messages of others. A client's request has a {@code msg_id}, and the answer repeats it as {@code
- * in_reply_to}. Nodes define the messages between themselves, may forward messages in the name of
- * their first sender, and may call {@link MaelstromServices}.
+ * {@code topology} with its neighbours. Once it has answered, it is ready and receives other
+ * messages. A client's request has a {@code msg_id}, and the answer repeats it as {@code
+ * in_reply_to}. Nodes define their own peer messages, may forward messages with the original {@code
+ * src}, and may call {@link MaelstromServices}.
  */
 final class MaelstromProtocol implements MessageProtocol {
   /** Sender of the first messages, before there are clients. */
-  private static final String MINOS = "c0";
+  private static final String HANDSHAKE_SENDER = "c0";
 
   private static final long INIT_MESSAGE_ID = 1;
   private static final long TOPOLOGY_MESSAGE_ID = 2;
 
   private final List<String> nodes;
-  private final WorkloadRpcTranslator rpc;
+  private final WorkloadRpcTranslator translator;
   private final BroadcastTopology neighbors;
   private final MaelstromServices services;
   private final Map<String, MaelstromClient> clients = new HashMap<>();
 
   /** For each node, the id of the handshake message that it has not answered yet. */
-  private final Map<String, Long> unanswered = new ConcurrentHashMap<>();
+  private final Map<String, Long> pendingHandshakes = new ConcurrentHashMap<>();
 
   private final AtomicLong nextMessageId = new AtomicLong();
 
   private final Set<String> remarks = new TreeSet<>();
 
   /** The logs of the workload kafka that clients have used. */
-  private final Set<String> logs = new TreeSet<>();
+  private final Set<String> kafkaLogs = new TreeSet<>();
 
   private long lastRequestId = TOPOLOGY_MESSAGE_ID;
 
@@ -57,9 +57,12 @@ final class MaelstromProtocol implements MessageProtocol {
    * @param seed random seed of the services
    */
   MaelstromProtocol(
-      List<String> nodes, WorkloadRpcTranslator rpc, BroadcastTopology neighbors, long seed) {
+      List<String> nodes,
+      WorkloadRpcTranslator translator,
+      BroadcastTopology neighbors,
+      long seed) {
     this.nodes = nodes;
-    this.rpc = rpc;
+    this.translator = translator;
     this.neighbors = neighbors;
     this.services = new MaelstromServices(seed);
   }
@@ -70,7 +73,7 @@ final class MaelstromProtocol implements MessageProtocol {
   }
 
   @Override
-  public void begin(MessageNetwork network) {
+  public void beforeStart(MessageNetwork network) {
     services.join(network, this);
   }
 
@@ -83,35 +86,32 @@ final class MaelstromProtocol implements MessageProtocol {
   public Optional<ObjectNode> firstMessage(String node) {
     ObjectNode body = body("init", INIT_MESSAGE_ID).put("node_id", node);
     nodes.forEach(body.putArray("node_ids")::add);
-    unanswered.put(node, INIT_MESSAGE_ID);
-    return Optional.of(message(MINOS, node, body));
+    pendingHandshakes.put(node, INIT_MESSAGE_ID);
+    return Optional.of(message(HANDSHAKE_SENDER, node, body));
   }
 
-  private ObjectNode topology(String node) {
+  private ObjectNode topologyMessage(String node) {
     ObjectNode body = body("topology", TOPOLOGY_MESSAGE_ID);
-    body.set("topology", JsonTrees.tree(neighbors.neighbors(nodes)));
-    return message(MINOS, node, body);
+    body.set("topology", JsonTrees.toTree(neighbors.neighbors(nodes)));
+    return message(HANDSHAKE_SENDER, node, body);
   }
 
   private static ObjectNode body(String type, long id) {
-    return JsonTrees.object().put("type", type).put("msg_id", id);
+    return JsonTrees.newObject().put("type", type).put("msg_id", id);
   }
 
   /** Creates a message with a new id, which some programs need. */
   ObjectNode message(String source, String target, ObjectNode body) {
-    return JsonTrees.object()
+    return JsonTrees.newObject()
         .put("id", nextMessageId.getAndIncrement())
         .put("src", source)
         .put("dest", target)
         .set("body", body);
   }
 
-  /**
-   * Whether a message reaches a program that has not answered {@code init} yet: only those of
-   * services do.
-   */
+  /** Until a program has answered {@code init}, it receives only messages from services. */
   @Override
-  public boolean reachesStartingProgram(ObjectNode message) {
+  public boolean canDeliverBeforeReady(ObjectNode message) {
     return services.contains(message.path("src").asText());
   }
 
@@ -135,7 +135,7 @@ final class MaelstromProtocol implements MessageProtocol {
       return new Interpretation.Invalid("sent a message whose 'body' is not an object");
     }
     String target = message.path("dest").asText();
-    if (target.equals(MINOS)) {
+    if (target.equals(HANDSHAKE_SENDER)) {
       return interpretHandshake(node, body);
     }
     if (!isKnown(target)) {
@@ -156,12 +156,12 @@ final class MaelstromProtocol implements MessageProtocol {
     return nodes.contains(name)
         || clients.containsKey(name)
         || services.contains(name)
-        || name.equals(MINOS);
+        || name.equals(HANDSHAKE_SENDER);
   }
 
   /** Interprets an answer to {@code init} or {@code topology}; repeated answers are ignored. */
   private Interpretation interpretHandshake(String node, ObjectNode body) {
-    Long id = unanswered.get(node);
+    Long id = pendingHandshakes.get(node);
     if (id == null) {
       return new Interpretation.Forward(List.of());
     }
@@ -171,10 +171,10 @@ final class MaelstromProtocol implements MessageProtocol {
       return new Interpretation.Invalid(
           "answered %s with '%s'".formatted(requestType, type.isEmpty() ? "nothing" : type));
     }
-    unanswered.remove(node);
-    if (id == INIT_MESSAGE_ID && rpc.workload().equals(WorkloadRpcTranslator.BROADCAST)) {
-      unanswered.put(node, TOPOLOGY_MESSAGE_ID);
-      return new Interpretation.Reply(topology(node));
+    pendingHandshakes.remove(node);
+    if (id == INIT_MESSAGE_ID && translator.workload().equals(WorkloadRpcTranslator.BROADCAST)) {
+      pendingHandshakes.put(node, TOPOLOGY_MESSAGE_ID);
+      return new Interpretation.Reply(topologyMessage(node));
     }
     return new Interpretation.Ready();
   }
@@ -191,18 +191,18 @@ final class MaelstromProtocol implements MessageProtocol {
     return nodes;
   }
 
-  WorkloadRpcTranslator rpc() {
-    return rpc;
+  WorkloadRpcTranslator translator() {
+    return translator;
   }
 
   /** Creates the additional state of a client for the workload kafka; empty for other workloads. */
-  Optional<KafkaWorkloadClient> newConsumer() {
-    return rpc.workload().equals(WorkloadRpcTranslator.KAFKA)
-        ? Optional.of(new KafkaWorkloadClient(logs))
+  Optional<KafkaWorkloadClient> newKafkaClient() {
+    return translator.workload().equals(WorkloadRpcTranslator.KAFKA)
+        ? Optional.of(new KafkaWorkloadClient(kafkaLogs))
         : Optional.empty();
   }
 
-  /** Records a mistake of the programs that Minos tolerates, unless it is already known. */
+  /** Records a tolerated mistake of the programs, once. */
   void addRemark(String line) {
     remarks.add(line);
   }
@@ -213,7 +213,7 @@ final class MaelstromProtocol implements MessageProtocol {
   }
 
   /** Creates a new id for a client's request. */
-  long freshId() {
+  long newRequestId() {
     return ++lastRequestId;
   }
 

@@ -54,7 +54,7 @@ final class MaelstromServices {
    */
   void join(MessageNetwork network, MaelstromProtocol protocol) {
     for (String name : services.keySet()) {
-      network.joinAsService(
+      network.registerService(
           name,
           message ->
               reply(name, message, protocol)
@@ -63,8 +63,8 @@ final class MaelstromServices {
   }
 
   /**
-   * Returns the reply of a service. As in Maelstrom, a message of unknown type gets none: a program
-   * that answers every unexpected message with an error would exchange errors without end.
+   * Returns a service's reply. As in Maelstrom, messages of unknown type are ignored: a program
+   * that answers every unexpected message with an error would otherwise loop forever.
    */
   Optional<ObjectNode> reply(String name, ObjectNode message, MaelstromProtocol protocol) {
     String client = message.path("src").asText();

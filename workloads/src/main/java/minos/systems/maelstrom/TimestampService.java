@@ -12,7 +12,7 @@ final class TimestampService implements MaelstromServices.Service {
   @Override
   public Optional<ObjectNode> answer(String client, JsonNode request) {
     return request.path("type").asText().equals("ts")
-        ? Optional.of(JsonTrees.object().put("type", "ts_ok").put("ts", next++))
+        ? Optional.of(JsonTrees.newObject().put("type", "ts_ok").put("ts", next++))
         : Optional.empty();
   }
 }

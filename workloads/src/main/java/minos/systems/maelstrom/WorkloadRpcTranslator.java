@@ -48,7 +48,8 @@ record WorkloadRpcTranslator(String workload) {
   private static final String READ = "read";
 
   /** Operations that change no data, so that any error counts as a definite failure. */
-  private static final Set<String> READS = Set.of(READ, READ_ALL, "assign", "poll", "poll-all");
+  private static final Set<String> READ_ONLY_OPS =
+      Set.of(READ, READ_ALL, "assign", "poll", "poll-all");
 
   /**
    * Error codes that mean "had no effect", from doc/protocol.md. With any other code, the outcome
@@ -99,21 +100,22 @@ record WorkloadRpcTranslator(String workload) {
   /** Returns the result of a successful operation. */
   @Nullable Object result(Op op, JsonNode body) {
     return switch (op.f()) {
-      case "echo" -> JsonTrees.value(body.path("echo"));
-      case "generate" -> JsonTrees.value(body.path("id"));
+      case "echo" -> JsonTrees.toJava(body.path("echo"));
+      case "generate" -> JsonTrees.toJava(body.path("id"));
       case READ, READ_ALL ->
-          JsonTrees.value(body.path(workload.equals(BROADCAST) ? "messages" : "value"));
+          JsonTrees.toJava(body.path(workload.equals(BROADCAST) ? "messages" : "value"));
       case "txn" ->
-          JsonTrees.value(readsZero(body) ? withNullForZero(body.path("txn")) : body.path("txn"));
+          JsonTrees.toJava(
+              hasZeroRead(body) ? withNullForZero(body.path("txn")) : body.path("txn"));
       default -> op.value();
     };
   }
 
   /**
-   * Whether a transaction returned 0 for a register. Programs in typed languages do so instead of
-   * null if it does not exist. Maelstrom accepts that, and no client ever writes 0.
+   * Whether a transaction read 0 from a register. Programs in typed languages return 0 instead of
+   * null for a missing register. Maelstrom accepts that, and no client writes 0.
    */
-  boolean readsZero(JsonNode body) {
+  boolean hasZeroRead(JsonNode body) {
     return workload.equals(TXN_RW_REGISTER)
         && body.path("txn").valueStream().anyMatch(WorkloadRpcTranslator::isReadOfZero);
   }
@@ -135,10 +137,10 @@ record WorkloadRpcTranslator(String workload) {
   }
 
   /**
-   * Returns the outcome of an operation, according to the answer of a node.
+   * Converts a node's answer to the operation's outcome.
    *
-   * <p>A definite error means that the operation had no effect. Any other error leaves that open,
-   * except for reads. A missing key is a valid answer to a read.
+   * <p>A definite error gives FAIL. Any other error gives INFO, or FAIL for reads. A missing key is
+   * a valid answer to a read.
    */
   Completion completion(Op op, String node, JsonNode body) {
     if (!body.path("type").asText().equals("error")) {
@@ -149,7 +151,7 @@ record WorkloadRpcTranslator(String workload) {
       return new Completion(Op.Type.OK, null, Map.of("node", node));
     }
     String error = (code + " " + body.path("text").asText()).strip();
-    boolean isDefinite = READS.contains(op.f()) || DEFINITE_ERROR_CODES.contains(code);
+    boolean isDefinite = READ_ONLY_OPS.contains(op.f()) || DEFINITE_ERROR_CODES.contains(code);
     return new Completion(
         isDefinite ? Op.Type.FAIL : Op.Type.INFO, op.value(), Map.of("error", error, "node", node));
   }

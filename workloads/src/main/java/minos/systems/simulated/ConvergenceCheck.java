@@ -29,12 +29,12 @@ final class ConvergenceCheck {
             .filter(server -> members.members().containsKey(server.status().self()))
             .toList();
     return memberServers.stream()
-        .flatMap(server -> lag(server.status(), leader.status()).stream())
+        .flatMap(server -> describeLag(server.status(), leader.status()).stream())
         .findFirst()
-        .or(() -> difference(memberServers, leader));
+        .or(() -> findDivergence(memberServers, leader));
   }
 
-  private static Optional<String> lag(RaftCore.Status follower, RaftCore.Status leader) {
+  private static Optional<String> describeLag(RaftCore.Status follower, RaftCore.Status leader) {
     return follower.term() == leader.term() && follower.commitIndex() == leader.log().lastIndex()
         ? Optional.empty()
         : Optional.of(
@@ -51,7 +51,7 @@ final class ConvergenceCheck {
    * Finds a server whose state differs from the leader's; this check comes last, since it reads the
    * whole state.
    */
-  private static Optional<String> difference(
+  private static Optional<String> findDivergence(
       List<SimulatedKvServer> servers, SimulatedKvServer leader) {
     long digest = leader.digest();
     return servers.stream()

@@ -33,44 +33,44 @@ import org.jspecify.annotations.Nullable;
 /** Reports the events of one server, across its restarts, to the {@link InvariantMonitor}. */
 final class MonitoredServer implements ObservedServer, ReplicaListener {
   /** A timer that fires later than this means that the server was paused. */
-  private static final long LATE_NANOS = 1_000_000;
+  private static final long MIN_PAUSE_NANOS = 1_000_000;
 
   /** A read in progress: when it began, and the lowest index that it must see. */
   private record PendingRead(long startNanos, long minIndex) {}
 
   private final NodeId id;
-  private final Membership initial;
+  private final Membership initialMembership;
   private final InvariantMonitor monitor;
   private final Map<Long, PendingRead> pendingReads = new HashMap<>();
   private ExpectedDisk disk = new ExpectedDisk();
   private ServerIncarnation incarnation;
   private Membership membership;
   private @Nullable Replica replica;
-  private LongSupplier monotonic = () -> 0;
+  private LongSupplier monotonicClock = () -> 0;
   private RaftCore.@Nullable Status statusBeforeEvent;
   private Optional<SnapshotMetadata> loadingSnapshot = Optional.empty();
   private Optional<Effect> currentEffect = Optional.empty();
   private Optional<ClientResponse> lastResponse = Optional.empty();
-  private DiskSpace space = DiskSpace.ENOUGH;
+  private DiskSpace diskSpace = DiskSpace.ENOUGH;
 
-  /** Whether its files were changed while it was down. */
+  /** Whether a fault changed the files since the last start. */
   private boolean changedWhileDown;
 
-  /** Whether its files were ever changed. */
-  private boolean everChanged;
+  /** Whether a fault ever changed the files. */
+  private boolean filesEverChanged;
 
   private boolean startedWithDamage;
-  private boolean hasRejected;
+  private boolean rejectedInStep;
 
   /** Number of client requests without a response. */
   private int openRequests;
 
-  MonitoredServer(NodeId id, Membership initial, InvariantMonitor monitor) {
+  MonitoredServer(NodeId id, Membership initialMembership, InvariantMonitor monitor) {
     this.id = id;
-    this.initial = initial;
+    this.initialMembership = initialMembership;
     this.monitor = monitor;
     this.incarnation = new ServerIncarnation(id, 0);
-    this.membership = initial;
+    this.membership = initialMembership;
   }
 
   private SafetyChecker safety() {
@@ -105,7 +105,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
 
   @Override
   public long monotonicNanos() {
-    return monotonic.getAsLong();
+    return monotonicClock.getAsLong();
   }
 
   @Override
@@ -115,7 +115,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
 
   @Override
   public Membership initialMembership() {
-    return initial;
+    return initialMembership;
   }
 
   @Override
@@ -126,7 +126,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   /** Called when a fault has changed the server's files while it was down. */
   void onFilesChanged() {
     changedWhileDown = true;
-    everChanged = true;
+    filesEverChanged = true;
   }
 
   @Override
@@ -141,13 +141,13 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
       Replica startedReplica,
       LongSupplier clock) {
     replica = startedReplica;
-    monotonic = clock;
+    monotonicClock = clock;
     statusBeforeEvent = null;
     loadingSnapshot = Optional.empty();
     currentEffect = Optional.empty();
     pendingReads.clear();
     openRequests = 0;
-    space = DiskSpace.ENOUGH;
+    diskSpace = DiskSpace.ENOUGH;
     membership = startedReplica.status().membership();
     startedWithDamage = changedWhileDown || recovered.damagedIn() != 0;
     changedWhileDown = false;
@@ -159,7 +159,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
       }
       disk.onRecovered(recovered, startedWithDamage);
       PropertyViolationError.throwUnless(
-          everChanged || recovered.damagedIn() == 0,
+          filesEverChanged || recovered.damagedIn() == 0,
           "Only files that a fault changed are damaged",
           id,
           incarnationNumber);
@@ -169,13 +169,13 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   }
 
   /** Called when the disk reports all writes up to this number as durable. */
-  void onFsynced(long write) {
-    disk.onFsynced(write);
+  void onFsynced(long writeNumber) {
+    disk.onFsynced(writeNumber);
   }
 
   /** Runs a tick; if it is very late, reports that the server was paused. */
   void onTick(long lateNanos, Runnable tick) {
-    if (lateNanos < LATE_NANOS) {
+    if (lateNanos < MIN_PAUSE_NANOS) {
       tick.run();
       return;
     }
@@ -223,7 +223,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
   public void beforeEvent(Event event) {
     monitor.check(() -> {
       statusBeforeEvent = raftStatus();
-      hasRejected = false;
+      rejectedInStep = false;
       switch (event) {
         case Event.ReadRequested read ->
             pendingReads.put(
@@ -233,7 +233,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
             liveness().leaderChecker().onTransferRequested(this);
         case Event.SnapshotTaken taken -> disk.onSnapshotDurable(taken.mark());
         case Event.SnapshotReceived received -> disk.onSnapshotDurable(received.mark());
-        case Event.SpaceChanged changed -> space = changed.space();
+        case Event.SpaceChanged changed -> diskSpace = changed.space();
         case Event.Tick other -> {}
         case Event.Received other -> {}
         case Event.Persisted other -> {}
@@ -253,20 +253,23 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
       RaftCore.Status after = raftStatus();
       RaftCore.Status previous = statusBeforeEvent == null ? after : statusBeforeEvent;
       safety().onStep(after, disk);
-      if (loadingSnapshot.isEmpty() && !replica().isBehind()) {
+      if (loadingSnapshot.isEmpty() && !replica().hasUnapplied()) {
         safety().afterEffects(after, replica().appliedIndex());
       }
-      if (hasRejected && event instanceof Event.Proposed && leads(previous) && leads(after)) {
+      if (rejectedInStep
+          && event instanceof Event.Proposed
+          && isLeader(previous)
+          && isLeader(after)) {
         liveness().leaderChecker().onCommandRejected(this);
       }
       boolean wasAppended =
           event instanceof Event.Proposed && after.log().lastIndex() > previous.log().lastIndex();
       PropertyViolationError.throwUnless(
-          !wasAppended || space == DiskSpace.ENOUGH,
+          !wasAppended || diskSpace == DiskSpace.ENOUGH,
           "A full disk accepts no entries",
-          space,
+          diskSpace,
           after);
-      if (hasRejected
+      if (rejectedInStep
           && (event instanceof Event.Proposed || event instanceof Event.ReadRequested)) {
         liveness().onImmediateRejection(previous, openRequests);
       }
@@ -274,7 +277,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     });
   }
 
-  private static boolean leads(RaftCore.Status status) {
+  private static boolean isLeader(RaftCore.Status status) {
     return status.role() == Role.LEADER;
   }
 
@@ -319,7 +322,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
           safety().onLeader(incarnation, transition.term());
         }
       }
-      case Effect.Reject reject -> hasRejected = space == DiskSpace.ENOUGH;
+      case Effect.Reject reject -> rejectedInStep = diskSpace == DiskSpace.ENOUGH;
       case Effect.Apply apply -> {}
       case Effect.SendChunk chunk -> {}
       case Effect.StoreChunk chunk -> {}
@@ -352,9 +355,10 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
 
   /** Checks that the client receives the reply of the state machine. */
   private void assertAnswered(Optional<Reply> reply) {
-    if (lastResponse.orElse(null) instanceof ClientResponse.Answered(long ignored, Reply given)) {
+    if (lastResponse.orElse(null)
+        instanceof ClientResponse.Answered(long ignored, Reply sentReply)) {
       PropertyViolationError.throwUnless(
-          reply.equals(Optional.of(given)), "Answers", given, "instead of", reply);
+          reply.equals(Optional.of(sentReply)), "Answers", sentReply, "instead of", reply);
     }
   }
 
@@ -364,6 +368,6 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     loadingSnapshot = Optional.empty();
     monitor.check(() ->
         snapshot.ifPresent(
-            known -> safety().commitChecker().onInstalled(id, known, replica().digest())));
+            metadata -> safety().commitChecker().onInstalled(id, metadata, replica().digest())));
   }
 }

@@ -28,7 +28,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   /** The time limit of a client's call, in the simulation and in containers. */
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
 
-  /** The assumed maximum length of a pause, which is longer than any pause that a fault causes. */
+  /** The assumed upper bound on pauses; longer than any injected pause. */
   private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(20).toNanos();
 
   /**
@@ -39,7 +39,7 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
 
   private final List<NodeId> servers;
   private final RaftRules rules;
-  private final Optional<DeviationCounter> deviations;
+  private final Optional<DeviationCounter> deviationCounter;
   private final String rulesText;
   private final SimulatedKvSettings tuning;
   private final Optional<InvariantMonitor> monitor;
@@ -59,9 +59,9 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
       Optional<LongSupplier> nanos) {
     this.readsAnywhere = readsAnywhere;
     this.servers = nodes.stream().map(NodeId::new).toList();
-    this.deviations =
+    this.deviationCounter =
         rules instanceof Flaw flaw ? Optional.of(new DeviationCounter(flaw)) : Optional.empty();
-    this.rules = deviations.map(DeviationCounter::rules).orElse(rules);
+    this.rules = deviationCounter.map(DeviationCounter::rules).orElse(rules);
     this.rulesText = rules instanceof Flaw flaw ? flaw.toString() : "of the paper";
     this.tuning = tuning;
     TimingAssumptions timing = new TimingAssumptions(LEASE_DRIFT, tuning.leases(), MAX_PAUSE_NANOS);
@@ -94,13 +94,13 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
 
   @Override
   public OptionalLong flawDeviations() {
-    return deviations.stream().mapToLong(DeviationCounter::deviations).findFirst();
+    return deviationCounter.stream().mapToLong(DeviationCounter::deviations).findFirst();
   }
 
   @Override
   public SimClient connect(SimProgramEnvironment host) {
     return new SimulatedKvClient(
-        host, servers, CALL_TIMEOUT, tuning.patience(), readsAnywhere, rules);
+        host, servers, CALL_TIMEOUT, tuning.serverTimeout(), readsAnywhere, rules);
   }
 
   @Override

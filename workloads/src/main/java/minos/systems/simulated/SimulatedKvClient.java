@@ -26,7 +26,7 @@ final class SimulatedKvClient implements SimClient {
   private final boolean readsAnywhere;
   private final SimAlarm alarm;
   private final Map<Long, Open> pendingCalls = new HashMap<>();
-  private long lastCall;
+  private long lastCallId;
   private Optional<String> answeredBy = Optional.empty();
 
   /**
@@ -58,14 +58,14 @@ final class SimulatedKvClient implements SimClient {
     if (invocation.extra().get(CONTINUE_AT) instanceof String node) {
       step(new ClientCore.Event.ReadFrom(new NodeId(node)));
     }
-    begin(KvOperationTranslator.of(invocation), done);
+    startCall(KvOperationTranslator.of(invocation), done);
   }
 
-  private void begin(KvOperationTranslator call, Consumer<Completion> done) {
+  private void startCall(KvOperationTranslator translator, Consumer<Completion> done) {
     answeredBy = Optional.empty();
-    long number = ++lastCall;
-    pendingCalls.put(number, new Open(call, done));
-    step(new ClientCore.Event.Call(number, call.call(readsAnywhere)));
+    long callId = ++lastCallId;
+    pendingCalls.put(callId, new Open(translator, done));
+    step(new ClientCore.Event.Call(callId, translator.call(readsAnywhere)));
   }
 
   @Override
@@ -112,15 +112,15 @@ final class SimulatedKvClient implements SimClient {
     switch (effect) {
       case ClientCore.Effect.Send send -> host.send(send.to().name(), send.request());
       case ClientCore.Effect.Finish finish -> {
-        Open ended = pendingCalls.remove(finish.call());
-        if (ended == null) {
+        Open finishedCall = pendingCalls.remove(finish.call());
+        if (finishedCall == null) {
           throw new IllegalStateException(host.name() + " completed twice: " + finish);
         }
-        switch (ended.call.nextStep(finish.outcome(), answeredBy)) {
+        switch (finishedCall.translator.nextStep(finish.outcome(), answeredBy)) {
           case KvOperationTranslator.Step.NextRequest(KvOperationTranslator next) ->
-              begin(next, ended.done);
+              startCall(next, finishedCall.done);
           case KvOperationTranslator.Step.End(Completion completion) ->
-              ended.done.accept(completion);
+              finishedCall.done.accept(completion);
         }
       }
     }
@@ -131,5 +131,5 @@ final class SimulatedKvClient implements SimClient {
   public void close() {}
 
   /** An operation in progress. */
-  private record Open(KvOperationTranslator call, Consumer<Completion> done) {}
+  private record Open(KvOperationTranslator translator, Consumer<Completion> done) {}
 }

@@ -40,13 +40,13 @@ import minos.sim.SimProgramEnvironment;
  */
 public final class SimulatedKvServer implements SimProgram {
   /** The time after which a server tries again to allocate a log segment on a full disk. */
-  private static final long RETRY_NANOS = 500_000_000;
+  private static final long DISK_RETRY_NANOS = 500_000_000;
 
-  /** The maximum length of one busy or free period of the state machine; the two alternate. */
+  /** The maximum length of the state machine's alternating busy and idle periods. */
   private static final long APPLY_PAUSE_NANOS = 400_000_000;
 
   /** The name of the file for events, which is the same as in containers. */
-  private static final String EVENTS = "events.jsonl";
+  private static final String EVENTS_FILE = "events.jsonl";
 
   private final SimProgramEnvironment host;
   private final SimDiskThread disk;
@@ -55,10 +55,10 @@ public final class SimulatedKvServer implements SimProgram {
   private final DurableLog log;
   private final QueuedSnapshotOperations snapshots;
   private final Replica replica;
-  private final EventRecorder observer;
+  private final EventRecorder eventRecorder;
   private final long incarnation;
   private final int expirySpeedup;
-  private final Optional<MonitoredServer> monitored;
+  private final Optional<MonitoredServer> serverMonitor;
 
   private long lastStagedWrite;
   private long lastSubmittedWrite;
@@ -71,13 +71,13 @@ public final class SimulatedKvServer implements SimProgram {
       List<NodeId> servers,
       RaftRules rules,
       SimulatedKvSettings tuning,
-      Optional<MonitoredServer> monitored)
+      Optional<MonitoredServer> serverMonitor)
       throws IOException {
-    this.monitored = monitored;
+    this.serverMonitor = serverMonitor;
     this.host = host;
     this.disk = host.diskThread();
     this.rules = rules;
-    this.expirySpeedup = tuning.pace();
+    this.expirySpeedup = tuning.expirySpeedup();
     NodeId self = new NodeId(host.name());
 
     this.incarnation = IdentityFile.readOrCreate(disk.files(), host.random().nextLong());
@@ -89,8 +89,9 @@ public final class SimulatedKvServer implements SimProgram {
     StateMachine machine = QueuedSnapshotOperations.restoreNewest(storage.snapshots(), rules);
 
     this.lastTickNanos = rules.timeNanos(host.nanos(), host.wallNanos());
-    this.observer = new EventRecorder(self, host::nanos, event -> logEvent(self, event), host::log);
-    observer.started();
+    this.eventRecorder =
+        new EventRecorder(self, host::nanos, event -> logEvent(self, event), host::log);
+    eventRecorder.recordStart();
 
     this.snapshots =
         new QueuedSnapshotOperations(
@@ -102,7 +103,7 @@ public final class SimulatedKvServer implements SimProgram {
             machine,
             new SimulatedIo());
     this.alarm = new SimAlarm(host, () -> host.nanos() + nanosToDeadline(), this::onAlarm);
-    monitored.ifPresent(
+    serverMonitor.ifPresent(
         server -> server.onStart(incarnation, storage.durable(), replica, host::nanos));
     finishStep();
     if (tuning.slowToApply()) {
@@ -110,11 +111,11 @@ public final class SimulatedKvServer implements SimProgram {
     }
   }
 
-  /** Makes the state machine busy or free, by turns. */
+  /** Toggles the state machine between busy and idle. */
   private void toggleBusy() {
     busy = !busy;
     if (!busy) {
-      runStep(Replica::catchUp);
+      runStep(Replica::runPostponed);
     }
     host.after(host.random().nextLong(APPLY_PAUSE_NANOS), this::toggleBusy);
   }
@@ -122,7 +123,7 @@ public final class SimulatedKvServer implements SimProgram {
   private void logEvent(NodeId self, NodeEvent event) {
     long millis = TimeUnit.NANOSECONDS.toMillis(host.wallNanos());
     long nanos = host.nanos();
-    host.write(EVENTS, () -> event.toJson(millis, nanos, self));
+    host.write(EVENTS_FILE, () -> event.toJson(millis, nanos, self));
   }
 
   /** A message between servers, with the incarnation of its sender. */
@@ -146,14 +147,14 @@ public final class SimulatedKvServer implements SimProgram {
   public void receive(String from, Object message) {
     tickIfNeeded();
     switch (message) {
-      case PeerMessage(long sender, Message peer) ->
-          replica.received(new NodeId(from), sender, peer);
+      case PeerMessage(long senderIncarnation, Message raftMessage) ->
+          replica.onMessage(new NodeId(from), senderIncarnation, raftMessage);
       case ClientRequest request -> {
-        monitored.ifPresent(MonitoredServer::onRequest);
-        replica.request(
+        serverMonitor.ifPresent(MonitoredServer::onRequest);
+        replica.onRequest(
             request,
             response -> {
-              monitored.ifPresent(server -> server.onResponse(request, response));
+              serverMonitor.ifPresent(server -> server.onResponse(request, response));
               host.send(from, response);
             });
       }
@@ -173,7 +174,7 @@ public final class SimulatedKvServer implements SimProgram {
     if (now > lastTickNanos) {
       lastTickNanos = now;
 
-      monitored.ifPresentOrElse(
+      serverMonitor.ifPresentOrElse(
           server -> server.onTick(alarm.lateNanos(), () -> replica.tick(now)),
           () -> replica.tick(now));
     }
@@ -202,8 +203,8 @@ public final class SimulatedKvServer implements SimProgram {
   private void onDurable() {
     tickIfNeeded();
     disk.run(this::allocateSegment);
-    monitored.ifPresent(server -> server.onFsynced(lastSubmittedWrite));
-    replica.persisted(lastSubmittedWrite);
+    serverMonitor.ifPresent(server -> server.onFsynced(lastSubmittedWrite));
+    replica.onPersisted(lastSubmittedWrite);
     finishStep();
   }
 
@@ -212,7 +213,7 @@ public final class SimulatedKvServer implements SimProgram {
     if (log.preallocate(() -> {}).isPresent() && !retryScheduled) {
       retryScheduled = true;
       host.after(
-          RETRY_NANOS,
+          DISK_RETRY_NANOS,
           () -> {
             retryScheduled = false;
             runStep(any -> disk.run(this::allocateSegment));
@@ -229,7 +230,7 @@ public final class SimulatedKvServer implements SimProgram {
   }
 
   private void send(NodeId to, Message message) {
-    monitored.ifPresent(server -> server.onSend(to, message));
+    serverMonitor.ifPresent(server -> server.onSend(to, message));
     host.send(to.name(), new PeerMessage(incarnation, message));
   }
 
@@ -241,7 +242,7 @@ public final class SimulatedKvServer implements SimProgram {
 
     @Override
     public void persist(Effect.Write write) {
-      observer.persisting(write);
+      eventRecorder.recordWrite(write);
       log.stage(write);
       lastStagedWrite = write.number();
     }
@@ -273,17 +274,17 @@ public final class SimulatedKvServer implements SimProgram {
 
     @Override
     public ReplicaListener listener() {
-      return monitored.isPresent() ? monitored.get() : observer;
+      return serverMonitor.isPresent() ? serverMonitor.get() : eventRecorder;
     }
 
     @Override
     public void membershipChanged(Membership membership) {
-      observer.membershipChanged(membership);
+      eventRecorder.membershipChanged(membership);
     }
 
     @Override
     public void roleChanged(Effect.Transition change) {
-      observer.roleChanged(change);
+      eventRecorder.roleChanged(change);
     }
   }
 }

@@ -18,19 +18,19 @@ import minos.sim.SimSettings;
  * @param leases whether leaders serve reads by lease
  * @param segmentBytes size of a log file
  * @param batchBytes limit for the entries in one append request
- * @param pace the factor by which session expiry is sped up
+ * @param expirySpeedup the factor by which session expiry is sped up
  * @param slowToApply whether state machines are busy from time to time
- * @param patience how long a client waits for a server before it tries the next
+ * @param serverTimeout how long a client waits for a server before it tries the next
  */
 public record SimulatedKvSettings(
     boolean leases,
     int segmentBytes,
     int batchBytes,
     CompactionSettings compaction,
-    int pace,
+    int expirySpeedup,
     boolean slowToApply,
-    Duration patience) {
-  private static final int WINDOW_MIN = 512;
+    Duration serverTimeout) {
+  private static final int MIN_WINDOW_BYTES = 512;
 
   /**
    * A speed-up at which sessions expire after less than half a second, so that some retries come
@@ -62,25 +62,26 @@ public record SimulatedKvSettings(
   /**
    * Draws random settings from a seed.
    *
-   * @param world the simulation's settings. If they reorder many messages, appends carry more than
-   *     one entry: otherwise a lagging server never catches up
+   * @param world the simulation's settings. With frequent reordering, appends must carry several
+   *     entries, or a lagging server never catches up
    */
   public static SimulatedKvSettings random(long seed, SimSettings world) {
-    Seed draw = new Seed(seed).child("tuning");
+    Seed tuningSeed = new Seed(seed).child("tuning");
     boolean rarelyReorders =
         world.extraDelay() == ExtraDelayRule.NONE
-            && world.network().maxNanos() <= LOW_LATENCY_NANOS;
+            && world.networkDelay().maxNanos() <= LOW_LATENCY_NANOS;
     return new SimulatedKvSettings(
-        draw.child("leases").flip(),
-        draw.child("segment").pick(List.of(4 << 10, 16 << 10, 64 << 10)),
-        draw.child("batch").pick(List.of(rarelyReorders ? 1 : 1 << 12, 1 << 12, 1 << 20)),
+        tuningSeed.child("leases").flip(),
+        tuningSeed.child("segment").pick(List.of(4 << 10, 16 << 10, 64 << 10)),
+        tuningSeed.child("batch").pick(List.of(rarelyReorders ? 1 : 1 << 12, 1 << 12, 1 << 20)),
         new CompactionSettings(
-            draw.child("compact").pick(List.of(2 << 10, 16 << 10, 16 << 10)),
-            draw.child("keep").pick(List.of(0, 256, 4 << 10)),
-            draw.child("chunk").pick(List.of(512, 1 << 10, 4 << 10))),
-        draw.child("pace").pick(List.of(1, 1, FAST_EXPIRY)),
-        draw.child("apply").below(4) == 0,
-        draw.child("patience")
+            tuningSeed.child("compact").pick(List.of(2 << 10, 16 << 10, 16 << 10)),
+            tuningSeed.child("keep").pick(List.of(0, 256, 4 << 10)),
+            tuningSeed.child("chunk").pick(List.of(512, 1 << 10, 4 << 10))),
+        tuningSeed.child("pace").pick(List.of(1, 1, FAST_EXPIRY)),
+        tuningSeed.child("apply").below(4) == 0,
+        tuningSeed
+            .child("patience")
             .pick(List.of(SHORT_SERVER_TIMEOUT, SHORT_SERVER_TIMEOUT, LONG_SERVER_TIMEOUT)));
   }
 
@@ -92,14 +93,14 @@ public record SimulatedKvSettings(
         batchBytes,
         new CompactionSettings(
             1 << 10, Math.min(256, compaction.tailBytes()), compaction.chunkBytes()),
-        pace,
+        expirySpeedup,
         slowToApply,
-        patience);
+        serverTimeout);
   }
 
-  public SimulatedKvSettings withLeases(boolean wanted) {
+  public SimulatedKvSettings withLeases(boolean enabled) {
     return new SimulatedKvSettings(
-        wanted, segmentBytes, batchBytes, compaction, pace, slowToApply, patience);
+        enabled, segmentBytes, batchBytes, compaction, expirySpeedup, slowToApply, serverTimeout);
   }
 
   RaftConfig config(NodeId self, List<NodeId> servers, long incarnation, long seed) {
@@ -109,7 +110,7 @@ public record SimulatedKvSettings(
         Membership.of(servers),
         RaftTimeouts.DEFAULT,
         new RaftConfig.Batching(
-            batchBytes, Math.clamp(4L * batchBytes, WINDOW_MIN, 1 << 20), false),
+            batchBytes, Math.clamp(4L * batchBytes, MIN_WINDOW_BYTES, 1 << 20), false),
         seed,
         leases ? OptionalDouble.of(RaftKvSimulation.LEASE_DRIFT) : OptionalDouble.empty(),
         compaction);

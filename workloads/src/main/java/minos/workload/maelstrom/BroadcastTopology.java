@@ -27,9 +27,9 @@ public enum BroadcastTopology {
   public static final String SETTING = "topology";
 
   /**
-   * The topology with this name; {@link #GRID} if none is given.
+   * The topology with this name, by default {@link #GRID}.
    *
-   * @throws IllegalArgumentException with one clear line if there is none
+   * @throws IllegalArgumentException with a one-line message if the name is unknown
    */
   public static BroadcastTopology named(Optional<String> name) {
     String label = name.orElse(GRID.label());
@@ -49,10 +49,10 @@ public enum BroadcastTopology {
   /** The neighbors of each node. */
   public Map<String, List<String>> neighbors(List<String> nodes) {
     Map<String, List<String>> neighbors = new LinkedHashMap<>();
-    for (int at = 0; at < nodes.size(); at++) {
+    for (int index = 0; index < nodes.size(); index++) {
       neighbors.put(
-          nodes.get(at),
-          positions(at, nodes.size())
+          nodes.get(index),
+          neighborIndexes(index, nodes.size())
               .filter(position -> position >= 0 && position < nodes.size())
               .mapToObj(nodes::get)
               .toList());
@@ -61,27 +61,30 @@ public enum BroadcastTopology {
   }
 
   /** Positions of the neighbors; some may not exist. */
-  private IntStream positions(int at, int nodes) {
+  private IntStream neighborIndexes(int index, int nodeCount) {
     return switch (this) {
-      case GRID -> grid(at, (int) Math.ceil(Math.sqrt(nodes)));
-      case LINE -> IntStream.of(at - 1, at + 1);
-      case TREE, TREE2 -> tree(at, 2);
-      case TREE3 -> tree(at, 3);
-      case TREE4 -> tree(at, 4);
-      case TOTAL -> IntStream.range(0, nodes).filter(other -> other != at);
+      case GRID -> grid(index, (int) Math.ceil(Math.sqrt(nodeCount)));
+      case LINE -> IntStream.of(index - 1, index + 1);
+      case TREE, TREE2 -> tree(index, 2);
+      case TREE3 -> tree(index, 3);
+      case TREE4 -> tree(index, 4);
+      case TOTAL -> IntStream.range(0, nodeCount).filter(other -> other != index);
     };
   }
 
-  private static IntStream grid(int at, int side) {
-    int column = at % side;
+  private static IntStream grid(int index, int columns) {
+    int column = index % columns;
     return IntStream.of(
-        column > 0 ? at - 1 : -1, column < side - 1 ? at + 1 : -1, at - side, at + side);
+        column > 0 ? index - 1 : -1,
+        column < columns - 1 ? index + 1 : -1,
+        index - columns,
+        index + columns);
   }
 
   /** The parent, and the children. */
-  private static IntStream tree(int at, int children) {
-    int parent = at == 0 ? -1 : (at - 1) / children;
+  private static IntStream tree(int index, int children) {
+    int parent = index == 0 ? -1 : (index - 1) / children;
     return IntStream.concat(
-        IntStream.of(parent), IntStream.rangeClosed(at * children + 1, (at + 1) * children));
+        IntStream.of(parent), IntStream.rangeClosed(index * children + 1, (index + 1) * children));
   }
 }

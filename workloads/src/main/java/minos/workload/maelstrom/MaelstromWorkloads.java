@@ -1,6 +1,6 @@
 package minos.workload.maelstrom;
 
-import static minos.workload.DeclaredWorkload.aggregate;
+import static minos.workload.DeclaredWorkload.aggregateCheck;
 import static minos.workload.DeclaredWorkload.randomOperations;
 
 import java.time.Duration;
@@ -15,40 +15,40 @@ import minos.run.Workload.Options;
 import minos.workload.DeclaredWorkload;
 import minos.workload.TransactionGenerator;
 
-/** The workloads that only programs for Maelstrom have. */
+/** Workloads specific to Maelstrom programs. */
 public final class MaelstromWorkloads {
   /** The time for the nodes to exchange their values before the final reads, as in Maelstrom. */
   private static final Duration CONVERGENCE_PAUSE = Duration.ofSeconds(10);
 
   /**
-   * Up to this number of operations, half of them are reads. Later fewer are, since each returns
-   * all values.
+   * Half of the operations are reads up to this count; then reads get rarer, since each returns all
+   * values.
    */
   private static final double FREQUENT_READ_OPERATIONS = 5000;
 
   private static final Invocation READ = new Invocation("read", null, null);
 
   private static final Invocation GENERATE = new Invocation("generate", null, null);
-  private static final int PAYLOADS = 128;
+  private static final int PAYLOAD_COUNT = 128;
 
   public static final Workload ECHO =
       new DeclaredWorkload(
           "echo",
           "payloads that a node must return unchanged (Maelstrom)",
-          randomOperations((number, seed) -> echo("Please echo " + seed.below(PAYLOADS))),
-          onceByEachClient(echo("Please echo the end")),
-          aggregate("echo"));
+          randomOperations((number, seed) -> echo("Please echo " + seed.below(PAYLOAD_COUNT))),
+          oncePerClient(echo("Please echo the end")),
+          aggregateCheck("echo"));
 
   public static final Workload UNIQUE_IDS =
       new DeclaredWorkload(
           "unique-ids",
           "ids that nodes generate must be unique (Maelstrom)",
           options -> Generators.repeat(Generators.once(GENERATE)),
-          onceByEachClient(GENERATE),
-          aggregate("unique-ids"));
+          oncePerClient(GENERATE),
+          aggregateCheck("unique-ids"));
 
   public static final Workload BROADCAST =
-      converging(
+      convergenceWorkload(
               "broadcast",
               "messages sent to one node must reach all nodes (Maelstrom)",
               "broadcast",
@@ -60,43 +60,43 @@ public final class MaelstromWorkloads {
                       + " (default: grid)"));
 
   public static final Workload G_SET =
-      converging(
+      convergenceWorkload(
           "g-set",
           "set elements added at one node must reach all nodes (Maelstrom)",
           "broadcast",
-          randomOperations(gossip("add")));
+          randomOperations(readsAndUpdates("add")));
 
   public static final Workload G_COUNTER =
-      converging(
+      convergenceWorkload(
           "g-counter",
           "an eventually consistent counter that only grows (Maelstrom)",
           "eventual-counter",
           randomOperations(additions(0, 5)));
 
   public static final Workload PN_COUNTER =
-      converging(
+      convergenceWorkload(
           "pn-counter",
           "an eventually consistent counter that grows and shrinks (Maelstrom)",
           "eventual-counter",
           randomOperations(additions(-5, 5)));
 
-  /** In the end, clients read all logs from their beginning. */
+  /** The final reads poll all logs from offset 0. */
   public static final Workload KAFKA =
-      logs("kafka", "append-only logs that clients read from an offset (Maelstrom)", false);
+      logWorkload("kafka", "append-only logs that clients read from an offset (Maelstrom)", false);
 
-  /** Maelstrom has no messages for it, so only described stores run it. */
+  /** Only for described stores: Maelstrom's protocol lacks this workload. */
   public static final Workload KAFKA_TXN =
-      logs("kafka-txn", "append-only logs, with transactions that commit or abort", true);
+      logWorkload("kafka-txn", "append-only logs, with transactions that commit or abort", true);
 
   private MaelstromWorkloads() {}
 
-  private static Workload logs(String name, String summary, boolean isTransactional) {
+  private static Workload logWorkload(String name, String summary, boolean isTransactional) {
     return new DeclaredWorkload(
             name,
             summary,
             options -> LogOperationGenerator.of(options, isTransactional),
-            onceByEachClient(new Invocation("poll-all", null, null)),
-            aggregate("kafka"))
+            oncePerClient(new Invocation("poll-all", null, null)),
+            aggregateCheck("kafka"))
         .withSettings(Map.of(TransactionGenerator.WRITES_SETTING, TransactionGenerator.WRITES_HELP))
         .withPause(CONVERGENCE_PAUSE);
   }
@@ -104,15 +104,16 @@ public final class MaelstromWorkloads {
   /**
    * A workload that changes data at single nodes; after a pause, all nodes must have all changes.
    */
-  private static DeclaredWorkload converging(
+  private static DeclaredWorkload convergenceWorkload(
       String name, String summary, String check, Function<Options, Generator> operations) {
     Generator readAll = Generators.once(new Invocation("read-all", null, null));
-    return new DeclaredWorkload(name, summary, operations, options -> readAll, aggregate(check))
+    return new DeclaredWorkload(
+            name, summary, operations, options -> readAll, aggregateCheck(check))
         .withPause(CONVERGENCE_PAUSE);
   }
 
   /** Creates an operation for each client, to check that every node answers again. */
-  private static Function<Options, Generator> onceByEachClient(Invocation invocation) {
+  private static Function<Options, Generator> oncePerClient(Invocation invocation) {
     return options -> Generators.each(Collections.nCopies(options.concurrency(), invocation));
   }
 
@@ -123,11 +124,11 @@ public final class MaelstromWorkloads {
   private static Generator broadcasts(Options options) {
     BroadcastTopology unused =
         BroadcastTopology.named(options.settings().text(BroadcastTopology.SETTING));
-    return randomOperations(gossip("broadcast")).apply(options);
+    return randomOperations(readsAndUpdates("broadcast")).apply(options);
   }
 
-  /** Reads, and operations with this name that each send a new value. */
-  private static Generators.Draw gossip(String f) {
+  /** Draws reads, and {@code f} operations with unique values. */
+  private static Generators.Draw readsAndUpdates(String f) {
     return (number, seed) ->
         seed.uniform() < 0.5 / Math.max(1, number / FREQUENT_READ_OPERATIONS)
             ? READ

@@ -1,5 +1,5 @@
 /**
- * The workloads that only programs for Maelstrom have. Read {@link
+ * Workloads specific to Maelstrom programs. Read {@link
  * minos.workload.maelstrom.MaelstromWorkloads} first.
  */
 @NullMarked

@@ -19,8 +19,8 @@ import minos.run.Workload;
  * @param compacts whether the run has compactions. They cancel lagging watches, so a watch survives
  *     a snapshot transfer only in runs without them
  */
-record RevisionOperations(int keys, boolean compacts) implements Generators.Draw {
-  private static final Map<String, Object> OBJECT = Map.of("object", "revisions");
+record RevisionOperations(int keyCount, boolean compacts) implements Generators.Draw {
+  private static final Map<String, Object> EXTRA_FIELDS = Map.of("object", "revisions");
   private static final List<Long> PAST_REVISION_OFFSETS = List.of(0L, 0L, 1L, 10L, 100L, 100_000L);
   private static final List<Long> FUTURE_REVISION_OFFSETS = List.of(-10L, -300L, -3_000L);
 
@@ -37,18 +37,18 @@ record RevisionOperations(int keys, boolean compacts) implements Generators.Draw
 
   @Override
   public Invocation at(long number, Seed seed) {
-    int kind = seed.child("kind").below(100);
-    if (kind < 40) {
+    int percentile = seed.child("kind").below(100);
+    if (percentile < 40) {
       return invocation("txn", transaction(number, seed));
     }
-    if (kind < 45 && compacts) {
+    if (percentile < 45 && compacts) {
       return invocation("compact", Map.of("back", seed.pick(PAST_REVISION_OFFSETS.subList(0, 4))));
     }
-    return kind < 70 ? invocation("range", range(seed)) : invocation("watch", watch(seed));
+    return percentile < 70 ? invocation("range", range(seed)) : invocation("watch", watch(seed));
   }
 
   private Map<String, Object> transaction(long number, Seed seed) {
-    int index = seed.child("key").below(keys);
+    int index = seed.child("key").below(keyCount);
     String key = key(index);
     String other = key(index + 1);
     // Each operation has two values of its own.
@@ -71,7 +71,7 @@ record RevisionOperations(int keys, boolean compacts) implements Generators.Draw
   }
 
   private Map<String, Object> range(Seed seed) {
-    String key = key(seed.child("key").below(keys));
+    String key = key(seed.child("key").below(keyCount));
     Map<String, Object> range =
         new TreeMap<>(
             seed.child("form")
@@ -105,6 +105,6 @@ record RevisionOperations(int keys, boolean compacts) implements Generators.Draw
   }
 
   private static Invocation invocation(String f, Map<String, Object> argument) {
-    return new Invocation(f, null, argument, OBJECT);
+    return new Invocation(f, null, argument, EXTRA_FIELDS);
   }
 }

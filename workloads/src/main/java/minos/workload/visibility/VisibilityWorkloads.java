@@ -1,6 +1,6 @@
 package minos.workload.visibility;
 
-import static minos.workload.DeclaredWorkload.aggregate;
+import static minos.workload.DeclaredWorkload.aggregateCheck;
 import static minos.workload.DeclaredWorkload.randomOperations;
 
 import java.time.Duration;
@@ -26,27 +26,27 @@ import minos.workload.DeclaredWorkload;
  * order.
  */
 public final class VisibilityWorkloads {
-  private static final Map<String, Object> ACCOUNTS = Map.of("object", "bank");
-  private static final Invocation READ_BALANCES = new Invocation("read", null, null, ACCOUNTS);
+  private static final Map<String, Object> BANK_FIELDS = Map.of("object", "bank");
+  private static final Invocation READ_BALANCES = new Invocation("read", null, null, BANK_FIELDS);
 
   /** The accounts that pay; few, so that transfers conflict. */
   private static final int PAYING_ACCOUNTS = 5;
 
   private static final int AMOUNT_MAX = 5;
 
-  private static final Map<String, Object> REGISTER = Map.of("object", "register");
+  private static final Map<String, Object> REGISTER_FIELDS = Map.of("object", "register");
   private static final int KEYS_PER_GROUP = 3;
   private static final int OPERATIONS_PER_GROUP = 9;
 
-  private static final Map<String, Object> COUNTERS = Map.of("object", "monotonic");
+  private static final Map<String, Object> COUNTER_FIELDS = Map.of("object", "monotonic");
 
-  private static final Map<String, Object> WATCHED = Map.of("object", "watched");
+  private static final Map<String, Object> WATCH_FIELDS = Map.of("object", "watched");
 
   /** Several clients request all changes at the end, since one client's server may lag behind. */
   private static final int FINAL_WATCHES = 3;
 
   /** The pause before the final reads, since snapshot isolation allows replicas to lag. */
-  private static final Duration PAUSE = Duration.ofSeconds(3);
+  private static final Duration CATCH_UP_PAUSE = Duration.ofSeconds(3);
 
   /** Transfers between accounts that begin at 0, and reads of all balances. */
   public static final Workload BANK =
@@ -57,19 +57,19 @@ public final class VisibilityWorkloads {
                   seed.child("read").flip() ? READ_BALANCES : transfer(number, seed)),
               options -> Generators.once(READ_BALANCES),
               checkerForPromise("transfers"))
-          .withPause(PAUSE)
+          .withPause(CATCH_UP_PAUSE)
           .onlyFor(VisibilityWorkloads::hasSnapshots);
 
   /**
-   * Each key of a small group is written once, by a transaction of its own, while others read the
-   * whole group.
+   * Each key of a small group is written once, in a separate transaction, while other clients read
+   * the whole group.
    */
   public static final Workload LONG_FORK =
       new DeclaredWorkload(
               "long-fork",
               "no two transactions see two writes in opposite orders",
-              randomOperations((number, seed) -> stepOfGroup(number)),
-              options -> Generators.once(readOfGroup(0)),
+              randomOperations((number, seed) -> groupOperation(number)),
+              options -> Generators.once(groupRead(0)),
               VisibilityWorkloads::longForkChecker)
           .onlyFor(promised -> promised.level().isAtLeast(Isolation.Level.PREFIX));
 
@@ -81,12 +81,12 @@ public final class VisibilityWorkloads {
               options ->
                   randomOperations((number, seed) -> incrementOrRead(seed, options.keys()))
                       .apply(options),
-              options -> Generators.once(readOfCounters(options.keys())),
-              aggregate("monotonic"))
+              options -> Generators.once(countersRead(options.keys())),
+              aggregateCheck("monotonic"))
           .onlyFor(
               promised -> promised.order() == Isolation.Order.REALTIME && hasSnapshots(promised));
 
-  /** Two transactions at once each insert a row for a key if they find none. */
+  /** Two concurrent transactions each insert a row for a key if it has no row. */
   public static final Workload ADYA_G2 =
       new DeclaredWorkload(
               "adya-g2",
@@ -96,7 +96,7 @@ public final class VisibilityWorkloads {
               checkerForPromise("adya-g2"))
           .onlyFor(promised -> promised.level() == Isolation.Level.SERIALIZABLE);
 
-  /** Writes of values that never repeat, and clients that watch all keys. */
+  /** Clients write unique values and watch all keys. */
   public static final Workload WATCH =
       new DeclaredWorkload(
               "watch",
@@ -105,8 +105,8 @@ public final class VisibilityWorkloads {
                   randomOperations((number, seed) -> writeOrWatch(number, seed, options.keys()))
                       .apply(options),
               options -> Generators.each(Collections.nCopies(FINAL_WATCHES, watch("watch-all"))),
-              aggregate("watch"))
-          .withPause(PAUSE);
+              aggregateCheck("watch"))
+          .withPause(CATCH_UP_PAUSE);
 
   public static final Workload REVISIONS =
       new DeclaredWorkload(
@@ -114,7 +114,7 @@ public final class VisibilityWorkloads {
           "transactions, ranges, compactions and watches all show one history of revisions",
           RevisionOperations::of,
           options -> Generators.each(RevisionOperations.FINAL_READS),
-          aggregate("watch"));
+          aggregateCheck("watch"));
 
   private VisibilityWorkloads() {}
 
@@ -122,11 +122,11 @@ public final class VisibilityWorkloads {
     return promised.level().compareTo(Isolation.Level.SNAPSHOT_ISOLATION) >= 0;
   }
 
-  /** Chooses the form of a check that fits what a store promises. */
+  /** Uses the check's linearizable variant if real-time order is promised. */
   private static Function<Options, Checker> checkerForPromise(String check) {
     return options -> {
       boolean inRealTime = options.isolation().order() == Isolation.Order.REALTIME;
-      return aggregate(inRealTime ? check + ":linearizable" : check).apply(options);
+      return aggregateCheck(inRealTime ? check + ":linearizable" : check).apply(options);
     };
   }
 
@@ -144,27 +144,27 @@ public final class VisibilityWorkloads {
         "transfer",
         null,
         Map.of("from", from, "to", to, "amount", 1L + seed.child("amount").below(AMOUNT_MAX)),
-        ACCOUNTS);
+        BANK_FIELDS);
   }
 
   /** A read follows each write, so that reads see some writes of a group, but not all. */
-  private static Invocation stepOfGroup(long number) {
+  private static Invocation groupOperation(long number) {
     long group = number / OPERATIONS_PER_GROUP;
     long step = number % OPERATIONS_PER_GROUP;
     List<?> write = List.of("w", group * KEYS_PER_GROUP + step / 2, 1L);
     return step % 2 == 0 && step / 2 < KEYS_PER_GROUP
-        ? new Invocation("txn", null, List.of(write), REGISTER)
-        : readOfGroup(group);
+        ? new Invocation("txn", null, List.of(write), REGISTER_FIELDS)
+        : groupRead(group);
   }
 
-  private static Invocation readOfGroup(long group) {
+  private static Invocation groupRead(long group) {
     return new Invocation(
         "txn",
         null,
         LongStream.range(0, KEYS_PER_GROUP)
             .mapToObj(key -> Arrays.asList("r", group * KEYS_PER_GROUP + key, null))
             .toList(),
-        REGISTER);
+        REGISTER_FIELDS);
   }
 
   /**
@@ -172,28 +172,30 @@ public final class VisibilityWorkloads {
    * too.
    */
   private static Checker longForkChecker(Options options) {
-    Checker forks = aggregate("long-fork:strict").apply(options);
+    Checker forks = aggregateCheck("long-fork:strict").apply(options);
     return new ComposedChecker(
         "long-fork", List.of(forks, new IsolationChecker(options.isolation())));
   }
 
-  private static Invocation incrementOrRead(Seed seed, int keys) {
+  private static Invocation incrementOrRead(Seed seed, int keyCount) {
     return seed.child("read").flip()
-        ? readOfCounters(keys)
-        : new Invocation("inc", null, (long) seed.child("counter").below(keys), COUNTERS);
+        ? countersRead(keyCount)
+        : new Invocation("inc", null, (long) seed.child("counter").below(keyCount), COUNTER_FIELDS);
   }
 
-  private static Invocation readOfCounters(int keys) {
-    return new Invocation("read", null, LongStream.range(0, keys).boxed().toList(), COUNTERS);
+  private static Invocation countersRead(int keyCount) {
+    return new Invocation(
+        "read", null, LongStream.range(0, keyCount).boxed().toList(), COUNTER_FIELDS);
   }
 
-  private static Invocation writeOrWatch(long number, Seed seed, int keys) {
+  private static Invocation writeOrWatch(long number, Seed seed, int keyCount) {
     return seed.child("watch").flip()
         ? watch("watch")
-        : new Invocation("write", (long) seed.child("key").below(keys), number + 1, WATCHED);
+        : new Invocation(
+            "write", (long) seed.child("key").below(keyCount), number + 1, WATCH_FIELDS);
   }
 
   private static Invocation watch(String f) {
-    return new Invocation(f, null, null, WATCHED);
+    return new Invocation(f, null, null, WATCH_FIELDS);
   }
 }

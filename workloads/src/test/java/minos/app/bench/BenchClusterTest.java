@@ -15,11 +15,11 @@ class BenchClusterTest {
   void have_held_as_much_memory_as_linux_says() {
     List<String> status = List.of("Name:\tjava", "VmPeak:\t 9 kB", "VmHWM:\t  191234 kB", "x");
 
-    assertEquals(191_234L * 1024, BenchCluster.peakBytes(status));
+    assertEquals(191_234L * 1024, BenchCluster.peakRssBytes(status));
   }
 
   @Test
   void have_held_an_unknown_amount_where_the_system_does_not_say() {
-    assertEquals(0, BenchCluster.peakBytes(List.of("Name:\tjava")));
+    assertEquals(0, BenchCluster.peakRssBytes(List.of("Name:\tjava")));
   }
 }

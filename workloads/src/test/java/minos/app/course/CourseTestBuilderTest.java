@@ -61,8 +61,8 @@ class CourseTestBuilderTest {
   void drops_from_the_beginning_to_the_end() {
     Entry loss = entries("unreliable-2").getFirst();
 
-    assertEquals(0, loss.begin());
-    assertEquals(OptionalLong.empty(), loss.end());
+    assertEquals(0, loss.startNanos());
+    assertEquals(OptionalLong.empty(), loss.endNanos());
     Fault.Resolved chosen = (Fault.Resolved) loss.fault();
     assertEquals(
         Map.of("n0", 100L, "n1", 100L, "n2", 100L, "n3", 100L, "n4", 100L),
@@ -89,7 +89,7 @@ class CourseTestBuilderTest {
   @Test
   void has_one_partition_at_a_time() {
     String twice =
-        CourseTestLoader.shipped("partition-1")
+        CourseTestLoader.readBundled("partition-1")
             .orElseThrow()
             .replace(
                 "{\"type\": \"part_end\"",
@@ -103,8 +103,8 @@ class CourseTestBuilderTest {
   }
 
   private static String inWords(Entry entry) {
-    String end = entry.end().isPresent() ? " to " + entry.end().getAsLong() / SECOND : "";
-    return entry.fault().label() + " " + entry.begin() / SECOND + end;
+    String end = entry.endNanos().isPresent() ? " to " + entry.endNanos().getAsLong() / SECOND : "";
+    return entry.fault().label() + " " + entry.startNanos() / SECOND + end;
   }
 
   private static List<Entry> entries(String name) {
@@ -117,7 +117,7 @@ class CourseTestBuilderTest {
   }
 
   private static minos.run.Test planned(String name, long seed) {
-    return planned(name, CourseTestLoader.shipped(name).orElseThrow(), seed);
+    return planned(name, CourseTestLoader.readBundled(name).orElseThrow(), seed);
   }
 
   private static minos.run.Test planned(String name, String file, long seed) {

@@ -37,17 +37,17 @@ class CourseTestConfigurationFileTest {
     assertEquals(7, course.replicas());
     assertEquals(90, course.load().requests());
     assertEquals(4, course.seed());
-    assertEquals(0.25, course.load().mix());
+    assertEquals(0.25, course.load().readFraction());
     assertEquals(3, course.load().startWait());
     assertEquals(1, course.load().endWait());
-    assertEquals(0.1, course.faults().drops());
+    assertEquals(0.1, course.faults().dropRate());
     assertEquals(
         List.of(new Event(Kind.PART_HARD, 4), new Event(Kind.PART_END, 6.5)),
         course.faults().events());
     assertEquals(0.4, course.tolerance().maxPutFail());
-    assertEquals(Set.of(CourseMetric.FAILURES), course.benchmarks().keySet());
+    assertEquals(Set.of(CourseMetric.FAILURES), course.gradeLimits().keySet());
     course
-        .benchmarks()
+        .gradeLimits()
         .values()
         .forEach(limits -> assertEquals(Grade.FULL_CREDIT, limits.grade(1)));
   }
@@ -56,20 +56,20 @@ class CourseTestConfigurationFileTest {
   void that_leaves_things_out_means_what_the_course_says() {
     CourseTestConfiguration course = read("{\"lifetime\": 30, \"replicas\": 5, \"requests\": 500}");
 
-    assertEquals(0.8, course.load().mix());
+    assertEquals(0.8, course.load().readFraction());
     assertEquals(5, course.load().startWait());
     assertEquals(2, course.load().endWait());
-    assertEquals(0, course.faults().drops());
+    assertEquals(0, course.faults().dropRate());
     assertEquals(0.5, course.tolerance().maxGetFail());
-    assertEquals(0.1, course.tolerance().maxGenerationFail());
+    assertEquals(0.1, course.tolerance().maxUnsent());
   }
 
   @ParameterizedTest
   @FieldSource("minos.app.course.CourseTestLoader#NAMES")
   void that_Minos_brings_is_whole(String name) {
-    CourseTestConfiguration course = read(CourseTestLoader.shipped(name).orElseThrow());
+    CourseTestConfiguration course = read(CourseTestLoader.readBundled(name).orElseThrow());
 
-    assertEquals(4, course.benchmarks().size());
+    assertEquals(4, course.gradeLimits().size());
     assertEquals(30, course.load().lifetime());
   }
 

@@ -99,7 +99,7 @@ class FlawsCommandTest {
     JsonNode array = new ObjectMapper().readTree(out.toString());
     assertEquals(Flaws.all().size(), array.size());
     for (JsonNode one : array) {
-      Flaw.Card card = Flaws.named(one.get("id").asText()).orElseThrow().card();
+      Flaw.Card card = Flaws.byId(one.get("id").asText()).orElseThrow().card();
       assertAll(
           () -> assertEquals(card.title(), one.get("title").asText()),
           () -> assertEquals(card.citation(), one.get("citation").asText()),

@@ -158,13 +158,13 @@ class TryCommandTest {
           }
 
           @Override
-          public void started(String node, String command, String address) {}
+          public void onStarted(String node, String command, String address) {}
 
           @Override
-          public void tried(StoreTrial.Step step) {}
+          public void onStep(StoreTrial.Step step) {}
 
           @Override
-          public void logged(String node, String output) {}
+          public void onServerLog(String node, String output) {}
         };
 
     assertTrue(StoreTrial.of(file, StoreChoices.NONE).run(World.PROCESS, 4, List.of(), listener));

@@ -224,7 +224,7 @@ class ShellMembersTest {
   void changes_a_cluster_that_it_has_not_started() throws Exception {
     try (var cluster = EmbeddedCluster.start(3, Optional.of(folder), line -> {})) {
       String one = Files.readAllLines(folder.resolve("servers.txt")).getFirst().substring(3);
-      String address = cluster.join(new NodeId("n4")).toString();
+      String address = cluster.startJoiner(new NodeId("n4")).toString();
 
       Transcript.replay(
           """
@@ -253,7 +253,7 @@ class ShellMembersTest {
           "--connect",
           one);
 
-      assertEquals(4, cluster.running().size(), "what others have started, goes on");
+      assertEquals(4, cluster.runningNodes().size(), "what others have started, goes on");
     }
   }
 
@@ -262,7 +262,7 @@ class ShellMembersTest {
       throws Exception {
     try (var cluster = EmbeddedCluster.start(3, Optional.of(folder), line -> {})) {
       String one = Files.readAllLines(folder.resolve("servers.txt")).getFirst().substring(3);
-      String address = cluster.join(new NodeId("n4")).toString();
+      String address = cluster.startJoiner(new NodeId("n4")).toString();
       Transcript.run("members add n4=" + address + " learner\n", "--connect", one);
 
       Transcript.replay(
@@ -293,11 +293,12 @@ class ShellMembersTest {
       ShellCompleter completion = new ShellCompleter(session, cluster);
 
       assertEquals(
-          List.of("add", "remove", "replace"), List.copyOf(completion.of(List.of("members"))));
-      assertEquals(Set.of("n1"), completion.of(List.of("members", "remove")));
-      assertEquals(Set.of("n1"), completion.of(List.of("members", "replace", "n1")));
-      assertEquals(Set.of("n1"), completion.of(List.of("transfer")));
-      assertEquals(List.of(), List.copyOf(completion.of(List.of("transfer", "n1"))));
+          List.of("add", "remove", "replace"),
+          List.copyOf(completion.completions(List.of("members"))));
+      assertEquals(Set.of("n1"), completion.completions(List.of("members", "remove")));
+      assertEquals(Set.of("n1"), completion.completions(List.of("members", "replace", "n1")));
+      assertEquals(Set.of("n1"), completion.completions(List.of("transfer")));
+      assertEquals(List.of(), List.copyOf(completion.completions(List.of("transfer", "n1"))));
     }
   }
 

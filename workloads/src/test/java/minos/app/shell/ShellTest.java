@@ -317,7 +317,7 @@ class ShellTest {
               one);
 
       assertEquals(ExitCode.FAILED, transcript.exit());
-      assertEquals(3, cluster.running().size());
+      assertEquals(3, cluster.runningNodes().size());
     }
   }
 

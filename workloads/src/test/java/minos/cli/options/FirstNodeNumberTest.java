@@ -49,7 +49,7 @@ class FirstNodeNumberTest {
   }
 
   private static int first(SystemUnderTest system, String fault) throws BadArguments {
-    return FirstNodeNumber.first(
+    return FirstNodeNumber.choose(
         system, 5, new FaultSelection(List.of(fault), Optional.empty(), FaultTiming.DEFAULT));
   }
 }

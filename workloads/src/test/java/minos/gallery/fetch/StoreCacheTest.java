@@ -224,7 +224,7 @@ class StoreCacheTest {
     List<String> shown = new ArrayList<>();
 
     cache()
-        .provide(
+        .ensureFetched(
             "kv",
             new StorePackages(
                 List.of("kv"), "bookworm", "1.0", List.of("org:kv:1.0"), List.of(), List.of()),
@@ -284,7 +284,7 @@ class StoreCacheTest {
     List<Callable<Path>> fetches =
         List.of(
             () -> provide(DEBIAN),
-            () -> cache().provide(second, DEBIAN, files, StartProgress.NONE));
+            () -> cache().ensureFetched(second, DEBIAN, files, StartProgress.NONE));
 
     try (ExecutorService threads = Executors.newFixedThreadPool(fetches.size())) {
       for (Future<Path> store : threads.invokeAll(fetches)) {
@@ -343,7 +343,7 @@ class StoreCacheTest {
   }
 
   private Path provide(StorePackages packages) throws PackagesUnavailableException {
-    return cache().provide("kv", packages, files, StartProgress.NONE);
+    return cache().ensureFetched("kv", packages, files, StartProgress.NONE);
   }
 
   private String failure(StorePackages packages) {

@@ -50,7 +50,7 @@ class Cs3700ClientTest {
     try (MessageLog log = new MessageLog(folder)) {
       MessageNetwork network = new MessageNetwork(time, NODES, Optional.empty(), 1, log);
       for (String node : running) {
-        network.join(node, request -> network.send(node, "client-0", response(node, request)));
+        network.register(node, request -> network.send(node, "client-0", response(node, request)));
       }
       List<Completion> completions = new ArrayList<>();
       Op read = new Invocation("read", 1L, null).op(0, 0, 0);

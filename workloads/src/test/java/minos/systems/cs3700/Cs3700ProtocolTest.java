@@ -21,7 +21,7 @@ class Cs3700ProtocolTest {
     names("n2", "0002");
     names("n1", "FFFF");
 
-    assertEquals("n2", protocol.target(CLIENT, "0000", node -> true));
+    assertEquals("n2", protocol.chooseReplica(CLIENT, "0000", node -> true));
   }
 
   @Test
@@ -29,7 +29,7 @@ class Cs3700ProtocolTest {
     names("n0", "0000");
     names("n0", "FFFF");
 
-    assertEquals("n0", protocol.target(CLIENT, "0000", node -> true));
+    assertEquals("n0", protocol.chooseReplica(CLIENT, "0000", node -> true));
   }
 
   @Test
@@ -37,7 +37,7 @@ class Cs3700ProtocolTest {
     names("n3", "0000");
     List<String> running = List.of("n2", "n3");
 
-    assertEquals("n3", protocol.target(CLIENT, "FFFF", running::contains));
+    assertEquals("n3", protocol.chooseReplica(CLIENT, "FFFF", running::contains));
   }
 
   private void names(String node, String leader) {

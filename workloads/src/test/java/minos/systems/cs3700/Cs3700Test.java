@@ -55,7 +55,7 @@ class Cs3700Test {
     Seen seen = run("first", "packets-loss-all,pause-one");
 
     assertEquals(Validity.VALID, seen.history().validity(), seen.history()::toString);
-    assertEquals(List.of(), seen.result().servers().deaths());
+    assertEquals(List.of(), seen.result().servers().exitMessages());
     assertTrue(seen.result().faults().stream().allMatch(fault -> fault.proven()));
   }
 
@@ -99,7 +99,8 @@ class Cs3700Test {
     RunResult result = run(behaviour, "none").result();
 
     assertTrue(
-        result.servers().deaths().stream().anyMatch(it -> it.startsWith(says)), result::toString);
+        result.servers().exitMessages().stream().anyMatch(it -> it.startsWith(says)),
+        result::toString);
     assertEquals(Validity.UNKNOWN, RunTrustCheck.of(result).validity());
   }
 

@@ -102,8 +102,8 @@ class MaelstromProtocolTest {
   void brings_a_program_that_has_not_answered_yet_only_what_services_reply() throws Exception {
     MaelstromProtocol protocol = begun("echo");
 
-    assertTrue(protocol.reachesStartingProgram(json("{'src':'seq-kv','dest':'n1'}")));
-    assertFalse(protocol.reachesStartingProgram(json("{'src':'n2','dest':'n1'}")));
+    assertTrue(protocol.canDeliverBeforeReady(json("{'src':'seq-kv','dest':'n1'}")));
+    assertFalse(protocol.canDeliverBeforeReady(json("{'src':'n2','dest':'n1'}")));
   }
 
   private static MaelstromProtocol protocol(String workload) {

@@ -45,7 +45,7 @@ class MaelstromTest {
         ProgramRun.of("echo", python("echo.py"), 3, "partition-halves,pause-one", seed);
 
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
-    assertEquals(List.of(), run.result().servers().deaths());
+    assertEquals(List.of(), run.result().servers().exitMessages());
     assertTrue(run.result().faults().stream().allMatch(fault -> fault.proven()));
   }
 
@@ -59,14 +59,14 @@ class MaelstromTest {
             "broadcast", node("broadcast.js"), 5, "partition-halves,packets-loss-all", seed);
 
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
-    assertEquals(List.of(), run.result().servers().deaths());
+    assertEquals(List.of(), run.result().servers().exitMessages());
   }
 
   @Test
   void that_relies_on_what_Maelstrom_does_beyond_its_protocol_runs_unchanged() throws Exception {
     ProgramRun run = ProgramRun.of("lin-kv", python("leader.py"), 3, "none", 1);
 
-    assertEquals(List.of(), run.result().servers().deaths());
+    assertEquals(List.of(), run.result().servers().exitMessages());
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
     assertEquals(Validity.VALID, RunTrustCheck.of(run.result()).validity());
   }
@@ -149,7 +149,7 @@ class MaelstromTest {
     RunResult result = ProgramRun.ofSilent("echo", script(deed), Duration.ofSeconds(1)).result();
 
     assertTrue(
-        result.servers().deaths().stream()
+        result.servers().exitMessages().stream()
             .anyMatch(it -> Pattern.compile(says).matcher(it).lookingAt()),
         result::toString);
     assertEquals(Validity.UNKNOWN, RunTrustCheck.of(result).validity());
@@ -165,7 +165,7 @@ class MaelstromTest {
 
     RunResult result = ProgramRun.ofSilent("echo", flood, Duration.ofSeconds(10)).result();
 
-    String deaths = String.join(" ", result.servers().deaths());
+    String deaths = String.join(" ", result.servers().exitMessages());
     assertTrue(
         deaths.matches("n0 (sent messages without pause|does not read its standard input).*"),
         deaths);

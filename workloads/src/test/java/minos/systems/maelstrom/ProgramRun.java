@@ -118,7 +118,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
         new RunPlan.Operations(usual.load(), usual.script(), reads, usual.nextAttempt()),
         plan.clients(),
         plan.faults(),
-        plan.time(),
+        plan.loadDuration(),
         limits,
         RunPlan.BackgroundPlan.NONE);
   }

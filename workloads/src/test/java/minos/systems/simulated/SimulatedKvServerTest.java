@@ -77,7 +77,7 @@ class SimulatedKvServerTest {
 
   @Test
   void executes_a_retried_command_again_with_flaw_CL01() throws Exception {
-    SimProgramEnvironment client = clientOf(Flaws.named("CL01").orElseThrow());
+    SimProgramEnvironment client = clientOf(Flaws.byId("CL01").orElseThrow());
 
     swapTwice(client);
 

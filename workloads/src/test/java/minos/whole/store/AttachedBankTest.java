@@ -77,7 +77,7 @@ class AttachedBankTest {
       JsonNode body =
           JsonTrees.parse(
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-      ObjectNode result = JsonTrees.object();
+      ObjectNode result = JsonTrees.newObject();
       switch (path) {
         case "/transfer" -> {
           accounts.merge(body.path("from").asText(), -body.path("amount").asLong(), Long::sum);

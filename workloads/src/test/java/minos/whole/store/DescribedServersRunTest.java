@@ -47,7 +47,7 @@ class DescribedServersRunTest {
     ProgramRun run = run(STORE, 1, "kill-one");
 
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
-    assertEquals(List.of(), run.result().servers().deaths());
+    assertEquals(List.of(), run.result().servers().exitMessages());
   }
 
   /** Alone, since a busy machine may perform no write in the two seconds of a run. */
@@ -125,7 +125,7 @@ class DescribedServersRunTest {
     FaultRecord fault = run.result().faults().getFirst();
     assertTrue(fault.proven() && fault.healed(), fault::toString);
     assertEquals("n1: RUNNING", fault.healing().evidence().getFirst());
-    assertEquals(List.of(), run.result().servers().deaths());
+    assertEquals(List.of(), run.result().servers().exitMessages());
   }
 
   @Test
@@ -151,7 +151,7 @@ class DescribedServersRunTest {
     assertEquals(Map.of("n1", "old to new"), upgrade.storedValue());
     assertTrue(
         upgrade.injection().evidence().getFirst().contains("store-1.1.py "), upgrade::toString);
-    assertEquals(List.of(), run.result().servers().deaths());
+    assertEquals(List.of(), run.result().servers().exitMessages());
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
   }
 

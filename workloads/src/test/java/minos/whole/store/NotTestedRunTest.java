@@ -62,7 +62,7 @@ class NotTestedRunTest {
         NotTestedJson.read(
             new ObjectMapper().readTree(folder.resolve("results/latest/verdict.json").toFile()));
     return all.stream()
-        .filter(entry -> entry.what().startsWith(what))
+        .filter(entry -> entry.subject().startsWith(what))
         .findFirst()
         .orElseThrow(() -> new AssertionError(all));
   }

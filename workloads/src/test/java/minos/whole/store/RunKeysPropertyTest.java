@@ -102,7 +102,7 @@ class RunKeysPropertyTest {
   @Test
   void leave_a_store_all_workloads_that_have_keys() throws Exception {
     for (Style style : List.of(Style.PROGRAM, Style.REQUESTS)) {
-      List<String> names = new StoreWorkloads(store(style)).names().toList();
+      List<String> names = new StoreWorkloads(store(style)).runnableNames().toList();
 
       assertTrue(
           names.containsAll(List.of("bank", "monotonic", "kafka", "long-fork", "mixed", "mutex")),
@@ -144,7 +144,7 @@ class RunKeysPropertyTest {
     List<String> places = style.placeholders(StoreOperations.name(op));
     boolean hasKeysInValue =
         List.of("txn", "send", "send-commit", "send-abort", "poll", "transfer").contains(op.f())
-            || StoreOperations.object(op).equals("monotonic");
+            || StoreOperations.objectKind(op).equals("monotonic");
     String key = places.contains("key") && op.key() != null ? op.key().toString() : "";
     String value =
         places.contains("value") && hasKeysInValue ? ClientProgramProtocol.toJson(op.value()) : "";
@@ -196,7 +196,7 @@ class RunKeysPropertyTest {
     StoreWorkloads any = new StoreWorkloads(parse("client: ./client\noperations: [read, write]"));
     List<String> names =
         WORKLOADS.stream()
-            .flatMap(workload -> any.operations(workload.name()).stream())
+            .flatMap(workload -> any.sampleOps(workload.name()).stream())
             .map(StoreOperations::name)
             .distinct()
             .toList();

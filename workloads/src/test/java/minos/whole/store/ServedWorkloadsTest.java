@@ -29,10 +29,10 @@ class ServedWorkloadsTest {
     assertTrue(store.clients().program().isEmpty());
     assertTrue(
         new StoreWorkloads(store)
-            .names()
+            .runnableNames()
             .toList()
             .containsAll(List.of("register", "queue", "txn-list-append")),
-        new StoreWorkloads(store).names().toList()::toString);
+        new StoreWorkloads(store).runnableNames().toList()::toString);
   }
 
   @Test
@@ -41,7 +41,8 @@ class ServedWorkloadsTest {
         read("client: {redis: '{address}:{client}'}\noperations: [read, write, add]");
 
     assertEquals(
-        List.of("counter", "read-write", "set"), new StoreWorkloads(store).names().toList());
+        List.of("counter", "read-write", "set"),
+        new StoreWorkloads(store).runnableNames().toList());
   }
 
   @Test
@@ -49,7 +50,7 @@ class ServedWorkloadsTest {
     StoreDescription store =
         read("client: {etcd: 'http://{address}:{client}'}\noperations: [read, add]");
 
-    assertEquals(List.of("set"), new StoreWorkloads(store).names().toList());
+    assertEquals(List.of("set"), new StoreWorkloads(store).runnableNames().toList());
   }
 
   @Test
@@ -58,7 +59,7 @@ class ServedWorkloadsTest {
 
     assertEquals(
         List.of("long-fork", "queue", "txn-list-append", "txn-rw-register"),
-        new StoreWorkloads(store).names().toList());
+        new StoreWorkloads(store).runnableNames().toList());
   }
 
   private StoreDescription read(String client) throws Exception {

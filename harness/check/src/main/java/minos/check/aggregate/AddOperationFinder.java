@@ -11,8 +11,7 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the operations that added each element, and explains the error if a read returned an
- * element that nobody can have added by then.
+ * Indexes add operations by element, and reports reads of elements that cannot have been added yet.
  */
 final class AddOperationFinder {
   private final ObjectHistory history;
@@ -26,7 +25,7 @@ final class AddOperationFinder {
     this.history = history;
   }
 
-  void add(int operation) {
+  void recordAdd(int operation) {
     Object element = history.element(operation);
     firstAttempt.putIfAbsent(element, operation);
     if (!history.isFailed(operation)) {
@@ -41,8 +40,8 @@ final class AddOperationFinder {
     return firstAttempt.containsKey(element);
   }
 
-  /** For each acknowledged element, in the order of the attempts, the addition that ended first. */
-  Map<Object, Integer> acknowledged() {
+  /** Maps each acknowledged element to its first completed add, ordered by first attempt. */
+  Map<Object, Integer> acknowledgedAdds() {
     Map<Object, Integer> acknowledged = new LinkedHashMap<>(firstAttempt);
     acknowledged.keySet().retainAll(firstAcknowledged.keySet());
     acknowledged.putAll(firstAcknowledged);
@@ -50,37 +49,37 @@ final class AddOperationFinder {
   }
 
   /**
-   * Reports the first element that a read cannot have returned, or has returned twice.
+   * Reports the first impossible or duplicate element of a read.
    *
-   * @param list the elements that the read returned, in total or for one node
+   * @param elements the elements that the read returned, in total or for one node
    */
-  void checkRead(int read, List<?> list, CheckFindings findings) {
+  void checkRead(int read, List<?> elements, CheckFindings findings) {
     Set<Object> seen = new HashSet<>();
-    for (Object element : list) {
-      Optional<Reason> objection =
+    for (Object element : elements) {
+      Optional<Reason> problem =
           seen.add(element)
               ? whyImpossible(element, read).map(why -> Reason.of(", ", why))
               : Optional.of(Reason.of(" twice"));
-      if (objection.isPresent()) {
+      if (problem.isPresent()) {
         findings.addStrictViolation(
-            Reason.of("%s found %s%s.").formatted(history.describe(read), element, objection.get()),
+            Reason.of("%s found %s%s.").formatted(history.describe(read), element, problem.get()),
             read);
         return;
       }
     }
   }
 
-  private Optional<Reason> whyImpossible(@Nullable Object found, int read) {
-    Integer tried = firstAttempt.get(found);
-    if (tried == null) {
+  private Optional<Reason> whyImpossible(@Nullable Object element, int read) {
+    Integer firstAdd = firstAttempt.get(element);
+    if (firstAdd == null) {
       return Optional.of(Reason.of("which nobody ever added"));
     }
-    if (!possiblyAdded.contains(found)) {
-      return Optional.of(Reason.of("but its add failed: %s").formatted(history.describe(tried)));
+    if (!possiblyAdded.contains(element)) {
+      return Optional.of(Reason.of("but its add failed: %s").formatted(history.describe(firstAdd)));
     }
-    return history.invoked(tried) > history.completed(read)
+    return history.invokedAt(firstAdd) > history.completedAt(read)
         ? Optional.of(
-            Reason.of("but it was added only later: %s").formatted(history.describe(tried)))
+            Reason.of("but it was added only later: %s").formatted(history.describe(firstAdd)))
         : Optional.empty();
   }
 }

@@ -28,11 +28,11 @@ public final class AggregateChecks {
   private static final String NEGATIVE_BALANCES = "negative-balances";
 
   /** The placeholder for an option that is an integer. */
-  private static final String TOTAL = "TOTAL";
+  private static final String TOTAL_OPTION = "TOTAL";
 
   private static final List<Entry> CHECKS =
       List.of(
-          strict(
+          withStrictOption(
               "set",
               Scope.OBJECT,
               SetCheck::of,
@@ -47,43 +47,44 @@ public final class AggregateChecks {
               (history, options) ->
                   SetFullCheck.of(
                       history, options.contains(LINEARIZABLE), options.contains(STRICT))),
-          strict(
+          withStrictOption(
               "queue",
               Scope.OBJECT,
               QueueChecks::checkQueue,
               "no element is dequeued before it is enqueued, or more often than it is enqueued"),
-          strict(
+          withStrictOption(
               "total-queue",
               Scope.OBJECT,
               QueueChecks::checkTotalQueue,
               "every acknowledged element is dequeued, and only elements that a client tried to "
                   + "enqueue"),
-          plain(
+          withoutOptions(
               "at-least-once",
               Scope.OBJECT,
               QueueChecks::checkAtLeastOnce,
               "as total-queue, but unknown if a missing element may be in the queue, or with a"
                   + " dequeue of unknown outcome"),
-          plain(
+          withoutOptions(
               "counter",
               Scope.OBJECT,
               CounterCheck::of,
               "every read is between the sum of acknowledged additions and that of all additions"),
           // Checks for Maelstrom's workloads follow; only the first one is also in Jepsen.
-          plain("unique-ids", Scope.HISTORY, UniqueIdsCheck::of, "no generated id is repeated"),
-          plain("echo", Scope.HISTORY, EchoCheck::of, "every echo returns its payload"),
-          plain(
+          withoutOptions(
+              "unique-ids", Scope.HISTORY, UniqueIdsCheck::of, "no generated id is repeated"),
+          withoutOptions("echo", Scope.HISTORY, EchoCheck::of, "every echo returns its payload"),
+          withoutOptions(
               "broadcast",
               Scope.HISTORY,
               BroadcastCheck::of,
               "in the end every node has all added or broadcast elements, and no others"),
-          plain(
+          withoutOptions(
               "eventual-counter",
               Scope.HISTORY,
               EventualCounterCheck::of,
               "in the end every node has the sum of all additions; those of unknown outcome may"
                   + " count"),
-          plain(
+          withoutOptions(
               "kafka",
               Scope.HISTORY,
               KafkaCheck::of,
@@ -93,7 +94,7 @@ public final class AggregateChecks {
               Scope.HISTORY,
               "transfers keep the total, and no balance is negative; bank:100 sets the total,"
                   + " bank:negative-balances allows negative balances",
-              List.of(TOTAL, NEGATIVE_BALANCES, STRICT),
+              List.of(TOTAL_OPTION, NEGATIVE_BALANCES, STRICT),
               (history, options) ->
                   BankCheck.of(
                       history,
@@ -107,29 +108,29 @@ public final class AggregateChecks {
                   + " transfer in the end",
               List.of(LINEARIZABLE),
               (history, options) -> TransfersCheck.of(history, options.contains(LINEARIZABLE))),
-          plain(
+          withoutOptions(
               "watch",
               Scope.HISTORY,
               WatchCheck::of,
               "every change arrives at each watch, once and in order, and results fit their"
                   + " revisions"),
-          strict(
+          withStrictOption(
               "long-fork",
               Scope.HISTORY,
               LongForkCheck::of,
               "no two reads see two writes in opposite orders"),
-          plain(
+          withoutOptions(
               "stats",
               Scope.HISTORY,
               OutcomeChecks::stats,
               "every kind of operation succeeded at least once"),
-          strict(
+          withStrictOption(
               "unhandled-exceptions",
               Scope.HISTORY,
               OutcomeChecks::exceptions,
               "lists exceptions that clients did not expect; the verdict is valid, or unknown with"
                   + " :strict if there are any"),
-          plain(
+          withoutOptions(
               "monotonic",
               Scope.OBJECT,
               MonotonicCheck::of,
@@ -140,28 +141,28 @@ public final class AggregateChecks {
               "of two inserts that each look for the other's row, at most one succeeds",
               List.of(LINEARIZABLE),
               (history, options) -> AdyaG2Check.of(history, options.contains(LINEARIZABLE))),
-          strict(
+          withStrictOption(
               "upsert",
               Scope.OBJECT,
               UpsertCheck::of,
               "of several upserts of one record at most one succeeds, and no read finds two"
                   + " records"),
-          plain(
+          withoutOptions(
               "causal",
               Scope.OBJECT,
               CausalRegisterCheck::of,
               "each operation on a register sees the one that it is linked to"),
-          strict(
+          withStrictOption(
               "causal-reverse",
               Scope.OBJECT,
               CausalReverseCheck::of,
               "a read that finds a write also finds those that completed before that write began"),
-          plain(
+          withoutOptions(
               "sequential",
               Scope.HISTORY,
               SubkeyOrderCheck::of,
               "a read that finds a subkey also finds those that were written before it"),
-          strict(
+          withStrictOption(
               "dirty-read",
               Scope.HISTORY,
               DirtyReadCheck::of,
@@ -183,11 +184,11 @@ public final class AggregateChecks {
   private record Entry(String name, Scope scope, String summary, List<String> options, Rule rule) {}
 
   private interface Rule {
-    CheckFindings of(ObjectHistory history, Set<String> options);
+    CheckFindings check(ObjectHistory history, Set<String> options);
   }
 
   /** The requirement of each check in one line, by the check's name. */
-  public static Map<String, String> all() {
+  public static Map<String, String> summaries() {
     Map<String, String> summaries = new LinkedHashMap<>();
     CHECKS.forEach(check -> summaries.put(check.name(), check.summary()));
     return summaries;
@@ -200,10 +201,10 @@ public final class AggregateChecks {
    *     set-full:linearizable:strict}
    */
   public static Optional<Checker> named(String nameAndOptions) {
-    List<String> words = List.of(nameAndOptions.split(":", -1));
-    Entry check = entry(words.getFirst()).orElse(null);
-    List<String> options = words.subList(1, words.size());
-    if (check == null || !areKnown(options, check.options())) {
+    List<String> tokens = List.of(nameAndOptions.split(":", -1));
+    Entry check = entry(tokens.getFirst()).orElse(null);
+    List<String> options = tokens.subList(1, tokens.size());
+    if (check == null || !areValidOptions(options, check.options())) {
       return Optional.empty();
     }
     Set<String> chosen = Set.copyOf(options);
@@ -211,7 +212,7 @@ public final class AggregateChecks {
         new AggregateChecker(
             nameAndOptions,
             check.scope() == Scope.OBJECT,
-            history -> check.rule().of(history, chosen)));
+            history -> check.rule().check(history, chosen)));
   }
 
   /** The possible options of a check; empty if there is no such check. */
@@ -220,25 +221,25 @@ public final class AggregateChecks {
   }
 
   /** Whether all options are known and none occurs twice. */
-  private static boolean areKnown(List<String> options, List<String> known) {
-    List<String> kinds = options.stream().map(AggregateChecks::kind).toList();
+  private static boolean areValidOptions(List<String> options, List<String> known) {
+    List<String> kinds = options.stream().map(AggregateChecks::optionName).toList();
     return known.containsAll(kinds)
         && Set.copyOf(kinds).size() == kinds.size()
-        && !options.contains(TOTAL);
+        && !options.contains(TOTAL_OPTION);
   }
 
-  private static String kind(String option) {
-    return option.matches("-?[0-9]{1,18}") ? TOTAL : option;
+  private static String optionName(String option) {
+    return option.matches("-?[0-9]{1,18}") ? TOTAL_OPTION : option;
   }
 
   /** A check without options. */
-  private static Entry plain(
+  private static Entry withoutOptions(
       String name, Scope scope, Function<ObjectHistory, CheckFindings> rule, String summary) {
     return new Entry(name, scope, summary, List.of(), (history, options) -> rule.apply(history));
   }
 
   /** A check whose only option is {@code strict}. */
-  private static Entry strict(
+  private static Entry withStrictOption(
       String name,
       Scope scope,
       BiFunction<ObjectHistory, Boolean, CheckFindings> rule,
@@ -257,7 +258,7 @@ public final class AggregateChecks {
 
   private static Optional<Long> total(Set<String> options) {
     return options.stream()
-        .filter(option -> kind(option).equals(TOTAL))
+        .filter(option -> optionName(option).equals(TOTAL_OPTION))
         .map(Long::valueOf)
         .findFirst();
   }

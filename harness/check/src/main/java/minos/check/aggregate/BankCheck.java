@@ -142,8 +142,8 @@ final class BankCheck {
         .reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
-  private void reportViolation(int read, String what) {
+  private void reportViolation(int read, String problem) {
     findings.addViolation(
-        Reason.of("%s found that %s.").formatted(history.describe(read), what), read);
+        Reason.of("%s found that %s.").formatted(history.describe(read), problem), read);
   }
 }

@@ -9,10 +9,10 @@ import java.util.Set;
 import minos.check.proof.Reason;
 
 /**
- * Checks that every node eventually has all broadcast messages, or all added elements. The {@link
- * FinalReads}, after all faults were healed, must find on every node each element that was
- * acknowledged or read. No read may find an element that nobody sent, and only Maelstrom's reads
- * may contain duplicates. Earlier reads may lack elements.
+ * Checks that every node eventually has all broadcast messages, or all added elements. After all
+ * faults are healed, the {@link FinalReads} must find every acknowledged or observed element on
+ * every node. Earlier reads may lack elements. No read may find an unsent element, and only
+ * Maelstrom's reads may contain duplicates.
  */
 final class BroadcastCheck {
   private static final List<String> ADDS = List.of("broadcast", "add");
@@ -34,15 +34,15 @@ final class BroadcastCheck {
   }
 
   static CheckFindings of(ObjectHistory history) {
-    BroadcastCheck delivery = new BroadcastCheck(history);
-    history.validateEach("broadcast", OPERATIONS, delivery::collect);
-    delivery.checkDelivery();
-    return delivery.findings;
+    BroadcastCheck check = new BroadcastCheck(history);
+    history.validateEach("broadcast", OPERATIONS, check::collect);
+    check.checkDelivery();
+    return check.findings;
   }
 
   private void collect(int operation) {
     if (ADDS.contains(history.f(operation))) {
-      additions.add(operation);
+      additions.recordAdd(operation);
     } else if (history.isOk(operation)
         && history.f(operation).equals("read")
         && history.resultList(operation).isPresent()) {
@@ -51,12 +51,13 @@ final class BroadcastCheck {
   }
 
   private void checkDelivery() {
-    additions.acknowledged().forEach(this::recordProof);
+    additions.acknowledgedAdds().forEach(this::recordProof);
     List<FinalReads.FinalValue> finalValues = FinalReads.of(history);
-    boolean mayRepeat = !finalValues.isEmpty() && !history.has(FinalReads.READ_ALL);
+    boolean allowsDuplicates = !finalValues.isEmpty() && !history.hasOperation(FinalReads.READ_ALL);
     for (int read : reads) {
       List<?> list = history.resultList(read).orElseThrow();
-      additions.checkRead(read, mayRepeat ? list.stream().distinct().toList() : list, findings);
+      additions.checkRead(
+          read, allowsDuplicates ? list.stream().distinct().toList() : list, findings);
       list.forEach(element -> recordProof(element, read));
     }
     if (finalValues.isEmpty()) {
@@ -74,19 +75,19 @@ final class BroadcastCheck {
 
   private void checkDelivery(FinalReads.FinalValue finalValue) {
     int read = finalValue.read();
-    boolean isOneNode = history.f(read).equals("read");
-    if (!((isOneNode && finalValue.value() == null ? List.of() : finalValue.value())
+    boolean readsOneNode = history.f(read).equals("read");
+    if (!((readsOneNode && finalValue.value() == null ? List.of() : finalValue.value())
         instanceof List<?> list)) {
       throw history.badInput(read, finalValue.node() + " has no list, but " + finalValue.value());
     }
-    if (!isOneNode) {
+    if (!readsOneNode) {
       additions.checkRead(read, list, findings);
     }
-    Set<Object> found = new HashSet<>(list);
+    Set<Object> elementsRead = new HashSet<>(list);
     List<Map.Entry<Object, Integer>> missing =
         provenBy.entrySet().stream()
-            .filter(proof -> !found.contains(proof.getKey()))
-            .filter(proof -> history.completed(proof.getValue()) < history.invoked(read))
+            .filter(proof -> !elementsRead.contains(proof.getKey()))
+            .filter(proof -> history.completedAt(proof.getValue()) < history.invokedAt(read))
             .sorted(Map.Entry.comparingByValue())
             .toList();
     if (!missing.isEmpty()) {

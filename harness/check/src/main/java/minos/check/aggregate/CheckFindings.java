@@ -22,7 +22,7 @@ import minos.history.Operation;
 
 /** The findings of one check: violations, doubts and notes. */
 public final class CheckFindings {
-  /** The anomaly of checks that have no names for their violations. */
+  /** The anomaly name for violations without a specific name. */
   public static final String DEFAULT_ANOMALY = "miscount";
 
   private final ObjectHistory history;
@@ -61,34 +61,34 @@ public final class CheckFindings {
   }
 
   /**
-   * Adds a violation by the numbers of its operations.
+   * Adds a violation, given its operation numbers.
    *
-   * @param refused the operation that contradicts the others
+   * @param offender the operation that contradicts the others
    */
-  public void addViolation(Reason sentence, int refused, int... others) {
-    addViolation(DEFAULT_ANOMALY, sentence, refused, others);
+  public void addViolation(Reason sentence, int offender, int... others) {
+    addViolation(DEFAULT_ANOMALY, sentence, offender, others);
   }
 
   /** Adds a violation with a name, for a check that distinguishes several anomalies. */
-  public void addViolation(String anomaly, Reason sentence, int refused, int... others) {
+  public void addViolation(String anomaly, Reason sentence, int offender, int... others) {
     if (!counterexamples.containsKey(anomaly)) {
-      List<Operation> core =
-          IntStream.concat(IntStream.of(others), IntStream.of(refused))
+      List<Operation> operations =
+          IntStream.concat(IntStream.of(others), IntStream.of(offender))
               .sorted()
               .distinct()
               .mapToObj(history::operation)
               .toList();
-      Certificate certificate = new Certificate.Told(anomaly, core, sentence, false);
+      Certificate certificate = new Certificate.Told(anomaly, operations, sentence, false);
       counterexamples.put(
-          anomaly, new Counterexample(history.operation(refused), List.of(), certificate));
+          anomaly, new Counterexample(history.operation(offender), List.of(), certificate));
     }
     violations.add(sentence);
   }
 
-  /** Adds a deviation that only the strict form of the check reports as a violation. */
-  public void addStrictViolation(Reason sentence, int refused, int... others) {
+  /** Adds a violation in strict mode, and otherwise a note. */
+  public void addStrictViolation(Reason sentence, int offender, int... others) {
     if (strict) {
-      addViolation(sentence, refused, others);
+      addViolation(sentence, offender, others);
     } else {
       firstTolerated = firstTolerated.or(() -> Optional.of(sentence));
       toleratedCount++;
@@ -149,7 +149,7 @@ public final class CheckFindings {
       String format, DependencyGraph.Builder order, Function<Integer, Reason> describe) {
     FilteredDependencyGraph graph =
         new FilteredDependencyGraph(order.build(), DependencyGraph.WR, false);
-    for (Cycle found : new CycleSearch(graph, DependencyGraph.WR).cycles(1)) {
+    for (Cycle found : new CycleSearch(graph, DependencyGraph.WR).findCycles(1)) {
       List<Integer> cycle = found.transactions();
       addViolation(
           Reason.of(format).formatted(Reason.join(", ", cycle.stream().map(describe).toList())),

@@ -9,9 +9,9 @@ import minos.model.Counter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Jepsen's {@code counter} checker, which also allows negative additions here. The counter begins
- * at 0. Each read must be between the sum of all additions acknowledged before it began and that of
- * all additions begun before it ended. Reads are not compared with each other.
+ * Jepsen's {@code counter} checker, extended to negative additions. The counter starts at 0. For
+ * each read: sum of additions acknowledged before its invocation &lt;= value &lt;= sum of additions
+ * invoked before its completion. Reads are not compared with each other.
  */
 final class CounterCheck {
   private static final List<String> OPERATIONS =
@@ -21,12 +21,12 @@ final class CounterCheck {
   private final CheckFindings findings;
 
   /** Sum of acknowledged additions. */
-  private Sum certain = new Sum(0, 0);
+  private Sum acknowledgedSum = new Sum(0, 0);
 
   /** Sum of additions that have begun and did not fail. */
-  private Sum possible = new Sum(0, 0);
+  private Sum attemptedSum = new Sum(0, 0);
 
-  private final Map<Integer, Sum> certainAtStart = new HashMap<>();
+  private final Map<Integer, Sum> sumAtInvocation = new HashMap<>();
   private int checkedReads;
 
   private CounterCheck(ObjectHistory history) {
@@ -37,41 +37,41 @@ final class CounterCheck {
   /**
    * A sum of additions, split by sign.
    *
-   * @param down sum of the negative additions
-   * @param up sum of the positive additions
+   * @param negative sum of the negative additions
+   * @param positive sum of the positive additions
    */
-  private record Sum(long down, long up) {
+  private record Sum(long negative, long positive) {
     Sum plus(long change) {
       return change < 0
-          ? new Sum(Math.addExact(down, change), up)
-          : new Sum(down, Math.addExact(up, change));
+          ? new Sum(Math.addExact(negative, change), positive)
+          : new Sum(negative, Math.addExact(positive, change));
     }
   }
 
   static CheckFindings of(ObjectHistory history) {
     history.validateEach("counter", OPERATIONS, operation -> {});
-    CounterCheck bounds = new CounterCheck(history);
+    CounterCheck check = new CounterCheck(history);
     for (int event : history.events()) {
-      bounds.onEvent(event >> 1, (event & 1) == 1);
+      check.onEvent(event >> 1, (event & 1) == 1);
     }
-    if (bounds.checkedReads == 0) {
-      bounds.findings.addDoubt("Not checked: no read completed.");
+    if (check.checkedReads == 0) {
+      check.findings.addDoubt("Not checked: no read completed.");
     }
-    return bounds.findings;
+    return check.findings;
   }
 
   private void onEvent(int operation, boolean isCompletion) {
-    Optional<Long> added = Counter.added(history.f(operation), history.argument(operation));
-    if (added.isPresent()) {
+    Optional<Long> delta = Counter.added(history.f(operation), history.argument(operation));
+    if (delta.isPresent()) {
       if (!isCompletion && !history.isFailed(operation)) {
-        possible = possible.plus(added.get());
+        attemptedSum = attemptedSum.plus(delta.get());
       } else if (isCompletion && history.isOk(operation)) {
-        certain = certain.plus(added.get());
+        acknowledgedSum = acknowledgedSum.plus(delta.get());
       }
     } else if (!isCompletion) {
-      certainAtStart.put(operation, certain);
+      sumAtInvocation.put(operation, acknowledgedSum);
     } else {
-      Sum atStart = certainAtStart.remove(operation);
+      Sum atStart = sumAtInvocation.remove(operation);
       if (atStart != null && history.isOk(operation)) {
         checkRead(operation, atStart);
       }
@@ -79,22 +79,22 @@ final class CounterCheck {
   }
 
   private void checkRead(int read, Sum atStart) {
-    long found = counterValue(history, read, history.result(read));
+    long value = counterValue(history, read, history.result(read));
     checkedReads++;
-    long lowerBound = Math.addExact(atStart.up(), possible.down());
-    long upperBound = Math.addExact(atStart.down(), possible.up());
-    if (found < lowerBound || found > upperBound) {
+    long lowerBound = Math.addExact(atStart.positive(), attemptedSum.negative());
+    long upperBound = Math.addExact(atStart.negative(), attemptedSum.positive());
+    if (value < lowerBound || value > upperBound) {
       findings.addViolation(
           Reason.of("%s found %,d, but the additions by then sum up to between %,d and %,d.")
-              .formatted(history.describe(read), found, lowerBound, upperBound),
+              .formatted(history.describe(read), value, lowerBound, upperBound),
           read);
     }
   }
 
-  static long counterValue(ObjectHistory history, int read, @Nullable Object found) {
-    if (found instanceof Long number) {
+  static long counterValue(ObjectHistory history, int read, @Nullable Object value) {
+    if (value instanceof Long number) {
       return number;
     }
-    throw history.badInput(read, "a read of a counter returns a whole number, not " + found);
+    throw history.badInput(read, "a read of a counter returns a whole number, not " + value);
   }
 }

@@ -23,7 +23,10 @@ final class EchoCheck {
       }
     }
     long unanswered =
-        history.operations().filter(echo -> history.hasEnded(echo) && !history.isOk(echo)).count();
+        history
+            .operations()
+            .filter(echo -> history.hasCompletion(echo) && !history.isOk(echo))
+            .count();
     if (answered.length == 0) {
       findings.addDoubt("Not checked: no echo came back.");
     } else if (unanswered > 0) {

@@ -72,11 +72,11 @@ final class EventualCounterCheck {
     if (history.f(read).equals(FinalReads.READ_ALL)) {
       return;
     }
-    long found = CounterCheck.counterValue(history, read, history.result(read));
-    if (found < lowerBound || found > upperBound) {
+    long value = CounterCheck.counterValue(history, read, history.result(read));
+    if (value < lowerBound || value > upperBound) {
       findings.addViolation(
           Reason.of("%s found %,d, but the additions begun by then sum up to between %,d and %,d.")
-              .formatted(history.describe(read), found, lowerBound, upperBound),
+              .formatted(history.describe(read), value, lowerBound, upperBound),
           read);
     }
   }
@@ -87,15 +87,15 @@ final class EventualCounterCheck {
       return;
     }
     for (FinalReads.FinalValue finalValue : finalValues) {
-      long found = CounterCheck.counterValue(history, finalValue.read(), finalValue.value());
+      long value = CounterCheck.counterValue(history, finalValue.read(), finalValue.value());
       Optional<Boolean> isPossible =
-          unknownSums.contains(Math.subtractExact(found, acknowledgedSum));
+          unknownSums.contains(Math.subtractExact(value, acknowledgedSum));
       if (isPossible.isEmpty()) {
         findings.addDoubt("Not checked: too many large additions have an unknown outcome.");
       } else if (!isPossible.get()) {
         findings.addViolation(
             Reason.of("%s has %,d in the end, but the acknowledged additions sum up to %,d%s.")
-                .formatted(finalValue.node(), found, acknowledgedSum, describeUnknownRange()),
+                .formatted(finalValue.node(), value, acknowledgedSum, describeUnknownRange()),
             finalValue.read());
       }
     }

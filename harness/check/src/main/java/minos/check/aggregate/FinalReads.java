@@ -9,8 +9,8 @@ import minos.history.Columns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the reads that show what the nodes hold at the end of a test. Minos has one operation for
- * them, {@code read-all}. Maelstrom lets each client read once more, after a pause.
+ * Finds the reads that show each node's final state: one {@code read-all} in Minos, or one read per
+ * client after a pause in Maelstrom.
  */
 public final class FinalReads {
   /** The name of the operation that returns a map from nodes to values. */
@@ -19,9 +19,7 @@ public final class FinalReads {
   /** The field with which Jepsen marks the operations at the end of a test. */
   public static final String FINAL_FIELD = "final?";
 
-  /**
-   * Maelstrom waits 10 s for the nodes to converge; it does not mark the reads of every workload.
-   */
+  /** Detects unmarked final reads: Maelstrom first waits 10 s for the nodes to converge. */
   private static final long PAUSE_NANOS = 9_000_000_000L;
 
   private FinalReads() {}
@@ -36,20 +34,20 @@ public final class FinalReads {
   /** What the final reads found; empty if none of them completed. */
   static List<FinalValue> of(ObjectHistory history) {
     List<FinalValue> finalValues = new ArrayList<>();
-    if (history.has(READ_ALL)) {
+    if (history.hasOperation(READ_ALL)) {
       history
-          .named(READ_ALL)
+          .operationsNamed(READ_ALL)
           .filter(history::isOk)
           .max()
-          .ifPresent(read -> addNodes(history, read, finalValues));
+          .ifPresent(read -> addNodeValues(history, read, finalValues));
       return finalValues;
     }
     int[] marked =
         history
-            .named("read")
-            .filter(read -> Boolean.TRUE.equals(history.field(read, FINAL_FIELD)))
+            .operationsNamed("read")
+            .filter(read -> Boolean.TRUE.equals(history.extraField(read, FINAL_FIELD)))
             .toArray();
-    Arrays.stream(marked.length > 0 ? marked : afterPause(history))
+    Arrays.stream(marked.length > 0 ? marked : readsAfterPause(history))
         .filter(history::isOk)
         .forEach(read ->
             finalValues.add(
@@ -60,7 +58,7 @@ public final class FinalReads {
     return finalValues;
   }
 
-  private static void addNodes(ObjectHistory history, int read, List<FinalValue> finalValues) {
+  private static void addNodeValues(ObjectHistory history, int read, List<FinalValue> finalValues) {
     if (!(history.result(read) instanceof Map<?, ?> byNode)) {
       throw history.badInput(
           read, READ_ALL + " returns a map of nodes, not " + history.result(read));
@@ -70,10 +68,10 @@ public final class FinalReads {
   }
 
   /** The operations after the last long pause, if all of them are reads. */
-  private static int[] afterPause(ObjectHistory history) {
+  private static int[] readsAfterPause(ObjectHistory history) {
     Columns columns = history.columns();
     for (int read = columns.size() - 1; read > 0 && history.f(read).equals("read"); read--) {
-      int invocation = history.invoked(read);
+      int invocation = history.invokedAt(read);
       if (columns.time(invocation) - columns.time(invocation - 1) >= PAUSE_NANOS) {
         return IntStream.range(read, columns.size()).toArray();
       }

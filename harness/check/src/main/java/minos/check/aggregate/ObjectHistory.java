@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record ObjectHistory(Columns columns, int[] events) {
   private static final int SHOWN_MAX = 8;
 
-  /** Splits a history into one part for each object, in the order in which they first appear. */
+  /** Splits a history by object, in order of first appearance. */
   static List<ObjectHistory> byKey(Columns columns) {
     Columns.ByKey byKey = columns.byKey();
     return IntStream.range(0, columns.keys())
@@ -45,24 +45,24 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** The operations with this name, in order of invocation. */
-  public IntStream named(String f) {
+  public IntStream operationsNamed(String f) {
     return operations().filter(operation -> f(operation).equals(f));
   }
 
-  public boolean has(String f) {
-    return named(f).findAny().isPresent();
+  public boolean hasOperation(String f) {
+    return operationsNamed(f).findAny().isPresent();
   }
 
   /** For each element, its first {@code write} that did not fail, or its last if all failed. */
-  public Map<Object, Integer> writes() {
+  public Map<Object, Integer> writesByElement() {
     Map<Object, Integer> writes = new HashMap<>();
-    named("write")
+    operationsNamed("write")
         .forEach(write ->
             writes.merge(element(write), write, (one, other) -> isFailed(one) ? other : one));
     return writes;
   }
 
-  /** The successful operations with this name, in the order in which they ended. */
+  /** The successful operations with this name, in order of completion. */
   public List<Integer> okByCompletion(String f) {
     return Arrays.stream(events)
         .filter(event -> (event & 1) == 1)
@@ -89,9 +89,9 @@ public record ObjectHistory(Columns columns, int[] events) {
     return !isOk(operation) && !isFailed(operation);
   }
 
-  /** Whether the history contains the end of the operation: ok, fail or info. */
-  boolean hasEnded(int operation) {
-    return completed(operation) != Columns.NEVER;
+  /** Whether the operation has a completion: ok, fail or info. */
+  boolean hasCompletion(int operation) {
+    return completedAt(operation) != Columns.NEVER;
   }
 
   public @Nullable Object argument(int operation) {
@@ -103,23 +103,23 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /** An extra field of the completion, or else of the invocation; null if both lack the field. */
-  public @Nullable Object field(int operation, String name) {
+  public @Nullable Object extraField(int operation, String name) {
     Object atEnd =
-        hasEnded(operation) ? columns.furtherFields(completed(operation)).get(name) : null;
-    return atEnd != null ? atEnd : columns.furtherFields(invoked(operation)).get(name);
+        hasCompletion(operation) ? columns.furtherFields(completedAt(operation)).get(name) : null;
+    return atEnd != null ? atEnd : columns.furtherFields(invokedAt(operation)).get(name);
   }
 
-  public int invoked(int operation) {
+  public int invokedAt(int operation) {
     return columns.invoked(operation);
   }
 
-  public int completed(int operation) {
+  public int completedAt(int operation) {
     return columns.completed(operation);
   }
 
   /** Returns whichever of two completed operations completed first. */
   int firstCompleted(int one, int other) {
-    return completed(one) <= completed(other) ? one : other;
+    return completedAt(one) <= completedAt(other) ? one : other;
   }
 
   public Operation operation(int operation) {
@@ -128,7 +128,7 @@ public record ObjectHistory(Columns columns, int[] events) {
 
   /** Formats an operation, such as {@code process 3's read (ops 12-17)}. */
   public Reason describe(int operation) {
-    return Reason.naming(operation(operation), f(operation), "");
+    return Reason.ofOperation(operation(operation), f(operation), "");
   }
 
   /**
@@ -136,14 +136,14 @@ public record ObjectHistory(Columns columns, int[] events) {
    *
    * @throws IllegalArgumentException if the check does not support an operation
    */
-  public void validateEach(String check, List<String> supported, Consumer<Integer> action) {
+  public void validateEach(String checkName, List<String> supported, Consumer<Integer> action) {
     operations()
         .forEach(operation -> {
           if (!supported.contains(f(operation))) {
             throw badInput(
                 operation,
                 "%s supports %s, not %s"
-                    .formatted(check, String.join(", ", supported), f(operation)));
+                    .formatted(checkName, String.join(", ", supported), f(operation)));
           }
           action.accept(operation);
         });

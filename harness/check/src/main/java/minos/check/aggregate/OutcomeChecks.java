@@ -19,19 +19,19 @@ final class OutcomeChecks {
     Map<String, List<Integer>> byF =
         history
             .operations()
-            .filter(history::hasEnded)
+            .filter(history::hasCompletion)
             .boxed()
             .collect(Collectors.groupingBy(history::f, TreeMap::new, Collectors.toList()));
     CheckFindings findings = new CheckFindings(history);
     if (byF.isEmpty()) {
       findings.addDoubt("Not checked: no operation ended.");
     }
-    byF.forEach((f, ended) -> {
-      if (ended.stream().noneMatch(history::isOk)) {
-        long failed = ended.stream().filter(history::isFailed).count();
+    byF.forEach((f, operations) -> {
+      if (operations.stream().noneMatch(history::isOk)) {
+        long failed = operations.stream().filter(history::isFailed).count();
         findings.addViolation(
             "No %s succeeded: %,d failed, and %,d have an unknown outcome."
-                .formatted(f, failed, ended.size() - failed));
+                .formatted(f, failed, operations.size() - failed));
       }
     });
     return findings;
@@ -46,20 +46,23 @@ final class OutcomeChecks {
    */
   static CheckFindings exceptions(ObjectHistory history, boolean strict) {
     Map<String, List<Integer>> byType = new TreeMap<>();
-    for (int operation : history.operations().filter(history::hasEnded).toArray()) {
+    for (int operation : history.operations().filter(history::hasCompletion).toArray()) {
       Object exception =
-          history.columns().furtherFields(history.completed(operation)).get("exception");
+          history.columns().furtherFields(history.completedAt(operation)).get("exception");
       if (exception != null) {
-        byType.computeIfAbsent(type(exception), none -> new ArrayList<>()).add(operation);
+        byType.computeIfAbsent(exceptionType(exception), none -> new ArrayList<>()).add(operation);
       }
     }
     CheckFindings findings = new CheckFindings(history);
-    byType.forEach((type, thrown) -> {
-      int count = thrown.size();
+    byType.forEach((type, operations) -> {
+      int count = operations.size();
       Reason sentence =
           Reason.of("Clients threw %s %,d %s, first in %s.")
               .formatted(
-                  type, count, count == 1 ? "time" : "times", history.describe(thrown.getFirst()));
+                  type,
+                  count,
+                  count == 1 ? "time" : "times",
+                  history.describe(operations.getFirst()));
       if (strict) {
         findings.addDoubt(sentence);
       } else {
@@ -70,14 +73,14 @@ final class OutcomeChecks {
   }
 
   /** The class name, from Clojure's {@code {"via": [{"type": ...}, ...]}} or from a string. */
-  private static String type(@Nullable Object exception) {
-    Object named =
+  private static String exceptionType(@Nullable Object exception) {
+    Object typeName =
         switch (exception) {
           case Map<?, ?> map when map.get("via") instanceof List<?> via && !via.isEmpty() ->
-              type(via.getFirst());
+              exceptionType(via.getFirst());
           case Map<?, ?> map when map.get("type") != null -> map.get("type");
           case null, default -> exception;
         };
-    return String.valueOf(named).lines().findFirst().orElse("An exception");
+    return String.valueOf(typeName).lines().findFirst().orElse("An exception");
   }
 }

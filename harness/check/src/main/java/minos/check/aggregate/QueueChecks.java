@@ -23,10 +23,12 @@ final class QueueChecks {
   private final boolean isTotalQueue;
   private final CheckFindings findings;
 
-  /** For each element that somebody tried to enqueue, whether all attempts failed. */
-  private final Map<Object, Boolean> onlyFailed = new HashMap<>();
+  /** For each attempted element, whether all its enqueues failed. */
+  private final Map<Object, Boolean> allEnqueuesFailed = new HashMap<>();
 
-  /** How often {@code queue} still allows each element to be dequeued; failed enqueues count. */
+  /**
+   * The remaining dequeues that the {@code queue} check allows per element; failed enqueues count.
+   */
   private final Map<Object, Integer> allowedDequeues = new HashMap<>();
 
   /** How often each element can still be dequeued from a correct queue. */
@@ -35,7 +37,7 @@ final class QueueChecks {
   private boolean anyDequeueSucceeded;
 
   /** Whether an element counts as lost only if nothing else explains it, unlike in Jepsen. */
-  private boolean needsProof;
+  private boolean provenLossOnly;
 
   private QueueChecks(ObjectHistory history, boolean isTotalQueue, boolean strict) {
     this.history = history;
@@ -44,10 +46,10 @@ final class QueueChecks {
   }
 
   /**
-   * Checks that each dequeued element was enqueued before, and as often; an enqueue counts from its
-   * invocation, even if it fails.
+   * Checks that no element is dequeued more often than it has been enqueued; an enqueue counts from
+   * its invocation, even if it fails.
    *
-   * @param strict whether failed enqueues do not count and drains are checked, too
+   * @param strict whether to ignore failed enqueues and to check drains, too
    */
   static CheckFindings checkQueue(ObjectHistory history, boolean strict) {
     QueueChecks queues = new QueueChecks(history, false, strict);
@@ -59,11 +61,10 @@ final class QueueChecks {
   }
 
   /**
-   * Checks that each acknowledged element is dequeued, and that no other element is dequeued unless
-   * a client tried to enqueue it.
+   * Checks that every acknowledged element is dequeued, and that every dequeued element has an
+   * enqueue attempt.
    *
-   * @param strict whether each element must also have been enqueued before, and not be dequeued
-   *     more often
+   * @param strict whether each dequeue also needs its own earlier enqueue
    */
   static CheckFindings checkTotalQueue(ObjectHistory history, boolean strict) {
     QueueChecks queues = new QueueChecks(history, true, strict);
@@ -75,7 +76,7 @@ final class QueueChecks {
   /** Like {@link #checkTotalQueue}, but never reports a violation for a correct queue. */
   static CheckFindings checkAtLeastOnce(ObjectHistory history) {
     QueueChecks queues = new QueueChecks(history, true, false);
-    queues.needsProof = true;
+    queues.provenLossOnly = true;
     queues.replayEvents();
     queues.checkForLoss();
     return queues.findings;
@@ -101,7 +102,7 @@ final class QueueChecks {
 
   private void recordEnqueue(int operation) {
     if (history.f(operation).equals("enqueue")) {
-      onlyFailed.merge(
+      allEnqueuesFailed.merge(
           history.element(operation), history.isFailed(operation), Boolean::logicalAnd);
     }
   }
@@ -119,7 +120,7 @@ final class QueueChecks {
     boolean wasQueued = tryDecrement(queuedCounts, element);
     boolean allowed =
         isTotalQueue
-            ? onlyFailed.containsKey(element)
+            ? allEnqueuesFailed.containsKey(element)
             : history.f(operation).equals("drain") || tryDecrement(allowedDequeues, element);
     if (wasQueued) {
       return;
@@ -134,17 +135,17 @@ final class QueueChecks {
     }
   }
 
-  private static boolean tryDecrement(Map<Object, Integer> from, @Nullable Object element) {
-    Integer left = from.get(element);
+  private static boolean tryDecrement(Map<Object, Integer> counts, @Nullable Object element) {
+    Integer left = counts.get(element);
     if (left == null || left == 0) {
       return false;
     }
-    from.put(Objects.requireNonNull(element), left - 1);
+    counts.put(Objects.requireNonNull(element), left - 1);
     return true;
   }
 
   private String whyImpossible(@Nullable Object element) {
-    if (onlyFailed.getOrDefault(element, false)) {
+    if (allEnqueuesFailed.getOrDefault(element, false)) {
       return "whose enqueue failed";
     }
     return allowedDequeues.containsKey(element)
@@ -174,9 +175,9 @@ final class QueueChecks {
       crashedDrain |=
           history.f(operation).equals("drain")
               && history.isUnknown(operation)
-              && history.hasEnded(operation);
+              && history.hasCompletion(operation);
       lastEmptyAt =
-          foundEmpty(operation) ? Math.max(lastEmptyAt, history.invoked(operation)) : lastEmptyAt;
+          foundEmpty(operation) ? Math.max(lastEmptyAt, history.invokedAt(operation)) : lastEmptyAt;
     }
     List<Object> lost = new ArrayList<>();
     for (Object element : lastEnqueue.keySet()) {
@@ -184,23 +185,23 @@ final class QueueChecks {
     }
     if (crashedDrain) {
       findings.addDoubt("A drain has an unknown outcome, so it is unknown which elements it took.");
-    } else if (needsProof && !lost.isEmpty()) {
+    } else if (provenLossOnly && !lost.isEmpty()) {
       int end = lastEmptyAt;
-      List<Object> gone =
+      List<Object> missingWhenEmpty =
           lost.stream()
               .filter(element ->
-                  history.completed(Objects.requireNonNull(lastEnqueue.get(element))) < end)
+                  history.completedAt(Objects.requireNonNull(lastEnqueue.get(element))) < end)
               .toList();
-      if (gone.size() > unknownDequeues) {
+      if (missingWhenEmpty.size() > unknownDequeues) {
         reportLost(
-            gone,
-            Objects.requireNonNull(lastEnqueue.get(gone.getFirst())),
+            missingWhenEmpty,
+            Objects.requireNonNull(lastEnqueue.get(missingWhenEmpty.getFirst())),
             lastEmptyAt,
             unknownDequeues);
-      } else if (!gone.isEmpty()) {
+      } else if (!missingWhenEmpty.isEmpty()) {
         findings.addDoubt(
             "Never dequeued: %s. Dequeues of unknown outcome (%,d) may have taken them; let the client say 'fail' where it knows."
-                .formatted(ObjectHistory.summarize(gone), unknownDequeues));
+                .formatted(ObjectHistory.summarize(missingWhenEmpty), unknownDequeues));
       } else {
         findings.addDoubt(
             "Not checked: the queue was not drained, and may still have "
@@ -219,12 +220,12 @@ final class QueueChecks {
   }
 
   private int lastCompleted(int one, int other) {
-    return history.completed(one) > history.completed(other) ? one : other;
+    return history.completedAt(one) > history.completedAt(other) ? one : other;
   }
 
   /** Whether the operation may have found the queue empty. */
   private boolean foundEmpty(int operation) {
-    return (history.isFailed(operation) && !needsProof)
+    return (history.isFailed(operation) && !provenLossOnly)
         || (history.isOk(operation)
             && (history.f(operation).equals("drain") || history.result(operation) == null));
   }
@@ -235,9 +236,10 @@ final class QueueChecks {
    * @param lastEmptyAt the invocation of the last operation that may have found the queue empty
    * @param unknownDequeues number of dequeues of unknown outcome
    */
-  private void reportLost(List<Object> lost, int witness, int lastEmptyAt, int unknownDequeues) {
+  private void reportLost(
+      List<Object> lost, int lostEnqueue, int lastEmptyAt, int unknownDequeues) {
     String hint =
-        history.completed(witness) > lastEmptyAt
+        history.completedAt(lostEnqueue) > lastEmptyAt
             ? " It may still be in the queue: end the test by draining it."
             : unknownDequeues > 0
                 ? " Dequeues of unknown outcome (%,d) may have taken some."
@@ -245,7 +247,7 @@ final class QueueChecks {
                 : "";
     findings.addViolation(
         Reason.of("Never dequeued: %s. The first was enqueued by %s.%s")
-            .formatted(ObjectHistory.summarize(lost), history.describe(witness), hint),
-        witness);
+            .formatted(ObjectHistory.summarize(lost), history.describe(lostEnqueue), hint),
+        lostEnqueue);
   }
 }

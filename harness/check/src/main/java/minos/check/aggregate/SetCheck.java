@@ -7,9 +7,9 @@ import java.util.Set;
 import minos.check.proof.Reason;
 
 /**
- * Jepsen's {@code set} checker: compares the read that ended last with all additions. It must find
- * every acknowledged element, even if its addition ended during the read or after it, and no
- * element that nobody tried to add. A failed addition counts as tried.
+ * Jepsen's {@code set} checker: compares the last completed read with all adds. The read must
+ * contain every acknowledged element, even if the add completed during or after the read, and only
+ * attempted elements. A failed add counts as an attempt.
  */
 final class SetCheck {
   private static final List<String> OPERATIONS = List.of("add", "read");
@@ -32,7 +32,7 @@ final class SetCheck {
   static CheckFindings of(ObjectHistory history, boolean strict) {
     history.validateEach("set", OPERATIONS, operation -> {});
     SetCheck set = new SetCheck(history, strict);
-    history.named("add").forEach(set.additions::add);
+    history.operationsNamed("add").forEach(set.additions::recordAdd);
     List<Integer> reads = set.findings.requireReads();
     if (!reads.isEmpty()) {
       set.checkReads(reads);
@@ -48,23 +48,23 @@ final class SetCheck {
               .formatted(history.describe(last)));
       return;
     }
-    Set<Object> found = new HashSet<>(history.resultList(last).get());
-    reportLost(last, found);
-    boolean unexpected = reportUnexpected(last, found);
-    for (int read : unexpected ? reads.subList(0, reads.size() - 1) : reads) {
+    Set<Object> finalElements = new HashSet<>(history.resultList(last).get());
+    reportLost(last, finalElements);
+    boolean hasUnexpected = reportUnexpected(last, finalElements);
+    for (int read : hasUnexpected ? reads.subList(0, reads.size() - 1) : reads) {
       additions.checkRead(read, history.resultList(read).orElse(List.of()), findings);
     }
   }
 
-  private void reportLost(int read, Set<Object> found) {
-    Map<Object, Integer> lost = additions.acknowledged();
-    lost.keySet().removeAll(found);
+  private void reportLost(int read, Set<Object> finalElements) {
+    Map<Object, Integer> lost = additions.acknowledgedAdds();
+    lost.keySet().removeAll(finalElements);
     if (lost.isEmpty()) {
       return;
     }
     int first = lost.values().stream().min(Integer::compare).orElseThrow();
-    boolean late =
-        lost.values().stream().allMatch(add -> history.completed(add) > history.invoked(read));
+    boolean readTooEarly =
+        lost.values().stream().allMatch(add -> history.completedAt(add) > history.invokedAt(read));
     findings.addViolation(
         Reason.of(
                 "Lost: %s. For example, %s was acknowledged, but the last read, %s, lacks its"
@@ -73,7 +73,7 @@ final class SetCheck {
                 ObjectHistory.summarize(List.copyOf(lost.keySet())),
                 history.describe(first),
                 history.describe(read),
-                late
+                readTooEarly
                     ? " But that read began before the add was acknowledged, so the set may be"
                         + " right: end the test with a read that begins after all adds."
                     : ""),
@@ -81,9 +81,9 @@ final class SetCheck {
         first);
   }
 
-  private boolean reportUnexpected(int read, Set<Object> found) {
+  private boolean reportUnexpected(int read, Set<Object> finalElements) {
     List<Object> unexpected =
-        found.stream().filter(element -> !additions.wasTried(element)).toList();
+        finalElements.stream().filter(element -> !additions.wasTried(element)).toList();
     if (!unexpected.isEmpty()) {
       findings.addViolation(
           Reason.of("The last read, %s, found %s that nobody tried to add.")

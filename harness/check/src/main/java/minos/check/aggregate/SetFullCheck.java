@@ -13,15 +13,14 @@ import java.util.TreeMap;
 import minos.check.proof.Reason;
 
 /**
- * Jepsen's {@code set-full} checker: checks that no added element is missing in later reads of the
- * set. An element is known from the end of its successful addition, or of the first read that found
- * it. Its last read is the one that began last among those that ended after its addition began. If
- * that read found the element, it is stable; if not, and the element was known before, it is lost;
- * otherwise it is undecided.
+ * Jepsen's {@code set-full} checker: checks that later reads miss no added element. An element is
+ * known once its add succeeds or a read returns it. Its last read is the latest-invoked read that
+ * completed after the add's invocation. The element is stable if that read contains it, lost if it
+ * is missing although known before that read, and otherwise undecided.
  *
- * <p>Lost elements make the history invalid, and without a stable one it is unknown. A stable
- * element is stale if some read lacked it that began after it was known; that is a violation only
- * if the set must be linearizable. Takes near-linear time.
+ * <p>A lost element makes the verdict invalid; having no stable element makes it unknown. A stable
+ * element is stale if a read invoked after it was known lacks it; that is a violation only for a
+ * linearizable set. Takes near-linear time.
  */
 final class SetFullCheck {
   private static final List<String> OPERATIONS = List.of("add", "broadcast", "read");
@@ -30,7 +29,7 @@ final class SetFullCheck {
   private final ObjectHistory history;
   private final AddOperationFinder added;
   private final CheckFindings findings;
-  private final Map<Object, Trace> traces = new LinkedHashMap<>();
+  private final Map<Object, ElementTrace> traces = new LinkedHashMap<>();
 
   /** Successful reads in order of invocation. */
   private final List<Integer> reads;
@@ -38,15 +37,12 @@ final class SetFullCheck {
   /** The invocations of the successful reads, in the same order. */
   private final int[] readInvocations;
 
-  /**
-   * The reads by the time of their end; leaves out a read if another one both began later and ended
-   * later.
-   */
+  /** The reads by completion; omits a read if another read was both invoked and completed later. */
   private final TreeMap<Integer, Integer> readsByCompletion = new TreeMap<>();
 
-  private final List<Trace> lost = new ArrayList<>();
-  private final List<Trace> stale = new ArrayList<>();
-  private final List<Trace> undecided = new ArrayList<>();
+  private final List<ElementTrace> lost = new ArrayList<>();
+  private final List<ElementTrace> stale = new ArrayList<>();
+  private final List<ElementTrace> undecided = new ArrayList<>();
   private boolean anyStable;
 
   private SetFullCheck(ObjectHistory history, boolean strict) {
@@ -55,13 +51,13 @@ final class SetFullCheck {
     this.findings = new CheckFindings(history, strict);
     this.reads =
         history.okByCompletion("read").stream()
-            .sorted(Comparator.comparingInt(history::invoked))
+            .sorted(Comparator.comparingInt(history::invokedAt))
             .toList();
-    this.readInvocations = reads.stream().mapToInt(history::invoked).toArray();
+    this.readInvocations = reads.stream().mapToInt(history::invokedAt).toArray();
   }
 
-  /** What the operations have shown of an element since its last addition began. */
-  private static final class Trace {
+  /** The observations of an element since its last add was invoked. */
+  private static final class ElementTrace {
     private final Object element;
     private final int added;
 
@@ -74,7 +70,7 @@ final class SetFullCheck {
     /** Number of reads that found the element and began after it was known. */
     private int confirmingReads;
 
-    private Trace(Object element, int added) {
+    private ElementTrace(Object element, int added) {
       this.element = element;
       this.added = added;
     }
@@ -92,71 +88,72 @@ final class SetFullCheck {
     for (int event : history.events()) {
       set.onEvent(event >> 1, (event & 1) == 1);
     }
-    set.reads.forEach(read -> set.added.checkRead(read, set.list(read), set.findings));
+    set.reads.forEach(read -> set.added.checkRead(read, set.elementsRead(read), set.findings));
     set.indexLatestReads();
     set.traces.values().forEach(set::classify);
     set.reportFindings(linearizable);
     return set.findings;
   }
 
-  private List<?> list(int read) {
+  private List<?> elementsRead(int read) {
     return history.resultList(read).orElse(List.of());
   }
 
   private void onEvent(int operation, boolean isCompletion) {
     if (history.f(operation).equals("read")) {
       if (isCompletion && history.isOk(operation)) {
-        new HashSet<>(list(operation)).forEach(element -> markFound(element, operation));
+        new HashSet<>(elementsRead(operation)).forEach(element -> markFound(element, operation));
       }
     } else if (!isCompletion) {
       Object element = history.element(operation);
-      added.add(operation);
-      traces.put(element, new Trace(element, history.invoked(operation)));
+      added.recordAdd(operation);
+      traces.put(element, new ElementTrace(element, history.invokedAt(operation)));
     } else if (history.isOk(operation)) {
       markKnown(Objects.requireNonNull(traces.get(history.element(operation))), operation);
     }
   }
 
-  private static void markKnown(Trace trace, int operation) {
+  private static void markKnown(ElementTrace trace, int operation) {
     trace.provenBy = trace.provenBy == NEVER ? operation : trace.provenBy;
   }
 
   private void markFound(Object element, int read) {
-    Trace trace = traces.get(element);
+    ElementTrace trace = traces.get(element);
     if (trace != null) {
       markKnown(trace, read);
-      trace.lastFoundAt = Math.max(trace.lastFoundAt, history.invoked(read));
-      trace.confirmingReads += history.completed(trace.provenBy) < history.invoked(read) ? 1 : 0;
+      trace.lastFoundAt = Math.max(trace.lastFoundAt, history.invokedAt(read));
+      trace.confirmingReads +=
+          history.completedAt(trace.provenBy) < history.invokedAt(read) ? 1 : 0;
     }
   }
 
   private void indexLatestReads() {
     int end = NEVER;
     for (int read : reads.reversed()) {
-      if (history.completed(read) > end) {
-        end = history.completed(read);
+      if (history.completedAt(read) > end) {
+        end = history.completedAt(read);
         readsByCompletion.put(end, read);
       }
     }
   }
 
-  private Optional<Integer> lastRead(Trace trace) {
+  private Optional<Integer> lastRead(ElementTrace trace) {
     return Optional.ofNullable(readsByCompletion.higherEntry(trace.added)).map(Map.Entry::getValue);
   }
 
-  private void classify(Trace trace) {
+  private void classify(ElementTrace trace) {
     if (trace.provenBy == NEVER) {
       return;
     }
-    int last = lastRead(trace).map(history::invoked).orElse(NEVER);
-    int known = history.completed(trace.provenBy);
-    if (last != NEVER && trace.lastFoundAt == last) {
+    int lastReadAt = lastRead(trace).map(history::invokedAt).orElse(NEVER);
+    int knownAt = history.completedAt(trace.provenBy);
+    if (lastReadAt != NEVER && trace.lastFoundAt == lastReadAt) {
       anyStable = true;
-      if (trace.confirmingReads < countReadsAfter(known)) {
+      if (trace.confirmingReads < countReadsAfter(knownAt)) {
         stale.add(trace);
       }
     } else {
-      (known < last ? lost : undecided).add(trace);
+      (knownAt < lastReadAt ? lost : undecided).add(trace);
     }
   }
 
@@ -191,14 +188,14 @@ final class SetFullCheck {
   }
 
   /**
-   * Only the read that began last decides here, although another node may still lack an element.
+   * Notes a final read that still lacks an element; the verdict uses only the last invoked read.
    */
   private void noteFinalReads() {
-    List<FinalReads.FinalValue> last =
+    List<FinalReads.FinalValue> finalValues =
         history.columns().keys() == 1 ? FinalReads.of(history) : List.of();
-    last.stream()
+    finalValues.stream()
         .filter(finalValue ->
-            !new HashSet<Object>(list(finalValue.read())).containsAll(elements(stale)))
+            !new HashSet<Object>(elementsRead(finalValue.read())).containsAll(elements(stale)))
         .findFirst()
         .ifPresent(finalValue ->
             findings.addNote(
@@ -209,24 +206,24 @@ final class SetFullCheck {
   }
 
   /** A read that lacks the element although it was known before the read began. */
-  private int firstStaleRead(Trace trace) {
+  private int firstStaleRead(ElementTrace trace) {
     return reads.stream()
-        .filter(read -> history.invoked(read) > history.completed(trace.provenBy))
-        .filter(read -> !list(read).contains(trace.element))
+        .filter(read -> history.invokedAt(read) > history.completedAt(trace.provenBy))
+        .filter(read -> !elementsRead(read).contains(trace.element))
         .findFirst()
         .orElseThrow();
   }
 
-  private static List<?> elements(List<Trace> traces) {
+  private static List<?> elements(List<ElementTrace> traces) {
     return traces.stream().map(trace -> trace.element).toList();
   }
 
-  private void reportViolation(String what, List<Trace> traces, int read) {
-    Trace first = traces.getFirst();
+  private void reportViolation(String label, List<ElementTrace> traces, int read) {
+    ElementTrace first = traces.getFirst();
     findings.addViolation(
         Reason.of("%s: %s. %s was certainly there after %s, but %s did not find it.")
             .formatted(
-                what,
+                label,
                 ObjectHistory.summarize(elements(traces)),
                 first.element,
                 history.describe(first.provenBy),

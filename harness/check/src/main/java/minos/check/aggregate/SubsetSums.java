@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** The sums of all subsets of some numbers. */
 final class SubsetSums {
-  /** A larger number would take too many bits. */
+  /** The largest number that goes into the bit set. */
   private static final long SMALL_MAX = 1 << 22;
 
   /** Each large number may double the number of sums. */
@@ -25,12 +25,12 @@ final class SubsetSums {
   void add(long number) {
     minSum = Math.addExact(minSum, Math.min(0, number));
     maxSum = Math.addExact(maxSum, Math.max(0, number));
-    // Leaving out a negative number adds its absolute value to the least sum.
-    long step = Math.absExact(number);
-    if (step <= SMALL_MAX) {
-      smallSums = smallSums.or(smallSums.shiftLeft((int) step));
+    // Omitting a negative number raises the minimum sum by its absolute value.
+    long magnitude = Math.absExact(number);
+    if (magnitude <= SMALL_MAX) {
+      smallSums = smallSums.or(smallSums.shiftLeft((int) magnitude));
     } else if (largeSums.size() <= LARGE_SUMS_MAX) {
-      List.copyOf(largeSums).forEach(sum -> largeSums.add(Math.addExact(sum, step)));
+      List.copyOf(largeSums).forEach(sum -> largeSums.add(Math.addExact(sum, magnitude)));
     } else {
       isComplete = false;
     }
@@ -44,7 +44,7 @@ final class SubsetSums {
     return maxSum;
   }
 
-  /** Whether some of the numbers have this sum; empty if there are too many to tell. */
+  /** Whether some subset has this sum; empty if there are too many sums to decide. */
   Optional<Boolean> contains(long sum) {
     if (sum < minSum || sum > maxSum) {
       return Optional.of(false);

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import minos.check.proof.Reason;
 
 /**
- * Checks a bank whose accounts begin at 0. The total reveals partly applied transfers. It does not
- * reveal lost or repeated transfers, but the balance of an account that only receives does.
+ * Checks a bank whose accounts start at 0. The total reveals partly applied transfers; the balances
+ * of receive-only accounts reveal lost or repeated transfers.
  */
 final class TransfersCheck {
   /** Without a real-time guarantee, reads this soon after the last transfer may be stale. */
@@ -36,13 +36,13 @@ final class TransfersCheck {
    */
   static CheckFindings of(ObjectHistory history, boolean inRealTime) {
     TransfersCheck check = new TransfersCheck(history);
-    List<Integer> transfers = history.named("transfer").boxed().toList();
-    Map<Long, List<Integer>> received =
+    List<Integer> transfers = history.operationsNamed("transfer").boxed().toList();
+    Map<Long, List<Integer>> depositsByAccount =
         transfers.stream()
             .collect(
                 Collectors.groupingBy(
                     it -> check.field(it, "to"), TreeMap::new, Collectors.toList()));
-    transfers.forEach(it -> received.remove(check.field(it, "from")));
+    transfers.forEach(it -> depositsByAccount.remove(check.field(it, "from")));
     List<Integer> finalReads =
         history.okByCompletion("read").stream()
             .filter(read ->
@@ -57,38 +57,38 @@ final class TransfersCheck {
       check.findings.addDoubt(
           "Not checked for lost transfers: no read completed well after the last one.");
     } else {
-      for (Map.Entry<Long, List<Integer>> entry : received.entrySet()) {
+      for (Map.Entry<Long, List<Integer>> entry : depositsByAccount.entrySet()) {
         if (!check.checkFinalBalance(entry.getKey(), entry.getValue(), finalReads)) {
           break;
         }
       }
     }
     if (inRealTime) {
-      check.checkEachRead(received.keySet());
+      check.checkEachRead(depositsByAccount.keySet());
     }
     return check.findings;
   }
 
-  private void checkEachRead(Set<Long> receiving) {
+  private void checkEachRead(Set<Long> receiveOnly) {
     Map<Long, Long> acknowledged = new TreeMap<>();
-    Map<Long, Integer> latest = new TreeMap<>();
+    Map<Long, Integer> lastDeposit = new TreeMap<>();
     for (int event : history.events()) {
       int operation = event >> 1;
-      boolean isEnd = (event & 1) == 1;
-      if (!history.isOk(operation) || isEnd == history.f(operation).equals("read")) {
+      boolean isCompletion = (event & 1) == 1;
+      if (!history.isOk(operation) || isCompletion == history.f(operation).equals("read")) {
         continue;
       }
-      if (isEnd) {
+      if (isCompletion) {
         long account = field(operation, "to");
-        if (receiving.contains(account)) {
+        if (receiveOnly.contains(account)) {
           acknowledged.merge(account, field(operation, "amount"), Long::sum);
-          latest.put(account, operation);
+          lastDeposit.put(account, operation);
         }
         continue;
       }
-      Map<Long, Long> found = balances(operation);
+      Map<Long, Long> readBalances = balances(operation);
       for (Map.Entry<Long, Long> lowerBound : acknowledged.entrySet()) {
-        long balance = found.getOrDefault(lowerBound.getKey(), 0L);
+        long balance = readBalances.getOrDefault(lowerBound.getKey(), 0L);
         if (balance < lowerBound.getValue()) {
           findings.addViolation(
               Reason.of(
@@ -100,7 +100,7 @@ final class TransfersCheck {
                       lowerBound.getKey(),
                       lowerBound.getValue()),
               operation,
-              latest.getOrDefault(lowerBound.getKey(), operation));
+              lastDeposit.getOrDefault(lowerBound.getKey(), operation));
           return;
         }
       }
@@ -118,37 +118,37 @@ final class TransfersCheck {
         transfers.stream()
             .filter(it ->
                 history.isOk(it)
-                    && history.completed(it) < history.invoked(Collections.max(finalReads)))
+                    && history.completedAt(it) < history.invokedAt(Collections.max(finalReads)))
             .toList();
     long lowerBound = sum(acknowledged);
     long upperBound = sum(transfers.stream().filter(it -> !history.isFailed(it)).toList());
-    long found = balance(read, account);
-    if (found < 0 && acknowledged.isEmpty()) {
+    long finalBalance = balance(read, account);
+    if (finalBalance < 0 && acknowledged.isEmpty()) {
       findings.addViolation(
           Reason.of("%s found %d in account %d, which only receives.")
-              .formatted(history.describe(read), found, account),
+              .formatted(history.describe(read), finalBalance, account),
           read);
-    } else if (found < lowerBound) {
+    } else if (finalBalance < lowerBound) {
       findings.addViolation(
           Reason.of(
                   "%s found %d in account %d, which only receives, but transfers of %d to it were"
                       + " acknowledged: some are lost.")
-              .formatted(history.describe(read), found, account, lowerBound),
+              .formatted(history.describe(read), finalBalance, account, lowerBound),
           read,
           acknowledged.getLast());
-    } else if (found > upperBound) {
+    } else if (finalBalance > upperBound) {
       findings.addViolation(
           Reason.of(
                   "%s found %d in account %d, but transfers of at most %d to it took effect: one"
                       + " was repeated, or applied although it had failed.")
-              .formatted(history.describe(read), found, account, upperBound),
+              .formatted(history.describe(read), finalBalance, account, upperBound),
           read);
     }
-    return lowerBound <= found && found <= upperBound;
+    return lowerBound <= finalBalance && finalBalance <= upperBound;
   }
 
   private long invocationNanos(int operation) {
-    return history.columns().time(history.invoked(operation));
+    return history.columns().time(history.invokedAt(operation));
   }
 
   private long sum(List<Integer> transfers) {

@@ -14,8 +14,8 @@ import minos.check.anomaly.Isolation.Order;
 public record AnomalyType(Kind kind, Order order) {
 
   /**
-   * Kinds of anomalies, with the names of Adya, Elle and others, and the weakest level that forbids
-   * each.
+   * Kinds of anomalies, named as in Adya, Elle and others, each with the weakest level that forbids
+   * it.
    */
   public enum Kind {
     GARBAGE_READ("garbage-read", Level.READ_UNCOMMITTED),
@@ -24,7 +24,7 @@ public record AnomalyType(Kind kind, Order order) {
     TORN_WRITE("torn-write", Level.READ_UNCOMMITTED),
     /** Two reads of a list contradict each other: no order of committed appends explains both. */
     INCOMPATIBLE_ORDER("incompatible-order", Level.READ_UNCOMMITTED),
-    /** A cycle of writes. */
+    /** A cycle of ww dependencies. */
     G0("G0", Level.READ_UNCOMMITTED),
     /** A torn write ({@link #TORN_WRITE}) of a transaction that may have aborted. */
     TORN_WRITE_IN_DOUBT("torn-write", Level.READ_COMMITTED),
@@ -40,36 +40,31 @@ public record AnomalyType(Kind kind, Order order) {
     DIRTY_UPDATE("dirty-update", Level.READ_COMMITTED),
     /** A transaction reads a value that it writes only later. */
     FUTURE_READ("future-read", Level.READ_COMMITTED),
-    /** A cycle of transactions, each of which overwrote or read a write of the one before it. */
+    /** A cycle of ww and wr dependencies. */
     G1C("G1c", Level.READ_COMMITTED),
     INTERNAL("internal", Level.READ_ATOMIC),
     LOST_UPDATE("lost-update", Level.CURSOR_STABILITY),
     /** A cycle in which each anti-dependency is on a key that the reader then wrote. */
     G_CURSOR("G-cursor", Level.CURSOR_STABILITY),
-    /** Cursor stability is violated, whatever the order of the writes was. */
+    /** Cursor stability is violated under every version order. */
     NO_CURSOR_ORDER("no-order", Level.CURSOR_STABILITY),
-    /** A transaction sees another one, but misses one of its writes. */
+    /** A transaction sees only some of another transaction's writes. */
     FRACTURED_READ("fractured-read", Level.READ_ATOMIC),
-    /** A transaction misses a write that it depends on through others. */
+    /** A transaction misses a write that it transitively depends on. */
     CAUSALITY_VIOLATION("causality-violation", Level.CAUSAL),
-    /**
-     * A cycle that shows that some transaction read no prefix of the commits, such as a long fork.
-     */
+    /** A cycle, such as a long fork, in which a snapshot is not a prefix of the commit order. */
     G_PREFIX("G-prefix", Level.PREFIX),
-    /** Prefix consistency is violated, whatever the order of the writes was. */
+    /** Prefix consistency is violated under every version order. */
     NO_PREFIX_ORDER("no-order", Level.PREFIX),
-    /** Read skew: a cycle with one read whose value was then overwritten. */
+    /** Read skew: a cycle with exactly one anti-dependency (rw). */
     G_SINGLE("G-single", Level.SNAPSHOT_ISOLATION),
-    /** A cycle with several reads of values that were then overwritten, no two of them adjacent. */
+    /** A cycle with several anti-dependencies, no two adjacent. */
     G_NONADJACENT("G-nonadjacent", Level.SNAPSHOT_ISOLATION),
-    /** Snapshot isolation is violated, whatever the order of the writes was. */
+    /** Snapshot isolation is violated under every version order. */
     NO_SNAPSHOT_ORDER("no-order", Level.SNAPSHOT_ISOLATION),
-    /**
-     * Write skew: a cycle with several reads of values that were then overwritten, some of them
-     * adjacent.
-     */
+    /** Write skew: a cycle with several anti-dependencies, some adjacent. */
     G2_ITEM("G2-item", Level.REPEATABLE_READ),
-    /** Serializability is violated, whatever the order of the writes was. */
+    /** Serializability is violated under every version order. */
     NO_SERIAL_ORDER("no-order", Level.REPEATABLE_READ);
 
     private final String label;
@@ -96,7 +91,7 @@ public record AnomalyType(Kind kind, Order order) {
   /** The weakest consistency models that forbid the anomaly; all stronger ones forbid it, too. */
   List<Isolation> weakestViolated() {
     return Stream.of(Level.values())
-        .filter(level -> level.isWeakestFrom(kind.forbiddenBy))
+        .filter(level -> level.isMinimalCoverOf(kind.forbiddenBy))
         .map(level -> new Isolation(level, order))
         .toList();
   }
@@ -106,7 +101,7 @@ public record AnomalyType(Kind kind, Order order) {
   }
 
   /** Whether this anomaly violates all models that the other one violates. */
-  public boolean covers(AnomalyType other) {
+  public boolean subsumes(AnomalyType other) {
     return other.weakestViolated().stream().allMatch(this::violates);
   }
 

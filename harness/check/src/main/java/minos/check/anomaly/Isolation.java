@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A consistency model for transactions: an isolation level, and how transactions must be ordered in
- * addition, such as in real time.
+ * A consistency model for transactions: an isolation level plus an ordering constraint, such as
+ * real time.
  */
 public record Isolation(Level level, Order order) {
 
@@ -23,27 +23,20 @@ public record Isolation(Level level, Order order) {
     CURSOR_STABILITY,
     /** A transaction sees all writes of another one, or none (Bailis et al. 2014). */
     READ_ATOMIC,
-    /**
-     * A transaction that sees another also sees everything that the other had seen; only with
-     * {@link Order#SESSION}.
-     */
+    /** Visibility between transactions is transitive; only with {@link Order#SESSION}. */
     CAUSAL,
     /** Snapshot isolation in which concurrent transactions may write the same key. */
     PREFIX,
     SNAPSHOT_ISOLATION,
-    /**
-     * Repeatable read, which is the same as serializable here, since there are no reads by
-     * predicate.
-     */
+    /** Equivalent to serializable here, since there are no predicate reads. */
     REPEATABLE_READ,
     SERIALIZABLE;
 
     private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     /**
-     * Whether this level is at least as strong as the other; false in both directions for snapshot
-     * isolation and repeatable read, and for cursor stability and the levels that allow lost
-     * updates.
+     * Whether this level is at least as strong as the other. Snapshot isolation is incomparable
+     * with repeatable read, and cursor stability with read atomic, causal and prefix.
      */
     public boolean isAtLeast(Level other) {
       boolean allowsLostUpdates = isOfVisibility() || this == PREFIX;
@@ -67,8 +60,8 @@ public record Isolation(Level level, Order order) {
       return this == READ_COMMITTED || this == CURSOR_STABILITY;
     }
 
-    /** Whether this is one of the weakest levels that forbid what the other level forbids. */
-    boolean isWeakestFrom(Level other) {
+    /** Whether this is a minimal level that forbids the other level's anomalies. */
+    boolean isMinimalCoverOf(Level other) {
       return this == other || (other == SNAPSHOT_ISOLATION && this == REPEATABLE_READ);
     }
   }
@@ -101,7 +94,7 @@ public record Isolation(Level level, Order order) {
 
   /** Describes in one line what the model forbids. */
   public String summary() {
-    String excluded =
+    String levelSummary =
         switch (level) {
           case READ_UNCOMMITTED -> "transactions: no cycles of writes (G0)";
           case READ_COMMITTED -> "also no aborted, intermediate or cyclic reads (G1)";
@@ -118,7 +111,7 @@ public record Isolation(Level level, Order order) {
           case SERIALIZABLE -> "as if transactions ran one after another";
         };
     return switch (level == Level.CAUSAL ? Order.NONE : order) {
-      case NONE -> excluded;
+      case NONE -> levelSummary;
       case SESSION ->
           level.label + ", and the transactions of each process commit in session order";
       case REALTIME -> level.label + ", and transactions commit in real-time order";
@@ -130,7 +123,7 @@ public record Isolation(Level level, Order order) {
     List<Isolation> all = new ArrayList<>();
     for (Order order : Order.values()) {
       for (Level level : Level.values()) {
-        if (isOffered(level, order)) {
+        if (isSupported(level, order)) {
           all.add(new Isolation(level, order));
         }
       }
@@ -139,10 +132,10 @@ public record Isolation(Level level, Order order) {
   }
 
   /**
-   * Causal consistency includes the order of each process; no store promises the weak levels in
-   * real time.
+   * Causal consistency implies session order; no store combines the weak levels with real-time
+   * order.
    */
-  private static boolean isOffered(Level level, Order order) {
+  private static boolean isSupported(Level level, Order order) {
     return switch (level) {
       case CAUSAL -> order == Order.SESSION;
       case CURSOR_STABILITY, READ_ATOMIC, PREFIX -> order != Order.REALTIME;

@@ -20,28 +20,26 @@ import minos.model.OneValue.Deed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns appends to a string into compare-and-sets, so that the fast algorithm for registers
- * applies.
+ * Turns appends to a string into compare-and-sets, so that the fast register algorithm applies.
  *
- * <p>Each part must be appended only once, and each observed string must split in only one way into
- * a written part and appended parts. Then an append that some read has seen replaced one known
- * string by another. An append that no read has seen acts like a write of a value that is never
- * read.
+ * <p>Each part must be appended only once, and each observed string must split uniquely into a
+ * written part and appended parts. Then an observed append replaces one known string with another,
+ * and an unobserved append acts like a write of a value that is never read.
  */
 final class AppendToCasConverter {
-  private static final long NOTHING = -1;
-  private static final int NO_NUMBER = -1;
+  private static final long EMPTY_KEY = -1;
+  private static final int NO_ID = -1;
 
   private final OneValue model;
   private final List<Optional<Deed>> effects;
   private final Calls calls;
   private final Columns columns;
 
-  /** The number of each part, which is a string that was written or appended. */
-  private final Map<String, Integer> parts = new HashMap<>();
+  /** The id of each part (a written or appended string). */
+  private final Map<String, Integer> partIds = new HashMap<>();
 
   private final Set<String> appended = new HashSet<>();
-  private final Set<Integer> lengths = new TreeSet<>();
+  private final Set<Integer> partLengths = new TreeSet<>();
 
   /**
    * Whether the object can be nil, and whether it can be the empty string; appends treat them
@@ -51,18 +49,15 @@ final class AppendToCasConverter {
 
   private boolean mayBeEmpty;
 
-  /** The number of each string, by its last part and the number of the prefix before that part. */
+  /** String ids, keyed by (prefix id, id of the last part). */
   private final DenseNumbering stringIds = new DenseNumbering();
 
-  private final int empty = stringIds.of(NOTHING);
+  private final int emptyId = stringIds.intern(EMPTY_KEY);
 
   /** For each appended part that a call has observed, the string to which it was appended. */
   private final Map<Integer, Integer> prefixByPart = new HashMap<>();
 
-  /**
-   * For each observed value, the number of its string; absent if no calls can have produced that
-   * string.
-   */
+  /** The string id of each observed value; absent if the calls cannot produce that string. */
   private final Map<Integer, Integer> observedIds = new HashMap<>();
 
   private AppendToCasConverter(OneValue model, List<Optional<Deed>> effects, Calls calls) {
@@ -137,8 +132,8 @@ final class AppendToCasConverter {
       return false;
     }
     all.add(text);
-    parts.putIfAbsent(text, parts.size());
-    lengths.add(text.length());
+    partIds.putIfAbsent(text, partIds.size());
+    partLengths.add(text.length());
     return true;
   }
 
@@ -158,7 +153,7 @@ final class AppendToCasConverter {
     List<Integer> inOrder = new ArrayList<>();
     for (int value : values) {
       if (value == Values.NIL ? mayBeNil : mayBeEmpty && "".equals(asString(value))) {
-        observedIds.put(value, empty);
+        observedIds.put(value, emptyId);
       } else if (asString(value) != null && !"".equals(asString(value))) {
         inOrder.add(value);
       }
@@ -173,16 +168,16 @@ final class AppendToCasConverter {
    * usually shares a prefix.
    */
   private final class StringSplitter {
-    private String last = "";
+    private String previousString = "";
 
     /** For each prefix of the previous string, the number of ways to split it, capped at 2. */
-    private byte[] ways = {1};
+    private byte[] splitCounts = {1};
 
     /** For each position, the start of the part that ends there. */
     private int[] partStarts = {0};
 
-    /** For each position, the number of the prefix that ends there, if already computed. */
-    private int[] numbers = {empty};
+    /** For each position, the id of the prefix that ends there, if already computed. */
+    private int[] prefixIds = {emptyId};
 
     /**
      * Splits a string into parts; false if that is ambiguous, or a part was appended to two
@@ -190,45 +185,45 @@ final class AppendToCasConverter {
      */
     boolean trySplit(int value) {
       String text = String.valueOf(asString(value));
-      if (text.length() >= ways.length) {
-        ways = Arrays.copyOf(ways, 2 * text.length());
-        partStarts = Arrays.copyOf(partStarts, ways.length);
-        numbers = Arrays.copyOf(numbers, ways.length);
+      if (text.length() >= splitCounts.length) {
+        splitCounts = Arrays.copyOf(splitCounts, 2 * text.length());
+        partStarts = Arrays.copyOf(partStarts, splitCounts.length);
+        prefixIds = Arrays.copyOf(prefixIds, splitCounts.length);
       }
       for (int end = commonPrefixLength(text) + 1; end <= text.length(); end++) {
         findParts(text, end);
       }
-      last = text;
-      if (ways[text.length()] != 1) {
-        return ways[text.length()] == 0; // no calls can produce this string
+      previousString = text;
+      if (splitCounts[text.length()] != 1) {
+        return splitCounts[text.length()] == 0; // no calls can produce this string
       }
       Deque<Integer> ends = new ArrayDeque<>();
-      for (int end = text.length(); numbers[end] == NO_NUMBER; end = partStarts[end]) {
+      for (int end = text.length(); prefixIds[end] == NO_ID; end = partStarts[end]) {
         ends.push(end);
       }
       for (int end : ends) {
         String part = text.substring(partStarts[end], end);
-        int number = parts.getOrDefault(part, 0);
-        int start = numbers[partStarts[end]];
-        Integer other = appended.contains(part) ? prefixByPart.putIfAbsent(number, start) : null;
-        if (other != null && other != start) {
+        int partId = partIds.getOrDefault(part, 0);
+        int prefixId = prefixIds[partStarts[end]];
+        Integer other = appended.contains(part) ? prefixByPart.putIfAbsent(partId, prefixId) : null;
+        if (other != null && other != prefixId) {
           return false;
         }
-        numbers[end] = concatenatedId(start, number);
+        prefixIds[end] = concatenatedId(prefixId, partId);
       }
-      observedIds.put(value, numbers[text.length()]);
+      observedIds.put(value, prefixIds[text.length()]);
       return true;
     }
 
     private void findParts(String text, int end) {
-      ways[end] = 0;
-      numbers[end] = NO_NUMBER;
-      for (int length : lengths) {
+      splitCounts[end] = 0;
+      prefixIds[end] = NO_ID;
+      for (int length : partLengths) {
         int begin = end - length;
-        if (begin >= 0 && ways[begin] > 0) {
+        if (begin >= 0 && splitCounts[begin] > 0) {
           String part = text.substring(begin, end);
-          if (begin == 0 ? parts.containsKey(part) : appended.contains(part)) {
-            ways[end] = (byte) Math.min(2, ways[end] + ways[begin]);
+          if (begin == 0 ? partIds.containsKey(part) : appended.contains(part)) {
+            splitCounts[end] = (byte) Math.min(2, splitCounts[end] + splitCounts[begin]);
             partStarts[end] = begin;
           }
         }
@@ -236,17 +231,17 @@ final class AppendToCasConverter {
     }
 
     private int commonPrefixLength(String text) {
-      int end = Math.min(text.length(), last.length());
+      int end = Math.min(text.length(), previousString.length());
       int same = 0;
-      while (same < end && text.charAt(same) == last.charAt(same)) {
+      while (same < end && text.charAt(same) == previousString.charAt(same)) {
         same++;
       }
       return same;
     }
   }
 
-  private int concatenatedId(int text, int part) {
-    return stringIds.of((long) text << 32 | part);
+  private int concatenatedId(int prefixId, int part) {
+    return stringIds.intern((long) prefixId << 32 | part);
   }
 
   private RegisterCalls registerCalls() {
@@ -262,17 +257,17 @@ final class AppendToCasConverter {
           boolean observesValue = result != Values.NIL || model.nilIsFound();
           readValues[call] = observesValue ? observedId(result, call) : RegisterTransitions.ANY;
         }
-        case DELETE -> writtenValues[call] = empty;
+        case DELETE -> writtenValues[call] = emptyId;
         case WRITE -> writtenValues[call] = writtenId(asString(argument));
         case SWAP -> {
           readValues[call] = observedId(columns.values().first(argument), call);
           writtenValues[call] = writtenId(asString(columns.values().second(argument)));
         }
         case APPEND -> {
-          int part = parts.getOrDefault(String.valueOf(asString(argument)), 0);
-          Integer start = prefixByPart.get(part);
-          readValues[call] = start == null ? RegisterTransitions.ANY : start;
-          writtenValues[call] = start == null ? freshId(call) : concatenatedId(start, part);
+          int part = partIds.getOrDefault(String.valueOf(asString(argument)), 0);
+          Integer prefixId = prefixByPart.get(part);
+          readValues[call] = prefixId == null ? RegisterTransitions.ANY : prefixId;
+          writtenValues[call] = prefixId == null ? freshId(call) : concatenatedId(prefixId, part);
         }
       }
     }
@@ -285,17 +280,17 @@ final class AppendToCasConverter {
 
   private int writtenId(@Nullable Object text) {
     return text == null || "".equals(text)
-        ? empty
-        : concatenatedId(empty, parts.getOrDefault(text, 0));
+        ? emptyId
+        : concatenatedId(emptyId, partIds.getOrDefault(text, 0));
   }
 
   private int observedId(int value, int call) {
-    Integer text = observedIds.get(value);
-    return text == null ? freshId(call) : text;
+    Integer id = observedIds.get(value);
+    return id == null ? freshId(call) : id;
   }
 
-  /** The number of a fresh string that no other call reads or writes. */
+  /** The id of a fresh string that no other call reads or writes. */
   private int freshId(int call) {
-    return stringIds.of(NOTHING - 1 - call);
+    return stringIds.intern(EMPTY_KEY - 1 - call);
   }
 }

@@ -14,7 +14,7 @@ import minos.history.Operation;
  *
  * @param op for each call, its operation in the columns
  * @param kind for each call, its kind, from 0; empty if kinds are not known
- * @param kinds the number of kinds
+ * @param kindCount the number of kinds
  * @param invoked for each call, the rank of its invocation among all events of the object
  * @param returned the rank of its return; {@link #NEVER} if the outcome is unknown
  * @param events in order of rank: {@code 2 * call} for an invocation, {@code 2 * call + 1} for a
@@ -22,12 +22,18 @@ import minos.history.Operation;
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record Calls(
-    Columns columns, int[] op, int[] kind, int kinds, int[] invoked, int[] returned, int[] events) {
+    Columns columns,
+    int[] op,
+    int[] kind,
+    int kindCount,
+    int[] invoked,
+    int[] returned,
+    int[] events) {
 
   public static final int NEVER = Integer.MAX_VALUE;
 
   /** Creates calls whose ranks are the positions of their events. */
-  public static Calls ranked(Columns columns, int[] op, int[] kind, int kinds, int[] events) {
+  public static Calls ranked(Columns columns, int[] op, int[] kind, int kindCount, int[] events) {
     int[] invoked = new int[op.length];
     int[] returned = new int[op.length];
     Arrays.fill(returned, NEVER);
@@ -35,7 +41,7 @@ public record Calls(
       int[] ranks = (events[rank] & 1) == 1 ? returned : invoked;
       ranks[events[rank] >> 1] = rank;
     }
-    return new Calls(columns, op, kind, kinds, invoked, returned, events);
+    return new Calls(columns, op, kind, kindCount, invoked, returned, events);
   }
 
   public int size() {
@@ -55,8 +61,8 @@ public record Calls(
     return columns.fAt(columns.f(op[call]));
   }
 
-  public List<Operation> operations(BitSet some) {
-    return some.stream().mapToObj(this::operation).toList();
+  public List<Operation> operations(BitSet selected) {
+    return selected.stream().mapToObj(this::operation).toList();
   }
 
   /** Whether the first call returned before the second was invoked. */
@@ -69,38 +75,38 @@ public record Calls(
   }
 
   /** Keeps only some of the calls, with their ranks and kinds. */
-  public Calls only(BitSet kept) {
-    int[] keep = kept.stream().toArray();
-    int[] number = new int[size()];
-    for (int i = 0; i < keep.length; i++) {
-      number[keep[i]] = i;
+  public Calls subset(BitSet kept) {
+    int[] keptCalls = kept.stream().toArray();
+    int[] newNumbers = new int[size()];
+    for (int i = 0; i < keptCalls.length; i++) {
+      newNumbers[keptCalls[i]] = i;
     }
     int[] remaining =
         Arrays.stream(events)
             .filter(event -> kept.get(event >> 1))
-            .map(event -> 2 * number[event >> 1] + (event & 1))
+            .map(event -> 2 * newNumbers[event >> 1] + (event & 1))
             .toArray();
     return new Calls(
         columns,
-        pick(op, keep),
-        pick(kind, keep),
-        kinds,
-        pick(invoked, keep),
-        pick(returned, keep),
+        pick(op, keptCalls),
+        pick(kind, keptCalls),
+        kindCount,
+        pick(invoked, keptCalls),
+        pick(returned, keptCalls),
         remaining);
   }
 
   /** A copy whose ranks begin at 0 and have no gaps. */
   public Calls reranked() {
-    return ranked(columns, op, kind, kinds, events);
+    return ranked(columns, op, kind, kindCount, events);
   }
 
-  /** A copy that ends when one of the calls returns: later events are left out. */
+  /** A copy truncated after the given call's return. */
   public Calls upToReturnOf(int call) {
     return withEvents(event -> rank(event) <= returned[call]);
   }
 
-  /** A copy that ends before an event of the columns: later events are left out. */
+  /** A copy truncated before the given event of the columns. */
   public Calls upToEvent(int end) {
     return withEvents(event -> positionInColumns(event) < end);
   }
@@ -111,15 +117,15 @@ public record Calls(
   }
 
   private Calls withEvents(IntPredicate kept) {
-    int[] seen = Arrays.stream(events).filter(kept).toArray();
-    return new Calls(columns, op, kind, kinds, invoked, returned, seen);
+    int[] keptEvents = Arrays.stream(events).filter(kept).toArray();
+    return new Calls(columns, op, kind, kindCount, invoked, returned, keptEvents);
   }
 
   private int rank(int event) {
     return (event & 1) == 1 ? returned[event >> 1] : invoked[event >> 1];
   }
 
-  private static int[] pick(int[] from, int[] which) {
-    return Arrays.stream(which).map(i -> from[i]).toArray();
+  private static int[] pick(int[] from, int[] indices) {
+    return Arrays.stream(indices).map(i -> from[i]).toArray();
   }
 }

@@ -37,7 +37,8 @@ public final class CallsByObject {
     callOf = new int[columns.size()];
     effects = new ArrayList<>();
     for (int f = 0; f < columns.fs(); f++) {
-      effects.add(model instanceof OneValue one ? one.deed(columns.fAt(f)) : Optional.empty());
+      effects.add(
+          model instanceof OneValue oneValue ? oneValue.deed(columns.fAt(f)) : Optional.empty());
     }
   }
 
@@ -66,8 +67,8 @@ public final class CallsByObject {
    * read, write, delete or compare-and-set.
    */
   public Optional<RegisterCalls> registerCalls(int key) {
-    return model instanceof OneValue one
-        ? RegisterCalls.of(one, effects, calls(key, op -> isCrashedRead(op)))
+    return model instanceof OneValue oneValue
+        ? RegisterCalls.of(oneValue, effects, calls(key, op -> isCrashedRead(op)))
         : Optional.empty();
   }
 
@@ -76,18 +77,18 @@ public final class CallsByObject {
    * whole string; empty for other objects, or if it is uncertain which appends produced a string.
    */
   public Optional<RegisterCalls> appendsAsRegisterCalls(int key) {
-    return model instanceof OneValue one
-        ? AppendToCasConverter.of(one, effects, calls(key, op -> isCrashedRead(op)))
+    return model instanceof OneValue oneValue
+        ? AppendToCasConverter.of(oneValue, effects, calls(key, op -> isCrashedRead(op)))
         : Optional.empty();
   }
 
   /**
    * The calls on an object, without reads of unknown outcome.
    *
-   * @param read the name of the read operation
+   * @param readName the name of the read operation
    */
-  public Calls callsWithoutUnknown(int key, String read) {
-    return calls(key, op -> !columns.isOk(op) && columns.fAt(columns.f(op)).equals(read));
+  public Calls withoutCrashedReads(int key, String readName) {
+    return calls(key, op -> !columns.isOk(op) && columns.fAt(columns.f(op)).equals(readName));
   }
 
   private boolean isCrashedRead(int op) {
@@ -102,7 +103,7 @@ public final class CallsByObject {
    */
   public SearchInput searchInput(int key) {
     Kinds kinds = new Kinds();
-    Calls calls = kinds.numbered(calls(key, kinds::assertsNothing));
+    Calls calls = kinds.assignKinds(calls(key, kinds::assertsNothing));
     return new SearchInput(calls, StateTransitions.of(model, kinds.kinds));
   }
 
@@ -112,18 +113,18 @@ public final class CallsByObject {
    * @param typedModel this instance's model, with its state type
    * @param starts states that the object may begin in
    */
-  public <S> CallsAfterPrefix<S> resumed(Model<S> typedModel, int key, List<S> starts) {
+  public <S> CallsAfterPrefix<S> callsAfterPrefix(Model<S> typedModel, int key, List<S> starts) {
     Kinds kinds = new Kinds();
-    Calls calls = kinds.numbered(calls(key, kinds::assertsNothing));
-    return StateTransitions.resumed(typedModel, kinds.kinds, calls, starts);
+    Calls calls = kinds.assignKinds(calls(key, kinds::assertsNothing));
+    return StateTransitions.afterPrefix(typedModel, kinds.kinds, calls, starts);
   }
 
   /** The call that an operation of the columns stands for. */
   public static Call call(Columns columns, int op) {
-    boolean known = columns.isOk(op);
+    boolean isOk = columns.isOk(op);
     Object argument = columns.values().get(columns.argument(op));
-    Object result = known ? columns.values().get(columns.result(op)) : null;
-    return new Call(columns.fAt(columns.f(op)), argument, known, result);
+    Object result = isOk ? columns.values().get(columns.result(op)) : null;
+    return new Call(columns.fAt(columns.f(op)), argument, isOk, result);
   }
 
   /** The call for an operation, including its process if the model needs that. */
@@ -177,9 +178,10 @@ public final class CallsByObject {
   /** Calls with kinds, and the state transitions of the model for these kinds. */
   public record SearchInput(Calls calls, StateTransitions transitions) {
     /** Whether the result of some completed call depends on the state. */
-    public boolean observes() {
+    public boolean observesState() {
       return IntStream.range(0, calls.size())
-          .anyMatch(call -> !calls.isCrashed(call) && transitions.observes(calls.kind()[call]));
+          .anyMatch(
+              call -> !calls.isCrashed(call) && transitions.observesState(calls.kind()[call]));
     }
   }
 
@@ -187,13 +189,13 @@ public final class CallsByObject {
   private final class Kinds {
     private final DenseNumbering values = new DenseNumbering();
     private final DenseNumbering valuesByProcess = new DenseNumbering();
-    private final DenseNumbering numbers = new DenseNumbering();
+    private final DenseNumbering kindIds = new DenseNumbering();
     private final List<Call> kinds = new ArrayList<>();
     private final List<Boolean> assertsNothing = new ArrayList<>();
 
     /** Whether a call can be left out because it only reads and its result is unknown. */
     boolean assertsNothing(int op) {
-      int kind = number(op);
+      int kind = kindOf(op);
       if (kind == kinds.size()) {
         Call call = call(model, columns, op);
         assertsNothing.add(onlyReads(model, call, columns, op) && !call.known());
@@ -202,20 +204,20 @@ public final class CallsByObject {
       return assertsNothing.get(kind);
     }
 
-    private int number(int op) {
-      boolean known = columns.isOk(op);
-      long result = known ? columns.result(op) : 0;
-      int value = values.of((long) columns.argument(op) << 32 | result);
+    private int kindOf(int op) {
+      boolean isOk = columns.isOk(op);
+      long result = isOk ? columns.result(op) : 0;
+      int value = values.intern((long) columns.argument(op) << 32 | result);
       if (model.needsProcess()) {
         long process = RecordedProcess.of(columns.operation(op).invocation());
-        value = valuesByProcess.of(process << 32 | value);
+        value = valuesByProcess.intern(process << 32 | value);
       }
-      return numbers.of((long) value << 32 | 2L * columns.f(op) | (known ? 1 : 0));
+      return kindIds.intern((long) value << 32 | 2L * columns.f(op) | (isOk ? 1 : 0));
     }
 
-    Calls numbered(Calls calls) {
+    Calls assignKinds(Calls calls) {
       int[] kind = new int[calls.size()];
-      Arrays.setAll(kind, call -> number(calls.op()[call]));
+      Arrays.setAll(kind, call -> kindOf(calls.op()[call]));
       return calls.withKinds(kind, kinds.size());
     }
   }

@@ -30,12 +30,12 @@ final class HashedState {
         }
       };
 
-  /** A linked list of records would overflow the stack. */
+  /** Limits recursion: a linked list of records would overflow the stack. */
   private static final int DEPTH_MAX = 8;
 
   private final Object state;
   private final int hash;
-  private int elements;
+  private int elementCount;
 
   private HashedState(Object state, int depth) {
     this.state = state;
@@ -51,15 +51,15 @@ final class HashedState {
     return new HashedState(state, DEPTH_MAX);
   }
 
-  int elements() {
-    return elements;
+  int elementCount() {
+    return elementCount;
   }
 
   private long hashOf(@Nullable Object part, int depth) {
     if (part == null) {
       return 0;
     }
-    elements += elementsOf(part);
+    elementCount += elementsOf(part);
     boolean isPlain = depth == 0 || part instanceof Number || part instanceof String;
     return mix(isPlain ? part.hashCode() : hashOfParts(part, depth - 1));
   }
@@ -78,11 +78,12 @@ final class HashedState {
       for (Object element : list) {
         sum = 31 * sum + hashOf(element, depth);
       }
-    } else if (whole instanceof Record given && HAS_DEFAULT_HASH.get(given.getClass())) {
+    } else if (whole instanceof Record recordValue
+        && HAS_DEFAULT_HASH.get(recordValue.getClass())) {
       sum =
-          RecordFields.of(given)
+          RecordFields.of(recordValue)
               .map(fields -> hashOfParts(fields, depth))
-              .orElseGet(() -> (long) given.hashCode());
+              .orElseGet(() -> (long) recordValue.hashCode());
     } else {
       sum = whole.hashCode();
     }
@@ -97,7 +98,7 @@ final class HashedState {
       case CharSequence text -> text.length() / 8;
       case Collection<?> container -> container.size();
       case Map<?, ?> container -> 4 * container.size();
-      case Optional<?> one -> one.map(HashedState::elementsOf).orElse(1);
+      case Optional<?> optional -> optional.map(HashedState::elementsOf).orElse(1);
       default -> 1;
     };
   }

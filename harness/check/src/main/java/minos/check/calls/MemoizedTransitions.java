@@ -42,13 +42,13 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private final boolean[] overwrites;
 
   private final TextsFoundByCalls observedStrings;
-  private final Map<HashedState, Integer> numbers = new HashMap<>();
+  private final Map<HashedState, Integer> stateIds = new HashMap<>();
   private final List<@Nullable S> states = new ArrayList<>();
 
   /** The state numbers that are in use. */
   private final BitSet inUse = new BitSet();
 
-  private int firstFree;
+  private int nextFreeId;
 
   private final boolean isOpaque;
   private DenseNumbering transitionIds = new DenseNumbering();
@@ -62,7 +62,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
   /** The number shared by all strings that no call observes. */
   private int unobservedState = ILLEGAL;
 
-  private boolean isMerged;
+  private boolean hasMergedStates;
 
   /**
    * Creates an empty cache.
@@ -99,9 +99,9 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   @Override
   public int step(int state, int kind) {
-    int known = transitionIds.find(transitionKey(state, kind));
-    if (known >= 0) {
-      return targets[known];
+    int transitionId = transitionIds.find(transitionKey(state, kind));
+    if (transitionId >= 0) {
+      return targets[transitionId];
     }
     if (isOpaque && Thread.currentThread().isInterrupted()) {
       throw new IllegalStateException("interrupted while checking");
@@ -115,7 +115,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
     if (transitionIds.size() == targets.length) {
       targets = Arrays.copyOf(targets, 2 * targets.length);
     }
-    targets[transitionIds.of(transitionKey(state, kind))] = next;
+    targets[transitionIds.intern(transitionKey(state, kind))] = next;
     bytes += TRANSITION_BYTES;
     return next;
   }
@@ -130,17 +130,17 @@ final class MemoizedTransitions<S> implements StateTransitions {
   }
 
   @Override
-  public void prefetch(int state, int count, IntUnaryOperator wanted) {
+  public void prefetch(int state, int count, IntUnaryOperator kindAt) {
     if (model instanceof ExternalModel<S> external) {
-      List<Call> unknown = new ArrayList<>();
+      List<Call> uncached = new ArrayList<>();
       for (int i = 0; i < count; i++) {
-        int kind = wanted.applyAsInt(i);
+        int kind = kindAt.applyAsInt(i);
         if (kind >= 0 && transitionIds.find(transitionKey(state, kind)) < 0) {
-          unknown.add(kinds.get(kind));
+          uncached.add(kinds.get(kind));
         }
       }
-      if (unknown.size() > 1) {
-        external.prefetch(state(state), unknown);
+      if (uncached.size() > 1) {
+        external.prefetch(state(state), uncached);
       }
     }
   }
@@ -161,7 +161,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
   }
 
   @Override
-  public boolean observes(int kind) {
+  public boolean observesState(int kind) {
     Call call = kinds.get(kind);
     return call.known()
         && switch (model) {
@@ -191,7 +191,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
 
   @Override
   public boolean mergesStates() {
-    return isMerged;
+    return hasMergedStates;
   }
 
   @Override
@@ -204,17 +204,17 @@ final class MemoizedTransitions<S> implements StateTransitions {
     inUse.and(kept);
     inUse.set(initial);
     unobservedState = ILLEGAL;
-    firstFree = 0;
-    numbers.values().removeIf(number -> !inUse.get(number));
+    nextFreeId = 0;
+    stateIds.values().removeIf(number -> !inUse.get(number));
     IntStream.range(0, states.size())
         .filter(number -> !inUse.get(number))
         .forEach(number -> states.set(number, null));
     transitionIds = new DenseNumbering();
-    bytes = numbers.keySet().stream().mapToLong(MemoizedTransitions::bytesOf).sum();
+    bytes = stateIds.keySet().stream().mapToLong(MemoizedTransitions::bytesOf).sum();
   }
 
   private static long bytesOf(HashedState state) {
-    return STATE_BYTES + ELEMENT_BYTES * state.elements();
+    return STATE_BYTES + ELEMENT_BYTES * state.elementCount();
   }
 
   S state(int number) {
@@ -228,23 +228,23 @@ final class MemoizedTransitions<S> implements StateTransitions {
     if (unobservedState == ILLEGAL) {
       unobservedState = internExact(state);
     }
-    isMerged |= !state(unobservedState).equals(state);
+    hasMergedStates |= !state(unobservedState).equals(state);
     return unobservedState;
   }
 
   private int internExact(S state) {
-    return numbers.computeIfAbsent(
+    return stateIds.computeIfAbsent(
         isOpaque ? HashedState.byContent(state) : HashedState.of(state),
         hashed -> {
-          firstFree = inUse.nextClearBit(firstFree);
-          inUse.set(firstFree);
-          if (firstFree == states.size()) {
+          nextFreeId = inUse.nextClearBit(nextFreeId);
+          inUse.set(nextFreeId);
+          if (nextFreeId == states.size()) {
             states.add(state);
           } else {
-            states.set(firstFree, state);
+            states.set(nextFreeId, state);
           }
           bytes += bytesOf(hashed);
-          return firstFree;
+          return nextFreeId;
         });
   }
 }

@@ -14,12 +14,18 @@ import minos.model.OneValue.Deed;
  *
  * @param expected the value that each call must find, or {@link RegisterTransitions#ANY}
  * @param written the value that each call writes, or {@link RegisterTransitions#ANY}
- * @param valueOf for each value, its number in the columns; {@link Values#NONE} if it is not there
+ * @param columnValueIds for each value, its number in the columns; {@link Values#NONE} if it is not
+ *     there
  * @param initial the initial value
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record RegisterCalls(
-    Calls calls, int[] expected, int[] written, int[] valueOf, int initial, String initialName) {
+    Calls calls,
+    int[] expected,
+    int[] written,
+    int[] columnValueIds,
+    int initial,
+    String initialName) {
 
   /** Converts the calls; empty if some call is not a read, write, delete or compare-and-set. */
   static Optional<RegisterCalls> of(OneValue model, List<Optional<Deed>> effects, Calls calls) {
@@ -30,7 +36,7 @@ public record RegisterCalls(
     int[] written = new int[calls.size()];
     Arrays.fill(expected, RegisterTransitions.ANY);
     Arrays.fill(written, RegisterTransitions.ANY);
-    int initial = numbers.of(values.find(model.initial().orElse(null)));
+    int initial = numbers.intern(values.find(model.initial().orElse(null)));
     for (int call = 0; call < expected.length; call++) {
       int op = calls.op()[call];
       int argument = columns.argument(op);
@@ -42,35 +48,35 @@ public record RegisterCalls(
         case READ -> {
           int result = columns.result(op);
           boolean observesValue = result != Values.NIL || model.nilIsFound();
-          expected[call] = observesValue ? numbers.of(result) : RegisterTransitions.ANY;
+          expected[call] = observesValue ? numbers.intern(result) : RegisterTransitions.ANY;
         }
-        case WRITE -> written[call] = numbers.of(argument);
-        case DELETE -> written[call] = numbers.of(Values.NIL);
+        case WRITE -> written[call] = numbers.intern(argument);
+        case DELETE -> written[call] = numbers.intern(Values.NIL);
         case SWAP -> {
           if (values.first(argument) == Values.NONE) {
             return Optional.empty();
           }
-          expected[call] = numbers.of(values.first(argument));
-          written[call] = numbers.of(values.second(argument));
+          expected[call] = numbers.intern(values.first(argument));
+          written[call] = numbers.intern(values.second(argument));
         }
         case APPEND -> {
           return Optional.empty();
         }
       }
     }
-    int[] valueOf = new int[numbers.size()];
-    Arrays.setAll(valueOf, number -> (int) numbers.key(number));
+    int[] columnValueIds = new int[numbers.size()];
+    Arrays.setAll(columnValueIds, number -> (int) numbers.key(number));
     return Optional.of(
         new RegisterCalls(
-            calls, expected, written, valueOf, initial, model.describe(model.initial())));
+            calls, expected, written, columnValueIds, initial, model.describe(model.initial())));
   }
 
   public int valueCount() {
-    return valueOf.length;
+    return columnValueIds.length;
   }
 
   /** Whether the result of some call depends on the value. */
-  public boolean observes() {
+  public boolean observesState() {
     for (int call = 0; call < expected.length; call++) {
       if (expected[call] != RegisterTransitions.ANY && !calls.isCrashed(call)) {
         return true;
@@ -79,16 +85,16 @@ public record RegisterCalls(
     return false;
   }
 
-  String name(int value) {
+  String valueName(int value) {
     return value == initial
         ? initialName
         : String.valueOf(
-            Optional.ofNullable(calls.columns().values().get(valueOf[value])).orElse("nil"));
+            Optional.ofNullable(calls.columns().values().get(columnValueIds[value])).orElse("nil"));
   }
 
   /** The same calls in the form that searches need. */
   public CallsByObject.SearchInput searchInput() {
-    return new RegisterTransitions(expected, written, valueCount(), this::name, initial)
+    return new RegisterTransitions(expected, written, valueCount(), this::valueName, initial)
         .searchInput(calls);
   }
 }

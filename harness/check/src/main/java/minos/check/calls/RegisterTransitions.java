@@ -30,7 +30,7 @@ public record RegisterTransitions(
   public CallsByObject.SearchInput searchInput(Calls calls) {
     DenseNumbering kinds = new DenseNumbering();
     int[] kind = new int[calls.size()];
-    Arrays.setAll(kind, call -> kinds.of((expected[call] + 1L) << 32 | (written[call] + 1)));
+    Arrays.setAll(kind, call -> kinds.intern((expected[call] + 1L) << 32 | (written[call] + 1)));
     int[] expectedByKind = new int[kinds.size()];
     int[] writtenByKind = new int[kinds.size()];
     for (int call = 0; call < kind.length; call++) {
@@ -71,7 +71,7 @@ public record RegisterTransitions(
   }
 
   @Override
-  public boolean observes(int kind) {
+  public boolean observesState(int kind) {
     return expected[kind] != ANY;
   }
 
@@ -101,10 +101,10 @@ public record RegisterTransitions(
    * none does. A call of unknown outcome counts only as long as other calls need the value that it
    * writes.
    */
-  public int[] lastNeeded(Calls calls) {
+  public int[] lastNeededRanks(Calls calls) {
     int[] last = new int[valueCount()];
     Arrays.fill(last, -1);
-    List<Integer> crashedSwaps = new ArrayList<>();
+    List<Integer> crashedCasKinds = new ArrayList<>();
     for (int call = 0; call < calls.size(); call++) {
       int kind = calls.kind()[call];
       if (expected[kind] == ANY) {
@@ -113,12 +113,12 @@ public record RegisterTransitions(
       if (!calls.isCrashed(call)) {
         last[expected[kind]] = Math.max(last[expected[kind]], calls.returned()[call]);
       } else if (written[kind] != ANY) {
-        crashedSwaps.add(kind);
+        crashedCasKinds.add(kind);
       }
     }
     for (boolean changed = true; changed; ) {
       changed = false;
-      for (int kind : crashedSwaps) {
+      for (int kind : crashedCasKinds) {
         if (last[written[kind]] > last[expected[kind]]) {
           last[expected[kind]] = last[written[kind]];
           changed = true;

@@ -31,7 +31,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   boolean overwrites(int kind);
 
   /** Whether the result of a completed call of this kind depends on the state. */
-  boolean observes(int kind);
+  boolean observesState(int kind);
 
   String describe(int state);
 
@@ -51,7 +51,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
     return Optional.empty();
   }
 
-  /** Whether some number stands for several states, of which {@link #describe} names one. */
+  /** Whether some state number represents several states; {@link #describe} shows only one. */
   boolean mergesStates();
 
   /** The estimated memory of all states so far. */
@@ -64,7 +64,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   default void retainOnly(BitSet states) {}
 
   static <S> StateTransitions of(Model<S> model, List<Call> kinds) {
-    return areAccesses(model, kinds)
+    return areRegisterCalls(model, kinds)
         ? new ValueNumbering<>(model, kinds, List.of(model.initial())).transitions()
         : new MemoizedTransitions<>(model, kinds, new TextsFoundByCalls(model, kinds));
   }
@@ -75,22 +75,22 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
    *
    * @param starts the possible start states
    */
-  static <S> CallsAfterPrefix<S> resumed(
+  static <S> CallsAfterPrefix<S> afterPrefix(
       Model<S> model, List<Call> kinds, Calls calls, List<S> starts) {
-    if (areAccesses(model, kinds)) {
+    if (areRegisterCalls(model, kinds)) {
       ValueNumbering<S> values = new ValueNumbering<>(model, kinds, starts);
       if (model instanceof OneValue || values.valuesDetermineStates()) {
-        return values.resumed(calls);
+        return values.afterPrefix(calls);
       }
     }
     // Future calls may observe any string.
     TextsFoundByCalls anyText = new TextsFoundByCalls(model, List.of());
-    MemoizedTransitions<S> steps = new MemoizedTransitions<>(model, kinds, anyText);
-    List<Integer> numbers = starts.stream().map(steps::intern).toList();
-    return new CallsAfterPrefix<>(calls, steps, numbers, steps::state);
+    MemoizedTransitions<S> transitions = new MemoizedTransitions<>(model, kinds, anyText);
+    List<Integer> numbers = starts.stream().map(transitions::intern).toList();
+    return new CallsAfterPrefix<>(calls, transitions, numbers, transitions::state);
   }
 
-  private static <S> boolean areAccesses(Model<S> model, List<Call> kinds) {
+  private static <S> boolean areRegisterCalls(Model<S> model, List<Call> kinds) {
     return !kinds.isEmpty() && kinds.stream().allMatch(kind -> model.access(kind).isPresent());
   }
 }

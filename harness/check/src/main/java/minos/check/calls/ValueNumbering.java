@@ -12,13 +12,13 @@ import minos.model.Model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers the values that calls read and write, and finds the possible initial values. Initial
- * values that no call finds get numbers of their own.
+ * Numbers the values that calls read and write, and the possible initial values. An unread initial
+ * value gets a separate number.
  */
 final class ValueNumbering<S> {
   private final Model<S> model;
   private final List<Call> kinds;
-  private final List<S> starts;
+  private final List<S> startStates;
   private final int[] expected;
   private final int[] written;
   private final List<String> names = new ArrayList<>();
@@ -29,12 +29,12 @@ final class ValueNumbering<S> {
    * Numbers the values.
    *
    * @param kinds calls for which the model reports the values read and written
-   * @param starts the possible start states; at least one
+   * @param startStates the possible start states; at least one
    */
-  ValueNumbering(Model<S> model, List<Call> kinds, List<S> starts) {
+  ValueNumbering(Model<S> model, List<Call> kinds, List<S> startStates) {
     this.model = model;
     this.kinds = kinds;
-    this.starts = starts;
+    this.startStates = startStates;
     expected = new int[kinds.size()];
     written = new int[kinds.size()];
     for (int kind = 0; kind < expected.length; kind++) {
@@ -42,7 +42,7 @@ final class ValueNumbering<S> {
       expected[kind] = access.finds() ? number(access.found()) : RegisterTransitions.ANY;
       written[kind] = access.leaves() ? number(access.left()) : RegisterTransitions.ANY;
     }
-    starts.forEach(start -> startNumbers.add(numberOfStart(start)));
+    startStates.forEach(start -> startNumbers.add(numberOfStart(start)));
   }
 
   private int number(@Nullable Object value) {
@@ -70,17 +70,19 @@ final class ValueNumbering<S> {
    * read and written for every call: then two initial states may hold the same value.
    */
   boolean valuesDetermineStates() {
-    Map<Integer, S> known = new HashMap<>();
-    for (int start = 0; start < starts.size(); start++) {
-      if (known.putIfAbsent(startNumbers.get(start), starts.get(start)) != null) {
+    Map<Integer, S> stateByValue = new HashMap<>();
+    for (int start = 0; start < startStates.size(); start++) {
+      if (stateByValue.putIfAbsent(startNumbers.get(start), startStates.get(start)) != null) {
         return false;
       }
     }
     for (int kind = 0; kind < written.length; kind++) {
-      for (S start : written[kind] == RegisterTransitions.ANY ? List.<S>of() : starts) {
+      for (S start : written[kind] == RegisterTransitions.ANY ? List.<S>of() : startStates) {
         Optional<S> after = model.step(start, kinds.get(kind));
         if (after.isPresent()
-            && !known.computeIfAbsent(written[kind], key -> after.get()).equals(after.get())) {
+            && !stateByValue
+                .computeIfAbsent(written[kind], key -> after.get())
+                .equals(after.get())) {
           return false;
         }
       }
@@ -93,7 +95,7 @@ final class ValueNumbering<S> {
         expected, written, names.size(), names::get, startNumbers.getFirst());
   }
 
-  CallsAfterPrefix<S> resumed(Calls calls) {
+  CallsAfterPrefix<S> afterPrefix(Calls calls) {
     Map<Integer, S> states = states();
     return new CallsAfterPrefix<>(
         calls, transitions(), startNumbers, number -> Objects.requireNonNull(states.get(number)));
@@ -102,21 +104,21 @@ final class ValueNumbering<S> {
   /** The model's state for each value that can be reached. */
   private Map<Integer, S> states() {
     Map<Integer, S> states = new HashMap<>();
-    for (int start = 0; start < starts.size(); start++) {
-      states.putIfAbsent(startNumbers.get(start), starts.get(start));
+    for (int start = 0; start < startStates.size(); start++) {
+      states.putIfAbsent(startNumbers.get(start), startStates.get(start));
     }
-    for (boolean more = true; more; ) {
-      more = false;
+    for (boolean changed = true; changed; ) {
+      changed = false;
       for (int kind = 0; kind < expected.length; kind++) {
         S before =
             expected[kind] == RegisterTransitions.ANY
-                ? starts.getFirst()
+                ? startStates.getFirst()
                 : states.get(expected[kind]);
         if (written[kind] != RegisterTransitions.ANY
             && before != null
             && !states.containsKey(written[kind])) {
           states.put(written[kind], model.step(before, kinds.get(kind)).orElseThrow());
-          more = true;
+          changed = true;
         }
       }
     }

@@ -8,8 +8,8 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates short histories of one register with many writes of unknown outcome, which are hard to
- * check. Then come ten writes, each read back, and a last read that is stale or not.
+ * Generates short, hard histories of one register: many writes of unknown outcome, then ten writes
+ * that are each read back, then a final read that may be stale.
  */
 public final class CrashedWritesGenerator {
   private static final int FIRST_CRASHED_PROCESS = 100;
@@ -39,13 +39,13 @@ public final class CrashedWritesGenerator {
    * @param legal whether the last read returns the latest value
    */
   public static History of(int crashedWrites, Kind kind, boolean legal) {
-    return new CrashedWritesGenerator().record(crashedWrites, kind, legal);
+    return new CrashedWritesGenerator().generate(crashedWrites, kind, legal);
   }
 
-  private History record(int crashedWrites, Kind kind, boolean legal) {
+  private History generate(int crashedWrites, Kind kind, boolean legal) {
     boolean same = kind == Kind.SAME || kind == Kind.SAME_OBSERVED;
     for (int i = 0; i < crashedWrites; i++) {
-      op(FIRST_CRASHED_PROCESS + i, Op.Type.INVOKE, "write", same ? SAME : 1000L + i);
+      addOp(FIRST_CRASHED_PROCESS + i, Op.Type.INVOKE, "write", same ? SAME : 1000L + i);
     }
     for (int i = 0; kind == Kind.OBSERVED && i < crashedWrites; i++) {
       read(0, 1000L + i);
@@ -60,22 +60,22 @@ public final class CrashedWritesGenerator {
     write(0, 2 * BASE_VALUE);
     read(1, legal ? 2 * BASE_VALUE : BASE_VALUE + WRITES - 1);
     for (int i = 0; i < crashedWrites; i++) {
-      op(FIRST_CRASHED_PROCESS + i, Op.Type.INFO, "write", same ? SAME : 1000L + i);
+      addOp(FIRST_CRASHED_PROCESS + i, Op.Type.INFO, "write", same ? SAME : 1000L + i);
     }
     return new History(ops);
   }
 
   private void write(int process, long value) {
-    op(process, Op.Type.INVOKE, "write", value);
-    op(process, Op.Type.OK, "write", value);
+    addOp(process, Op.Type.INVOKE, "write", value);
+    addOp(process, Op.Type.OK, "write", value);
   }
 
   private void read(int process, long value) {
-    op(process, Op.Type.INVOKE, "read", null);
-    op(process, Op.Type.OK, "read", value);
+    addOp(process, Op.Type.INVOKE, "read", null);
+    addOp(process, Op.Type.OK, "read", value);
   }
 
-  private void op(int process, Op.Type type, String f, @Nullable Object value) {
+  private void addOp(int process, Op.Type type, String f, @Nullable Object value) {
     ops.add(new Op(ops.size(), ops.size() * 1000L, process, type, f, 0L, value, Map.of()));
   }
 }

@@ -13,10 +13,10 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates a history that is hard to check, by simulating processes on atomic objects. An
- * operation is invoked, takes effect somewhat later, and returns later still. Some take ten times
- * as long; some end with an unknown outcome, and half of these take effect, perhaps much later. So
- * the history is linearizable, unless one result is falsified: then it certainly is not.
+ * Generates a history that is hard to check, by simulating processes on atomic objects. Each
+ * operation takes effect between its invocation and its return. Some are ten times slower; some end
+ * with an unknown outcome, and half of these take effect, perhaps much later. The history is
+ * linearizable if and only if no result is falsified.
  */
 public final class HardHistoryGenerator {
   private static final double MEAN_THINK_MILLIS = 0.2;
@@ -42,9 +42,9 @@ public final class HardHistoryGenerator {
               .thenComparingLong(ScheduledStep::sequence));
   private final int[] processByWorker;
   private long sequence;
-  private long events;
+  private long eventCount;
   private long lastTime;
-  private int begun;
+  private int invokedCount;
   private boolean hasFalsified;
 
   /** The next step of an operation, or of a worker without one. */
@@ -55,7 +55,7 @@ public final class HardHistoryGenerator {
   }
 
   private record ScheduledStep(
-      double time, long sequence, Stage stage, OpenOperation attempt, int object) {}
+      double time, long sequence, Stage stage, OpenOperation operation, int object) {}
 
   private HardHistoryGenerator(HistoryShape shape, Consumer<Op> sink, long firstFalsifiable) {
     this.shape = shape;
@@ -63,7 +63,7 @@ public final class HardHistoryGenerator {
     this.firstFalsifiable = firstFalsifiable;
     random = new SplittableRandom(shape.seed());
     processByWorker = new int[shape.processes()];
-    for (int key = 0; key < shape.keys(); key++) {
+    for (int key = 0; key < shape.keyCount(); key++) {
       objects.add(newObject());
     }
   }
@@ -120,7 +120,7 @@ public final class HardHistoryGenerator {
     for (ScheduledStep step = pendingSteps.poll(); step != null; step = pendingSteps.poll()) {
       switch (step.stage()) {
         case BEGIN -> begin(step);
-        case APPLY -> objects.get(step.object()).apply(step.attempt());
+        case APPLY -> objects.get(step.object()).apply(step.operation());
         case END -> end(step);
       }
     }
@@ -131,57 +131,60 @@ public final class HardHistoryGenerator {
   }
 
   private void begin(ScheduledStep step) {
-    if (begun == shape.operations()) {
+    if (invokedCount == shape.operations()) {
       return;
     }
-    begun++;
-    int worker = step.attempt().worker;
-    int object = random.nextInt(shape.keys());
+    invokedCount++;
+    int worker = step.operation().worker;
+    int object = random.nextInt(shape.keyCount());
     boolean crashes = shape.crashRate() > 0 && random.nextDouble() < shape.crashRate();
-    OpenOperation attempt = new OpenOperation(worker, processByWorker[worker], crashes, events);
-    objects.get(object).begin(attempt);
-    record(step.time(), attempt, object, Op.Type.INVOKE, attempt.argument);
-    double slow = random.nextDouble() < SLOW_PROBABILITY ? SLOW_FACTOR : 1;
-    double effectDelay = exponential(MEAN_ONE_WAY_MILLIS) * slow;
-    double returnDelay = exponential(MEAN_ONE_WAY_MILLIS) * slow;
+    OpenOperation operation =
+        new OpenOperation(worker, processByWorker[worker], crashes, eventCount);
+    objects.get(object).begin(operation);
+    record(step.time(), operation, object, Op.Type.INVOKE, operation.argument);
+    double slowdown = random.nextDouble() < SLOW_PROBABILITY ? SLOW_FACTOR : 1;
+    double effectDelay = exponential(MEAN_ONE_WAY_MILLIS) * slowdown;
+    double returnDelay = exponential(MEAN_ONE_WAY_MILLIS) * slowdown;
     if (!crashes) {
-      schedule(step.time() + effectDelay, Stage.APPLY, attempt, object);
-      schedule(step.time() + effectDelay + returnDelay, Stage.END, attempt, object);
+      schedule(step.time() + effectDelay, Stage.APPLY, operation, object);
+      schedule(step.time() + effectDelay + returnDelay, Stage.END, operation, object);
       return;
     }
     if (random.nextBoolean()) {
-      double late = effectDelay * LATE_EFFECT_FACTORS[random.nextInt(LATE_EFFECT_FACTORS.length)];
-      schedule(step.time() + late, Stage.APPLY, attempt, object);
+      double lateDelay =
+          effectDelay * LATE_EFFECT_FACTORS[random.nextInt(LATE_EFFECT_FACTORS.length)];
+      schedule(step.time() + lateDelay, Stage.APPLY, operation, object);
     }
-    schedule(step.time() + TIMEOUT_MILLIS + returnDelay, Stage.END, attempt, object);
+    schedule(step.time() + TIMEOUT_MILLIS + returnDelay, Stage.END, operation, object);
   }
 
   private void end(ScheduledStep step) {
-    OpenOperation attempt = step.attempt();
+    OpenOperation operation = step.operation();
     SimulatedObject object = objects.get(step.object());
-    if (attempt.crashes) {
-      processByWorker[attempt.worker] += shape.processes();
-      record(step.time(), attempt, step.object(), Op.Type.INFO, attempt.argument);
+    if (operation.crashes) {
+      processByWorker[operation.worker] += shape.processes();
+      record(step.time(), operation, step.object(), Op.Type.INFO, operation.argument);
     } else {
-      if (!hasFalsified && begun >= firstFalsifiable) {
-        hasFalsified = object.falsify(attempt);
+      if (!hasFalsified && invokedCount >= firstFalsifiable) {
+        hasFalsified = object.falsify(operation);
       }
-      object.end(attempt, events);
-      Op.Type type = attempt.failed ? Op.Type.FAIL : Op.Type.OK;
-      record(step.time(), attempt, step.object(), type, attempt.result);
+      object.end(operation, eventCount);
+      Op.Type type = operation.failed ? Op.Type.FAIL : Op.Type.OK;
+      record(step.time(), operation, step.object(), type, operation.result);
     }
-    schedule(step.time() + exponential(MEAN_THINK_MILLIS), Stage.BEGIN, idle(attempt.worker), 0);
+    schedule(step.time() + exponential(MEAN_THINK_MILLIS), Stage.BEGIN, idle(operation.worker), 0);
   }
 
   private void record(
-      double time, OpenOperation attempt, int object, Op.Type type, @Nullable Object value) {
+      double time, OpenOperation operation, int object, Op.Type type, @Nullable Object value) {
     lastTime = Math.max(lastTime + 1, (long) (time * NANOS_PER_MILLI));
     Long key = (long) object;
-    sink.accept(new Op(events++, lastTime, attempt.process, type, attempt.f, key, value, Map.of()));
+    sink.accept(
+        new Op(eventCount++, lastTime, operation.process, type, operation.f, key, value, Map.of()));
   }
 
-  private void schedule(double time, Stage stage, OpenOperation attempt, int object) {
-    pendingSteps.add(new ScheduledStep(time, sequence++, stage, attempt, object));
+  private void schedule(double time, Stage stage, OpenOperation operation, int object) {
+    pendingSteps.add(new ScheduledStep(time, sequence++, stage, operation, object));
   }
 
   private double exponential(double mean) {

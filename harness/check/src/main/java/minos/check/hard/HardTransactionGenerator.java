@@ -30,8 +30,8 @@ public final class HardTransactionGenerator {
   private final ColumnsBuilder history = new ColumnsBuilder();
   private final Map<String, List<Object>> store = new HashMap<>();
   private long writeCount;
-  private long events;
-  private int processes;
+  private long eventCount;
+  private int nextProcess;
 
   /** Type of the values. */
   public enum Kind {
@@ -81,7 +81,7 @@ public final class HardTransactionGenerator {
       Kind kind, int transactions, int processes, boolean readsSnapshot, long seed) {
     return new HardTransactionGenerator(
             kind, readsSnapshot ? SnapshotReads.OF_OTHER_KEYS : SnapshotReads.NONE, seed)
-        .record(transactions, processes);
+        .generate(transactions, processes);
   }
 
   /**
@@ -90,13 +90,13 @@ public final class HardTransactionGenerator {
    */
   public static Columns ofSnapshots(Kind kind, int transactions, int processes, long seed) {
     return new HardTransactionGenerator(kind, SnapshotReads.ALL, seed)
-        .record(transactions, processes);
+        .generate(transactions, processes);
   }
 
-  private Columns record(int transactions, int workers) {
+  private Columns generate(int transactions, int workers) {
     List<Worker> all = new ArrayList<>();
-    for (processes = 0; processes < workers; processes++) {
-      all.add(new Worker(processes));
+    for (nextProcess = 0; nextProcess < workers; nextProcess++) {
+      all.add(new Worker(nextProcess));
     }
     int begun = 0;
     int ended = 0;
@@ -119,8 +119,8 @@ public final class HardTransactionGenerator {
     List<List<?>> invokedSteps = new ArrayList<>();
     Map<String, List<Object>> snapshot = new HashMap<>();
     for (int step = 1 + random.nextInt(STEPS_MAX); step > 0; step--) {
-      long block = writeCount / (WRITES_PER_KEY * ACTIVE_KEYS) * ACTIVE_KEYS;
-      String key = "k" + (block + random.nextInt(ACTIVE_KEYS));
+      long firstKey = writeCount / (WRITES_PER_KEY * ACTIVE_KEYS) * ACTIVE_KEYS;
+      String key = "k" + (firstKey + random.nextInt(ACTIVE_KEYS));
       if (random.nextBoolean()) {
         snapshot.put(key, storedValue(key));
         invokedSteps.add(Arrays.asList("r", key, null));
@@ -175,13 +175,13 @@ public final class HardTransactionGenerator {
     boolean crashes = random.nextDouble() < CRASH_PROBABILITY;
     addEvent(
         worker, crashes ? Op.Type.INFO : Op.Type.OK, crashes ? worker.invokedSteps : worker.steps);
-    worker.process = crashes ? processes++ : worker.process;
+    worker.process = crashes ? nextProcess++ : worker.process;
     worker.invokedSteps = List.of();
     worker.steps = List.of();
   }
 
   private void addEvent(Worker worker, Op.Type type, List<List<?>> steps) {
     history.addOrThrow(
-        new Op(events, events++, worker.process, type, "txn", null, steps, Map.of()));
+        new Op(eventCount, eventCount++, worker.process, type, "txn", null, steps, Map.of()));
   }
 }

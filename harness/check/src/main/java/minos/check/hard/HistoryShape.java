@@ -15,18 +15,18 @@ import minos.model.Stack;
 /**
  * Parameters of a simulated history.
  *
- * @param keys number of objects
+ * @param keyCount number of objects
  * @param crashRate share of operations with an unknown outcome, from 0 to 1
- * @param values how many different values are written; 0 if each is written only once
+ * @param distinctValues how many different values are written; 0 if each is written only once
  * @param isFalsified whether one result is falsified, as late as possible
  */
 public record HistoryShape(
     Kind kind,
     int operations,
     int processes,
-    int keys,
+    int keyCount,
     double crashRate,
-    int values,
+    int distinctValues,
     boolean isFalsified,
     long seed) {
 
@@ -78,34 +78,33 @@ public record HistoryShape(
     }
   }
 
-  /**
-   * Creates the shape of a history with one object, where each value is written once, all outcomes
-   * are known, and all results are right.
-   */
+  /** The shape of a valid history with one object, unique values and no unknown outcomes. */
   public static HistoryShape of(Kind kind, int operations, int processes) {
     return new HistoryShape(kind, operations, processes, 1, 0, 0, false, 1);
   }
 
-  public HistoryShape keys(int number) {
+  public HistoryShape withKeyCount(int number) {
     return new HistoryShape(
-        kind, operations, processes, number, crashRate, values, isFalsified, seed);
+        kind, operations, processes, number, crashRate, distinctValues, isFalsified, seed);
   }
 
   public HistoryShape withCrashRate(double rate) {
-    return new HistoryShape(kind, operations, processes, keys, rate, values, isFalsified, seed);
+    return new HistoryShape(
+        kind, operations, processes, keyCount, rate, distinctValues, isFalsified, seed);
   }
 
   public HistoryShape withDistinctValues(int number) {
     return new HistoryShape(
-        kind, operations, processes, keys, crashRate, number, isFalsified, seed);
+        kind, operations, processes, keyCount, crashRate, number, isFalsified, seed);
   }
 
   public HistoryShape falsified() {
-    return new HistoryShape(kind, operations, processes, keys, crashRate, values, true, seed);
+    return new HistoryShape(
+        kind, operations, processes, keyCount, crashRate, distinctValues, true, seed);
   }
 
   public HistoryShape seed(long number) {
     return new HistoryShape(
-        kind, operations, processes, keys, crashRate, values, isFalsified, number);
+        kind, operations, processes, keyCount, crashRate, distinctValues, isFalsified, number);
   }
 }

@@ -9,23 +9,20 @@ final class OpenOperation {
   final boolean crashes;
 
   /** The index of the event at which the operation was invoked. */
-  final long invoked;
+  final long invokedAt;
 
   String f = "";
   @Nullable Object argument;
   @Nullable Object result;
   boolean failed;
 
-  /**
-   * Data that the simulated object stores at the invocation, to choose a result later that is
-   * certainly wrong.
-   */
+  /** State saved at the invocation, used later to choose a provably wrong result. */
   long knownAtInvocation;
 
-  OpenOperation(int worker, int process, boolean crashes, long invoked) {
+  OpenOperation(int worker, int process, boolean crashes, long invokedAt) {
     this.worker = worker;
     this.process = process;
     this.crashes = crashes;
-    this.invoked = invoked;
+    this.invokedAt = invokedAt;
   }
 }

@@ -18,49 +18,49 @@ final class SimulatedAppendableText extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation attempt) {
+  void begin(OpenOperation op) {
     int choice = random.nextInt(10);
-    attempt.knownAtInvocation = acknowledged.size();
-    attempt.f = choice < 5 ? "get" : hasPuts && choice == 9 ? "put" : "append";
-    if (!attempt.f.equals("get")) {
-      attempt.argument = "x " + attempt.process + " " + nextValue() + " y";
+    op.knownAtInvocation = acknowledged.size();
+    op.f = choice < 5 ? "get" : hasPuts && choice == 9 ? "put" : "append";
+    if (!op.f.equals("get")) {
+      op.argument = "x " + op.process + " " + nextValue() + " y";
     }
   }
 
   @Override
-  void apply(OpenOperation attempt) {
-    if (attempt.argument != null) {
-      content = (attempt.f.equals("put") ? "" : content) + attempt.argument;
-      attempt.result = attempt.argument;
+  void apply(OpenOperation op) {
+    if (op.argument != null) {
+      content = (op.f.equals("put") ? "" : content) + op.argument;
+      op.result = op.argument;
     } else {
-      attempt.result = content.isEmpty() ? null : content;
+      op.result = content.isEmpty() ? null : content;
     }
   }
 
   @Override
-  void end(OpenOperation attempt, long event) {
-    if (attempt.f.equals("append")) {
-      acknowledged.add(String.valueOf(attempt.argument));
+  void end(OpenOperation op, long event) {
+    if (op.f.equals("append")) {
+      acknowledged.add(String.valueOf(op.argument));
     }
   }
 
   /**
-   * Removes a part from the result of a get, although it was appended before the get began. If
-   * there are puts, adds a part that nobody has appended instead.
+   * Makes a get miss an append that completed before the get began. With puts, adds a suffix that
+   * was never appended instead.
    */
   @Override
-  boolean falsify(OpenOperation attempt) {
-    if (!attempt.f.equals("get") || !(attempt.result instanceof String text)) {
+  boolean falsify(OpenOperation op) {
+    if (!op.f.equals("get") || !(op.result instanceof String text)) {
       return false;
     }
     if (hasPuts) {
-      attempt.result = text + "?";
+      op.result = text + "?";
       return true;
     }
-    if (attempt.knownAtInvocation == 0) {
+    if (op.knownAtInvocation == 0) {
       return false;
     }
-    attempt.result = text.replace(acknowledged.get((int) attempt.knownAtInvocation - 1), "");
+    op.result = text.replace(acknowledged.get((int) op.knownAtInvocation - 1), "");
     return true;
   }
 }

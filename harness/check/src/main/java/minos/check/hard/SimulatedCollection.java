@@ -19,42 +19,40 @@ final class SimulatedCollection extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation attempt) {
-    attempt.knownAtInvocation = acknowledged.size();
-    boolean reads = random.nextInt(Math.max(READS, shape.operations() / shape.keys())) < READS;
-    attempt.f = reads ? "read" : isList ? "append" : "add";
-    if (!reads) {
-      attempt.argument = nextValue();
+  void begin(OpenOperation op) {
+    op.knownAtInvocation = acknowledged.size();
+    boolean isRead = random.nextInt(Math.max(READS, shape.operations() / shape.keyCount())) < READS;
+    op.f = isRead ? "read" : isList ? "append" : "add";
+    if (!isRead) {
+      op.argument = nextValue();
     }
   }
 
   @Override
-  void apply(OpenOperation attempt) {
-    if (attempt.argument != null) {
-      content.add(attempt.argument);
-      attempt.result = attempt.argument;
+  void apply(OpenOperation op) {
+    if (op.argument != null) {
+      content.add(op.argument);
+      op.result = op.argument;
     } else {
-      attempt.result = List.copyOf(content);
+      op.result = List.copyOf(content);
     }
   }
 
   @Override
-  void end(OpenOperation attempt, long event) {
-    if (attempt.argument != null) {
-      acknowledged.add(attempt.argument);
+  void end(OpenOperation op, long event) {
+    if (op.argument != null) {
+      acknowledged.add(op.argument);
     }
   }
 
-  /** Removes an element from the result of a read, although it was added before the read began. */
+  /** Makes a read miss an element that was added before the read began. */
   @Override
-  boolean falsify(OpenOperation attempt) {
-    if (attempt.argument != null
-        || attempt.knownAtInvocation == 0
-        || !(attempt.result instanceof List<?> all)) {
+  boolean falsify(OpenOperation op) {
+    if (op.argument != null || op.knownAtInvocation == 0 || !(op.result instanceof List<?> all)) {
       return false;
     }
-    Object missed = acknowledged.get((int) attempt.knownAtInvocation - 1);
-    attempt.result = all.stream().filter(one -> !one.equals(missed)).toList();
+    Object missed = acknowledged.get((int) op.knownAtInvocation - 1);
+    op.result = all.stream().filter(element -> !element.equals(missed)).toList();
     return true;
   }
 }

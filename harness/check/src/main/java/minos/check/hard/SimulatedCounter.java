@@ -5,44 +5,44 @@ import java.util.SplittableRandom;
 /** Simulates a counter with equal numbers of reads and additions of 1. */
 final class SimulatedCounter extends SimulatedObject {
   private long count;
-  private long acknowledged;
+  private long acknowledgedAdds;
 
   SimulatedCounter(HistoryShape shape, SplittableRandom random) {
     super(shape, random);
   }
 
   @Override
-  void begin(OpenOperation attempt) {
-    attempt.knownAtInvocation = acknowledged;
-    boolean reads = random.nextBoolean();
-    attempt.f = reads ? "read" : "add";
-    attempt.argument = reads ? null : 1L;
+  void begin(OpenOperation op) {
+    op.knownAtInvocation = acknowledgedAdds;
+    boolean isRead = random.nextBoolean();
+    op.f = isRead ? "read" : "add";
+    op.argument = isRead ? null : 1L;
   }
 
   @Override
-  void apply(OpenOperation attempt) {
-    if (attempt.argument != null) {
+  void apply(OpenOperation op) {
+    if (op.argument != null) {
       count++;
-      attempt.result = attempt.argument;
+      op.result = op.argument;
     } else {
-      attempt.result = count;
+      op.result = count;
     }
   }
 
   @Override
-  void end(OpenOperation attempt, long event) {
-    if (attempt.argument != null) {
-      acknowledged++;
+  void end(OpenOperation op, long event) {
+    if (op.argument != null) {
+      acknowledgedAdds++;
     }
   }
 
   /** Reduces the result of a read by one addition that ended before the read began. */
   @Override
-  boolean falsify(OpenOperation attempt) {
-    if (attempt.argument != null || attempt.knownAtInvocation == 0) {
+  boolean falsify(OpenOperation op) {
+    if (op.argument != null || op.knownAtInvocation == 0) {
       return false;
     }
-    attempt.result = attempt.knownAtInvocation - 1;
+    op.result = op.knownAtInvocation - 1;
     return true;
   }
 }

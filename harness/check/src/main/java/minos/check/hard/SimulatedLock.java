@@ -9,10 +9,10 @@ import java.util.SplittableRandom;
  * only after a read has returned it.
  */
 final class SimulatedLock extends SimulatedObject {
-  private static final int FREE = -1;
+  private static final int NO_HOLDER = -1;
 
   private final boolean releasesPassToken = shape.kind() == HistoryShape.Kind.NAMED_LOCK;
-  private int holder = FREE;
+  private int holder = NO_HOLDER;
   private long token;
 
   /** Whether the process that holds the lock has crashed. */
@@ -29,55 +29,55 @@ final class SimulatedLock extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation attempt) {
-    boolean isHolder = holder == attempt.process;
-    isAbandoned |= isHolder && attempt.crashes;
+  void begin(OpenOperation op) {
+    boolean isHolder = holder == op.process;
+    isAbandoned |= isHolder && op.crashes;
     if ((isHolder || isAbandoned) && random.nextBoolean()) {
-      attempt.f = "release";
-      attempt.knownAtInvocation = token;
-      attempt.argument = releasesPassToken && maxKnownToken == token ? token : null;
+      op.f = "release";
+      op.knownAtInvocation = token;
+      op.argument = releasesPassToken && maxKnownToken == token ? token : null;
     } else {
-      attempt.f = isHolder || (holder != FREE && random.nextBoolean()) ? "read" : "acquire";
-      attempt.knownAtInvocation = maxAcquiredToken;
+      op.f = isHolder || (holder != NO_HOLDER && random.nextBoolean()) ? "read" : "acquire";
+      op.knownAtInvocation = maxAcquiredToken;
     }
   }
 
   @Override
-  void apply(OpenOperation attempt) {
-    switch (attempt.f) {
-      case "read" -> attempt.result = holder == FREE ? null : token;
+  void apply(OpenOperation op) {
+    switch (op.f) {
+      case "read" -> op.result = holder == NO_HOLDER ? null : token;
       case "acquire" -> {
-        attempt.failed = holder != FREE;
-        if (holder == FREE) {
-          holder = attempt.process;
-          isAbandoned = attempt.crashes;
-          attempt.result = ++token;
+        op.failed = holder != NO_HOLDER;
+        if (holder == NO_HOLDER) {
+          holder = op.process;
+          isAbandoned = op.crashes;
+          op.result = ++token;
         }
       }
       default -> {
-        attempt.failed = holder == FREE || attempt.knownAtInvocation != token;
-        holder = attempt.failed ? holder : FREE;
-        isAbandoned &= attempt.failed;
+        op.failed = holder == NO_HOLDER || op.knownAtInvocation != token;
+        holder = op.failed ? holder : NO_HOLDER;
+        isAbandoned &= op.failed;
       }
     }
   }
 
   @Override
-  void end(OpenOperation attempt, long event) {
-    if (attempt.result instanceof Long resultToken) {
+  void end(OpenOperation op, long event) {
+    if (op.result instanceof Long resultToken) {
       maxAcquiredToken =
-          attempt.f.equals("acquire") ? Math.max(maxAcquiredToken, resultToken) : maxAcquiredToken;
+          op.f.equals("acquire") ? Math.max(maxAcquiredToken, resultToken) : maxAcquiredToken;
       maxKnownToken = Math.max(maxKnownToken, resultToken);
     }
   }
 
-  /** Lets an acquire return a token that another acquire had returned before it began. */
+  /** Makes an acquire repeat the token of an earlier, completed acquire. */
   @Override
-  boolean falsify(OpenOperation attempt) {
-    if (!attempt.f.equals("acquire") || attempt.failed || attempt.knownAtInvocation == 0) {
+  boolean falsify(OpenOperation op) {
+    if (!op.f.equals("acquire") || op.failed || op.knownAtInvocation == 0) {
       return false;
     }
-    attempt.result = attempt.knownAtInvocation;
+    op.result = op.knownAtInvocation;
     return true;
   }
 }

@@ -11,7 +11,7 @@ final class SimulatedMapEntry extends SimulatedObject {
 
   private @Nullable Object content;
 
-  /** Values of puts that have returned, with the event at which they did; the latest last. */
+  /** The value and completion event of each recent put, oldest first. */
   private final ArrayDeque<Map.Entry<Object, Long>> completedPuts = new ArrayDeque<>();
 
   /** The latest invocation among all puts and deletes that have returned. */
@@ -22,31 +22,31 @@ final class SimulatedMapEntry extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation attempt) {
+  void begin(OpenOperation op) {
     int choice = random.nextInt(6);
-    attempt.knownAtInvocation = lastWriteInvocation;
-    attempt.f = choice < 3 ? "get" : choice < 5 ? "put" : "delete";
-    attempt.argument = attempt.f.equals("put") ? nextValue() : null;
+    op.knownAtInvocation = lastWriteInvocation;
+    op.f = choice < 3 ? "get" : choice < 5 ? "put" : "delete";
+    op.argument = op.f.equals("put") ? nextValue() : null;
   }
 
   @Override
-  void apply(OpenOperation attempt) {
-    if (attempt.f.equals("get")) {
-      attempt.result = content;
+  void apply(OpenOperation op) {
+    if (op.f.equals("get")) {
+      op.result = content;
     } else {
-      content = attempt.argument;
-      attempt.result = attempt.argument;
+      content = op.argument;
+      op.result = op.argument;
     }
   }
 
   @Override
-  void end(OpenOperation attempt, long event) {
-    if (attempt.f.equals("get")) {
+  void end(OpenOperation op, long event) {
+    if (op.f.equals("get")) {
       return;
     }
-    lastWriteInvocation = Math.max(lastWriteInvocation, attempt.invoked);
-    if (attempt.argument != null) {
-      completedPuts.add(Map.entry(attempt.argument, event));
+    lastWriteInvocation = Math.max(lastWriteInvocation, op.invokedAt);
+    if (op.argument != null) {
+      completedPuts.add(Map.entry(op.argument, event));
       if (completedPuts.size() > REMEMBERED_MAX) {
         completedPuts.removeFirst();
       }
@@ -55,14 +55,12 @@ final class SimulatedMapEntry extends SimulatedObject {
 
   /** Lets a get return a value that was certainly overwritten before the get began. */
   @Override
-  boolean falsify(OpenOperation attempt) {
+  boolean falsify(OpenOperation op) {
     Map.Entry<Object, Long> oldest = completedPuts.peekFirst();
-    if (!attempt.f.equals("get")
-        || oldest == null
-        || oldest.getValue() >= attempt.knownAtInvocation) {
+    if (!op.f.equals("get") || oldest == null || oldest.getValue() >= op.knownAtInvocation) {
       return false;
     }
-    attempt.result = oldest.getKey();
+    op.result = oldest.getKey();
     return true;
   }
 }

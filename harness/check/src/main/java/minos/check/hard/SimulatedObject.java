@@ -16,27 +16,27 @@ abstract class SimulatedObject {
     this.random = random;
   }
 
-  /** The next value to write: a new one, unless the shape has only a few. */
+  /** The next value to write: unique, unless the shape limits the distinct values. */
   final long nextValue() {
-    return shape.values() == 0 ? ++lastValue : random.nextInt(shape.values());
+    return shape.distinctValues() == 0 ? ++lastValue : random.nextInt(shape.distinctValues());
   }
 
   /** Chooses the next operation. */
-  abstract void begin(OpenOperation attempt);
+  abstract void begin(OpenOperation op);
 
   /** Performs the operation, and sets its result. */
-  abstract void apply(OpenOperation attempt);
+  abstract void apply(OpenOperation op);
 
   /**
    * Ends the operation.
    *
    * @param event the index of its completion
    */
-  abstract void end(OpenOperation attempt, long event);
+  abstract void end(OpenOperation op, long event);
 
   /**
    * Makes the history certainly invalid by changing the result of an operation that is about to
    * end; returns false if that is impossible.
    */
-  abstract boolean falsify(OpenOperation attempt);
+  abstract boolean falsify(OpenOperation op);
 }

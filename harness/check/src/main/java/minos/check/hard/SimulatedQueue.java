@@ -26,8 +26,8 @@ final class SimulatedQueue extends SimulatedObject {
   /** The value that each open operation added or removed. */
   private final Map<OpenOperation, Item> itemByOperation = new HashMap<>();
 
-  private long added;
-  private int pendingTakes;
+  private long addedCount;
+  private int pendingRemovals;
   private boolean anyCrashed;
   private @Nullable Object lastRemoved;
 
@@ -48,66 +48,66 @@ final class SimulatedQueue extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation attempt) {
-    boolean mayTake = shape.kind() != HistoryShape.Kind.LONG_QUEUE || content.size() > pendingTakes;
-    anyCrashed |= attempt.crashes;
-    if (random.nextBoolean() && mayTake) {
-      attempt.f = isStack ? "pop" : "dequeue";
-      pendingTakes++;
+  void begin(OpenOperation op) {
+    boolean mayRemove =
+        shape.kind() != HistoryShape.Kind.LONG_QUEUE || content.size() > pendingRemovals;
+    anyCrashed |= op.crashes;
+    if (random.nextBoolean() && mayRemove) {
+      op.f = isStack ? "pop" : "dequeue";
+      pendingRemovals++;
     } else {
-      attempt.f = isStack ? "push" : "enqueue";
-      attempt.argument =
-          hasPriorities ? nextValue() * PRIORITY_MULTIPLIER % PRIORITIES : nextValue();
+      op.f = isStack ? "push" : "enqueue";
+      op.argument = hasPriorities ? nextValue() * PRIORITY_MULTIPLIER % PRIORITIES : nextValue();
     }
   }
 
   @Override
-  void apply(OpenOperation attempt) {
-    if (attempt.argument instanceof Long value) {
-      attempt.result = value;
-      Item item = new Item(attempt.invoked, value);
-      itemByOperation.put(attempt, item);
-      content.put(hasPriorities ? value : isStack ? -added++ : added++, item);
+  void apply(OpenOperation op) {
+    if (op.argument instanceof Long value) {
+      op.result = value;
+      Item item = new Item(op.invokedAt, value);
+      itemByOperation.put(op, item);
+      content.put(hasPriorities ? value : isStack ? -addedCount++ : addedCount++, item);
       return;
     }
-    pendingTakes--;
+    pendingRemovals--;
     Map.Entry<Long, Item> first = content.pollFirstEntry();
     if (first != null) {
-      attempt.result = first.getValue().value;
-      itemByOperation.put(attempt, first.getValue());
+      op.result = first.getValue().value;
+      itemByOperation.put(op, first.getValue());
     }
   }
 
   @Override
-  void end(OpenOperation attempt, long event) {
-    Item item = itemByOperation.remove(attempt);
-    if (item != null && attempt.argument != null) {
+  void end(OpenOperation op, long event) {
+    Item item = itemByOperation.remove(op);
+    if (item != null && op.argument != null) {
       item.returned = event;
     } else if (item != null) {
-      lastRemoved = attempt.result;
+      lastRemoved = op.result;
     }
   }
 
   /**
-   * Makes a removal return a value that certainly has to be removed later. That is uncertain if
-   * there are few values, or if the queue is not FIFO and some outcome is unknown; then the removal
-   * returns an already removed value instead.
+   * Makes a removal return a value provably out of order. If the queue is short, or is not FIFO and
+   * some outcome is unknown, no such proof exists; the removal then repeats an already removed
+   * value.
    */
   @Override
-  boolean falsify(OpenOperation attempt) {
-    Item removed = itemByOperation.get(attempt);
-    if (attempt.argument != null || removed == null) {
+  boolean falsify(OpenOperation op) {
+    Item removed = itemByOperation.get(op);
+    if (op.argument != null || removed == null) {
       return false;
     }
     boolean isFifo = !isStack && !hasPriorities;
     if ((anyCrashed && !isFifo) || content.size() <= 2 * shape.processes()) {
-      boolean canDuplicate = shape.values() == 0 && lastRemoved != null;
-      attempt.result = canDuplicate ? lastRemoved : attempt.result;
+      boolean canDuplicate = shape.distinctValues() == 0 && lastRemoved != null;
+      op.result = canDuplicate ? lastRemoved : op.result;
       return canDuplicate;
     }
-    Item later = isFifo ? farBehind(removed) : last(attempt);
+    Item later = isFifo ? muchLaterItem(removed) : lastItem(op);
     if (later != null) {
-      attempt.result = later.value;
+      op.result = later.value;
       later.value = removed.value;
     }
     return later != null;
@@ -117,16 +117,16 @@ final class SimulatedQueue extends SimulatedObject {
    * A value far behind in the queue, if it was certainly enqueued after the given value; otherwise
    * null.
    */
-  private @Nullable Item farBehind(Item removed) {
+  private @Nullable Item muchLaterItem(Item removed) {
     Item other = content.values().stream().skip(2L * shape.processes()).findFirst().orElseThrow();
     return removed.returned < other.invoked && other.returned != NEVER ? other : null;
   }
 
-  /** The value that is removed last; null unless another one certainly has to come before it. */
-  private @Nullable Item last(OpenOperation removal) {
+  /** The item to be removed last; null unless another item provably precedes it. */
+  private @Nullable Item lastItem(OpenOperation removal) {
     Map.Entry<Long, Item> last = content.lastEntry();
     Item other = content.lowerEntry(last.getKey()).getValue();
-    return last.getValue().returned < other.invoked && other.returned < removal.invoked
+    return last.getValue().returned < other.invoked && other.returned < removal.invokedAt
         ? last.getValue()
         : null;
   }

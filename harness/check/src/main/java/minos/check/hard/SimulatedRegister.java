@@ -31,68 +31,66 @@ final class SimulatedRegister extends SimulatedObject {
   }
 
   @Override
-  void begin(OpenOperation attempt) {
+  void begin(OpenOperation op) {
     int choice = random.nextInt(10);
     Object old = random.nextInt(10) < 6 ? content : lastRead;
-    attempt.knownAtInvocation = lastWriteInvocation;
+    op.knownAtInvocation = lastWriteInvocation;
     if (choice < 5) {
-      attempt.f = "read";
+      op.f = "read";
       return;
     }
     Object value = nextValue();
-    boolean swaps = choice >= 8 && old != null;
-    attempt.f = swaps ? "cas" : "write";
-    attempt.argument = swaps ? List.of(Objects.requireNonNull(old), value) : value;
+    boolean isCas = choice >= 8 && old != null;
+    op.f = isCas ? "cas" : "write";
+    op.argument = isCas ? List.of(Objects.requireNonNull(old), value) : value;
     openWrites.merge(value, 1, Integer::sum);
   }
 
-  private static Object writtenValue(OpenOperation attempt) {
-    return Objects.requireNonNull(
-        attempt.argument instanceof List<?> pair ? pair.get(1) : attempt.argument);
+  private static Object writtenValue(OpenOperation op) {
+    return Objects.requireNonNull(op.argument instanceof List<?> pair ? pair.get(1) : op.argument);
   }
 
   @Override
-  void apply(OpenOperation attempt) {
-    if (attempt.f.equals("read")) {
-      attempt.result = content;
+  void apply(OpenOperation op) {
+    if (op.f.equals("read")) {
+      op.result = content;
       return;
     }
-    attempt.result = attempt.argument;
-    if (attempt.argument instanceof List<?> pair && !pair.get(0).equals(content)) {
-      attempt.failed = true;
+    op.result = op.argument;
+    if (op.argument instanceof List<?> pair && !pair.get(0).equals(content)) {
+      op.failed = true;
       return;
     }
-    content = writtenValue(attempt);
+    content = writtenValue(op);
   }
 
   @Override
-  void end(OpenOperation attempt, long event) {
-    if (attempt.f.equals("read")) {
-      lastRead = attempt.result;
+  void end(OpenOperation op, long event) {
+    if (op.f.equals("read")) {
+      lastRead = op.result;
       return;
     }
-    openWrites.computeIfPresent(
-        writtenValue(attempt), (value, count) -> count == 1 ? null : count - 1);
-    if (!attempt.failed) {
-      lastWrittenAt.put(writtenValue(attempt), event);
+    openWrites.computeIfPresent(writtenValue(op), (value, count) -> count == 1 ? null : count - 1);
+    if (!op.failed) {
+      lastWrittenAt.put(writtenValue(op), event);
       if (lastWrittenAt.size() > REMEMBERED_MAX) {
         lastWrittenAt.pollFirstEntry();
       }
-      lastWriteInvocation = Math.max(lastWriteInvocation, attempt.invoked);
+      lastWriteInvocation = Math.max(lastWriteInvocation, op.invokedAt);
     }
   }
 
   /** Lets a read return a value that was certainly overwritten before it began. */
   @Override
-  boolean falsify(OpenOperation attempt) {
-    if (!attempt.f.equals("read")) {
+  boolean falsify(OpenOperation op) {
+    if (!op.f.equals("read")) {
       return false;
     }
     for (Map.Entry<Object, Long> write : lastWrittenAt.entrySet()) {
       if (!openWrites.containsKey(write.getKey())
-          && write.getValue() < attempt.knownAtInvocation
-          && !write.getKey().equals(attempt.result)) {
-        attempt.result = write.getKey();
+          && write.getValue() < op.knownAtInvocation
+          && !write.getKey().equals(op.result)) {
+        op.result = write.getKey();
         return true;
       }
     }

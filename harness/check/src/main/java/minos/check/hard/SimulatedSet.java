@@ -15,7 +15,7 @@ final class SimulatedSet extends SimulatedObject {
   private static final int OPERATIONS_PER_ELEMENT = 50;
 
   private final int elements =
-      Math.max(4, shape.operations() / shape.keys() / OPERATIONS_PER_ELEMENT);
+      Math.max(4, shape.operations() / shape.keyCount() / OPERATIONS_PER_ELEMENT);
   private final Map<Object, Element> stateByElement = new HashMap<>();
 
   /** What is known of one element. */
@@ -31,59 +31,60 @@ final class SimulatedSet extends SimulatedObject {
     super(shape, random);
   }
 
-  private Element element(OpenOperation attempt) {
+  private Element element(OpenOperation op) {
     return stateByElement.computeIfAbsent(
-        Objects.requireNonNull(attempt.argument), is -> new Element());
+        Objects.requireNonNull(op.argument), key -> new Element());
   }
 
   @Override
-  void begin(OpenOperation attempt) {
-    attempt.argument = (long) random.nextInt(elements);
-    attempt.f =
+  void begin(OpenOperation op) {
+    op.argument = (long) random.nextInt(elements);
+    op.f =
         switch (random.nextInt(3)) {
           case 0 -> "contains";
           case 1 -> "add";
           default -> "remove";
         };
-    Element element = element(attempt);
-    if (attempt.f.equals("contains")) {
-      boolean sure = element.openUpdates == 0 && !element.overlapped && !element.everCrashed;
-      attempt.knownAtInvocation = sure ? element.updates : UNSURE;
+    Element element = element(op);
+    if (op.f.equals("contains")) {
+      boolean isStateKnown =
+          element.openUpdates == 0 && !element.overlapped && !element.everCrashed;
+      op.knownAtInvocation = isStateKnown ? element.updates : UNSURE;
       return;
     }
     element.overlapped = element.openUpdates > 0;
     element.openUpdates++;
     element.updates++;
-    element.everCrashed |= attempt.crashes;
+    element.everCrashed |= op.crashes;
   }
 
   @Override
-  void apply(OpenOperation attempt) {
-    Element element = element(attempt);
+  void apply(OpenOperation op) {
+    Element element = element(op);
     boolean isPresent = element.isPresent;
-    boolean adds = attempt.f.equals("add");
+    boolean adds = op.f.equals("add");
     boolean result = adds != isPresent;
-    element.isPresent = adds || (isPresent && !attempt.f.equals("remove"));
-    attempt.result = List.of(Objects.requireNonNull(attempt.argument), result);
+    element.isPresent = adds || (isPresent && !op.f.equals("remove"));
+    op.result = List.of(Objects.requireNonNull(op.argument), result);
   }
 
   @Override
-  void end(OpenOperation attempt, long event) {
-    if (!attempt.f.equals("contains")) {
-      element(attempt).openUpdates--;
+  void end(OpenOperation op, long event) {
+    if (!op.f.equals("contains")) {
+      element(op).openUpdates--;
     }
   }
 
   /** Changes the result of a {@code contains}, if nobody changed the element meanwhile. */
   @Override
-  boolean falsify(OpenOperation attempt) {
-    Element element = element(attempt);
-    if (!attempt.f.equals("contains")
-        || attempt.knownAtInvocation <= 0
-        || attempt.knownAtInvocation != element.updates) {
+  boolean falsify(OpenOperation op) {
+    Element element = element(op);
+    if (!op.f.equals("contains")
+        || op.knownAtInvocation <= 0
+        || op.knownAtInvocation != element.updates) {
       return false;
     }
-    attempt.result = List.of(Objects.requireNonNull(attempt.argument), !element.isPresent);
+    op.result = List.of(Objects.requireNonNull(op.argument), !element.isPresent);
     return true;
   }
 }

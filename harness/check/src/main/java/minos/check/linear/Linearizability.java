@@ -30,11 +30,10 @@ public final class Linearizability implements Checker {
   /**
    * How each object is checked.
    *
-   * @param name the name of the verdict; an object's verdict appends its key
-   * @param acceptsUnread whether an object is valid if no operation observed its state; otherwise
-   *     unknown
+   * @param name the verdict's name; an object's verdict appends its key
+   * @param acceptsUnread whether an object that was never observed is valid instead of unknown
    * @param onlySearch whether to skip the specialized algorithms
-   * @param brief whether to leave out the counterexample
+   * @param brief whether to omit the counterexample
    */
   record Options(String name, boolean acceptsUnread, boolean onlySearch, boolean brief) {}
 
@@ -49,9 +48,8 @@ public final class Linearizability implements Checker {
   }
 
   /**
-   * Creates a checker for histories that Minos did not record: an object is valid even if no
-   * operation observed its state, unless the history is empty. In a run of Minos it would be
-   * unknown.
+   * Creates a checker for external histories: an object that was never observed is valid, unless
+   * the history is empty. In a Minos run, such an object is unknown.
    */
   public static Linearizability ofRecorded(Model<?> model) {
     return new Linearizability(model, new Options(NAME, true, false, false), 1);
@@ -68,7 +66,7 @@ public final class Linearizability implements Checker {
     return options.acceptsUnread();
   }
 
-  /** A copy that does not use the specialized algorithms, for a second opinion. */
+  /** A copy that skips the specialized algorithms, as a cross-check. */
   public Linearizability onlySearching() {
     return new Linearizability(
         model, new Options(name(), options.acceptsUnread(), true, options.brief()), threads);
@@ -117,15 +115,14 @@ public final class Linearizability implements Checker {
     ObjectCheckScheduler scheduler =
         new ObjectCheckScheduler(callsByObject, budget, threads, options);
     Verdict verdict = Verdict.of(name(), scheduler.check());
-    // A model that is still busy would not answer in time.
+    // Do not query a model that is still busy: it would block.
     return scheduler.isAbandoned() && verdict.validity() == Validity.UNKNOWN
         ? verdict
         : Verdicts.unknownIfModelFailed(model, verdict);
   }
 
   /**
-   * Finds an order of operations that proves an object valid, and verifies it; empty if time or
-   * memory ran out.
+   * Finds and verifies a linearization of one object; empty if time or memory ran out.
    *
    * @param object its number in the columns
    */

@@ -21,8 +21,8 @@ import minos.model.GuidedEtcdStore;
 import minos.model.OneValue;
 
 /**
- * The fastest algorithm whose conditions the calls on an object meet. Verdict and witness both come
- * from it.
+ * The fastest algorithm that applies to the calls on an object. Produces both the verdict and the
+ * witness.
  */
 sealed interface ObjectAlgorithm {
   /** For a register whose values are written once. */
@@ -32,14 +32,14 @@ sealed interface ObjectAlgorithm {
   record Appends(RegisterCalls registerCalls, Optional<ZoneCheck> zones)
       implements ObjectAlgorithm {}
 
-  /** Finds an order, but does not say why there is none. */
+  /** Finds a linearization, but cannot explain a violation. */
   record Scheduling(OrderFinder finder, SearchInput input) implements ObjectAlgorithm {}
 
   /** For a set: a search for each element. */
   record Elementwise(Calls calls, ElementwiseSetSearch search) implements ObjectAlgorithm {}
 
   /** For etcd: a search that is guided by the revisions. */
-  record Revisions(SearchInput guided) implements ObjectAlgorithm {}
+  record Revisions(SearchInput guidedInput) implements ObjectAlgorithm {}
 
   /** One of {@link SpecializedAlgorithms}. */
   record Specialized(SpecializedAlgorithm algorithm) implements ObjectAlgorithm {}
@@ -48,13 +48,14 @@ sealed interface ObjectAlgorithm {
   record Search(SearchInput input) implements ObjectAlgorithm {}
 
   static ObjectAlgorithm of(CallsByObject callsByObject, int key, boolean onlySearch) {
-    Optional<ObjectAlgorithm> faster = onlySearch ? Optional.empty() : faster(callsByObject, key);
-    return faster.orElseGet(() -> new Search(callsByObject.searchInput(key)));
+    Optional<ObjectAlgorithm> fastAlgorithm =
+        onlySearch ? Optional.empty() : fastAlgorithm(callsByObject, key);
+    return fastAlgorithm.orElseGet(() -> new Search(callsByObject.searchInput(key)));
   }
 
-  private static Optional<ObjectAlgorithm> faster(CallsByObject callsByObject, int key) {
+  private static Optional<ObjectAlgorithm> fastAlgorithm(CallsByObject callsByObject, int key) {
     return switch (callsByObject.model()) {
-      case OneValue one ->
+      case OneValue register ->
           callsByObject
               .registerCalls(key)
               .map(ObjectAlgorithm::ofRegister)
@@ -63,12 +64,12 @@ sealed interface ObjectAlgorithm {
                       .appendsAsRegisterCalls(key)
                       .map(it -> new Appends(it, ZoneCheck.of(it))));
       case Elements set -> {
-        Calls calls = callsByObject.callsWithoutUnknown(key, "contains");
+        Calls calls = callsByObject.withoutCrashedReads(key, "contains");
         yield ElementwiseSetSearch.of(calls).map(search -> new Elementwise(calls, search));
       }
-      case EtcdStore store -> Optional.of(new Revisions(guided(callsByObject, key)));
+      case EtcdStore store -> Optional.of(new Revisions(guidedInput(callsByObject, key)));
       case FencedLock lock ->
-          FencedLockAlgorithm.of(callsByObject.callsWithoutUnknown(key, "read"))
+          FencedLockAlgorithm.of(callsByObject.withoutCrashedReads(key, "read"))
               .map(finder -> new Scheduling(finder, callsByObject.searchInput(key)));
       default -> SpecializedAlgorithms.of(callsByObject, key).map(Specialized::new);
     };
@@ -85,7 +86,7 @@ sealed interface ObjectAlgorithm {
         : new Search(registerCalls.searchInput());
   }
 
-  private static SearchInput guided(CallsByObject callsByObject, int key) {
+  private static SearchInput guidedInput(CallsByObject callsByObject, int key) {
     List<Call> calls =
         Arrays.stream(callsByObject.searchInput(key).calls().op())
             .mapToObj(op -> CallsByObject.call(callsByObject.columns(), op))
@@ -94,15 +95,15 @@ sealed interface ObjectAlgorithm {
   }
 
   /** Whether the result of some completed call depends on the state. */
-  default boolean observes() {
+  default boolean observesState() {
     return switch (this) {
-      case Zones it -> it.registerCalls().observes();
-      case Appends it -> it.registerCalls().observes();
-      case Scheduling it -> it.input().observes();
-      case Elementwise it -> it.search().observes();
-      case Revisions it -> it.guided().observes();
-      case Specialized it -> it.algorithm().observes();
-      case Search it -> it.input().observes();
+      case Zones it -> it.registerCalls().observesState();
+      case Appends it -> it.registerCalls().observesState();
+      case Scheduling it -> it.input().observesState();
+      case Elementwise it -> it.search().observesState();
+      case Revisions it -> it.guidedInput().observesState();
+      case Specialized it -> it.algorithm().observesState();
+      case Search it -> it.input().observesState();
     };
   }
 }

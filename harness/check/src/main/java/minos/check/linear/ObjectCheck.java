@@ -51,7 +51,7 @@ record ObjectCheck(
       Verdict verdict = checkWith(algorithm);
       return verdict.validity() == Validity.VALID
               && !options.acceptsUnread()
-              && !algorithm.observes()
+              && !algorithm.observesState()
           ? Verdict.unknown(name, "Not checked: no completed operation observed the state.")
           : verdict;
     } catch (IllegalArgumentException | ArithmeticException e) {
@@ -65,7 +65,7 @@ record ObjectCheck(
       case ObjectAlgorithm.Appends it -> byAppends(it.registerCalls(), it.zones());
       case ObjectAlgorithm.Scheduling it -> byOrderFinder(it.finder(), it.input());
       case ObjectAlgorithm.Elementwise it -> byElements(it.search());
-      case ObjectAlgorithm.Revisions it -> byRevisions(it.guided());
+      case ObjectAlgorithm.Revisions it -> byRevisions(it.guidedInput());
       case ObjectAlgorithm.Specialized it -> bySpecialized(it.algorithm());
       case ObjectAlgorithm.Search it -> search(it.input());
     };
@@ -75,25 +75,25 @@ record ObjectCheck(
     return Verdict.invalid(name, "No order explains it.");
   }
 
-  private Verdict invalid(Counterexample unexplained) {
+  private Verdict invalid(Counterexample counterexample) {
     Columns columns = callsByObject.columns();
-    Counterexample found =
-        unexplained.certificate() instanceof Certificate.Unfounded finding
+    Counterexample withOrigin =
+        counterexample.certificate() instanceof Certificate.Unfounded finding
             ? new Counterexample(
-                unexplained.refused(),
-                unexplained.possible(),
+                counterexample.refused(),
+                counterexample.possible(),
                 ValueOriginFinder.withOrigin(columns, callsByObject.operations(key), finding))
-            : unexplained;
+            : counterexample;
     return Verdict.invalid(
         name,
-        found.explained(
+        withOrigin.explained(
             callsByObject.model(),
             () -> callsByObject.operations(key).mapToObj(columns::operation).toList()));
   }
 
   /**
-   * Checks an object with an algorithm that cannot explain a violation. For a short history, the
-   * search explains it; for a long history, the algorithm finds the first event that shows it.
+   * Checks an object with an algorithm that cannot explain a violation. A short history is
+   * explained by the search; for a long history, the algorithm locates the first violating event.
    */
   private Verdict byOrderFinder(OrderFinder finder, SearchInput input) {
     int last = finder.calls().events().length - 1;
@@ -113,9 +113,9 @@ record ObjectCheck(
   }
 
   /**
-   * Checks appends to a string by means of the equivalent calls on a register. An explanation for
-   * people has to name appends, so the search looks for it; if that takes too long, the verdict
-   * only names the operations.
+   * Checks string appends through the equivalent register calls. A readable explanation must name
+   * the appends, and so needs the search; if the search is too slow, the verdict only lists the
+   * operations.
    */
   private Verdict byAppends(RegisterCalls registerCalls, Optional<ZoneCheck> zones) {
     SearchInput input = registerCalls.searchInput();
@@ -130,16 +130,16 @@ record ObjectCheck(
     if (zones.isEmpty()) {
       return bySearch();
     }
-    return explainedOr(input.calls().size(), () -> appendCounterexample(input, zones.get()));
+    return explainOrFallBack(input.calls().size(), () -> appendCounterexample(input, zones.get()));
   }
 
   private Counterexample appendCounterexample(SearchInput input, ZoneCheck zones) {
-    ZoneRefutation.Refuted found =
+    ZoneRefutation.Refuted refuted =
         ZoneRefutation.findEarliest(input, zones, zones.contradiction().orElseThrow(), budget);
-    return noOrder(
-        input.calls().operation(found.refused().call()),
+    return noOrderExample(
+        input.calls().operation(refuted.refused().call()),
         "the texts that were read show the order of the appends",
-        input.calls().operations(found.core()));
+        input.calls().operations(refuted.core()));
   }
 
   /**
@@ -151,10 +151,10 @@ record ObjectCheck(
       case SearchResult.Exhausted exhausted ->
           Verdict.unknown(name, exhausted.reason(input.calls(), budget));
       case SearchResult.Refused refused ->
-          explainedOr(
+          explainOrFallBack(
               input.calls().size(),
               () ->
-                  noOrder(
+                  noOrderExample(
                       input.calls().operation(refused.call()),
                       "the revisions show the order of the changes",
                       List.of(input.calls().operation(refused.call()))));
@@ -165,31 +165,32 @@ record ObjectCheck(
    * Explains a known violation with the search if that finishes quickly, and otherwise with the
    * fallback.
    */
-  private Verdict explainedOr(int calls, Supplier<Counterexample> fallback) {
+  private Verdict explainOrFallBack(int calls, Supplier<Counterexample> fallback) {
     if (options.brief()) {
       return invalid();
     }
-    SearchBudget attempt = budget.limitedTo(STEPS_TO_EXPLAIN + 2L * calls);
-    Verdict searched = new ObjectCheck(name, callsByObject, key, attempt, options).bySearch();
+    SearchBudget smallBudget = budget.limitedTo(STEPS_TO_EXPLAIN + 2L * calls);
+    Verdict searched = new ObjectCheck(name, callsByObject, key, smallBudget, options).bySearch();
     return searched.validity() == Validity.INVALID
         ? searched
         : Verdict.invalid(name, fallback.get());
   }
 
   /**
-   * @param order how the order is known, as the beginning of a sentence
+   * @param orderSource how the order is known, as the beginning of a sentence
    */
-  private static Counterexample noOrder(Operation refused, String order, List<Operation> core) {
+  private static Counterexample noOrderExample(
+      Operation refused, String orderSource, List<Operation> core) {
     Reason evidence =
         Reason.of("%s, and %s does not fit it.")
-            .formatted(order, Reason.naming(refused, refused.f(), ""));
+            .formatted(orderSource, Reason.ofOperation(refused, refused.f(), ""));
     return new Counterexample(
         refused, List.of(), new Certificate.Told("no order", core, evidence, true));
   }
 
   private Verdict byElements(ElementwiseSetSearch search) {
 
-    ElementwiseSetSearch.Answer answer = search.check(budget);
+    ElementwiseSetSearch.Result answer = search.check(budget);
     return answer
         .counterexample()
         .map(this::invalid)
@@ -208,7 +209,7 @@ record ObjectCheck(
     if (options.brief()) {
       return invalid();
     }
-    int event = firstEvent(calls, algorithm, contradiction.get());
+    int event = firstViolatingEvent(calls, algorithm, contradiction.get());
     SpecializedAlgorithm.Contradiction first = algorithm.contradiction(event).orElseThrow();
     List<String> possible =
         List.of(ObjectStateText.after(callsByObject.model(), calls, algorithm.order(event - 1)));
@@ -221,7 +222,7 @@ record ObjectCheck(
    * Finds the first event at which the calls contradict each other; starts the search at the last
    * return in the known contradiction.
    */
-  private static int firstEvent(
+  private static int firstViolatingEvent(
       Calls calls,
       SpecializedAlgorithm algorithm,
       SpecializedAlgorithm.Contradiction contradiction) {
@@ -244,9 +245,9 @@ record ObjectCheck(
       return invalid();
     }
     SearchInput input = values.searchInput();
-    ZoneRefutation.Refuted found =
+    ZoneRefutation.Refuted refuted =
         ZoneRefutation.findEarliest(input, zones, contradiction.get(), budget);
-    return invalid(refutation(input, found.refused()).explain(found.core()));
+    return invalid(refutation(input, refuted.refused()).explain(refuted.core()));
   }
 
   private Verdict search(SearchInput input) {

@@ -24,10 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ObjectCheckScheduler {
   private static final int MEMORY_SHARES = 8;
 
-  /**
-   * Searches may use the heap size divided by this number, since a growing table needs twice its
-   * size.
-   */
+  /** Searches may use heap size / this, since a growing table needs twice its size. */
   private static final int HEAP_DIVISOR = 4;
 
   private final Columns columns;
@@ -63,8 +60,8 @@ final class ObjectCheckScheduler {
       isAbandoned = !TimeLimitedTask.run(this::checkAll, () -> remainingNanos() == 0);
     }
     return IntStream.range(0, verdicts.length())
-        .mapToObj(
-            object -> Objects.requireNonNullElseGet(verdicts.get(object), () -> outOfTime(object)))
+        .mapToObj(object ->
+            Objects.requireNonNullElseGet(verdicts.get(object), () -> timeoutVerdict(object)))
         .toList();
   }
 
@@ -73,7 +70,7 @@ final class ObjectCheckScheduler {
     return isAbandoned;
   }
 
-  private Verdict outOfTime(int object) {
+  private Verdict timeoutVerdict(int object) {
     return Verdict.unknown(
         name(object),
         "The check ran out of time (%s s) in a step of the model; make its steps faster, or raise --check-budget."
@@ -95,16 +92,19 @@ final class ObjectCheckScheduler {
       check(0, remainingNanos(), memoryBytes);
       return;
     }
-    int[] all = Indices.sorted(columns.keys(), callsByObject::eventCount);
+    int[] objectsBySize = Indices.sorted(columns.keys(), callsByObject::eventCount);
 
-    ParallelLoop.each(
-        all.length,
-        Math.min(threads, all.length),
+    ParallelLoop.forEachIndex(
+        objectsBySize.length,
+        Math.min(threads, objectsBySize.length),
         at -> {
-          int remainingRounds = (all.length - at + threads - 1) / threads;
-          check(all[at], remainingNanos() / remainingRounds / 2, memoryBytes / MEMORY_SHARES);
+          int remainingRounds = (objectsBySize.length - at + threads - 1) / threads;
+          check(
+              objectsBySize[at],
+              remainingNanos() / remainingRounds / 2,
+              memoryBytes / MEMORY_SHARES);
         });
-    int[] retries = Arrays.stream(all).filter(object -> needsRetry[object]).toArray();
+    int[] retries = Arrays.stream(objectsBySize).filter(object -> needsRetry[object]).toArray();
     for (int at = 0; at < retries.length; at++) {
       check(retries[at], remainingNanos() / (retries.length - at), memoryBytes);
     }

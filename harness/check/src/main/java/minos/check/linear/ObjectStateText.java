@@ -10,11 +10,9 @@ import minos.model.FifoQueue;
 import minos.model.GrowOnlySet;
 import minos.model.Model;
 
-/**
- * Describes the state of an object after some calls, in the form of its model, but in linear time.
- */
+/** Formats an object's state after some calls as its model would, but in linear time. */
 final class ObjectStateText {
-  private static final int NAMED_MAX = 24;
+  private static final int SHOWN_MAX = 24;
 
   private ObjectStateText() {}
 
@@ -49,13 +47,13 @@ final class ObjectStateText {
   private static String describeElements(Model<?> model, ArrayDeque<Object> elements) {
     Stream<String> all = elements.stream().map(String::valueOf);
     List<String> names = (model instanceof GrowOnlySet ? all.distinct().sorted() : all).toList();
-    int omitted = names.size() - NAMED_MAX;
+    int omitted = names.size() - SHOWN_MAX;
     if (omitted <= 0) {
       return names.toString();
     }
     boolean showsHead = model instanceof FifoQueue;
     List<String> shown =
-        showsHead ? names.subList(0, NAMED_MAX) : names.subList(omitted, names.size());
+        showsHead ? names.subList(0, SHOWN_MAX) : names.subList(omitted, names.size());
     return showsHead
         ? "[%s, ... %d more]".formatted(String.join(", ", shown), omitted)
         : "[%d others, %s]".formatted(omitted, String.join(", ", shown));

@@ -51,11 +51,12 @@ public final class SpecializedAlgorithms {
   }
 
   /**
-   * @param read the operation that is left out if its outcome is unknown; empty if there is none
+   * @param readName the operation that is left out if its outcome is unknown; empty if there is
+   *     none
    */
   private static Optional<Factory> factory(
-      String read, Function<Calls, Optional<SpecializedAlgorithm>> algorithm) {
+      String readName, Function<Calls, Optional<SpecializedAlgorithm>> algorithm) {
     return Optional.of(
-        (callsByObject, key) -> algorithm.apply(callsByObject.callsWithoutUnknown(key, read)));
+        (callsByObject, key) -> algorithm.apply(callsByObject.withoutCrashedReads(key, readName)));
   }
 }

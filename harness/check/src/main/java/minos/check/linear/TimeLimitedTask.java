@@ -6,10 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/**
- * Runs code of the user on a thread of its own, so that a slow or endless step cannot hold up its
- * caller.
- */
+/** Runs user code on a separate thread, so that a slow or endless step cannot block the caller. */
 final class TimeLimitedTask {
   /** Also the grace period after the limit, in which a search can report its progress. */
   private static final long POLL_MILLIS = 100;

@@ -20,9 +20,9 @@ import minos.history.Columns;
 import minos.history.Operation;
 
 /**
- * Finds an order of operations that proves an object valid, with the algorithm that found it valid.
+ * Finds a linearization of a valid object, with the same algorithm that gave the verdict.
  *
- * @param key number of the object
+ * @param key the object's number
  * @param onlySearch whether to skip the specialized algorithms
  */
 public record WitnessSearch(
@@ -34,7 +34,7 @@ public record WitnessSearch(
     CallsByObject callsByObject = new CallsByObject(checker.model(), columns);
     SearchBudget sharedBudget =
         new SearchBudget(budget.time().toNanos(), budget, budget.limits().memoryBytes());
-    SortedMap<Integer, List<Operation>> byMoment = new TreeMap<>();
+    SortedMap<Integer, List<Operation>> byEffectPoint = new TreeMap<>();
     for (int key = 0; key < columns.keys(); key++) {
       Optional<Witness> witness =
           new WitnessSearch(callsByObject, key, sharedBudget, false).findAndVerify();
@@ -43,24 +43,26 @@ public record WitnessSearch(
       }
       // An operation can take effect as soon as it and all its predecessors in the order have
       // begun.
-      int moment = 0;
+      int effectPoint = 0;
       for (int op : witness.get().order()) {
-        moment = Math.max(moment, columns.invoked(op));
-        byMoment.computeIfAbsent(moment, any -> new ArrayList<>()).add(columns.operation(op));
+        effectPoint = Math.max(effectPoint, columns.invoked(op));
+        byEffectPoint
+            .computeIfAbsent(effectPoint, any -> new ArrayList<>())
+            .add(columns.operation(op));
       }
     }
-    return Optional.of(byMoment.values().stream().flatMap(List::stream).toList());
+    return Optional.of(byEffectPoint.values().stream().flatMap(List::stream).toList());
   }
 
   /** Finds an order and verifies it; empty if time or memory ran out. */
   Optional<Witness> findAndVerify() {
     Optional<Witness> witness = order().map(order -> new Witness(key, order));
-    Optional<String> objection =
+    Optional<String> error =
         witness.flatMap(
-            new WitnessCheck(callsByObject.model(), callsByObject.columns())::objection);
-    if (objection.isPresent()) {
+            new WitnessCheck(callsByObject.model(), callsByObject.columns())::findError);
+    if (error.isPresent()) {
       throw new IllegalStateException(
-          "internal error: the order that was found is wrong: " + objection.get());
+          "internal error: the order that was found is wrong: " + error.get());
     }
     return witness;
   }
@@ -75,7 +77,7 @@ public record WitnessSearch(
       case ObjectAlgorithm.Scheduling it -> byOrderFinder(it.finder());
       case ObjectAlgorithm.Elementwise it ->
           it.search().order(budget).map(order -> operations(it.calls(), order));
-      case ObjectAlgorithm.Revisions it -> bySearch(it.guided());
+      case ObjectAlgorithm.Revisions it -> bySearch(it.guidedInput());
       case ObjectAlgorithm.Specialized it -> bySpecialized(it.algorithm());
       case ObjectAlgorithm.Search it -> bySearch(it.input());
     };
@@ -96,7 +98,7 @@ public record WitnessSearch(
   }
 
   private Optional<int[]> bySearch(CallsByObject.SearchInput input) {
-    return LinearizationSearch.order(input.calls(), input.transitions(), budget)
+    return LinearizationSearch.findOrder(input.calls(), input.transitions(), budget)
         .map(order -> operations(input.calls(), order));
   }
 

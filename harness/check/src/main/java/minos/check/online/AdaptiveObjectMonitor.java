@@ -13,15 +13,13 @@ import minos.model.Model;
 import minos.model.OneValue;
 
 /**
- * Checks one object while operations arrive, with the best method for it: {@link
- * RecheckingObjectMonitor} if there is a specialized algorithm for its model, otherwise {@link
- * SegmentedObjectMonitor}. Registers are also checked in segments, unless concurrency is so high
- * that some operation is always open.
+ * Checks one object while operations arrive. Delegates to {@link RecheckingObjectMonitor} if the
+ * model has a specialized algorithm, otherwise to {@link SegmentedObjectMonitor}. Registers are
+ * also checked in segments, unless concurrency is so high that some operation is always open.
  *
- * <p>The effects of discarded operations are removed from later results, see {@link
- * DiscardedOperationEffects}. The inherited fields hold what the current monitor does not know: the
- * events that were skipped or that an earlier monitor checked, a read that lacks elements which the
- * object certainly contains, and that the object was evicted.
+ * <p>The effects of discarded operations are stripped from later results, see {@link
+ * DiscardedOperationEffects}. The inherited fields add to the delegate's results: events skipped or
+ * checked by an earlier delegate, a read that misses known elements, and eviction.
  */
 final class AdaptiveObjectMonitor extends ObjectMonitor {
   private static final int HIGH_CONCURRENCY = 40;
@@ -29,9 +27,9 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   /** Estimated memory for an object without its elements. */
   private static final long OBJECT_BYTES = 4_000;
 
-  private final Map<Integer, Op> open = new HashMap<>();
-  private DiscardedOperationEffects discarded;
-  private ObjectMonitor current;
+  private final Map<Integer, Op> openInvocations = new HashMap<>();
+  private DiscardedOperationEffects discardedEffects;
+  private ObjectMonitor delegate;
   private boolean maySwitchToRechecking;
 
   private boolean isEvicted;
@@ -39,11 +37,11 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
 
   AdaptiveObjectMonitor(Model<?> model, MonitorLimits limits) {
     super(limits);
-    discarded = DiscardedOperationEffects.nothing(model);
+    discardedEffects = DiscardedOperationEffects.none(model);
     maySwitchToRechecking = model instanceof OneValue;
-    current =
+    delegate =
         model instanceof Elements || SpecializedAlgorithms.existsFor(model)
-            ? new RecheckingObjectMonitor(discarded, limits)
+            ? new RecheckingObjectMonitor(discardedEffects, limits)
             : new SegmentedObjectMonitor<>(model, limits);
   }
 
@@ -53,42 +51,43 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
     lastIndex = op.index();
     if (isEvicted && uncheckedReason.isEmpty()) {
       String why = "the object had not been used for long, so its state was removed from memory";
-      uncheckedReason = Optional.of(notChecked(op.index(), why));
+      uncheckedReason = Optional.of(notCheckedMessage(op.index(), why));
     }
     if (isFinished()) {
       return;
     }
-    if (discarded.isRedundantAdd(invocation)) {
+    if (discardedEffects.isRedundantAdd(invocation)) {
       checkedEvents++;
       return;
     }
-    Optional<Op> stripped = discarded.stripKnown(op);
+    Optional<Op> stripped = discardedEffects.stripKnown(op);
     if (stripped.isEmpty()) {
       reportViolation(new Operation(invocation, Optional.of(op)));
       return;
     }
-    current.accept(stripped.get());
+    delegate.accept(stripped.get());
     if (maySwitchToRechecking
-        && open.size() > HIGH_CONCURRENCY
-        && current instanceof SegmentedObjectMonitor<?> segmented) {
+        && openInvocations.size() > HIGH_CONCURRENCY
+        && delegate instanceof SegmentedObjectMonitor<?> segmented) {
       maySwitchToRechecking = false;
       segmented
           .eventsIfUncut()
-          .ifPresent(events -> switchTo(new RecheckingObjectMonitor(discarded, limits), events));
+          .ifPresent(
+              events -> switchTo(new RecheckingObjectMonitor(discardedEffects, limits), events));
     }
     syncWithRechecking();
   }
 
   private Op trackInvocation(Op op) {
     if (op.type() == Op.Type.INVOKE) {
-      open.put(op.process(), op);
+      openInvocations.put(op.process(), op);
       return op;
     }
     return Objects.requireNonNull(
-        open.remove(op.process()), () -> "completion without invocation: " + op);
+        openInvocations.remove(op.process()), () -> "completion without invocation: " + op);
   }
 
-  /** Reports a read, unless there was an earlier contradiction. */
+  /** Reports a read as the violation, unless an earlier violation exists. */
   private void reportViolation(Operation read) {
     close();
     if (violation().isEmpty()) {
@@ -97,71 +96,74 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   }
 
   private void switchTo(ObjectMonitor next, List<Op> events) {
-    checkedEvents += current.checkedEvents();
-    observes |= current.observes();
-    current = next;
-    events.forEach(current::accept);
+    checkedEvents += delegate.checkedEvents();
+    observesState |= delegate.observesState();
+    delegate = next;
+    events.forEach(delegate::accept);
   }
 
   /** Continues in segments if the specialized algorithm does not apply. */
   private void syncWithRechecking() {
-    if (current instanceof RecheckingObjectMonitor rechecking) {
-      discarded = rechecking.discarded();
+    if (delegate instanceof RecheckingObjectMonitor rechecking) {
+      discardedEffects = rechecking.discardedEffects();
       rechecking
           .eventsToHandOver()
-          .ifPresent(
-              events -> switchTo(new SegmentedObjectMonitor<>(discarded.model(), limits), events));
+          .ifPresent(events ->
+              switchTo(new SegmentedObjectMonitor<>(discardedEffects.model(), limits), events));
     }
   }
 
   @Override
   void checkPending() {
-    current.checkPending();
+    delegate.checkPending();
     syncWithRechecking();
   }
 
   @Override
   void close() {
-    current.close();
-    if (current instanceof RecheckingObjectMonitor rechecking
+    delegate.close();
+    if (delegate instanceof RecheckingObjectMonitor rechecking
         && rechecking.eventsToHandOver().isPresent()) {
       syncWithRechecking();
-      current.close();
+      delegate.close();
     }
   }
 
   @Override
   boolean isIdle() {
-    return current.isIdle();
+    return delegate.isIdle();
   }
 
-  /** The estimated memory of elements that are stored instead of the operations that added them. */
+  /** The estimated memory of the elements kept from discarded operations. */
   long discardedEffectBytes() {
-    return discarded.bytes() == 0 ? 0 : OBJECT_BYTES + discarded.bytes();
+    return discardedEffects.bytes() == 0 ? 0 : OBJECT_BYTES + discardedEffects.bytes();
   }
 
   /** The estimated memory of a segment that was too hard to check; 0 if there is none. */
   long postponedBytes() {
-    return current instanceof SegmentedObjectMonitor<?> segmented ? segmented.postponedBytes() : 0;
+    return delegate instanceof SegmentedObjectMonitor<?> segmented ? segmented.postponedBytes() : 0;
   }
 
   /** Stops checking the object, because its events need too much memory. */
   void giveUp() {
-    if (current instanceof SegmentedObjectMonitor<?> segmented && segmented.postponedBytes() > 0) {
+    if (delegate instanceof SegmentedObjectMonitor<?> segmented && segmented.postponedBytes() > 0) {
       segmented.giveUp();
     }
   }
 
   /** Whether all events have been checked and no operation is open. */
   boolean isFullyChecked() {
-    return open.isEmpty() && isIdle() && violation().isEmpty() && uncheckedReason().isEmpty();
+    return openInvocations.isEmpty()
+        && isIdle()
+        && violation().isEmpty()
+        && uncheckedReason().isEmpty();
   }
 
-  /** Forgets the elements of a fully checked object; further operations on it cannot be checked. */
+  /** Evicts the elements of a fully checked object; its later operations cannot be checked. */
   void evict() {
     isEvicted = true;
-    discarded = DiscardedOperationEffects.nothing(discarded.model());
-    switchTo(new RecheckingObjectMonitor(discarded, limits), List.of());
+    discardedEffects = DiscardedOperationEffects.none(discardedEffects.model());
+    switchTo(new RecheckingObjectMonitor(discardedEffects, limits), List.of());
   }
 
   /** Index of the last event. */
@@ -171,35 +173,36 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
 
   @Override
   Optional<LinearizabilityViolation> violation() {
-    return current.violation().map(this::asRecorded).or(() -> violation);
+    return delegate.violation().map(this::restoreElements).or(() -> violation);
   }
 
   /**
-   * Adds the elements of removed operations back to a violation; leaves out the possible states,
-   * which lack these elements.
+   * Restores the stripped elements in a violation; omits the possible states, which lack these
+   * elements.
    */
-  private LinearizabilityViolation asRecorded(LinearizabilityViolation found) {
-    Operation refused = found.refused();
-    return discarded.bytes() == 0
-        ? found
+  private LinearizabilityViolation restoreElements(LinearizabilityViolation stripped) {
+    Operation refused = stripped.refused();
+    return discardedEffects.bytes() == 0
+        ? stripped
         : new LinearizabilityViolation(
-            new Operation(refused.invocation(), refused.completion().map(discarded::restoreKnown)),
+            new Operation(
+                refused.invocation(), refused.completion().map(discardedEffects::restoreKnown)),
             List.of(),
-            found.detectedNanos());
+            stripped.detectedNanos());
   }
 
   @Override
   Optional<String> uncheckedReason() {
-    return uncheckedReason.or(current::uncheckedReason);
+    return uncheckedReason.or(delegate::uncheckedReason);
   }
 
   @Override
-  boolean observes() {
-    return observes || current.observes();
+  boolean observesState() {
+    return observesState || delegate.observesState();
   }
 
   @Override
   long checkedEvents() {
-    return checkedEvents + current.checkedEvents();
+    return checkedEvents + delegate.checkedEvents();
   }
 }

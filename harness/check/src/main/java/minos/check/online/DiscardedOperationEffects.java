@@ -15,29 +15,27 @@ import minos.model.Model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of earlier operations on an object, kept after the operations were removed from
- * memory. Later operations are checked as if the object were new, so the known elements are
- * stripped from reads of a whole set or list. For other objects, only a counter's value can be
- * stored, or that a stack or queue is empty again.
+ * The effects of an object's discarded operations. Later operations are checked as if the object
+ * were new, so the known elements are stripped from reads of a whole set or list. The only other
+ * supported states are a counter's value and an empty stack or queue.
  *
  * @param model the model against which later operations are checked
- * @param elements the elements of a list in their order, or of a set in ascending order; never
- *     changed
+ * @param elements a list's elements in order, or a set's in ascending order; never changed
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record DiscardedOperationEffects(Model<?> model, long[] elements) {
   /** The effects on a new object: none. */
-  static DiscardedOperationEffects nothing(Model<?> model) {
+  static DiscardedOperationEffects none(Model<?> model) {
     return new DiscardedOperationEffects(model, new long[0]);
   }
 
   /**
-   * Adds the result of a read, so that the operations before it can be removed; empty if this kind
-   * of object does not support that.
+   * A copy that includes a read's result, so that earlier operations can be discarded; empty if
+   * unsupported for this model.
    */
-  Optional<DiscardedOperationEffects> withRead(Object readResult) {
+  Optional<DiscardedOperationEffects> plusReadResult(Object readResult) {
     if (model instanceof Counter && readResult instanceof Long count) {
-      return Optional.of(nothing(new Counter(count)));
+      return Optional.of(none(new Counter(count)));
     }
     boolean grows = isSet() || model instanceof ListAppend;
     if (!(readResult instanceof List<?> newElements)
@@ -58,14 +56,14 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
   }
 
   /**
-   * Removes the known elements from the result of a read, so that the check can begin with an empty
-   * object; empty if the read lacks such an element.
+   * Strips the known elements from a read's result, so that the check can start from an empty
+   * object; empty if the read misses a known element.
    */
   Optional<Op> stripKnown(Op op) {
     if (elements.length == 0 || !(readResult(op) instanceof List<?> all)) {
       return Optional.of(op);
     }
-    return (isSet() ? restOfSet(all) : restOfList(all)).map(rest -> withValue(op, rest));
+    return (isSet() ? stripFromSet(all) : stripFromList(all)).map(rest -> withValue(op, rest));
   }
 
   /** Converts an operation back; the reverse of {@link #stripKnown}. */
@@ -85,7 +83,7 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
     return model instanceof GrowOnlySet;
   }
 
-  private Optional<List<?>> restOfList(List<?> all) {
+  private Optional<List<?>> stripFromList(List<?> all) {
     for (int at = 0; at < elements.length; at++) {
       if (at == all.size() || !(all.get(at) instanceof Long value) || value != elements[at]) {
         return Optional.empty();
@@ -95,15 +93,15 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
   }
 
   /** Keeps the second occurrence of an element in the result, so that the check reports it. */
-  private Optional<List<?>> restOfSet(List<?> all) {
+  private Optional<List<?>> stripFromSet(List<?> all) {
     BitSet seen = new BitSet();
     List<Object> newElements = new ArrayList<>();
     for (Object element : all) {
-      int place = indexInSet(element);
-      if (place < 0 || seen.get(place)) {
+      int index = indexInSet(element);
+      if (index < 0 || seen.get(index)) {
         newElements.add(element);
       } else {
-        seen.set(place);
+        seen.set(index);
       }
     }
     return seen.cardinality() == elements.length ? Optional.of(newElements) : Optional.empty();

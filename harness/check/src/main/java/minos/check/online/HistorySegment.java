@@ -39,7 +39,7 @@ final class HistorySegment<S> {
   private final Columns columns;
 
   /** For each operation of the columns, the index of its invocation. */
-  private final List<Long> indices = new ArrayList<>();
+  private final List<Long> invocationIndices = new ArrayList<>();
 
   /** Number of events of the columns that belong to the segment. */
   private final int eventCount;
@@ -47,18 +47,18 @@ final class HistorySegment<S> {
   /**
    * Creates a segment.
    *
-   * @param before invocations of earlier operations that matter, in order
+   * @param carriedOver invocations of earlier operations that matter, in order
    * @param events the events since the last cut
    * @param length how many of these events belong to the segment; later ones only show how its open
    *     operations end
    */
-  HistorySegment(Model<S> model, List<Op> before, List<Op> events, int length) {
+  HistorySegment(Model<S> model, List<Op> carriedOver, List<Op> events, int length) {
     this.model = model;
-    ColumnsBuilder builder = new ColumnsBuilder(2 + before.size() + events.size());
+    ColumnsBuilder builder = new ColumnsBuilder(2 + carriedOver.size() + events.size());
     Set<Integer> open = new HashSet<>();
-    before.forEach(op -> add(builder, op, open));
+    carriedOver.forEach(op -> add(builder, op, open));
     events.subList(0, length).forEach(op -> add(builder, op, open));
-    eventCount = before.size() + length;
+    eventCount = carriedOver.size() + length;
     for (Op op : events.subList(length, events.size())) {
       if (op.type() != Op.Type.INVOKE && open.contains(op.process())) {
         add(builder, op, open);
@@ -70,7 +70,7 @@ final class HistorySegment<S> {
   private void add(ColumnsBuilder builder, Op op, Set<Integer> open) {
     builder.addOrThrow(op);
     if (op.type() == Op.Type.INVOKE) {
-      indices.add(op.index());
+      invocationIndices.add(op.index());
       open.add(op.process());
     } else {
       open.remove(op.process());
@@ -80,11 +80,11 @@ final class HistorySegment<S> {
   /**
    * Checks the segment and finds all its possible end states.
    *
-   * @param starts states that are possible before the segment
+   * @param startStates states that are possible before the segment
    * @throws IllegalArgumentException if the model does not know an operation
    */
-  SegmentResult<S> check(List<SegmentBoundaryState<S>> starts, SearchBudget budget) {
-    return byZones(starts).orElseGet(() -> bySearch(starts, budget));
+  SegmentResult<S> check(List<SegmentBoundaryState<S>> startStates, SearchBudget budget) {
+    return byZones(startStates).orElseGet(() -> bySearch(startStates, budget));
   }
 
   /**
@@ -92,35 +92,38 @@ final class HistorySegment<S> {
    * open at either end. Also empty if there is a contradiction: a search then finds the first event
    * that shows it.
    */
-  private Optional<SegmentResult<S>> byZones(List<SegmentBoundaryState<S>> starts) {
-    if (!allowsZoneCheck(starts) || !(model instanceof OneValue registerModel)) {
+  private Optional<SegmentResult<S>> byZones(List<SegmentBoundaryState<S>> startStates) {
+    if (!allowsZoneCheck(startStates) || !(model instanceof OneValue registerModel)) {
       return Optional.empty();
     }
     Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
-    boolean observes = false;
-    for (SegmentBoundaryState<S> start : starts) {
+    boolean observesState = false;
+    for (SegmentBoundaryState<S> start : startStates) {
       Optional<RegisterCalls> calls = from(start, registerModel).registerCalls(0);
       Optional<ZoneCheck> zones = calls.flatMap(ZoneCheck::of);
       if (zones.isEmpty()) {
         return Optional.empty();
       }
       if (zones.get().contradiction().isEmpty()) {
-        RegisterCalls explained = calls.get();
-        observes |= explained.observes();
-        Set<Long> used = indices(explained.calls(), zones.get().observedCrashedCalls());
+        RegisterCalls registerCalls = calls.get();
+        observesState |= registerCalls.observesState();
+        Set<Long> appliedCrashed =
+            invocationIndices(registerCalls.calls(), zones.get().observedCrashedCalls());
         for (int last : zones.get().possibleFinalValues().stream().toArray()) {
-          ends.add(new SegmentBoundaryState<>(state(explained, last, start), Set.of(), used));
+          ends.add(
+              new SegmentBoundaryState<>(
+                  state(registerCalls, last, start), Set.of(), appliedCrashed));
         }
       }
     }
-    return ends.isEmpty() ? Optional.empty() : Optional.of(passed(ends, observes));
+    return ends.isEmpty() ? Optional.empty() : Optional.of(passedResult(ends, observesState));
   }
 
-  private boolean allowsZoneCheck(List<SegmentBoundaryState<S>> starts) {
+  private boolean allowsZoneCheck(List<SegmentBoundaryState<S>> startStates) {
     return eventCount == columns.events()
-        && starts.size() <= ZONE_CHECK_STARTS_MAX
-        && starts.stream()
-            .allMatch(boundary -> boundary.settled().isEmpty() && boundary.used().isEmpty());
+        && startStates.size() <= ZONE_CHECK_STARTS_MAX
+        && startStates.stream()
+            .allMatch(boundary -> boundary.settled().isEmpty() && boundary.linearized().isEmpty());
   }
 
   private CallsByObject from(SegmentBoundaryState<S> start, OneValue registerModel) {
@@ -133,16 +136,16 @@ final class HistorySegment<S> {
    * finds a contradiction. The result has no end states, since the order of unread appends is
    * unknown.
    */
-  private Optional<SegmentResult<S>> byAppends(List<SegmentBoundaryState<S>> starts) {
-    if (!allowsZoneCheck(starts) || !(model instanceof OneValue registerModel)) {
+  private Optional<SegmentResult<S>> byAppends(List<SegmentBoundaryState<S>> startStates) {
+    if (!allowsZoneCheck(startStates) || !(model instanceof OneValue registerModel)) {
       return Optional.empty();
     }
-    return starts.stream()
+    return startStates.stream()
         .flatMap(start -> from(start, registerModel).appendsAsRegisterCalls(0).stream())
         .filter(calls ->
             ZoneCheck.of(calls).filter(zones -> zones.contradiction().isEmpty()).isPresent())
         .findFirst()
-        .map(calls -> new SegmentResult.Passed<>(List.of(), Set.of(), calls.observes()));
+        .map(calls -> new SegmentResult.Passed<>(List.of(), Set.of(), calls.observesState()));
   }
 
   /** The model's state for a value: the value itself or empty. */
@@ -150,30 +153,31 @@ final class HistorySegment<S> {
   private S state(RegisterCalls calls, int value, SegmentBoundaryState<S> start) {
     return value == calls.initial()
         ? start.state()
-        : (S) Optional.ofNullable(columns.values().get(calls.valueOf()[value]));
+        : (S) Optional.ofNullable(columns.values().get(calls.columnValueIds()[value]));
   }
 
   /**
-   * Checks the last segment. One order is enough for it, which is usually found much faster than
-   * all possible states.
+   * Checks the last segment. It needs only one linearization, which is usually much faster to find
+   * than all end states.
    */
-  SegmentResult<S> checkLast(List<SegmentBoundaryState<S>> starts, SearchBudget budget) {
-    return byZones(starts)
-        .or(() -> byAppends(starts))
+  SegmentResult<S> checkLast(List<SegmentBoundaryState<S>> startStates, SearchBudget budget) {
+    return byZones(startStates)
+        .or(() -> byAppends(startStates))
         .orElseGet(() -> {
-          SegmentCalls segmentCalls = new SegmentCalls(starts);
-          SearchResult found =
+          SegmentCalls segmentCalls = new SegmentCalls(startStates);
+          SearchResult result =
               LinearizationSearch.searchLastSegment(
                   segmentCalls.calls,
                   segmentCalls.resumed.transitions(),
                   budget,
                   segmentCalls.from());
-          return segmentCalls.outcome(new SegmentSearchResult(found, List.of()), budget);
+          return segmentCalls.outcome(new SegmentSearchResult(result, List.of()), budget);
         });
   }
 
-  private SegmentResult<S> bySearch(List<SegmentBoundaryState<S>> starts, SearchBudget budget) {
-    SegmentCalls segmentCalls = new SegmentCalls(starts);
+  private SegmentResult<S> bySearch(
+      List<SegmentBoundaryState<S>> startStates, SearchBudget budget) {
+    SegmentCalls segmentCalls = new SegmentCalls(startStates);
     return segmentCalls.outcome(
         LinearizationSearch.searchSegment(
             segmentCalls.calls, segmentCalls.resumed.transitions(), budget, segmentCalls.from()),
@@ -181,81 +185,82 @@ final class HistorySegment<S> {
   }
 
   /**
-   * Creates the result for a valid segment; forgets calls of unknown outcome that took effect in
-   * all possible states.
+   * Creates the result of a valid segment; discards indeterminate calls that took effect in all end
+   * states.
    */
-  private SegmentResult<S> passed(Set<SegmentBoundaryState<S>> ends, boolean observes) {
-    Set<Long> applied = new HashSet<>(ends.iterator().next().used());
-    ends.forEach(boundary -> applied.retainAll(boundary.used()));
-    applied.removeIf(index -> columns.isOk(Collections.binarySearch(indices, index)));
+  private SegmentResult<S> passedResult(Set<SegmentBoundaryState<S>> ends, boolean observesState) {
+    Set<Long> applied = new HashSet<>(ends.iterator().next().linearized());
+    ends.forEach(boundary -> applied.retainAll(boundary.linearized()));
+    applied.removeIf(index -> columns.isOk(Collections.binarySearch(invocationIndices, index)));
     List<SegmentBoundaryState<S>> endStates =
         ends.stream()
             .map(boundary ->
                 new SegmentBoundaryState<>(
-                    boundary.state(), boundary.settled(), without(boundary.used(), applied)))
+                    boundary.state(), boundary.settled(), without(boundary.linearized(), applied)))
             .distinct()
             .toList();
-    return new SegmentResult.Passed<>(endStates, applied, observes);
+    return new SegmentResult.Passed<>(endStates, applied, observesState);
   }
 
-  private static Set<Long> without(Set<Long> all, Set<Long> some) {
-    return all.stream().filter(one -> !some.contains(one)).collect(Collectors.toSet());
+  private static Set<Long> without(Set<Long> all, Set<Long> excluded) {
+    return all.stream().filter(index -> !excluded.contains(index)).collect(Collectors.toSet());
   }
 
-  private Set<Long> indices(Calls calls, BitSet some) {
-    return some.stream()
-        .mapToObj(call -> indices.get(calls.op()[call]))
+  private Set<Long> invocationIndices(Calls calls, BitSet selected) {
+    return selected.stream()
+        .mapToObj(call -> invocationIndices.get(calls.op()[call]))
         .collect(Collectors.toSet());
   }
 
   /** The segment as numbered calls, as searches need them. */
   private final class SegmentCalls {
-    private final List<SegmentBoundaryState<S>> starts;
+    private final List<SegmentBoundaryState<S>> startStates;
     private final List<S> states;
     private final CallsAfterPrefix<S> resumed;
     private final Calls calls;
     private final Map<Long, Integer> callOf = new HashMap<>();
 
-    SegmentCalls(List<SegmentBoundaryState<S>> starts) {
-      this.starts = starts;
-      states = starts.stream().map(SegmentBoundaryState::state).distinct().toList();
-      resumed = new CallsByObject(model, columns).resumed(model, 0, states);
+    SegmentCalls(List<SegmentBoundaryState<S>> startStates) {
+      this.startStates = startStates;
+      states = startStates.stream().map(SegmentBoundaryState::state).distinct().toList();
+      resumed = new CallsByObject(model, columns).callsAfterPrefix(model, 0, states);
       calls = resumed.calls().upToEvent(eventCount);
       for (int call = 0; call < calls.size(); call++) {
-        callOf.put(indices.get(calls.op()[call]), call);
+        callOf.put(invocationIndices.get(calls.op()[call]), call);
       }
     }
 
     List<ResumeState> from() {
-      return starts.stream()
+      return startStates.stream()
           .map(boundary ->
               new ResumeState(
-                  resumed.starts().get(states.indexOf(boundary.state())),
-                  numbers(boundary.settled()),
-                  numbers(boundary.used())))
+                  resumed.startStates().get(states.indexOf(boundary.state())),
+                  callNumbers(boundary.settled()),
+                  callNumbers(boundary.linearized())))
           .toList();
     }
 
-    private BitSet numbers(Set<Long> some) {
-      BitSet numbers = new BitSet();
-      for (Long index : some) {
+    private BitSet callNumbers(Set<Long> selected) {
+      BitSet callNumbers = new BitSet();
+      for (Long index : selected) {
         Integer call = callOf.get(index);
         if (call == null) {
           throw new IllegalStateException(
               "the segment lacks the operation begun at index " + index);
         }
-        numbers.set(call);
+        callNumbers.set(call);
       }
-      return numbers;
+      return callNumbers;
     }
 
     SegmentResult<S> outcome(SegmentSearchResult searchResult, SearchBudget budget) {
       return switch (searchResult.result()) {
         case SearchResult.Linearizable() -> {
-          boolean observes = new CallsByObject.SearchInput(calls, resumed.transitions()).observes();
-          yield searchResult.ends().isEmpty()
-              ? new SegmentResult.Passed<>(List.of(), Set.of(), observes)
-              : passed(ends(searchResult), observes);
+          boolean observesState =
+              new CallsByObject.SearchInput(calls, resumed.transitions()).observesState();
+          yield searchResult.endStates().isEmpty()
+              ? new SegmentResult.Passed<>(List.of(), Set.of(), observesState)
+              : passedResult(ends(searchResult), observesState);
         }
         case SearchResult.Refused refused ->
             new SegmentResult.Violated<>(
@@ -263,7 +268,7 @@ final class HistorySegment<S> {
                     calls.operation(refused.call()), refused.possibleStates(), 0));
         case SearchResult.Exhausted exhausted ->
             new SegmentResult.TooHard<>(
-                ObjectMonitor.notChecked(
+                ObjectMonitor.notCheckedMessage(
                     calls.operation(exhausted.call()).completion().orElseThrow().index(),
                     "a few concurrent operations have too many possible orders (%,d tried)"
                         .formatted(budget.configurations())));
@@ -272,11 +277,13 @@ final class HistorySegment<S> {
 
     private Set<SegmentBoundaryState<S>> ends(SegmentSearchResult searchResult) {
       Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
-      for (ResumeState boundary : searchResult.ends()) {
+      for (ResumeState boundary : searchResult.endStates()) {
         S state = resumed.states().apply(boundary.state());
         ends.add(
             new SegmentBoundaryState<>(
-                state, indices(calls, boundary.settled()), indices(calls, boundary.used())));
+                state,
+                invocationIndices(calls, boundary.settled()),
+                invocationIndices(calls, boundary.linearized())));
       }
       return ends;
     }

@@ -21,12 +21,11 @@ import minos.model.ExternalModel;
 import minos.model.Model;
 
 /**
- * Checks whether a history is linearizable while it is being recorded. Its verdict is the same that
- * {@link minos.check.linear.Linearizability} gives on the recorded history, or unknown. It keeps
- * only events that are not checked yet, possible states of each object, and operations of unknown
- * outcome that may still take effect, so a history may be far longer than fits in memory. A set or
- * list that only grows takes a few bytes for each element; if memory runs short, those unused for
- * longest are dropped.
+ * Checks whether a history is linearizable while it is being recorded. The verdict equals that of
+ * {@link minos.check.linear.Linearizability}, or is unknown. Keeps only unchecked events, each
+ * object's possible states, and indeterminate operations that may still take effect, so a history
+ * need not fit in memory. A grow-only set or list takes a few bytes per element; under memory
+ * pressure, the least recently used objects are evicted.
  *
  * <p>Deterministic: it reads no clock, and its budget is a number of configurations.
  */
@@ -37,22 +36,17 @@ public final class LinearizabilityMonitor {
   /** A specialized algorithm is faster for at least this many events. */
   private static final int EVENTS_MIN = 256;
 
-  /**
-   * Searches may use the heap size divided by this number, since a growing table needs twice its
-   * size.
-   */
+  /** Searches may use heap size / this, since a growing table needs twice its size. */
   private static final int HEAP_DIVISOR = 8;
 
-  /**
-   * The memory for the elements of removed operations, as a multiple of the memory for searches.
-   */
+  /** Memory for the elements of discarded operations = this * search memory. */
   private static final int EFFECT_MEMORY_FACTOR = 2;
 
   private final Model<?> model;
   private final boolean acceptsUnread;
   private final long memoryBytes;
   private final Map<Optional<Object>, AdaptiveObjectMonitor> objects = new LinkedHashMap<>();
-  private final Set<AdaptiveObjectMonitor> busy = new LinkedHashSet<>();
+  private final Set<AdaptiveObjectMonitor> pendingObjects = new LinkedHashSet<>();
   private long now;
   private long receivedEvents;
   private long checkedEvents;
@@ -69,7 +63,7 @@ public final class LinearizabilityMonitor {
     this.memoryBytes = Math.min(memoryBytes, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
   }
 
-  /** Creates a monitor that judges a run of Minos as its checker does. */
+  /** Creates a monitor with the same settings as a run's checker. */
   public static LinearizabilityMonitor ofRun(Linearizability checker) {
     return new LinearizabilityMonitor(
         checker.model(), checker.acceptsUnread(), Limits.DEFAULT.memoryBytes());
@@ -85,20 +79,20 @@ public final class LinearizabilityMonitor {
   }
 
   /**
-   * The numbers of events and objects that were checked so far.
+   * The counts of events and objects so far.
    *
    * @param events client events received
-   * @param checkedEvents events that were checked and removed from memory
-   * @param refuted whether there is a contradiction
+   * @param checkedEvents events checked and discarded
+   * @param refuted whether a violation was found
    */
   public record Progress(long events, long checkedEvents, int objects, boolean refuted) {
     public static final Progress NONE = new Progress(0, 0, 0, false);
   }
 
   /**
-   * Adds the next operation of the history.
+   * Adds the history's next event.
    *
-   * @return the first violation, if this line shows it
+   * @return the first violation, if this event reveals it
    */
   public Optional<LinearizabilityViolation> accept(Op op) {
     isEmpty = false;
@@ -115,7 +109,7 @@ public final class LinearizabilityMonitor {
                 new AdaptiveObjectMonitor(
                     model, new MonitorLimits(this::budget, memoryBytes, EVENTS_MIN)));
     runAndAccount(object, () -> object.accept(op));
-    busy.add(object);
+    pendingObjects.add(object);
     if (op.time() >= nextCheckNanos) {
       nextCheckNanos = op.time() + CHECK_INTERVAL_NANOS;
       checkPending();
@@ -125,16 +119,16 @@ public final class LinearizabilityMonitor {
 
   /** Checks all events that can be checked now, even if there are few. */
   private void checkPending() {
-    for (AdaptiveObjectMonitor object : List.copyOf(busy)) {
+    for (AdaptiveObjectMonitor object : List.copyOf(pendingObjects)) {
       runAndAccount(object, object::checkPending);
     }
-    busy.removeIf(AdaptiveObjectMonitor::isIdle);
+    pendingObjects.removeIf(AdaptiveObjectMonitor::isIdle);
     if (effectBytes > EFFECT_MEMORY_FACTOR * memoryBytes) {
       evictOldest();
     }
   }
 
-  /** Drops the objects unused for longest until half of the memory is free. */
+  /** Evicts the least recently used objects until half of the memory is free. */
   private void evictOldest() {
     List<AdaptiveObjectMonitor> oldest =
         objects.values().stream()
@@ -163,14 +157,11 @@ public final class LinearizabilityMonitor {
     if (violation.isEmpty()
         && object.violation().isPresent()
         && ExternalModel.failureOf(model).isEmpty()) {
-      violation = object.violation().map(found -> found.detectedAt(now, model));
+      violation = object.violation().map(found -> found.withDetectionTime(now, model));
     }
   }
 
-  /**
-   * A budget whose clock counts how often it is read, which is once in about a thousand
-   * configurations.
-   */
+  /** A budget with a fake clock that ticks once per read, about every 1000 configurations. */
   private Budget budget(long configurations) {
     long maxClockReads = 1 + configurations / 1000;
     AtomicLong clock = new AtomicLong();
@@ -210,7 +201,7 @@ public final class LinearizabilityMonitor {
     return refuted
         .or(() -> object.uncheckedReason().map(why -> Verdict.unknown(name, why)))
         .orElseGet(() ->
-            object.observes() || acceptsUnread
+            object.observesState() || acceptsUnread
                 ? Verdict.valid(name)
                 : Verdict.unknown(name, "Not checked: no completed operation observed the state."));
   }

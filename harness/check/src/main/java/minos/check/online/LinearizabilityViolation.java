@@ -9,12 +9,11 @@ import minos.model.Model;
 import minos.model.Models;
 
 /**
- * An operation whose result no order explains, found while the history was being recorded.
+ * A non-linearizable operation, found while the history was being recorded.
  *
- * @param refused the first operation to return that no order explains
- * @param possibleStates descriptions of the states that the object could have been in by then
- * @param detectedNanos when the violation was detected, in nanoseconds since the run began; not
- *     before the operation returned
+ * @param refused the earliest-completing operation that cannot be linearized
+ * @param possibleStates describes the object's possible states at that point
+ * @param detectedNanos the detection time since the run began; not before the operation returned
  * @param hasCustomModel whether the model is user-defined, so that the operation may not mean what
  *     its name suggests
  */
@@ -26,7 +25,7 @@ public record LinearizabilityViolation(
     this(refused, possibleStates, detectedNanos, false);
   }
 
-  LinearizabilityViolation detectedAt(long now, Model<?> model) {
+  LinearizabilityViolation withDetectionTime(long now, Model<?> model) {
     return new LinearizabilityViolation(refused, possibleStates, now, !Models.isBuiltIn(model));
   }
 

@@ -11,7 +11,7 @@ abstract class ObjectMonitor {
   final MonitorLimits limits;
   Optional<LinearizabilityViolation> violation = Optional.empty();
   Optional<String> uncheckedReason = Optional.empty();
-  boolean observes;
+  boolean observesState;
   long checkedEvents;
 
   ObjectMonitor(MonitorLimits limits) {
@@ -39,11 +39,11 @@ abstract class ObjectMonitor {
   }
 
   /** Whether the result of some operation depends on the object's state. */
-  boolean observes() {
-    return observes;
+  boolean observesState() {
+    return observesState;
   }
 
-  /** The number of events that were checked and removed from memory. */
+  /** The number of events checked and discarded. */
   long checkedEvents() {
     return checkedEvents;
   }
@@ -54,7 +54,7 @@ abstract class ObjectMonitor {
   }
 
   /** The sentence that says from which index on, and why, an object is no longer checked. */
-  static String notChecked(long index, String why) {
+  static String notCheckedMessage(long index, String why) {
     return "Not checked from index %d on: %s. Run minos check on the recorded history."
         .formatted(index, why);
   }

@@ -23,14 +23,14 @@ import minos.history.Operation;
  * on are discarded; for grow-only sets and lists, these are all additions that some read has seen.
  */
 final class RecheckingObjectMonitor extends ObjectMonitor {
-  /** A new check needs at least as many new events as the number of kept events divided by this. */
+  /** A recheck requires {@code new events >= kept events / this}. */
   private static final int GROWTH_DIVISOR = 8;
 
   private static final long BYTES_PER_ELEMENT = 24;
 
   /**
-   * Events whose effects cannot be stored are kept up to this multiple of {@code eventsMin}, so
-   * that another monitor can take over.
+   * If their effects cannot be stored, up to {@code this * eventsMin} events are kept, so that
+   * another monitor can take over.
    */
   private static final int RETENTION_FACTOR = 4;
 
@@ -38,27 +38,27 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   private static final long CONFIGURATIONS_PER_EVENT = 50;
   private static final long EXPLANATION_CONFIGURATIONS_PER_EVENT = 1000;
 
-  private DiscardedOperationEffects discarded;
-  private List<Op> kept = new ArrayList<>();
+  private DiscardedOperationEffects discardedEffects;
+  private List<Op> keptEvents = new ArrayList<>();
 
   /** Open operations by process. */
-  private final Map<Integer, Op> open = new HashMap<>();
+  private final Map<Integer, Op> openInvocations = new HashMap<>();
 
   private long bytes;
   private int sizeAtLastCheck;
   private boolean isUnsupported;
 
-  /** Whether {@link #discarded} contains all effects of the forgotten operations. */
+  /** Whether {@link #discardedEffects} contains all effects of the discarded operations. */
   private boolean hasAllEffects = true;
 
   /**
    * Creates a monitor.
    *
-   * @param discarded the effects of earlier operations on the object
+   * @param discardedEffects the effects of earlier operations on the object
    */
-  RecheckingObjectMonitor(DiscardedOperationEffects discarded, MonitorLimits limits) {
+  RecheckingObjectMonitor(DiscardedOperationEffects discardedEffects, MonitorLimits limits) {
     super(limits);
-    this.discarded = discarded;
+    this.discardedEffects = discardedEffects;
   }
 
   @Override
@@ -67,26 +67,26 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
       return;
     }
     add(op);
-    if (kept.size() - sizeAtLastCheck
-        >= Math.max(limits.eventsMin(), kept.size() / GROWTH_DIVISOR)) {
+    if (keptEvents.size() - sizeAtLastCheck
+        >= Math.max(limits.eventsMin(), keptEvents.size() / GROWTH_DIVISOR)) {
       recheck();
     }
     if (bytes > limits.memoryBytes()) {
       String why =
           "the check would have to keep more than %,d operations in memory"
-              .formatted(kept.size() / 2);
-      uncheckedReason = Optional.of(notChecked(op.index(), why));
-      kept = List.of();
+              .formatted(keptEvents.size() / 2);
+      uncheckedReason = Optional.of(notCheckedMessage(op.index(), why));
+      keptEvents = List.of();
     }
   }
 
   private void add(Op op) {
-    kept.add(op);
+    keptEvents.add(op);
     bytes += bytes(op);
     if (op.type() == Op.Type.INVOKE) {
-      open.put(op.process(), op);
+      openInvocations.put(op.process(), op);
     } else {
-      open.remove(op.process());
+      openInvocations.remove(op.process());
     }
   }
 
@@ -97,7 +97,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
 
   @Override
   void checkPending() {
-    if (!isFinished() && kept.size() - sizeAtLastCheck > kept.size() / GROWTH_DIVISOR) {
+    if (!isFinished() && keptEvents.size() - sizeAtLastCheck > keptEvents.size() / GROWTH_DIVISOR) {
       recheck();
     }
   }
@@ -106,22 +106,22 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   void close() {
     if (!isFinished()) {
       recheck();
-      checkedEvents += kept.size();
-      kept = isUnsupported ? kept : List.of();
+      checkedEvents += keptEvents.size();
+      keptEvents = isUnsupported ? keptEvents : List.of();
     }
   }
 
-  /** What the removed operations have left in the object. */
-  DiscardedOperationEffects discarded() {
-    return discarded;
+  /** The effects of the discarded operations. */
+  DiscardedOperationEffects discardedEffects() {
+    return discardedEffects;
   }
 
   /**
-   * Returns all stored events if the algorithm does not support them and the effects of all removed
-   * events are known; otherwise empty.
+   * The kept events, if the algorithm does not support them and all discarded effects are known;
+   * otherwise empty.
    */
   Optional<List<Op>> eventsToHandOver() {
-    return isUnsupported ? Optional.of(kept) : Optional.empty();
+    return isUnsupported ? Optional.of(keptEvents) : Optional.empty();
   }
 
   @Override
@@ -130,25 +130,27 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   }
 
   private void recheck() {
-    if (kept.isEmpty()) {
+    if (keptEvents.isEmpty()) {
       return;
     }
-    sizeAtLastCheck = kept.size();
+    sizeAtLastCheck = keptEvents.size();
     Columns columns = columns();
-    CallsByObject callsByObject = new CallsByObject(discarded.model(), columns);
+    CallsByObject callsByObject = new CallsByObject(discardedEffects.model(), columns);
     Optional<SpecializedAlgorithmResult> result = runAlgorithm(callsByObject);
     if (result.isEmpty()) {
       isUnsupported = hasAllEffects;
       String why = "a value was written again, which only a check of the whole history supports";
       uncheckedReason =
-          hasAllEffects ? Optional.empty() : Optional.of(notChecked(kept.getLast().index(), why));
-    } else if (result.get().contradicts()) {
-      violation = Optional.of(violation(columns));
-      kept = List.of();
+          hasAllEffects
+              ? Optional.empty()
+              : Optional.of(notCheckedMessage(keptEvents.getLast().index(), why));
+    } else if (result.get().hasContradiction()) {
+      violation = Optional.of(findViolation(columns));
+      keptEvents = List.of();
     } else {
-      observes |= result.get().observes();
-      forget(columns, result.get());
-      sizeAtLastCheck = kept.size();
+      observesState |= result.get().observesState();
+      discardObsolete(columns, result.get());
+      sizeAtLastCheck = keptEvents.size();
     }
   }
 
@@ -156,24 +158,26 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
     try {
       return SpecializedAlgorithmResult.of(
           callsByObject,
-          limits.searchBudget(BASE_CONFIGURATIONS + CONFIGURATIONS_PER_EVENT * kept.size()));
+          limits.searchBudget(BASE_CONFIGURATIONS + CONFIGURATIONS_PER_EVENT * keptEvents.size()));
     } catch (IllegalArgumentException | ArithmeticException e) {
       return Optional.empty();
     }
   }
 
   private Columns columns() {
-    ColumnsBuilder builder = new ColumnsBuilder(2 + kept.size());
-    kept.forEach(builder::addOrThrow);
+    ColumnsBuilder builder = new ColumnsBuilder(2 + keptEvents.size());
+    keptEvents.forEach(builder::addOrThrow);
     return builder.columns();
   }
 
-  /** Forgets operations that no later one can depend on. */
-  private void forget(Columns columns, SpecializedAlgorithmResult result) {
+  /** Discards operations that no later operation can depend on. */
+  private void discardObsolete(Columns columns, SpecializedAlgorithmResult result) {
     Calls calls = result.calls();
-    long oldestOpenIndex = open.values().stream().mapToLong(Op::index).min().orElse(Long.MAX_VALUE);
+    long oldestOpenIndex =
+        openInvocations.values().stream().mapToLong(Op::index).min().orElse(Long.MAX_VALUE);
     int firstOpenEvent = 0;
-    while (firstOpenEvent < kept.size() && kept.get(firstOpenEvent).index() < oldestOpenIndex) {
+    while (firstOpenEvent < keptEvents.size()
+        && keptEvents.get(firstOpenEvent).index() < oldestOpenIndex) {
       firstOpenEvent++;
     }
     int rank = 0;
@@ -181,55 +185,56 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
         && calls.positionInColumns(calls.events()[rank]) < firstOpenEvent) {
       rank++;
     }
-    SpecializedAlgorithm.Forgettable forgettable = result.forgettable().apply(rank);
-    Optional<DiscardedOperationEffects> after =
-        forgettable.resultingState().flatMap(discarded::withRead);
-    boolean losesEffects = after.isEmpty();
-    if (forgettable.calls().isEmpty()
+    SpecializedAlgorithm.Discardable discardable = result.discardable().apply(rank);
+    Optional<DiscardedOperationEffects> newEffects =
+        discardable.resultingState().flatMap(discardedEffects::plusReadResult);
+    boolean losesEffects = newEffects.isEmpty();
+    if (discardable.calls().isEmpty()
         || (losesEffects
-            && (forgettable.resultingState().isPresent()
-                || kept.size() < RETENTION_FACTOR * limits.eventsMin()))) {
+            && (discardable.resultingState().isPresent()
+                || keptEvents.size() < RETENTION_FACTOR * limits.eventsMin()))) {
       return;
     }
     BitSet retained = new BitSet();
     for (int call = 0; call < calls.size(); call++) {
-      if (!forgettable.calls().get(call)) {
+      if (!discardable.calls().get(call)) {
         retained.set(calls.op()[call]);
       }
     }
-    keep(columns, retained, after.orElse(discarded));
+    retainOnly(columns, retained, newEffects.orElse(discardedEffects));
     hasAllEffects &= !losesEffects;
   }
 
   /**
-   * Keeps some operations and the open ones, and removes the effects of all others from their
-   * results.
+   * Keeps only the retained and open operations, and strips the discarded elements from their
+   * reads.
    */
-  private void keep(Columns columns, BitSet retained, DiscardedOperationEffects after) {
+  private void retainOnly(Columns columns, BitSet retained, DiscardedOperationEffects newEffects) {
     List<Op> rest = new ArrayList<>();
-    for (int at = 0; at < kept.size(); at++) {
+    for (int at = 0; at < keptEvents.size(); at++) {
       int operation = columns.event(at) >> 1;
-      Op op = kept.get(at);
-      boolean isOpen = columns.outcome(operation) == Columns.OPEN && !after.isRedundantAdd(op);
+      Op op = keptEvents.get(at);
+      boolean isOpen = columns.outcome(operation) == Columns.OPEN && !newEffects.isRedundantAdd(op);
       if (retained.get(operation) || isOpen) {
-        rest.add(after.stripKnown(discarded.restoreKnown(op)).orElseThrow());
+        rest.add(newEffects.stripKnown(discardedEffects.restoreKnown(op)).orElseThrow());
       }
     }
-    open.values().removeIf(after::isRedundantAdd);
-    checkedEvents += kept.size() - rest.size();
+    openInvocations.values().removeIf(newEffects::isRedundantAdd);
+    checkedEvents += keptEvents.size() - rest.size();
     bytes = rest.stream().mapToLong(RecheckingObjectMonitor::bytes).sum();
-    kept = rest;
-    discarded = after;
+    keptEvents = rest;
+    discardedEffects = newEffects;
   }
 
   /**
-   * The first operation without explanation, or the last one to return if finding it takes too
-   * long.
+   * The first non-linearizable operation or, if that search is too slow, the last successful
+   * operation.
    */
-  private LinearizabilityViolation violation(Columns columns) {
-    long configurations = BASE_CONFIGURATIONS + EXPLANATION_CONFIGURATIONS_PER_EVENT * kept.size();
-    return Linearizability.ofRecorded(discarded.model())
-        .check(columns, limits.budgets().apply(configurations))
+  private LinearizabilityViolation findViolation(Columns columns) {
+    long configurations =
+        BASE_CONFIGURATIONS + EXPLANATION_CONFIGURATIONS_PER_EVENT * keptEvents.size();
+    return Linearizability.ofRecorded(discardedEffects.model())
+        .check(columns, limits.budgetFactory().apply(configurations))
         .parts()
         .getFirst()
         .counterexample()
@@ -248,6 +253,6 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
 
   @Override
   boolean isIdle() {
-    return isFinished() || sizeAtLastCheck == kept.size();
+    return isFinished() || sizeAtLastCheck == keptEvents.size();
   }
 }

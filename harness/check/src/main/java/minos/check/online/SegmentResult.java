@@ -3,24 +3,25 @@ package minos.check.online;
 import java.util.List;
 import java.util.Set;
 
-/** The result of checking a part of an object's history. */
+/** The result of checking a segment of an object's history. */
 sealed interface SegmentResult<S> {
   /**
-   * Some order explains all operations of the part.
+   * The segment is linearizable.
    *
-   * @param ends states that are possible after it; at least one, unless no more events follow
-   * @param applied operations of unknown outcome that certainly took effect, by invocation
-   * @param observes whether some operation observed the state
+   * @param endStates the possible end states; at least one, unless no more events follow
+   * @param applied the invocation indices of indeterminate operations that certainly took effect
+   * @param observesState whether some operation observed the state
    */
-  record Passed<S>(List<SegmentBoundaryState<S>> ends, Set<Long> applied, boolean observes)
+  record Passed<S>(
+      List<SegmentBoundaryState<S>> endStates, Set<Long> applied, boolean observesState)
       implements SegmentResult<S> {}
 
-  /** No order explains the operations of the part. */
+  /** The segment is not linearizable. */
   record Violated<S>(LinearizabilityViolation violation) implements SegmentResult<S> {}
 
-  /** The check of the part would take too long. */
+  /** Checking the segment would take too long. */
   record TooHard<S>(String why) implements SegmentResult<S> {}
 
-  /** The part could not be checked. */
+  /** The segment could not be checked. */
   record NotChecked<S>(String why) implements SegmentResult<S> {}
 }

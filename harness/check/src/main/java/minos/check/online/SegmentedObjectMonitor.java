@@ -37,32 +37,28 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   /** Longer segments are cut even if operations are open. */
   private static final int EVENTS_MAX = 1024;
 
-  /**
-   * The number of configurations that each event allows the search to try; harder segments can use
-   * what is left over.
-   */
+  /** The search credit, in configurations, that each event earns; unused credit carries over. */
   private static final long CONFIGURATIONS_PER_EVENT = 200;
 
   /**
-   * The number of configurations that each event allows after a segment was too hard, since the
-   * next ones may be hard, too.
+   * The lower credit per event after a too-hard segment, since the next segments may be hard, too.
    */
   private static final long CONFIGURATIONS_PER_EVENT_IF_HARD = 25;
 
-  private static final long ALLOWANCE_MAX = 800_000;
+  private static final long SEARCH_CREDIT_MAX = 800_000;
 
   private final Model<S> model;
   private final UnresolvedOperations unresolved;
-  private final List<SegmentBoundaryState<S>> starts = new ArrayList<>();
+  private final List<SegmentBoundaryState<S>> startStates = new ArrayList<>();
 
-  /** Invocations of operations that were open at the last cut and are ok later. */
+  /** Invocations that were open at the last cut and later succeed. */
   private final List<Op> openAtCut = new ArrayList<>();
 
   /** Events since the last cut. */
   private List<Op> events = new ArrayList<>();
 
   /** Configurations left to spend. */
-  private long allowance = ALLOWANCE_MAX / 4;
+  private long searchCredit = SEARCH_CREDIT_MAX / 4;
 
   private int openCount;
   private int cutAtSize = EVENTS_MAX;
@@ -73,14 +69,14 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   /** Number of events at which a segment that was too hard is tried again; 0 if there is none. */
   private int retryAtSize;
 
-  /** Whether the last search for even one explanation was too hard. */
+  /** Whether even the last search for a single linearization was too hard. */
   private boolean wasTooHard;
 
   SegmentedObjectMonitor(Model<S> model, MonitorLimits limits) {
     super(limits);
     this.model = model;
     unresolved = new UnresolvedOperations(model);
-    starts.add(SegmentBoundaryState.idle(model.initial()));
+    startStates.add(SegmentBoundaryState.quiescent(model.initial()));
   }
 
   @Override
@@ -92,7 +88,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     openCount += op.type() == Op.Type.INVOKE ? 1 : -1;
     if (postponedBytes() > limits.memoryBytes()) {
       giveUp();
-    } else if (!isWorthTrying()) {
+    } else if (!isCheckDue()) {
       return;
     } else if (openCount == 0 && events.size() >= EVENTS_MIN) {
       checkAndCut(events.size());
@@ -103,7 +99,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
 
   @Override
   void checkPending() {
-    if (isFinished() || events.isEmpty() || !isWorthTrying()) {
+    if (isFinished() || events.isEmpty() || !isCheckDue()) {
       return;
     }
     if (openCount == 0) {
@@ -120,11 +116,11 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   @Override
   void close() {
     if (!isFinished() && !events.isEmpty()) {
-      allowance = wasTooHard ? allowance : Math.max(allowance, ALLOWANCE_MAX / 4);
+      searchCredit = wasTooHard ? searchCredit : Math.max(searchCredit, SEARCH_CREDIT_MAX / 4);
       SegmentResult<S> outcome = checkAsLastSegment();
       recordOutcome(outcome);
       if (outcome instanceof SegmentResult.Passed<S> passed) {
-        observes |= passed.observes();
+        observesState |= passed.observesState();
         checkedEvents += events.size();
       } else if (outcome instanceof SegmentResult.TooHard<S>(String why)) {
         uncheckedReason = Optional.of(why);
@@ -133,7 +129,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     }
   }
 
-  /** All events so far, if none was removed from memory yet. */
+  /** All events so far, if none has been discarded yet. */
   Optional<List<Op>> eventsIfUncut() {
     return checkedEvents == 0 && !isFinished() ? Optional.of(events) : Optional.empty();
   }
@@ -144,8 +140,8 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   }
 
   /**
-   * Checks the events before the first operation whose end is not known yet; stops a little earlier
-   * if no operation was open at that point, since that is easier.
+   * Checks the events before the first still-open operation. Prefers a slightly earlier quiescent
+   * point, which is easier to check.
    */
   private void checkCompletedPrefix() {
     Map<Integer, Integer> openByProcess = new LinkedHashMap<>();
@@ -160,9 +156,9 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
         carried.remove(op.process());
       }
     }
-    int decided =
+    int firstOpenIndex =
         openByProcess.isEmpty() ? events.size() : openByProcess.values().iterator().next();
-    int length = 2 * lastQuiescent >= decided ? lastQuiescent : decided;
+    int length = 2 * lastQuiescent >= firstOpenIndex ? lastQuiescent : firstOpenIndex;
     if (length > 0) {
       checkAndCut(length);
       provisionallyChecked = 0;
@@ -179,9 +175,9 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     recordOutcome(outcome);
     switch (outcome) {
       case SegmentResult.Passed<S> passed -> {
-        observes |= passed.observes();
-        starts.clear();
-        starts.addAll(passed.ends());
+        observesState |= passed.observesState();
+        startStates.clear();
+        startStates.addAll(passed.endStates());
         cut(length, passed.applied());
         retryAtSize = 0;
       }
@@ -193,7 +189,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
 
   /** Finds the states that are possible after some events. */
   private SegmentResult<S> checkSegment(int length) {
-    return checkSegment(length, (segment, budget) -> segment.check(starts, budget));
+    return checkSegment(length, (segment, budget) -> segment.check(startStates, budget));
   }
 
   /**
@@ -201,12 +197,12 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
    * contradiction.
    */
   private SegmentResult<S> checkAsLastSegment() {
-    return checkSegment(events.size(), (segment, budget) -> segment.checkLast(starts, budget));
+    return checkSegment(events.size(), (segment, budget) -> segment.checkLast(startStates, budget));
   }
 
   private SegmentResult<S> checkSegment(
       int length, BiFunction<HistorySegment<S>, SearchBudget, SegmentResult<S>> check) {
-    SearchBudget budget = limits.searchBudget(allowance);
+    SearchBudget budget = limits.searchBudget(searchCredit);
     try {
       return check.apply(segment(length), budget);
     } catch (IllegalArgumentException | ArithmeticException e) {
@@ -214,8 +210,8 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     } finally {
       long earned =
           length * (retryAtSize > 0 ? CONFIGURATIONS_PER_EVENT_IF_HARD : CONFIGURATIONS_PER_EVENT);
-      long left = Math.max(0, allowance - budget.configurations());
-      allowance = Math.min(ALLOWANCE_MAX, left + earned);
+      long left = Math.max(0, searchCredit - budget.configurations());
+      searchCredit = Math.min(SEARCH_CREDIT_MAX, left + earned);
     }
   }
 
@@ -229,32 +225,32 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     }
   }
 
-  private boolean isWorthTrying() {
+  private boolean isCheckDue() {
     return events.size() >= retryAtSize;
   }
 
-  /** The estimated memory of a part that was too hard to check. */
+  /** The estimated memory of a segment that was too hard to check. */
   long postponedBytes() {
     return retryAtSize > 0 ? BYTES_PER_EVENT * events.size() : 0;
   }
 
-  /** Stops checking the object, and frees the memory of the part that was too hard. */
+  /** Stops checking the object, and discards the segment that was too hard. */
   void giveUp() {
     String why = "more than %,d operations in a row are hard to check".formatted(events.size() / 2);
-    uncheckedReason = Optional.of(notChecked(events.getLast().index(), why));
+    uncheckedReason = Optional.of(notCheckedMessage(events.getLast().index(), why));
     events = List.of();
   }
 
   private HistorySegment<S> segment(int length) {
     Set<Long> ambiguous = new HashSet<>();
-    starts.forEach(start -> ambiguous.addAll(start.used()));
+    startStates.forEach(start -> ambiguous.addAll(start.linearized()));
     ambiguous.retainAll(unresolved.indices());
     Collection<Op> needed =
-        unresolved.indices().isEmpty() ? List.of() : unresolved.needed(calls(), ambiguous);
-    List<Op> before = new ArrayList<>(needed);
-    before.addAll(openAtCut);
-    before.sort(Comparator.comparingLong(Op::index));
-    return new HistorySegment<>(model, before, events, length);
+        unresolved.indices().isEmpty() ? List.of() : unresolved.relevantTo(calls(), ambiguous);
+    List<Op> carriedOver = new ArrayList<>(needed);
+    carriedOver.addAll(openAtCut);
+    carriedOver.sort(Comparator.comparingLong(Op::index));
+    return new HistorySegment<>(model, carriedOver, events, length);
   }
 
   /** All calls on the object since the last cut. */
@@ -282,7 +278,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   }
 
   /**
-   * Forgets the events of a checked segment.
+   * Discards the events of a checked segment.
    *
    * @param applied operations of unknown outcome that took effect
    */

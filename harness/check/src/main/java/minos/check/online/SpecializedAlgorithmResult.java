@@ -17,24 +17,24 @@ import minos.model.OneValue;
  * The result of a specialized algorithm for the operations on one object so far; operations that
  * have not returned may or may not have taken effect.
  *
- * @param contradicts whether the calls contradict each other, whatever follows
- * @param observes whether some call observed the state
- * @param forgettable maps an event to the calls that are irrelevant to every call that begins or
+ * @param hasContradiction whether the calls contradict each other, whatever follows
+ * @param observesState whether some call observed the state
+ * @param discardable maps an event to the calls that are irrelevant to every call that begins or
  *     returns at or after that event
  */
 record SpecializedAlgorithmResult(
     Calls calls,
-    boolean contradicts,
-    boolean observes,
-    IntFunction<SpecializedAlgorithm.Forgettable> forgettable) {
+    boolean hasContradiction,
+    boolean observesState,
+    IntFunction<SpecializedAlgorithm.Discardable> discardable) {
 
   /** Runs the algorithm; empty if there is none for this object and its operations. */
   static Optional<SpecializedAlgorithmResult> of(CallsByObject callsByObject, SearchBudget budget) {
     return switch (callsByObject.model()) {
-      case OneValue one ->
+      case OneValue register ->
           callsByObject.registerCalls(0).flatMap(SpecializedAlgorithmResult::byZones);
       case Elements set -> {
-        Calls calls = callsByObject.callsWithoutUnknown(0, "contains");
+        Calls calls = callsByObject.withoutCrashedReads(0, "contains");
         yield ElementwiseSetSearch.of(calls).flatMap(search -> byElements(calls, search, budget));
       }
       default ->
@@ -48,23 +48,23 @@ record SpecializedAlgorithmResult(
             new SpecializedAlgorithmResult(
                 values.calls(),
                 zones.contradiction().isPresent(),
-                values.observes(),
+                values.observesState(),
                 rank ->
-                    new SpecializedAlgorithm.Forgettable(
-                        zones.forgettable(rank), Optional.empty())));
+                    new SpecializedAlgorithm.Discardable(
+                        zones.discardable(rank), Optional.empty())));
   }
 
   private static Optional<SpecializedAlgorithmResult> byElements(
       Calls calls, ElementwiseSetSearch search, SearchBudget budget) {
-    ElementwiseSetSearch.Answer answer = search.check(budget);
+    ElementwiseSetSearch.Result answer = search.check(budget);
     return answer.counterexample().isEmpty() && answer.unknownReason().isPresent()
         ? Optional.empty()
         : Optional.of(
             new SpecializedAlgorithmResult(
                 calls,
                 answer.counterexample().isPresent(),
-                search.observes(),
-                rank -> SpecializedAlgorithm.Forgettable.NONE));
+                search.observesState(),
+                rank -> SpecializedAlgorithm.Discardable.NONE));
   }
 
   private static SpecializedAlgorithmResult bySpecialized(SpecializedAlgorithm algorithm) {
@@ -72,7 +72,7 @@ record SpecializedAlgorithmResult(
     return new SpecializedAlgorithmResult(
         calls,
         algorithm.contradiction(calls.events().length - 1).isPresent(),
-        algorithm.observes(),
-        algorithm::forgettable);
+        algorithm.observesState(),
+        algorithm::discardable);
   }
 }

@@ -18,16 +18,14 @@ import minos.model.Call;
 import minos.model.Model;
 
 /**
- * The operations on an object whose outcome is unknown, so that they may still take effect. There
- * may be very many after a while, so checking a segment takes only those that it may need.
+ * An object's operations of unknown outcome, which may still take effect. They accumulate, so each
+ * segment check takes only the relevant ones.
  */
 final class UnresolvedOperations {
   private final Model<?> model;
   private final TreeMap<Long, Op> invocations = new TreeMap<>();
 
-  /**
-   * For each value, the operations that write it, as far as the model tells what operations write.
-   */
+  /** The writers of each value, if the model reports written values. */
   private final Map<Optional<Object>, TreeSet<Long>> byWrittenValue = new HashMap<>();
 
   private int unindexedCount;
@@ -86,7 +84,7 @@ final class UnresolvedOperations {
    *
    * @param required indices of operations that are needed in any case
    */
-  Collection<Op> needed(List<Call> calls, Set<Long> required) {
+  Collection<Op> relevantTo(List<Call> calls, Set<Long> required) {
     if (invocations.isEmpty()) {
       return List.of();
     }
@@ -95,27 +93,27 @@ final class UnresolvedOperations {
     if (unindexedCount > 0 || all.stream().anyMatch(call -> model.access(call).isEmpty())) {
       return invocations.values();
     }
-    Deque<Optional<Object>> wanted = new ArrayDeque<>();
-    all.forEach(call -> addReadValue(call, wanted));
+    Deque<Optional<Object>> pendingValues = new ArrayDeque<>();
+    all.forEach(call -> addReadValue(call, pendingValues));
     TreeSet<Long> needed = new TreeSet<>(required);
     Set<Optional<Object>> visited = new HashSet<>();
-    while (!wanted.isEmpty()) {
-      Optional<Object> value = wanted.remove();
+    while (!pendingValues.isEmpty()) {
+      Optional<Object> value = pendingValues.remove();
       if (visited.add(value)) {
         for (long index : byWrittenValue.getOrDefault(value, new TreeSet<>())) {
           needed.add(index);
-          addReadValue(call(invocationAt(index)), wanted);
+          addReadValue(call(invocationAt(index)), pendingValues);
         }
       }
     }
     return needed.stream().map(this::invocationAt).toList();
   }
 
-  private void addReadValue(Call call, Deque<Optional<Object>> wanted) {
+  private void addReadValue(Call call, Deque<Optional<Object>> pendingValues) {
     model
         .access(call)
         .filter(Access::finds)
-        .ifPresent(access -> wanted.add(Optional.ofNullable(access.found())));
+        .ifPresent(access -> pendingValues.add(Optional.ofNullable(access.found())));
   }
 
   private Op invocationAt(long index) {

@@ -1,7 +1,7 @@
 /**
  * Checks histories while operations still arrive, and keeps only the events needed to check later
  * ones. Read {@link minos.check.online.LinearizabilityMonitor} first, then {@link
- * minos.check.online.AdaptiveObjectMonitor} and the two ways that it chooses from.
+ * minos.check.online.AdaptiveObjectMonitor} and its two delegates.
  */
 @NullMarked
 package minos.check.online;

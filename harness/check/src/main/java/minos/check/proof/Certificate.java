@@ -61,8 +61,7 @@ public sealed interface Certificate {
       /** A write of another value that nobody read. */
       UNSEEN_WRITE,
       /**
-       * A write of another value that was lost: the last read on every node that answered after it
-       * found the old value.
+       * A lost write: on every node that answered afterwards, the last read returned the old value.
        */
       LOST_WRITE,
       /** A read of another value. */
@@ -75,8 +74,8 @@ public sealed interface Certificate {
     }
 
     /**
-     * Returns a copy with {@link Evidence#LOST_WRITE} as evidence if the write was certainly lost:
-     * a node may be behind the others, but not all of them are behind at the end.
+     * A copy with {@link Evidence#LOST_WRITE} if the write was certainly lost: some nodes may lag,
+     * but not all nodes at the end.
      *
      * @param history all operations on the object; their completions name the node that answered
      */
@@ -98,8 +97,7 @@ public sealed interface Certificate {
           isStaleByNode.putIfAbsent(node, null);
         }
       }
-      // In a store in which only the leader answers, the node that took the write may never answer
-      // again.
+      // If only the leader answers, the node that accepted the write may never answer again.
       boolean isLost =
           evidence != Evidence.READ
               && isStaleByNode.containsValue(true)
@@ -153,7 +151,7 @@ public sealed interface Certificate {
    */
   record TakenTwice(@Nullable Object value, List<Operation> sources, List<Operation> receivers)
       implements Certificate {
-    /** The operation that no order explains. */
+    /** The non-linearizable removal. */
     Operation last() {
       return receivers.getLast();
     }
@@ -170,14 +168,14 @@ public sealed interface Certificate {
   }
 
   /**
-   * A value left a queue before others that had certainly been enqueued before it.
+   * A value was dequeued before values that were certainly enqueued earlier.
    *
    * @param enqueue the enqueue of the value
    * @param dequeue the dequeue of the value
    * @param ahead enqueues that returned before {@code enqueue} began, and whose values were not
    *     known to be dequeued when {@code dequeue} returned
-   * @param open dequeues that may have removed some of these values by then, but too few for all
-   * @param later the dequeue that removed the value ahead only later, if one is known
+   * @param open dequeues that may have removed some, but not all, of these values by then
+   * @param later the later dequeue of the overtaken value, if known
    */
   record Overtaken(
       Operation enqueue,
@@ -195,10 +193,9 @@ public sealed interface Certificate {
   }
 
   /**
-   * A dequeue found the queue empty, or a pop the stack, although some value was certainly in it at
-   * every moment of that operation.
+   * A dequeue or pop found the object empty, although it was non-empty throughout that operation.
    *
-   * @param inside operations that put these values in or took them out
+   * @param inside the operations that added or removed the values present
    */
   record NeverEmpty(Operation dequeue, List<Operation> inside) implements Certificate {
     @Override
@@ -291,12 +288,12 @@ public sealed interface Certificate {
   }
 
   /**
-   * A read of a counter found more or less than the additions allow.
+   * A counter read is outside the bounds that the additions allow.
    *
-   * @param since an earlier read to count from; empty to count from the beginning
-   * @param count how many additions there certainly were, or can have been at most; -1 if no number
-   *     of additions gives the result
-   * @param isTooMany whether the read found too much; otherwise too little
+   * @param since an earlier read as the baseline; empty for the initial value
+   * @param count the violated lower or upper bound on the number of additions; -1 if no number of
+   *     additions gives the result
+   * @param isTooMany whether the read is too high rather than too low
    * @param additions some of the additions
    */
   record Miscounted(
@@ -315,13 +312,12 @@ public sealed interface Certificate {
   }
 
   /**
-   * Some operations have no order that both the model and real time allow, and no other operation
-   * can explain their results.
+   * Some operations have no linearization, and no other operation can explain their results.
    *
    * @param refused the operation that returned last; operations still open then may or may not have
    *     happened
-   * @param possible descriptions of the states that the object could have been in by then
-   * @param moreIsPossible whether there are further states, none of which explains the operation
+   * @param possible describes the object's possible states at that point
+   * @param moreIsPossible whether there are unlisted states, none of which explains the operation
    */
   record NoOrder(
       List<Operation> operations, Operation refused, List<String> possible, boolean moreIsPossible)

@@ -16,7 +16,7 @@ public record CertificateCheck(Model<?> model, List<Operation> history) {
   static final Optional<String> CONFIRMED = Optional.empty();
 
   /** Returns why the certificate is wrong, in one sentence; empty if it is right. */
-  public Optional<String> objection(Certificate certificate) {
+  public Optional<String> findError(Certificate certificate) {
     if (!new HashSet<>(history).containsAll(certificate.operations())) {
       return Optional.of("The explanation names an operation that is not in the history.");
     }
@@ -43,7 +43,7 @@ public record CertificateCheck(Model<?> model, List<Operation> history) {
     };
   }
 
-  static Optional<String> objectUnless(boolean holds, String objection) {
-    return holds ? CONFIRMED : Optional.of(objection);
+  static Optional<String> errorUnless(boolean holds, String error) {
+    return holds ? CONFIRMED : Optional.of(error);
   }
 }

@@ -4,8 +4,8 @@ import static minos.check.proof.OperationFormatter.list;
 import static minos.check.proof.OperationFormatter.phrase;
 import static minos.check.proof.OperationFormatter.times;
 import static minos.check.proof.OperationFormatter.value;
-import static minos.check.proof.RealTimeOrder.began;
-import static minos.check.proof.RealTimeOrder.ended;
+import static minos.check.proof.RealTimeOrder.completedAt;
+import static minos.check.proof.RealTimeOrder.invokedAt;
 import static minos.check.proof.RealTimeOrder.precedes;
 import static minos.check.proof.Reference.Moment.at;
 
@@ -16,13 +16,13 @@ import minos.history.Operation;
 /** Explains a certificate step by step: what each operation did, and why that is impossible. */
 final class CertificateExplainer {
   /** If there are very many operations, only the last ones are named. */
-  private static final int NAMED_MAX = 10;
+  private static final int LISTED_MAX = 10;
 
   private CertificateExplainer() {}
 
   static List<Reason> of(Certificate certificate) {
     return switch (certificate) {
-      case Certificate.Unfounded it -> unfounded(it);
+      case Certificate.Unfounded it -> unwrittenValue(it);
       case Certificate.Overwritten it -> overwritten(it);
       case Certificate.CameBack it -> cameBack(it);
       case Certificate.Disagreement it -> disagreement(it);
@@ -34,7 +34,7 @@ final class CertificateExplainer {
       case Certificate.HeldTwice it -> heldTwice(it);
       case Certificate.TokenFell it -> tokenFell(it);
       case Certificate.Lost it -> lost(it);
-      case Certificate.Apart it -> apart(it);
+      case Certificate.Apart it -> incompatibleReads(it);
       case Certificate.Shrunk it -> shrunk(it);
       case Certificate.Misordered it -> misordered(it);
       case Certificate.Miscounted it -> miscounted(it);
@@ -43,7 +43,7 @@ final class CertificateExplainer {
     };
   }
 
-  private static List<Reason> unfounded(Certificate.Unfounded certificate) {
+  private static List<Reason> unwrittenValue(Certificate.Unfounded certificate) {
     List<Reason> lines = new ArrayList<>(List.of(describe(certificate.finder())));
     certificate.puts().forEach(put -> lines.add(describe(put)));
     lines.add(
@@ -72,9 +72,9 @@ final class CertificateExplainer {
             .formatted(
                 phrase(certificate.since()),
                 value(certificate.value()),
-                at(ended(certificate.since()))),
+                at(completedAt(certificate.since()))),
         Reason.of("The %s began only at %s. It must find that value or a newer one, but found %s.")
-            .formatted(noun, at(began(certificate.finder())), value(certificate.value())));
+            .formatted(noun, at(invokedAt(certificate.finder())), value(certificate.value())));
   }
 
   private static List<Reason> cameBack(Certificate.CameBack certificate) {
@@ -83,7 +83,7 @@ final class CertificateExplainer {
         Reason.of("%s, so by %s somebody had written %s.")
             .formatted(
                 capitalize(phrase(certificate.seen())),
-                at(ended(certificate.seen())),
+                at(completedAt(certificate.seen())),
                 value(certificate.value())));
     if (!certificate.seen().equals(certificate.since())) {
       lines.add(Reason.of("Then ", phrase(certificate.since()), "."));
@@ -94,8 +94,8 @@ final class CertificateExplainer {
                     + " %s, found it: %s. Nothing can have written it again.")
             .formatted(
                 value(certificate.value()),
-                at(ended(certificate.since())),
-                at(began(certificate.finder())),
+                at(completedAt(certificate.since())),
+                at(invokedAt(certificate.finder())),
                 phrase(certificate.finder())));
     return lines;
   }
@@ -146,7 +146,8 @@ final class CertificateExplainer {
         Reason.of("Acknowledged first: %s. Only then did another enqueue begin: %s.")
             .formatted(list(certificate.ahead()), phrase(certificate.enqueue())),
         Reason.of("But %s. By then, at %s, %s.")
-            .formatted(phrase(certificate.dequeue()), at(ended(certificate.dequeue())), ahead));
+            .formatted(
+                phrase(certificate.dequeue()), at(completedAt(certificate.dequeue())), ahead));
   }
 
   private static List<Reason> neverEmpty(Certificate.NeverEmpty certificate) {
@@ -155,9 +156,9 @@ final class CertificateExplainer {
         Reason.of("%s, so the %s must have been empty at some moment between %s and %s.")
             .formatted(
                 capitalize(phrase(removal)),
-                OperationFormatter.container(removal),
-                at(began(removal)),
-                new Reference.Moment(ended(removal), "")),
+                OperationFormatter.containerName(removal),
+                at(invokedAt(removal)),
+                new Reference.Moment(completedAt(removal), "")),
         Reason.of(
                 "But it always held some value that had been put in before and was taken out later"
                     + " or never: %s.")
@@ -172,7 +173,7 @@ final class CertificateExplainer {
         Reason.of(
                 "From index %d on, at least one of these values was always in the stack, but none"
                     + " of them can have been at the bottom all that time.")
-            .formatted(ended(certificate.pushes().getFirst())));
+            .formatted(completedAt(certificate.pushes().getFirst())));
     return lines;
   }
 
@@ -196,7 +197,7 @@ final class CertificateExplainer {
         ? List.of(
             describeAcknowledged(certificate.earlier()),
             Reason.of("A later acquire, begun at %s, returned no greater token: %s.")
-                .formatted(at(began(certificate.later())), phrase(certificate.later())))
+                .formatted(at(invokedAt(certificate.later())), phrase(certificate.later())))
         : List.of(
             describe(certificate.earlier()),
             describe(certificate.later()),
@@ -212,7 +213,7 @@ final class CertificateExplainer {
                   "An operation that began later, at %s, did not find it: %s. Nothing can have"
                       + " removed %s in between.")
               .formatted(
-                  at(began(certificate.read())),
+                  at(invokedAt(certificate.read())),
                   phrase(certificate.read()),
                   argument(certificate.add())));
     }
@@ -222,12 +223,12 @@ final class CertificateExplainer {
                 "A later read, begun at %s, must find %s, since nobody can have removed it, but it"
                     + " found %s.")
             .formatted(
-                at(began(certificate.read())),
+                at(invokedAt(certificate.read())),
                 argument(certificate.add()),
                 value(certificate.read().result())));
   }
 
-  private static List<Reason> apart(Certificate.Apart certificate) {
+  private static List<Reason> incompatibleReads(Certificate.Apart certificate) {
     return List.of(
         describe(certificate.one()),
         describe(certificate.other()),
@@ -240,14 +241,14 @@ final class CertificateExplainer {
     return List.of(
         describeAcknowledged(certificate.earlier()),
         Reason.of("A later read, begun at %s, found less: %s. But nothing is ever removed.")
-            .formatted(at(began(certificate.later())), phrase(certificate.later())));
+            .formatted(at(invokedAt(certificate.later())), phrase(certificate.later())));
   }
 
   private static List<Reason> misordered(Certificate.Misordered certificate) {
     return List.of(
         describeAcknowledged(certificate.first()),
         Reason.of("A later operation began at %s: %s.")
-            .formatted(at(began(certificate.second())), phrase(certificate.second())),
+            .formatted(at(invokedAt(certificate.second())), phrase(certificate.second())),
         Reason.of("But %s: it found %s without %s before it.")
             .formatted(
                 phrase(certificate.read()),
@@ -282,12 +283,12 @@ final class CertificateExplainer {
         certificate.operations().stream()
             .filter(operation -> !operation.equals(certificate.refused()))
             .toList();
-    int earlier = Math.max(0, others.size() - NAMED_MAX);
+    int omittedCount = Math.max(0, others.size() - LISTED_MAX);
     List<Reason> lines = new ArrayList<>();
-    if (earlier > 0) {
-      lines.add(Reason.of("%,d earlier operations are not listed.").formatted(earlier));
+    if (omittedCount > 0) {
+      lines.add(Reason.of("%,d earlier operations are not listed.").formatted(omittedCount));
     }
-    others.subList(earlier, others.size()).forEach(other -> lines.add(describe(other)));
+    others.subList(omittedCount, others.size()).forEach(other -> lines.add(describe(other)));
     lines.add(describe(certificate.refused()));
     return lines;
   }
@@ -298,7 +299,7 @@ final class CertificateExplainer {
 
   private static Reason describeAcknowledged(Operation operation) {
     return Reason.of("%s, acknowledged at %s.")
-        .formatted(capitalize(phrase(operation)), at(ended(operation)));
+        .formatted(capitalize(phrase(operation)), at(completedAt(operation)));
   }
 
   private static String argument(Operation operation) {

@@ -1,6 +1,6 @@
 package minos.check.proof;
 
-import static minos.check.proof.CertificateCheck.objectUnless;
+import static minos.check.proof.CertificateCheck.errorUnless;
 
 import java.util.HashSet;
 import java.util.List;
@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 record CollectionCertificateCheck(OperationEffects effects, List<Operation> history) {
 
   Optional<String> check(Certificate.Lost certificate) {
-    return objectUnless(
+    return errorUnless(
         (isRead(certificate.read()) || effects.model() instanceof Elements)
-            && adds(certificate.add())
+            && isAdd(certificate.add())
             && RealTimeOrder.precedes(certificate.add(), certificate.read())
-            && effects.lacked(certificate.read(), value(certificate.add()))
+            && effects.observedAbsent(certificate.read(), value(certificate.add()))
             && history.stream().noneMatch(operation -> mayRemoveBetween(operation, certificate)),
         "The read found the element, or the element may have been removed.");
   }
@@ -30,12 +30,12 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
         && !operation.isFailed()
         && !operation.equals(certificate.read())
         && value(certificate.add()).equals(operation.invocation().value())
-        && RealTimeOrder.began(operation) < RealTimeOrder.ended(certificate.read())
+        && RealTimeOrder.invokedAt(operation) < RealTimeOrder.completedAt(certificate.read())
         && !RealTimeOrder.precedes(operation, certificate.add());
   }
 
   Optional<String> check(Certificate.Apart certificate) {
-    return objectUnless(
+    return errorUnless(
         isRead(certificate.one())
             && isRead(certificate.other())
             && !includes(certificate.one(), certificate.other())
@@ -44,7 +44,7 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
   }
 
   Optional<String> check(Certificate.Shrunk certificate) {
-    return objectUnless(
+    return errorUnless(
         isRead(certificate.earlier())
             && isRead(certificate.later())
             && RealTimeOrder.precedes(certificate.earlier(), certificate.later())
@@ -57,16 +57,16 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
     Object second = value(certificate.second());
     boolean readShowsMisorder =
         isRead(certificate.read())
-            && adds(certificate.first())
-            && adds(certificate.second())
+            && isAdd(certificate.first())
+            && isAdd(certificate.second())
             && OperationEffects.resultList(certificate.read()).contains(second)
             && isMissingBefore(certificate.read(), first, second);
-    boolean firstWasFirst =
+    boolean addsAreOrdered =
         history.stream()
-            .filter(operation -> effects.mayPut(operation, second))
+            .filter(operation -> effects.mayHaveAdded(operation, second))
             .allMatch(put -> RealTimeOrder.precedes(certificate.first(), put));
-    return objectUnless(
-        readShowsMisorder && firstWasFirst, "The read may have the elements in the right order.");
+    return errorUnless(
+        readShowsMisorder && addsAreOrdered, "The read may have the elements in the right order.");
   }
 
   private boolean isMissingBefore(Operation read, @Nullable Object first, Object second) {
@@ -76,9 +76,9 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
   }
 
   /** Whether one read found all that the other found. */
-  private boolean includes(Operation more, Operation less) {
-    List<?> larger = OperationEffects.resultList(more);
-    List<?> smaller = OperationEffects.resultList(less);
+  private boolean includes(Operation largerRead, Operation smallerRead) {
+    List<?> larger = OperationEffects.resultList(largerRead);
+    List<?> smaller = OperationEffects.resultList(smallerRead);
     return effects.model() instanceof ListAppend
         ? larger.size() >= smaller.size() && larger.subList(0, smaller.size()).equals(smaller)
         : new HashSet<>(larger).containsAll(smaller);
@@ -91,8 +91,8 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
         && (effects.model() instanceof GrowOnlySet || effects.model() instanceof ListAppend);
   }
 
-  private boolean adds(Operation operation) {
-    return effects.mayPut(operation, value(operation));
+  private boolean isAdd(Operation operation) {
+    return effects.mayHaveAdded(operation, value(operation));
   }
 
   /** The element that an operation adds. */

@@ -1,6 +1,6 @@
 package minos.check.proof;
 
-import static minos.check.proof.CertificateCheck.objectUnless;
+import static minos.check.proof.CertificateCheck.errorUnless;
 import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.List;
@@ -34,12 +34,12 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
     long sign = hasSign(-1) ? -1 : 1;
     long observedChange = sign * Math.subtractExact(count.getAsLong(), base.getAsLong());
     return certificate.isTooMany()
-        ? objectUnless(
+        ? errorUnless(
             observedChange > sign * sum(possibleAdditions(certificate))
                 || (certificate.since().isEmpty() && observedChange < 0)
-                || isNoMultiple(observedChange),
+                || isNotMultiple(observedChange),
             "The additions may explain the count.")
-        : objectUnless(
+        : errorUnless(
             observedChange < sign * sum(certainAdditions(certificate)),
             "The additions may explain the count.");
   }
@@ -52,14 +52,14 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
 
   private Stream<Operation> possibleAdditions(Certificate.Miscounted certificate) {
     return additions()
-        .filter(add -> RealTimeOrder.began(add) < RealTimeOrder.ended(certificate.read()))
+        .filter(add -> RealTimeOrder.invokedAt(add) < RealTimeOrder.completedAt(certificate.read()))
         .filter(add -> certificate.since().map(since -> !precedes(add, since)).orElse(true));
   }
 
   /** Whether all additions add the same number and the difference is no multiple of it. */
-  private boolean isNoMultiple(long difference) {
-    List<Long> units = additions().map(CounterCertificateCheck::delta).distinct().toList();
-    return units.size() == 1 && units.getFirst() != 0 && difference % units.getFirst() != 0;
+  private boolean isNotMultiple(long difference) {
+    List<Long> deltas = additions().map(CounterCertificateCheck::delta).distinct().toList();
+    return deltas.size() == 1 && deltas.getFirst() != 0 && difference % deltas.getFirst() != 0;
   }
 
   private boolean hasSign(int sign) {

@@ -28,8 +28,8 @@ final class ExhaustiveOrderSearch<S> {
   private final BitSet placed = new BitSet();
   private final List<Integer> order = new ArrayList<>();
   private final List<Prefix<S>> longestPrefixes = new ArrayList<>();
-  private int explained;
-  private int mostExplained = -1;
+  private int prefixLength;
+  private int maxPrefixLength = -1;
 
   private record Configuration<S>(BitSet placed, S state) {}
 
@@ -39,13 +39,13 @@ final class ExhaustiveOrderSearch<S> {
   /**
    * The result of trying all orders.
    *
-   * @param explained whether one of the orders is legal; empty if there were too many to tell
+   * @param prefixLength whether one of the orders is legal; empty if there were too many to tell
    * @param configurations how many pairs of placed operations and state were tried
    * @param longestPrefixes the legal prefixes with the most operations that certainly happened, not
    *     counting the refused operation; each ends in a different state
    */
   record Outcome(
-      Optional<Boolean> explained, int configurations, List<List<Step>> longestPrefixes) {}
+      Optional<Boolean> prefixLength, int configurations, List<List<Step>> longestPrefixes) {}
 
   private ExhaustiveOrderSearch(
       Model<S> model, List<Operation> operations, long until, long maxConfigurations) {
@@ -55,7 +55,7 @@ final class ExhaustiveOrderSearch<S> {
     completionIndices = new long[operations.size()];
     isCounted = new boolean[operations.size()];
     for (int i = 0; i < completionIndices.length; i++) {
-      long end = RealTimeOrder.ended(operations.get(i));
+      long end = RealTimeOrder.completedAt(operations.get(i));
       completionIndices[i] = end <= until ? end : RealTimeOrder.NEVER;
       isCounted[i] = end < until;
       calls.add(Call.forModel(model, operations.get(i)));
@@ -104,7 +104,7 @@ final class ExhaustiveOrderSearch<S> {
     for (int i = placed.nextClearBit(0);
         i < completionIndices.length;
         i = placed.nextClearBit(i + 1)) {
-      if (RealTimeOrder.began(operations.get(i)) < firstEnd) {
+      if (RealTimeOrder.invokedAt(operations.get(i)) < firstEnd) {
         Optional<S> next = model.step(state, calls.get(i));
         if (next.isPresent() && searchFrom(i, next.get())) {
           return true;
@@ -115,24 +115,24 @@ final class ExhaustiveOrderSearch<S> {
   }
 
   private boolean searchFrom(int next, S state) {
-    int more = isCounted[next] ? 1 : 0;
+    int increment = isCounted[next] ? 1 : 0;
     placed.set(next);
     order.add(next);
-    explained += more;
+    prefixLength += increment;
     boolean found = searchFrom(state);
-    explained -= more;
+    prefixLength -= increment;
     order.removeLast();
     placed.clear(next);
     return found;
   }
 
   private void recordIfLongest(S state) {
-    if (explained < mostExplained) {
+    if (prefixLength < maxPrefixLength) {
       return;
     }
-    if (explained > mostExplained) {
+    if (prefixLength > maxPrefixLength) {
       longestPrefixes.clear();
-      mostExplained = explained;
+      maxPrefixLength = prefixLength;
     }
     if (longestPrefixes.size() < PREFIXES_MAX
         && longestPrefixes.stream().noneMatch(other -> looksAlike(other.state(), state))) {

@@ -1,6 +1,6 @@
 package minos.check.proof;
 
-import static minos.check.proof.CertificateCheck.objectUnless;
+import static minos.check.proof.CertificateCheck.errorUnless;
 import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.List;
@@ -21,11 +21,12 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
     }
     long end =
         Math.max(
-            RealTimeOrder.ended(certificate.first()), RealTimeOrder.ended(certificate.second()));
-    return objectUnless(
+            RealTimeOrder.completedAt(certificate.first()),
+            RealTimeOrder.completedAt(certificate.second()));
+    return errorUnless(
         history.stream()
             .filter(operation -> operation.f().equals("release") && !operation.isFailed())
-            .filter(release -> RealTimeOrder.began(release) < end)
+            .filter(release -> RealTimeOrder.invokedAt(release) < end)
             .allMatch(release ->
                 precedes(release, certificate.first()) && precedes(release, certificate.second())),
         "The lock may have been released in between.");
@@ -37,12 +38,12 @@ record LockCertificateCheck(Model<?> model, List<Operation> history) {
     if (earlier.isEmpty() || later.isEmpty() || certificate.earlier().equals(certificate.later())) {
       return Optional.of("The operations did not both return a token.");
     }
-    boolean fell = earlier.getAsLong() > later.getAsLong();
+    boolean decreased = earlier.getAsLong() > later.getAsLong();
     boolean same = earlier.getAsLong() == later.getAsLong();
     boolean isOrdered = precedes(certificate.earlier(), certificate.later());
-    return objectUnless(
+    return errorUnless(
         isOrdered
-            ? fell || (same && isAcquire(certificate.later()))
+            ? decreased || (same && isAcquire(certificate.later()))
             : same && isAcquire(certificate.earlier()) && isAcquire(certificate.later()),
         "The token may have increased.");
   }

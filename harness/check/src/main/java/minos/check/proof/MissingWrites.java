@@ -27,17 +27,17 @@ public final class MissingWrites {
    */
   public static List<Operation> addTo(List<Operation> core, List<Operation> objectHistory) {
     Set<Operation> all = new LinkedHashSet<>(core);
-    List<Operation> unexplained = core;
-    while (!unexplained.isEmpty()) {
+    List<Operation> newlyAdded = core;
+    while (!newlyAdded.isEmpty()) {
       Set<Object> readValues =
-          unexplained.stream().flatMap(MissingWrites::values).collect(Collectors.toSet());
+          newlyAdded.stream().flatMap(MissingWrites::values).collect(Collectors.toSet());
       all.forEach(operation -> readValues.remove(OperationEffects.writtenValue(operation)));
-      unexplained =
+      newlyAdded =
           objectHistory.stream()
               .filter(operation -> !operation.isFailed() && !all.contains(operation))
               .filter(operation -> readValues.contains(OperationEffects.writtenValue(operation)))
               .toList();
-      all.addAll(unexplained);
+      all.addAll(newlyAdded);
     }
     return all.stream()
         .sorted(Comparator.comparingLong(operation -> operation.invocation().index()))

@@ -1,7 +1,7 @@
 package minos.check.proof;
 
-import static minos.check.proof.RealTimeOrder.began;
-import static minos.check.proof.RealTimeOrder.ended;
+import static minos.check.proof.RealTimeOrder.completedAt;
+import static minos.check.proof.RealTimeOrder.invokedAt;
 import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.List;
@@ -33,26 +33,26 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   private record LocatedAccess(Object location, Access access) {}
 
   Optional<String> check(Certificate.NoOrder certificate) {
-    long until = ended(certificate.refused());
+    long until = completedAt(certificate.refused());
     if (until == RealTimeOrder.NEVER || !certificate.operations().contains(certificate.refused())) {
       return Optional.of("The operation that no order explains may have had no effect.");
     }
     Set<Operation> listed = Set.copyOf(certificate.operations());
-    Optional<Operation> needed =
+    Optional<Operation> missingOp =
         history.stream()
-            .filter(operation -> !operation.isFailed() && began(operation) < until)
+            .filter(operation -> !operation.isFailed() && invokedAt(operation) < until)
             .filter(operation -> !listed.contains(operation))
             .filter(operation -> !canBeLeftOut(operation, certificate.operations(), until))
             .findFirst();
-    if (needed.isPresent()) {
+    if (missingOp.isPresent()) {
       return Optional.of(
           "The %s at index %d may explain the listed operations."
-              .formatted(needed.get().f(), began(needed.get())));
+              .formatted(missingOp.get().f(), invokedAt(missingOp.get())));
     }
     return ExhaustiveOrderSearch.of(model, certificate.operations(), until, CONFIGURATIONS_MAX)
-        .explained()
-        .map(explained ->
-            explained
+        .prefixLength()
+        .map(hasLegalOrder ->
+            hasLegalOrder
                 ? Optional.of("The listed operations have a legal order.")
                 : CertificateCheck.CONFIRMED)
         .orElse(Optional.of("The listed operations have too many orders to try them all again."));
@@ -63,7 +63,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
       return true;
     }
     if (model instanceof Elements || model.access(Call.forModel(model, operation)).isPresent()) {
-      return isNoSource(operation, listed, until);
+      return cannotBeSource(operation, listed, until);
     }
     return switch (model) {
       case FifoQueue queue -> usesOtherValues(operation, listed, until);
@@ -76,44 +76,44 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   /** Whether the operation only concerns values that the listed operations do not use. */
   private static boolean usesOtherValues(Operation operation, List<Operation> listed, long until) {
     boolean isRemoval = operation.invocation().value() == null;
-    if (isRemoval && ended(operation) > until && areAllTaken(listed, until)) {
+    if (isRemoval && completedAt(operation) > until && areAllRemoved(listed, until)) {
       return true;
     }
     Object value = value(operation);
     return value != null
         && listed.stream()
-            .filter(other -> ended(other) <= until || other.isUnknown())
+            .filter(other -> completedAt(other) <= until || other.isUnknown())
             .noneMatch(other -> Objects.equals(value(other), value));
   }
 
   /** Whether the listed operations removed every value that they added, up to an event. */
-  private static boolean areAllTaken(List<Operation> listed, long until) {
+  private static boolean areAllRemoved(List<Operation> listed, long until) {
     return listed.stream()
         .filter(put -> put.invocation().value() != null)
         .allMatch(put -> count(listed, put, true, until) <= count(listed, put, false, until));
   }
 
   private static long count(
-      List<Operation> listed, Operation like, boolean countsAdditions, long until) {
+      List<Operation> listed, Operation sameValueOp, boolean countsAdditions, long until) {
     return listed.stream()
         .filter(operation -> (operation.invocation().value() != null) == countsAdditions)
-        .filter(operation -> countsAdditions || ended(operation) <= until)
-        .filter(operation -> Objects.equals(value(operation), value(like)))
+        .filter(operation -> countsAdditions || completedAt(operation) <= until)
+        .filter(operation -> Objects.equals(value(operation), value(sameValueOp)))
         .count();
   }
 
-  /** The value that an operation put in or took; null if none is known. */
+  /** The value that an operation added or removed; null if unknown. */
   private static @Nullable Object value(Operation operation) {
     Object argument = operation.invocation().value();
     return argument == null && operation.isOk() ? operation.result() : argument;
   }
 
-  private boolean isNoSource(Operation operation, List<Operation> listed, long until) {
+  private boolean cannotBeSource(Operation operation, List<Operation> listed, long until) {
     Optional<LocatedAccess> locatedAccess = locatedAccess(operation);
     return locatedAccess.isPresent()
         && listed.stream()
-            .filter(
-                reader -> ended(reader) <= until || !model.onlyReads(Call.forModel(model, reader)))
+            .filter(reader ->
+                completedAt(reader) <= until || !model.onlyReads(Call.forModel(model, reader)))
             .allMatch(reader ->
                 locatedAccess(reader)
                     .map(found -> !mayBeSource(operation, locatedAccess.get(), reader, found))
@@ -127,7 +127,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
         && access.finds()
         && write.access().leaves()
         && Objects.equals(write.access().left(), access.found())
-        && began(source) < ended(reader)
+        && invokedAt(source) < completedAt(reader)
         && history.stream()
             .filter(between -> precedes(source, between))
             .filter(between -> precedes(between, reader))
@@ -152,7 +152,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
     boolean adds = call.f().equals("add");
     Optional<Boolean> wasPresent = OperationEffects.wasPresent(operation);
     boolean changes =
-        !call.f().equals("contains") && wasPresent.map(there -> adds != there).orElse(true);
+        !call.f().equals("contains") && wasPresent.map(present -> adds != present).orElse(true);
     return Optional.of(
         new LocatedAccess(
             element, new Access(wasPresent.isPresent(), wasPresent.orElse(null), changes, adds)));

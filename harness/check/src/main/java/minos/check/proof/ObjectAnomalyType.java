@@ -42,9 +42,10 @@ enum ObjectAnomalyType {
               .formatted(
                   phrase(it.finder()),
                   OperationFormatter.whichClause(it),
-                  OperationFormatter.type(it.value()),
+                  OperationFormatter.typeName(it.value()),
                   list(it.puts()),
-                  OperationFormatter.type(OperationEffects.writtenValue(it.puts().getFirst())))),
+                  OperationFormatter.typeName(
+                      OperationEffects.writtenValue(it.puts().getFirst())))),
   READ_TOO_EARLY(
       "read from the future",
       Certificate.Unfounded.class,
@@ -342,9 +343,9 @@ enum ObjectAnomalyType {
   }
 
   static ObjectAnomalyType of(Certificate certificate) {
-    for (ObjectAnomalyType cause : values()) {
-      if (cause.applies.test(certificate)) {
-        return cause;
+    for (ObjectAnomalyType type : values()) {
+      if (type.applies.test(certificate)) {
+        return type;
       }
     }
     throw new IllegalStateException("no cause is known for " + certificate);

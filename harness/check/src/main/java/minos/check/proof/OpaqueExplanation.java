@@ -18,7 +18,7 @@ public record OpaqueExplanation(
     List<Operation> operations,
     Operation refused,
     List<String> possibleStates,
-    Optional<Objection> objection,
+    Optional<ModelRejection> rejection,
     boolean isConfirmed) {
   private static final String RULE = "no order";
   private static final int STATES_MAX = 3;
@@ -27,12 +27,13 @@ public record OpaqueExplanation(
    * A summary of the operations before the listed ones.
    *
    * @param states the states that they can lead to; empty if time ran out
-   * @param unknown the number of further operations of unknown outcome, which may take effect later
+   * @param unknownCount the number of further operations of unknown outcome, which may take effect
+   *     later
    */
-  public record OmittedPrefix(int operations, List<String> states, int unknown) {}
+  public record OmittedPrefix(int operations, List<String> states, int unknownCount) {}
 
   /** The model's own reason for refusing the operation in a state. */
-  public record Objection(String state, String reason) {}
+  public record ModelRejection(String state, String reason) {}
 
   public Certificate certificate() {
     Reason evidence =
@@ -42,8 +43,8 @@ public record OpaqueExplanation(
                     : "%s, which fits no possible state: %s.%s%s")
             .formatted(
                 OperationFormatter.neutralPhrase(refused),
-                either(possibleStates),
-                objection.map(this::quoted).orElse(""),
+                formatStates(possibleStates),
+                rejection.map(this::quoted).orElse(""),
                 describeOmitted());
     return new Certificate.Told(RULE, operations, evidence, true);
   }
@@ -69,13 +70,13 @@ public record OpaqueExplanation(
             "No order has a place for this: ",
             OperationFormatter.neutralPhrase(refused),
             ".",
-            objection.map(this::quoted).orElse("")));
-    if (omitted.unknown() > 0) {
+            rejection.map(this::quoted).orElse("")));
+    if (omitted.unknownCount() > 0) {
       lines.add(
           Reason.of(
                   "Earlier operations of unknown outcome (%d) may have happened at any time, but"
                       + " cannot explain this.")
-              .formatted(omitted.unknown()));
+              .formatted(omitted.unknownCount()));
     }
     lines.add(
         Reason.of(
@@ -85,7 +86,7 @@ public record OpaqueExplanation(
     return lines;
   }
 
-  private String quoted(Objection it) {
+  private String quoted(ModelRejection it) {
     String opening =
         possibleStates.size() == 1
             ? " The"
@@ -103,10 +104,10 @@ public record OpaqueExplanation(
     return earlier
         + (omitted.states().isEmpty()
             ? "."
-            : "; they leave the state " + either(omitted.states()) + ".");
+            : "; they leave the state " + formatStates(omitted.states()) + ".");
   }
 
-  private static String either(List<String> states) {
+  private static String formatStates(List<String> states) {
     Stream<String> others = states.size() > STATES_MAX ? Stream.of("others") : Stream.empty();
     return OperationFormatter.joinWithOr(
         Stream.concat(states.stream().limit(STATES_MAX).map(OperationFormatter::truncate), others)

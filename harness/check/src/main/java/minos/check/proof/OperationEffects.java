@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * model.
  */
 record OperationEffects(Model<?> model) {
-  private static final Set<String> PUTS = Set.of("enqueue", "push", "add", "append");
+  private static final Set<String> ADD_NAMES = Set.of("enqueue", "push", "add", "append");
 
   /** Whether the operation may have added the value. */
-  boolean mayPut(Operation operation, @Nullable Object value) {
+  boolean mayHaveAdded(Operation operation, @Nullable Object value) {
     if (operation.isFailed()) {
       return false;
     }
@@ -31,7 +31,7 @@ record OperationEffects(Model<?> model) {
         .map(access -> access.leaves() && Objects.equals(access.left(), value))
         .orElseGet(() ->
             model instanceof OneValue
-                || (PUTS.contains(operation.f())
+                || (ADD_NAMES.contains(operation.f())
                     && Objects.equals(operation.invocation().value(), value)));
   }
 
@@ -49,7 +49,7 @@ record OperationEffects(Model<?> model) {
         && access(operation).filter(access -> access.finds() && !access.leaves()).isPresent();
   }
 
-  /** The value that an operation found in an object of one value. */
+  /** The value that an operation read from a single-value object. */
   @Nullable Object readValue(Operation operation) {
     return access(operation).map(Access::found).orElse(null);
   }
@@ -61,14 +61,14 @@ record OperationEffects(Model<?> model) {
 
   /** An element that a read found more often than it was added. */
   static Optional<Object> duplicateElement(Operation read, List<Operation> all) {
-    List<?> found = read.f().equals("read") ? resultList(read) : List.of();
-    return found.stream()
+    List<?> elements = read.f().equals("read") ? resultList(read) : List.of();
+    return elements.stream()
         .filter(Objects::nonNull)
-        .filter(each -> Collections.frequency(found, each) > 1)
+        .filter(each -> Collections.frequency(elements, each) > 1)
         .filter(each ->
-            Collections.frequency(found, each)
+            Collections.frequency(elements, each)
                 > all.stream()
-                    .filter(put -> PUTS.contains(put.f()) && each.equals(writtenValue(put)))
+                    .filter(put -> ADD_NAMES.contains(put.f()) && each.equals(writtenValue(put)))
                     .count())
         .map(Object.class::cast)
         .findFirst();
@@ -92,23 +92,23 @@ record OperationEffects(Model<?> model) {
     return switch (operation.f()) {
       case "read" -> result instanceof List<?> elements && elements.contains(value);
       case "add", "remove", "contains" ->
-          isAbout(operation, value) && wasPresent(operation).orElse(false);
+          targetsElement(operation, value) && wasPresent(operation).orElse(false);
       case "dequeue", "pop" -> value != null && value.equals(result);
       default -> false;
     };
   }
 
   /** Whether the operation certainly looked for the value and did not find it. */
-  boolean lacked(Operation operation, Object value) {
+  boolean observedAbsent(Operation operation, Object value) {
     if (!operation.isOk()) {
       return false;
     }
     return operation.f().equals("read")
         ? operation.result() instanceof List<?> elements && !elements.contains(value)
-        : isAbout(operation, value) && !wasPresent(operation).orElse(true);
+        : targetsElement(operation, value) && !wasPresent(operation).orElse(true);
   }
 
-  private boolean isAbout(Operation operation, @Nullable Object element) {
+  private boolean targetsElement(Operation operation, @Nullable Object element) {
     return model instanceof Elements && Objects.equals(operation.invocation().value(), element);
   }
 
@@ -118,7 +118,7 @@ record OperationEffects(Model<?> model) {
     return element == null || !operation.isOk()
         ? Optional.empty()
         : Elements.truth(operation.f(), element, operation.result())
-            .map(truth -> operation.f().equals("add") != truth);
+            .map(result -> operation.f().equals("add") != result);
   }
 
   /** Whether the operation removed or replaced the value. */
@@ -155,6 +155,6 @@ record OperationEffects(Model<?> model) {
   }
 
   static List<?> resultList(Operation operation) {
-    return operation.result() instanceof List<?> found ? found : List.of();
+    return operation.result() instanceof List<?> elements ? elements : List.of();
   }
 }

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats operations and values for users, such as {@code process 3 read 2 (ops 1801-1807)}. */
 public final class OperationFormatter {
-  private static final int NAMED_MAX = 4;
+  private static final int LISTED_MAX = 4;
   private static final int DEPTH_MAX = 20;
   private static final int ELEMENTS_MAX = 24;
-  private static final int TEXT_MAX = 200;
+  private static final int LENGTH_MAX = 200;
 
   /** Strings that need no quotation marks. */
   private static final Pattern UNQUOTED_STRING = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_./:@-]*");
@@ -62,11 +62,11 @@ public final class OperationFormatter {
     return joined(states.stream().map(Reason::of).toList(), " or ").toString();
   }
 
-  private static Reason joined(List<Reason> words, String beforeLast) {
-    return words.size() < 2
-        ? Reason.join("", words)
+  private static Reason joined(List<Reason> items, String lastSeparator) {
+    return items.size() < 2
+        ? Reason.join("", items)
         : Reason.of(
-            Reason.join(", ", words.subList(0, words.size() - 1)), beforeLast, words.getLast());
+            Reason.join(", ", items.subList(0, items.size() - 1)), lastSeparator, items.getLast());
   }
 
   /**
@@ -75,19 +75,19 @@ public final class OperationFormatter {
    */
   static Reason list(List<Operation> operations) {
     List<Reason> named =
-        operations.stream().limit(NAMED_MAX).map(OperationFormatter::phrase).toList();
-    int more = operations.size() - named.size();
-    return more > 0
-        ? Reason.of(Reason.join(", ", named), " and ", more, " more")
+        operations.stream().limit(LISTED_MAX).map(OperationFormatter::phrase).toList();
+    int omitted = operations.size() - named.size();
+    return omitted > 0
+        ? Reason.of(Reason.join(", ", named), " and ", omitted, " more")
         : joined(named, " and ");
   }
 
-  /** What an operation takes values from: a queue or a stack. */
-  static String container(Operation removal) {
+  /** "stack" for a pop, otherwise "queue". */
+  static String containerName(Operation removal) {
     return removal.f().equals("pop") ? "stack" : "queue";
   }
 
-  /** Describes the evidence against an operation that claims to have found the object empty. */
+  /** Describes why the object was not empty during a removal. */
   static Reason neverEmpty(Certificate.NeverEmpty it) {
     List<Operation> puts =
         it.inside().stream().filter(operation -> operation.invocation().value() != null).toList();
@@ -154,8 +154,8 @@ public final class OperationFormatter {
     return result == null ? ifEmpty : verb + value(result);
   }
 
-  private static String suffixIfFalse(Operation operation, String otherwise) {
-    return returnedFalse(operation) ? ", " + otherwise : "";
+  private static String suffixIfFalse(Operation operation, String suffix) {
+    return returnedFalse(operation) ? ", " + suffix : "";
   }
 
   private static boolean returnedFalse(Operation operation) {
@@ -213,10 +213,10 @@ public final class OperationFormatter {
    * the number 1.
    */
   public static String value(@Nullable Object value) {
-    return truncate(unambiguous(value, DEPTH_MAX));
+    return truncate(formatValue(value, DEPTH_MAX));
   }
 
-  private static String unambiguous(@Nullable Object value, int depth) {
+  private static String formatValue(@Nullable Object value, int depth) {
     return switch (value) {
       case null -> "nil";
       case String text ->
@@ -228,17 +228,17 @@ public final class OperationFormatter {
         String shown =
             elements.stream()
                 .limit(ELEMENTS_MAX)
-                .map(element -> unambiguous(element, depth - 1))
+                .map(element -> formatValue(element, depth - 1))
                 .collect(Collectors.joining(", "));
-        int more = elements.size() - ELEMENTS_MAX;
-        yield "[" + shown + (more > 0 ? ", ... %d more]".formatted(more) : "]");
+        int omitted = elements.size() - ELEMENTS_MAX;
+        yield "[" + shown + (omitted > 0 ? ", ... %d more]".formatted(omitted) : "]");
       }
       default -> value.toString();
     };
   }
 
   /** The type of a value, such as {@code a string}. */
-  static String type(@Nullable Object value) {
+  static String typeName(@Nullable Object value) {
     return switch (value) {
       case null -> "nil";
       case String text -> "a string";
@@ -252,8 +252,8 @@ public final class OperationFormatter {
 
   /** Truncates a long string. */
   static String truncate(String text) {
-    return text.length() > TEXT_MAX
-        ? text.substring(0, TEXT_MAX) + "... (%d characters)".formatted(text.length())
+    return text.length() > LENGTH_MAX
+        ? text.substring(0, LENGTH_MAX) + "... (%d characters)".formatted(text.length())
         : text;
   }
 

@@ -1,10 +1,10 @@
 package minos.check.proof;
 
 import static minos.check.proof.CertificateCheck.CONFIRMED;
-import static minos.check.proof.CertificateCheck.objectUnless;
+import static minos.check.proof.CertificateCheck.errorUnless;
 import static minos.check.proof.CollectionCertificateCheck.value;
-import static minos.check.proof.RealTimeOrder.began;
-import static minos.check.proof.RealTimeOrder.ended;
+import static minos.check.proof.RealTimeOrder.completedAt;
+import static minos.check.proof.RealTimeOrder.invokedAt;
 import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.Comparator;
@@ -18,9 +18,8 @@ import minos.model.PriorityQueue;
 import minos.model.Stack;
 
 /**
- * Checks certificates about queues and stacks to which no value is added twice. A value was
- * certainly present from the return of its addition until the invocation of an operation that
- * removed it or may have done so.
+ * Checks certificates about queues and stacks with unique values. A value is certainly present from
+ * the return of its addition until the invocation of its actual or possible removal.
  */
 record QueueCertificateCheck(OperationEffects effects, List<Operation> history) {
   private static final Set<String> REMOVALS = Set.of("dequeue", "pop");
@@ -32,21 +31,21 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
         || !effects.observed(certificate.dequeue(), value)) {
       return Optional.of("The value may have been enqueued or dequeued by another operation.");
     }
-    long end = ended(certificate.dequeue());
+    long end = completedAt(certificate.dequeue());
     long neverDequeued = 0;
     for (Operation enqueue : Set.copyOf(certificate.ahead())) {
       if (!isOnlyPut(enqueue) || !precedes(enqueue, certificate.enqueue())) {
         return Optional.of("The values ahead may not have been enqueued earlier.");
       }
       Optional<Operation> remover = remover(value(enqueue));
-      if (remover.isPresent() && began(remover.get()) > end) {
+      if (remover.isPresent() && invokedAt(remover.get()) > end) {
         return CONFIRMED;
       }
       neverDequeued += remover.isPresent() ? 0 : 1;
     }
     long unknownDequeues =
-        removals().filter(dequeue -> !dequeue.isOk() && began(dequeue) < end).count();
-    return objectUnless(
+        removals().filter(dequeue -> !dequeue.isOk() && invokedAt(dequeue) < end).count();
+    return errorUnless(
         neverDequeued > unknownDequeues, "All values ahead may have been dequeued in time.");
   }
 
@@ -60,29 +59,29 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
         certificate.inside().stream()
             .filter(operation -> operation.invocation().value() != null)
             .toList();
-    return objectUnless(
-        isNeverEmpty(puts, began(certificate.dequeue()), ended(certificate.dequeue())),
+    return errorUnless(
+        isNeverEmpty(puts, invokedAt(certificate.dequeue()), completedAt(certificate.dequeue())),
         "The object may have been empty for a moment.");
   }
 
   Optional<String> check(Certificate.NotSmallest certificate) {
     if (!(effects.model() instanceof PriorityQueue)
-        || !(certificate.dequeue().result() instanceof Long found)) {
+        || !(certificate.dequeue().result() instanceof Long dequeued)) {
       return Optional.of("The dequeue returned no number.");
     }
     List<Operation> smaller =
         certificate.inside().stream()
-            .filter(put -> put.invocation().value() instanceof Long value && value < found)
+            .filter(put -> put.invocation().value() instanceof Long value && value < dequeued)
             .toList();
-    long enqueued =
+    long enqueuedAt =
         history.stream()
-            .filter(operation -> effects.mayPut(operation, found))
-            .mapToLong(RealTimeOrder::began)
+            .filter(operation -> effects.mayHaveAdded(operation, dequeued))
+            .mapToLong(RealTimeOrder::invokedAt)
             .min()
             .orElse(0);
-    long from = Math.max(enqueued, began(certificate.dequeue()));
-    return objectUnless(
-        isNeverEmpty(smaller, from, ended(certificate.dequeue())),
+    long from = Math.max(enqueuedAt, invokedAt(certificate.dequeue()));
+    return errorUnless(
+        isNeverEmpty(smaller, from, completedAt(certificate.dequeue())),
         "For a moment, there may have been no smaller value in the queue.");
   }
 
@@ -92,59 +91,63 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
         || !certificate.pushes().stream().allMatch(push -> push.isOk() && isOnlyPut(push))) {
       return Optional.of("The values may have been pushed by other operations.");
     }
-    long from = certificate.pushes().stream().mapToLong(RealTimeOrder::ended).min().orElseThrow();
+    long from =
+        certificate.pushes().stream().mapToLong(RealTimeOrder::completedAt).min().orElseThrow();
     long to = certificate.pushes().stream().mapToLong(this::earliestRemoval).max().orElseThrow();
     if (!isNeverEmpty(certificate.pushes(), from, to)) {
       return Optional.of("The stack may have been empty for a moment.");
     }
-    return objectUnless(
+    return errorUnless(
         certificate.pushes().stream()
             .noneMatch(push ->
-                began(push) < from
-                    && remover(value(push)).map(pop -> ended(pop) > to).orElse(true)),
+                invokedAt(push) < from
+                    && remover(value(push)).map(pop -> completedAt(pop) > to).orElse(true)),
         "One of the values may have been at the bottom all the time.");
   }
 
-  /** All operations that took a value out, or may have done so. */
+  /** All removals that did not fail. */
   private Stream<Operation> removals() {
     return history.stream()
         .filter(operation -> REMOVALS.contains(operation.f()) && !operation.isFailed());
   }
 
-  /** The operation that certainly took the value; if there are several, the first to return. */
+  /** The first completed removal that returned the value. */
   private Optional<Operation> remover(Object value) {
     return removals()
         .filter(removal -> effects.observed(removal, value))
-        .min(Comparator.comparingLong(RealTimeOrder::ended));
+        .min(Comparator.comparingLong(RealTimeOrder::completedAt));
   }
 
-  /** Whether no other operation can have put in the same value. */
+  /** Whether no other operation can have added the same value. */
   private boolean isOnlyPut(Operation put) {
-    return history.stream().filter(operation -> effects.mayPut(operation, value(put))).count() == 1
-        && effects.mayPut(put, value(put));
+    return history.stream().filter(operation -> effects.mayHaveAdded(operation, value(put))).count()
+            == 1
+        && effects.mayHaveAdded(put, value(put));
   }
 
-  /** The first event at which the value may have left. */
+  /** The earliest event at which the value may have been removed. */
   private long earliestRemoval(Operation put) {
     return remover(value(put))
-        .map(RealTimeOrder::began)
+        .map(RealTimeOrder::invokedAt)
         .orElseGet(() ->
             removals()
                 .filter(removal -> !removal.isOk())
-                .mapToLong(RealTimeOrder::began)
+                .mapToLong(RealTimeOrder::invokedAt)
                 .min()
                 .orElse(RealTimeOrder.NEVER));
   }
 
-  /** Whether some of the values was certainly inside at every moment between two events. */
+  /**
+   * Whether at least one of the values was certainly present at every moment between two events.
+   */
   private boolean isNeverEmpty(List<Operation> puts, long from, long to) {
-    long covered = from;
+    long coveredUntil = from;
     for (Operation put :
-        puts.stream().sorted(Comparator.comparingLong(RealTimeOrder::ended)).toList()) {
-      if (ended(put) <= covered && isOnlyPut(put)) {
-        covered = Math.max(covered, earliestRemoval(put));
+        puts.stream().sorted(Comparator.comparingLong(RealTimeOrder::completedAt)).toList()) {
+      if (completedAt(put) <= coveredUntil && isOnlyPut(put)) {
+        coveredUntil = Math.max(coveredUntil, earliestRemoval(put));
       }
     }
-    return covered >= to;
+    return coveredUntil >= to;
   }
 }

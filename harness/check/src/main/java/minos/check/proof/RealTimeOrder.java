@@ -9,7 +9,7 @@ final class RealTimeOrder {
 
   private RealTimeOrder() {}
 
-  static long began(Operation operation) {
+  static long invokedAt(Operation operation) {
     return operation.invocation().index();
   }
 
@@ -17,12 +17,12 @@ final class RealTimeOrder {
    * The index at which the operation ended; {@link #NEVER} if its outcome is unknown, since it may
    * still take effect.
    */
-  static long ended(Operation operation) {
+  static long completedAt(Operation operation) {
     return operation.isOk() ? operation.completion().map(Op::index).orElse(NEVER) : NEVER;
   }
 
   /** Whether the first operation ended before the second began. */
   static boolean precedes(Operation first, Operation second) {
-    return ended(first) < began(second);
+    return completedAt(first) < invokedAt(second);
   }
 }

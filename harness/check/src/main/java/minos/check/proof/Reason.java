@@ -60,9 +60,9 @@ public final class Reason {
   }
 
   /** Names an operation: {@code process 3's read (ops 12-17)}. */
-  public static Reason naming(Operation operation, String what, String remark) {
+  public static Reason ofOperation(Operation operation, String noun, String remark) {
     return of("process %d's %s%s")
-        .formatted(operation.process(), what, Reference.Position.of(operation, remark, true));
+        .formatted(operation.process(), noun, Reference.Position.of(operation, remark, true));
   }
 
   private void add(Object part) {
@@ -95,7 +95,7 @@ public final class Reason {
    *
    * @param formatter formats each reference
    */
-  public String text(Function<Reference, String> formatter) {
+  public String render(Function<Reference, String> formatter) {
     return parts.stream()
         .map(part ->
             part instanceof Reference reference ? formatter.apply(reference) : part.toString())
@@ -105,6 +105,6 @@ public final class Reason {
   /** Renders the reason with references as indices. */
   @Override
   public String toString() {
-    return text(Reference::byIndex);
+    return render(Reference::formatByIndex);
   }
 }

@@ -10,24 +10,24 @@ import java.util.stream.Stream;
  * by index. The list also keeps the {@link Reason} behind each string; a copy loses them.
  */
 public final class Reasons extends AbstractList<String> {
-  private final List<Reason> all;
+  private final List<Reason> reasons;
 
-  private Reasons(List<Reason> all) {
-    this.all = List.copyOf(all);
+  private Reasons(List<Reason> reasons) {
+    this.reasons = List.copyOf(reasons);
   }
 
-  public static List<String> of(List<Reason> all) {
-    return new Reasons(all);
+  public static List<String> of(List<Reason> reasons) {
+    return new Reasons(reasons);
   }
 
-  public static List<String> of(Reason one) {
-    return of(List.of(one));
+  public static List<String> of(Reason reason) {
+    return of(List.of(reason));
   }
 
   /** The reasons behind the sentences; for a plain list of strings, reasons without references. */
   public static List<Reason> unwrap(List<String> sentences) {
     return sentences instanceof Reasons typed
-        ? typed.all
+        ? typed.reasons
         : sentences.stream().map(Reason::of).toList();
   }
 
@@ -45,11 +45,11 @@ public final class Reasons extends AbstractList<String> {
 
   @Override
   public String get(int index) {
-    return all.get(index).toString();
+    return reasons.get(index).toString();
   }
 
   @Override
   public int size() {
-    return all.size();
+    return reasons.size();
   }
 }

@@ -10,7 +10,7 @@ public sealed interface Reference {
   long index();
 
   /** Formats the reference with indices, which every history has. */
-  String byIndex();
+  String formatByIndex();
 
   /**
    * The position of an operation, such as {@code (ops 5-6)}, which follows its description.
@@ -28,13 +28,13 @@ public sealed interface Reference {
     }
 
     @Override
-    public String byIndex() {
-      String words =
+    public String formatByIndex() {
+      String text =
           (remark.equals(NEVER_COMPLETED) ? "op " : "ops ")
               + index
               + (completed.isPresent() ? "-" + completed.getAsLong() : "")
               + (remark.isEmpty() ? "" : ", " + remark);
-      return inParentheses ? " (" + words + ")" : ", " + words;
+      return inParentheses ? " (" + text + ")" : ", " + text;
     }
   }
 
@@ -50,7 +50,7 @@ public sealed interface Reference {
     }
 
     @Override
-    public String byIndex() {
+    public String formatByIndex() {
       return prefix + index;
     }
   }

@@ -3,8 +3,8 @@ package minos.check.proof;
 import minos.history.Operation;
 
 /**
- * An operation in an order that explains a history.
+ * One step of a linearization.
  *
- * @param state a description of the object's state after the operation
+ * @param state describes the object's state after the operation
  */
 public record Step(Operation operation, String state) {}

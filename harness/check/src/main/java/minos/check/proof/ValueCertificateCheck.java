@@ -1,9 +1,9 @@
 package minos.check.proof;
 
 import static minos.check.proof.CertificateCheck.CONFIRMED;
-import static minos.check.proof.CertificateCheck.objectUnless;
-import static minos.check.proof.RealTimeOrder.began;
-import static minos.check.proof.RealTimeOrder.ended;
+import static minos.check.proof.CertificateCheck.errorUnless;
+import static minos.check.proof.RealTimeOrder.completedAt;
+import static minos.check.proof.RealTimeOrder.invokedAt;
 import static minos.check.proof.RealTimeOrder.precedes;
 
 import java.util.List;
@@ -12,14 +12,14 @@ import java.util.Optional;
 import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Checks certificates about values that one operation writes and another one finds. */
+/** Checks certificates about values that one operation writes and another reads. */
 record ValueCertificateCheck(OperationEffects effects, List<Operation> history) {
 
   Optional<String> check(Certificate.Unfounded certificate) {
     if (!effects.observed(certificate.finder(), certificate.value())) {
       return Optional.of("The operation did not find the value.");
     }
-    return objectUnless(
+    return errorUnless(
         !effects.fitsInitialState(certificate.finder())
             && sources(certificate.value(), certificate.finder()).isEmpty(),
         "The value was the initial one, or may have been written in time.");
@@ -45,7 +45,7 @@ record ValueCertificateCheck(OperationEffects effects, List<Operation> history) 
         sources(certificate.value(), certificate.finder()).size()
                 + (effects.fitsInitialState(certificate.finder()) ? 1 : 0)
             <= 1;
-    return objectUnless(
+    return errorUnless(
         effects.observed(certificate.finder(), certificate.value())
             && effects.observed(certificate.seen(), certificate.value())
             && effects.replaces(certificate.since(), certificate.value())
@@ -57,54 +57,55 @@ record ValueCertificateCheck(OperationEffects effects, List<Operation> history) 
   }
 
   Optional<String> check(Certificate.Disagreement certificate) {
-    return objectUnless(
+    return errorUnless(
         effects.isPureRead(certificate.one())
             && effects.isPureRead(certificate.other())
             && !Objects.equals(
                 effects.readValue(certificate.one()), effects.readValue(certificate.other()))
-            && allPrecede(
+            && sourcesPrecede(
                 effects.readValue(certificate.one()), certificate.one(), certificate.other())
-            && allPrecede(
+            && sourcesPrecede(
                 effects.readValue(certificate.other()), certificate.other(), certificate.one()),
         "One of the values may have been written between the reads.");
   }
 
   /** Whether every possible source of the reader's value ended before {@code other} began. */
-  private boolean allPrecede(@Nullable Object value, Operation reader, Operation other) {
+  private boolean sourcesPrecede(@Nullable Object value, Operation reader, Operation other) {
     return sources(value, reader).stream().allMatch(source -> precedes(source, other));
   }
 
   Optional<String> check(Certificate.TakenTwice certificate) {
-    List<Operation> receivers =
+    List<Operation> removals =
         certificate.receivers().stream()
             .distinct()
             .filter(op -> effects.removes(op, certificate.value()))
             .toList();
-    long end = receivers.stream().mapToLong(RealTimeOrder::ended).max().orElse(0);
+    long end = removals.stream().mapToLong(RealTimeOrder::completedAt).max().orElse(0);
     List<Operation> puts =
         history.stream()
-            .filter(operation -> effects.mayPut(operation, certificate.value()))
-            .filter(operation -> began(operation) < end)
+            .filter(operation -> effects.mayHaveAdded(operation, certificate.value()))
+            .filter(operation -> invokedAt(operation) < end)
             .toList();
     int timesAdded =
         puts.size()
             + (certificate.receivers().stream().anyMatch(effects::fitsInitialState) ? 1 : 0);
     boolean wasPutBefore =
-        puts.stream().allMatch(put -> receivers.stream().allMatch(taker -> precedes(put, taker)));
-    return receivers.size() > timesAdded
-            || (receivers.size() > 1 && wasPutBefore && effects.isOneValue())
+        puts.stream()
+            .allMatch(put -> removals.stream().allMatch(removal -> precedes(put, removal)));
+    return removals.size() > timesAdded
+            || (removals.size() > 1 && wasPutBefore && effects.isOneValue())
         ? CONFIRMED
         : Optional.of(
             "The value was taken %d times, and had been added %d times."
-                .formatted(receivers.size(), timesAdded));
+                .formatted(removals.size(), timesAdded));
   }
 
   /** All other operations that may have written the value before the reader ended. */
   private List<Operation> sources(@Nullable Object value, Operation reader) {
     return history.stream()
         .filter(operation -> !operation.equals(reader))
-        .filter(operation -> began(operation) < ended(reader))
-        .filter(operation -> effects.mayPut(operation, value))
+        .filter(operation -> invokedAt(operation) < completedAt(reader))
+        .filter(operation -> effects.mayHaveAdded(operation, value))
         .toList();
   }
 }

@@ -42,13 +42,13 @@ public final class ViolationExplainer {
     lines.add(
         Reason.of(
             new CertificateCheck(model, history)
-                .objection(certificate)
-                .map(objection -> "An independent check could not confirm this. " + objection)
+                .findError(certificate)
+                .map(error -> "An independent check could not confirm this. " + error)
                 .orElse("An independent check of the history confirms this.")));
     return lines;
   }
 
-  /** The certificate with the most exact name for what happened, according to the whole history. */
+  /** Refines the certificate's anomaly name, using the whole history. */
   public static Certificate refine(Certificate certificate, Supplier<List<Operation>> history) {
     return certificate instanceof Certificate.Overwritten overwritten
         ? overwritten.markedIfLost(history.get())
@@ -62,15 +62,15 @@ public final class ViolationExplainer {
    */
   public static List<Step> longestLegalPrefix(
       Model<?> model, Certificate certificate, Operation refused) {
-    return tryAll(model, certificate, refused)
+    return tryAllOrders(model, certificate, refused)
         .flatMap(outcome -> outcome.longestPrefixes().stream().findFirst())
         .orElse(List.of());
   }
 
   private static List<Reason> describeTriedOrders(
       Model<?> model, Certificate certificate, Operation refused) {
-    List<Operation> operations = mayHaveHappened(certificate);
-    Optional<ExhaustiveOrderSearch.Outcome> tried = tryAll(model, certificate, refused);
+    List<Operation> operations = nonFailedOperations(certificate);
+    Optional<ExhaustiveOrderSearch.Outcome> tried = tryAllOrders(model, certificate, refused);
     if (tried.isEmpty()) {
       return List.of();
     }
@@ -95,22 +95,22 @@ public final class ViolationExplainer {
   /**
    * Tries all orders; empty if there are too few or too many operations, or if an order is legal.
    */
-  private static Optional<ExhaustiveOrderSearch.Outcome> tryAll(
+  private static Optional<ExhaustiveOrderSearch.Outcome> tryAllOrders(
       Model<?> model, Certificate certificate, Operation refused) {
-    List<Operation> operations = mayHaveHappened(certificate);
+    List<Operation> operations = nonFailedOperations(certificate);
     if (operations.size() < 2 || operations.size() > OPERATIONS_MAX) {
       return Optional.empty();
     }
     ExhaustiveOrderSearch.Outcome outcome =
         ExhaustiveOrderSearch.of(
-            model, operations, RealTimeOrder.ended(refused), CONFIGURATIONS_MAX);
-    return outcome.explained().orElse(true) ? Optional.empty() : Optional.of(outcome);
+            model, operations, RealTimeOrder.completedAt(refused), CONFIGURATIONS_MAX);
+    return outcome.prefixLength().orElse(true) ? Optional.empty() : Optional.of(outcome);
   }
 
-  private static List<Operation> mayHaveHappened(Certificate certificate) {
+  private static List<Operation> nonFailedOperations(Certificate certificate) {
     return certificate.operations().stream()
         .filter(operation -> !operation.isFailed())
-        .sorted(Comparator.comparingLong(RealTimeOrder::began))
+        .sorted(Comparator.comparingLong(RealTimeOrder::invokedAt))
         .toList();
   }
 
@@ -118,7 +118,7 @@ public final class ViolationExplainer {
       List<Step> prefix, List<Operation> operations, boolean first) {
     List<Operation> placed = prefix.stream().map(Step::operation).toList();
     List<Operation> unplaced =
-        operations.stream().filter(one -> one.isOk() && !placed.contains(one)).toList();
+        operations.stream().filter(op -> op.isOk() && !placed.contains(op)).toList();
     List<Reason> steps =
         prefix.stream()
             .map(step ->
@@ -140,7 +140,8 @@ public final class ViolationExplainer {
     List<Operation> unknown =
         history.stream()
             .filter(Operation::isUnknown)
-            .filter(operation -> RealTimeOrder.began(operation) < RealTimeOrder.ended(refused))
+            .filter(operation ->
+                RealTimeOrder.invokedAt(operation) < RealTimeOrder.completedAt(refused))
             .toList();
     if (unknown.isEmpty()) {
       return Optional.empty();

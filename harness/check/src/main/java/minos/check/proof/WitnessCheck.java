@@ -14,22 +14,22 @@ import minos.model.Model;
  */
 public record WitnessCheck(Model<?> model, Columns columns) {
 
-  /** Returns what is wrong with the witness, as a sentence; empty if it explains the object. */
-  public Optional<String> objection(Witness witness) {
-    return objection(model, witness);
+  /** Describes the witness's error in a sentence; empty if the witness is valid. */
+  public Optional<String> findError(Witness witness) {
+    return findError(model, witness);
   }
 
-  private <S> Optional<String> objection(Model<S> model, Witness witness) {
+  private <S> Optional<String> findError(Model<S> model, Witness witness) {
     BitSet placed = new BitSet();
     S state = model.initial();
-    int lastBegun = -1;
+    int lastInvocation = -1;
     for (int op : witness.order()) {
       if (placed.get(op) || columns.isFailed(op) || columns.key(op) != witness.object()) {
         return Optional.of(describe(op) + " cannot be in an order of this object's operations.");
       }
       placed.set(op);
-      lastBegun = Math.max(lastBegun, columns.invoked(op));
-      if (columns.isOk(op) && columns.completed(op) < lastBegun) {
+      lastInvocation = Math.max(lastInvocation, columns.invoked(op));
+      if (columns.isOk(op) && columns.completed(op) < lastInvocation) {
         return Optional.of(
             describe(op) + " had returned before an earlier operation in the order began.");
       }

@@ -1,8 +1,8 @@
 /**
- * Proofs of verdicts, and the checks that confirm them: an order that explains all operations
- * ({@link minos.check.proof.Witness}), or a contradiction by a named rule ({@link
- * minos.check.proof.Certificate}). Knows models and histories, but none of the algorithms that find
- * either. Read {@link minos.check.proof.Certificate} first.
+ * Proofs of verdicts, and their verifiers: a linearization ({@link minos.check.proof.Witness}), or
+ * a contradiction by a named rule ({@link minos.check.proof.Certificate}). Depends on models and
+ * histories, but not on the algorithms that find the proofs. Read {@link
+ * minos.check.proof.Certificate} first.
  */
 @NullMarked
 package minos.check.proof;

@@ -12,16 +12,15 @@ import minos.check.search.SearchBudget;
 import minos.check.search.SearchResult;
 
 /**
- * Finds a few calls that contradict each other, in a larger set of calls without a legal order.
+ * Shrinks a non-linearizable set of calls to a few that contradict each other.
  *
- * <p>Leaving out a call must not create a new contradiction: a read of 2 is impossible without the
- * write of 2, even if both happened. So, for objects of one value, a reader is kept only together
- * with every possible writer of its value. These are the writers that began before the reader
- * ended, unless another kept call shows that their value was replaced before the reader began. Then
- * an order that explains all calls also explains the kept calls, so a contradiction among these is
- * a contradiction in the history. For other objects only reads are left out.
+ * <p>Removing a call must not create a new contradiction: a read of 2 is impossible without the
+ * write of 2. So, for single-value objects, a reader is kept only with all its possible writers. A
+ * writer is possible if it began before the reader ended, unless a kept call shows that its value
+ * was replaced before the reader began. Any linearization of all calls then also linearizes the
+ * kept calls, so their contradiction is real. For other objects, only reads are removed.
  *
- * <p>Halves are left out first, then quarters, and so on (Zeller's delta debugging).
+ * <p>Halves are removed first, then quarters, and so on (Zeller's delta debugging).
  */
 public final class ContradictionShrinker {
   private final Calls calls;
@@ -39,7 +38,7 @@ public final class ContradictionShrinker {
     this.budget = budget;
     this.writersByValue =
         transitions instanceof RegisterTransitions register
-            ? register.writersByValue(calls).split()
+            ? register.writersByValue(calls).toArrays()
             : new int[0][];
     this.core = new BitSet();
     core.set(0, calls.size());
@@ -49,7 +48,7 @@ public final class ContradictionShrinker {
    * Returns the calls that remain after shrinking, including the refused call. If time runs out,
    * the result is not minimal.
    */
-  public static BitSet core(
+  public static BitSet findCore(
       Calls calls, StateTransitions transitions, int refused, SearchBudget budget) {
     return new ContradictionShrinker(calls, transitions, refused, budget).shrink();
   }
@@ -65,9 +64,9 @@ public final class ContradictionShrinker {
       // These calls began after the refused call had returned, so they cannot explain it.
       IntStream.of(later).forEach(core::clear);
     }
-    tryOverwritten();
-    for (int chunk = Math.max(1, core.cardinality() / 2); chunk > 1; chunk /= 2) {
-      removeChunks(chunk);
+    tryStaleRead();
+    for (int chunkSize = Math.max(1, core.cardinality() / 2); chunkSize > 1; chunkSize /= 2) {
+      removeChunks(chunkSize);
     }
     while (removeChunks(1)) {
       // Removing one call may make another removable.
@@ -79,7 +78,7 @@ public final class ContradictionShrinker {
    * First tries the most common contradiction: a read returned a value that is older than the last
    * write before the read.
    */
-  private void tryOverwritten() {
+  private void tryStaleRead() {
     if (!(transitions instanceof RegisterTransitions register)) {
       return;
     }
@@ -98,12 +97,12 @@ public final class ContradictionShrinker {
     tryWithout(core.stream().filter(call -> !kept.get(call)).toArray());
   }
 
-  private boolean removeChunks(int chunk) {
+  private boolean removeChunks(int chunkSize) {
     int[] members = core.stream().toArray();
     boolean shrunk = false;
-    for (int from = 0; from < members.length && !budget.timeIsUp(); from += chunk) {
+    for (int from = 0; from < members.length && !budget.timeIsUp(); from += chunkSize) {
       shrunk |=
-          tryWithout(Arrays.copyOfRange(members, from, Math.min(members.length, from + chunk)));
+          tryWithout(Arrays.copyOfRange(members, from, Math.min(members.length, from + chunkSize)));
     }
     return shrunk;
   }
@@ -120,29 +119,29 @@ public final class ContradictionShrinker {
     if (transitions instanceof RegisterTransitions register) {
       dropOrphanedReads(candidate, register);
     }
-    if (candidate.equals(core) || !candidate.get(refused) || !isRefused(candidate)) {
+    if (candidate.equals(core) || !candidate.get(refused) || !isContradictory(candidate)) {
       return false;
     }
     core = candidate;
     return true;
   }
 
-  private boolean isRefused(BitSet candidate) {
+  private boolean isContradictory(BitSet candidate) {
     int refusedIndex = candidate.get(0, refused).cardinality();
-    Calls keptCalls = calls.only(candidate).upToReturnOf(refusedIndex);
+    Calls keptCalls = calls.subset(candidate).upToReturnOf(refusedIndex);
     return LinearizationSearch.search(keptCalls, transitions, budget)
         instanceof SearchResult.Refused;
   }
 
-  /** Repeatedly drops calls that may have read their value from a call that is left out. */
+  /** Repeatedly removes calls that may have read from a removed call. */
   private void dropOrphanedReads(BitSet candidate, RegisterTransitions register) {
     for (boolean dropped = true; dropped; ) {
       dropped = false;
-      ValueReplacementFinder replaced = new ValueReplacementFinder(calls, register, candidate);
+      ValueReplacementFinder replacements = new ValueReplacementFinder(calls, register, candidate);
       for (int call = candidate.nextSetBit(0); call >= 0; call = candidate.nextSetBit(call + 1)) {
-        int found = register.expected(calls.kind()[call]);
-        if (found != RegisterTransitions.ANY
-            && !areWritersKept(call, found, candidate, replaced, register)) {
+        int readValue = register.expected(calls.kind()[call]);
+        if (readValue != RegisterTransitions.ANY
+            && !areWritersKept(call, readValue, candidate, replacements, register)) {
           candidate.clear(call);
           dropped = true;
         }
@@ -151,27 +150,26 @@ public final class ContradictionShrinker {
   }
 
   /**
-   * Whether the value that a call found can only come from kept calls, from the initial state or
-   * from nowhere.
+   * Whether a call's read value comes only from kept calls or the initial state, or has no writer.
    */
   private boolean areWritersKept(
       int reader,
-      int found,
+      int readValue,
       BitSet candidate,
-      ValueReplacementFinder replaced,
+      ValueReplacementFinder replacements,
       RegisterTransitions register) {
-    boolean originInside = found == register.initial();
-    boolean originAnywhere = false;
-    for (int writer : writersByValue[found]) {
+    boolean hasKeptSource = readValue == register.initial();
+    boolean hasAnyWriter = false;
+    for (int writer : writersByValue[readValue]) {
       if (writer != reader && calls.invoked()[writer] < calls.returned()[reader]) {
-        originAnywhere = true;
+        hasAnyWriter = true;
         if (candidate.get(writer)) {
-          originInside = true;
-        } else if (replaced.replacedAt(writer) >= calls.invoked()[reader]) {
+          hasKeptSource = true;
+        } else if (replacements.replacedAt(writer) >= calls.invoked()[reader]) {
           return false;
         }
       }
     }
-    return originInside || !originAnywhere;
+    return hasKeptSource || !hasAnyWriter;
   }
 }

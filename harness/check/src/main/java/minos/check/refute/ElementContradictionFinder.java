@@ -12,7 +12,7 @@ import minos.model.Elements;
 
 /** Looks for common contradictions in sets, queues and stacks, such as a lost element. */
 final class ElementContradictionFinder {
-  private static final Set<String> PUTS = Set.of("add", "push", "enqueue");
+  private static final Set<String> ADD_NAMES = Set.of("add", "push", "enqueue");
 
   private final Calls calls;
   private final int refusedCall;
@@ -28,10 +28,10 @@ final class ElementContradictionFinder {
 
   /** Returns a certificate for the contradiction; empty if it is not one of the common ones. */
   Optional<Certificate> findCertificate() {
-    return unfounded().or(this::takenTwice).or(this::lost);
+    return unwrittenValue().or(this::takenTwice).or(this::lostElement);
   }
 
-  private Optional<Certificate> unfounded() {
+  private Optional<Certificate> unwrittenValue() {
     for (Object element : observedElements()) {
       int[] puts = puts(element).filter(put -> put != refusedCall).toArray();
       if (IntStream.of(puts)
@@ -44,24 +44,25 @@ final class ElementContradictionFinder {
 
   private Optional<Certificate> takenTwice() {
     Object element = refused.result();
-    if (isSet || element == null || PUTS.contains(refused.f())) {
+    if (isSet || element == null || ADD_NAMES.contains(refused.f())) {
       return Optional.empty();
     }
-    List<Operation> receivers = new ArrayList<>();
+    List<Operation> removals = new ArrayList<>();
     IntStream.range(0, calls.size())
         .filter(
             call -> call != refusedCall && calls.returned()[call] < calls.returned()[refusedCall])
         .mapToObj(calls::operation)
-        .filter(operation -> !PUTS.contains(operation.f()) && element.equals(operation.result()))
-        .forEach(receivers::add);
-    receivers.add(refused);
+        .filter(
+            operation -> !ADD_NAMES.contains(operation.f()) && element.equals(operation.result()))
+        .forEach(removals::add);
+    removals.add(refused);
     List<Operation> puts =
         puts(element)
             .filter(put -> calls.invoked()[put] < calls.returned()[refusedCall])
             .mapToObj(calls::operation)
             .toList();
-    return receivers.size() > puts.size()
-        ? Optional.of(new Certificate.TakenTwice(element, puts, receivers))
+    return removals.size() > puts.size()
+        ? Optional.of(new Certificate.TakenTwice(element, puts, removals))
         : Optional.empty();
   }
 
@@ -69,12 +70,12 @@ final class ElementContradictionFinder {
    * Looks for an element that is missing although it was added earlier and cannot have been removed
    * since.
    */
-  private Optional<Certificate> lost() {
+  private Optional<Certificate> lostElement() {
     return isSet
         ? IntStream.range(0, calls.size())
             .filter(add -> calls.precedes(add, refusedCall))
             .filter(add -> calls.operation(add).f().equals("add"))
-            .filter(add -> lacks(argument(add)) && !mayBeRemovedAfter(add))
+            .filter(add -> observedAbsent(argument(add)) && !mayBeRemovedAfter(add))
             .mapToObj(add -> (Certificate) new Certificate.Lost(calls.operation(add), refused))
             .reduce((one, later) -> later)
         : Optional.empty();
@@ -93,21 +94,21 @@ final class ElementContradictionFinder {
     Object result = refused.result();
     if (isSet) {
       return refused.f().equals("read")
-          ? (result instanceof List<?> many ? many : List.of())
+          ? (result instanceof List<?> elements ? elements : List.of())
           : wasPresent().orElse(false) ? List.of(argument(refusedCall)) : List.of();
     }
-    return result == null || PUTS.contains(refused.f()) ? List.of() : List.of(result);
+    return result == null || ADD_NAMES.contains(refused.f()) ? List.of() : List.of(result);
   }
 
-  private boolean lacks(Object element) {
+  private boolean observedAbsent(Object element) {
     return refused.f().equals("read")
-        ? refused.result() instanceof List<?> many && !many.contains(element)
+        ? refused.result() instanceof List<?> elements && !elements.contains(element)
         : argument(refusedCall).equals(element) && !wasPresent().orElse(true);
   }
 
   private Optional<Boolean> wasPresent() {
     return Elements.truth(refused.f(), argument(refusedCall), refused.result())
-        .map(truth -> refused.f().equals("add") != truth);
+        .map(result -> refused.f().equals("add") != result);
   }
 
   private IntStream puts(Object element) {
@@ -115,7 +116,7 @@ final class ElementContradictionFinder {
   }
 
   private static boolean puts(Operation operation, Object element) {
-    return PUTS.contains(operation.f()) && element.equals(operation.invocation().value());
+    return ADD_NAMES.contains(operation.f()) && element.equals(operation.invocation().value());
   }
 
   private Object argument(int call) {

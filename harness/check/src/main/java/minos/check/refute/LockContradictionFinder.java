@@ -10,7 +10,7 @@ import minos.history.Operation;
 /**
  * Looks for common contradictions in a lock with fencing tokens.
  *
- * @param refusedCall the refused call
+ * @param refusedCall the non-linearizable call
  */
 record LockContradictionFinder(Calls calls, int refusedCall) {
 
@@ -50,14 +50,14 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
         .filter(call ->
             call != refusedCall
                 && !calls.isCrashed(call)
-                && isTooGreat(call, refusedToken.get(), mustGrow))
+                && hasTokenConflict(call, refusedToken.get(), mustGrow))
         .boxed()
         .max(Comparator.comparingInt(call -> calls.returned()[call]))
         .map(
             call -> new Certificate.TokenFell(calls.operation(call), calls.operation(refusedCall)));
   }
 
-  private boolean isTooGreat(int call, long refusedToken, boolean mustGrow) {
+  private boolean hasTokenConflict(int call, long refusedToken, boolean mustGrow) {
     Optional<Long> token = token(call);
     if (token.isEmpty()) {
       return false;

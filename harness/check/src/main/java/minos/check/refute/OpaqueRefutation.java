@@ -36,7 +36,7 @@ public final class OpaqueRefutation {
   private final SearchBudget budget;
 
   /** The position of the return of the refused call. */
-  private final int end;
+  private final int refusedReturn;
 
   public OpaqueRefutation(
       CallsByObject.SearchInput input, SearchResult.Refused refused, SearchBudget budget) {
@@ -45,7 +45,7 @@ public final class OpaqueRefutation {
     this.transitions = input.transitions();
     this.refused = refused;
     this.budget = budget;
-    this.end = calls.returned()[refused.call()];
+    this.refusedReturn = calls.returned()[refused.call()];
   }
 
   public Counterexample explain() {
@@ -58,16 +58,18 @@ public final class OpaqueRefutation {
     BitSet window =
         callsWhere(call ->
             calls.returned()[call] >= from
-                && (starts.isEmpty() || starts.stream().anyMatch(it -> !it.used().get(call))));
+                && (starts.isEmpty()
+                    || starts.stream().anyMatch(it -> !it.linearized().get(call))));
     window.set(refused.call());
     Optional<WindowOrders> orders = cut.flatMap(any -> refute(window, window, starts));
     BitSet core = orders.isPresent() ? withoutReads(window, starts) : window;
     BitSet listed =
         callsWhere(
             call -> core.get(call) && (!calls.isCrashed(call) || calls.invoked()[call] >= from));
-    List<WindowOrders.OrderedCall> longest = orders.map(WindowOrders::longest).orElse(List.of());
+    List<WindowOrders.OrderedCall> longest =
+        orders.map(WindowOrders::longestOrder).orElse(List.of());
     longest.stream().map(WindowOrders.OrderedCall::call).filter(core::get).forEach(listed::set);
-    OpaqueExplanation.OmittedPrefix before =
+    OpaqueExplanation.OmittedPrefix omitted =
         new OpaqueExplanation.OmittedPrefix(
             callsWhere(call -> calls.invoked()[call] < from && !window.get(call)).cardinality(),
             starts.stream().map(ResumeState::state).distinct().map(transitions::describe).toList(),
@@ -75,11 +77,11 @@ public final class OpaqueRefutation {
     Operation refusedOperation = calls.operation(refused.call());
     OpaqueExplanation explanation =
         new OpaqueExplanation(
-            before,
+            omitted,
             calls.operations(listed),
             refusedOperation,
             refused.possibleStates(),
-            orders.flatMap(this::reason),
+            orders.flatMap(this::modelRejection),
             orders.isPresent());
     List<Step> order =
         longest.stream()
@@ -95,13 +97,14 @@ public final class OpaqueRefutation {
   }
 
   /**
-   * The earliest position from which at most {@link #WINDOW_CALLS} calls are listed, unless more
-   * are open at the end.
+   * The earliest window start that lists at most {@link #WINDOW_CALLS} calls, unless more are open
+   * at the end.
    */
   private int windowStart() {
     int listed =
-        callsWhere(call -> !calls.isCrashed(call) && calls.returned()[call] >= end).cardinality();
-    for (int at = end - 1; at >= 0; at--) {
+        callsWhere(call -> !calls.isCrashed(call) && calls.returned()[call] >= refusedReturn)
+            .cardinality();
+    for (int at = refusedReturn - 1; at >= 0; at--) {
       int event = calls.events()[at];
       if (((event & 1) == 1 || calls.isCrashed(event >> 1)) && ++listed > WINDOW_CALLS) {
         return at + 1;
@@ -111,10 +114,10 @@ public final class OpaqueRefutation {
   }
 
   /** The matching calls that began before the refused call returned. */
-  private BitSet callsWhere(IntPredicate wanted) {
+  private BitSet callsWhere(IntPredicate filter) {
     BitSet found = new BitSet();
-    for (int call = 0; call < calls.size() && calls.invoked()[call] < end; call++) {
-      found.set(call, wanted.test(call));
+    for (int call = 0; call < calls.size() && calls.invoked()[call] < refusedReturn; call++) {
+      found.set(call, filter.test(call));
     }
     return found;
   }
@@ -140,13 +143,13 @@ public final class OpaqueRefutation {
         : Optional.empty();
   }
 
-  private Optional<OpaqueExplanation.Objection> reason(WindowOrders orders) {
+  private Optional<OpaqueExplanation.ModelRejection> modelRejection(WindowOrders orders) {
     int kind = calls.kind()[refused.call()];
     return orders.statesAtRefusal().stream()
         .flatMap(state ->
             transitions
                 .whyImpossible(state, kind)
-                .map(why -> new OpaqueExplanation.Objection(transitions.describe(state), why))
+                .map(why -> new OpaqueExplanation.ModelRejection(transitions.describe(state), why))
                 .stream())
         .findFirst();
   }

@@ -29,7 +29,7 @@ public record RefutationFinder(
     Model<?> model, Calls calls, StateTransitions transitions, SearchResult.Refused refused) {
 
   public Counterexample explain(SearchBudget budget) {
-    return explain(ContradictionShrinker.core(calls, transitions, refused.call(), budget));
+    return explain(ContradictionShrinker.findCore(calls, transitions, refused.call(), budget));
   }
 
   /**
@@ -58,17 +58,17 @@ public record RefutationFinder(
   }
 
   /**
-   * The certificate that no order exists. States that calls of unknown outcome may have left are
-   * not listed, since the search does not visit those that explain nothing.
+   * The certificate that no order exists. Omits states left by calls of unknown outcome, since the
+   * search skips such states unless a result needs them.
    */
   private Certificate noOrderCertificate(BitSet core) {
-    boolean mayBeMore =
+    boolean hasMoreStates =
         transitions.mergesStates()
             || IntStream.range(0, calls.size())
                 .filter(calls::isCrashed)
                 .anyMatch(call -> calls.invoked()[call] < calls.returned()[refused.call()]);
     List<Operation> operations = calls.operations(core);
     return new Certificate.NoOrder(
-        operations, calls.operation(refused.call()), refused.possibleStates(), mayBeMore);
+        operations, calls.operation(refused.call()), refused.possibleStates(), hasMoreStates);
   }
 }

@@ -29,7 +29,7 @@ final class RegisterContradictionFinder {
   private final int refusedCall;
   private final int value;
 
-  /** The calls, except the refused one, that write the value that the refused call found. */
+  /** The other calls that write the value read by the refused call. */
   private final int[] sources;
 
   /**
@@ -63,22 +63,22 @@ final class RegisterContradictionFinder {
   Optional<Certificate> findCertificate() {
     return value == ANY
         ? Optional.empty()
-        : unfounded()
-            .or(this::takenTwice)
+        : unwrittenValue()
+            .or(this::lostUpdate)
             .or(this::overwritten)
             .or(this::newerValueRead)
             .or(this::cameBack)
             .or(this::disagreement);
   }
 
-  private Optional<Certificate> unfounded() {
+  private Optional<Certificate> unwrittenValue() {
     return timesWritten() > 0
         ? Optional.empty()
         : Optional.of(
             new Certificate.Unfounded(calls.operation(refusedCall), readValue(), List.of()));
   }
 
-  /** How often the register may have got the value before the refused call returned. */
+  /** How often the value may have been set before the refused call returned. */
   private long timesWritten() {
     return possibleSources().count() + (value == register.initial() ? 1 : 0);
   }
@@ -91,8 +91,8 @@ final class RegisterContradictionFinder {
         .orElse(null);
   }
 
-  private Optional<Certificate> takenTwice() {
-    return replaces(refusedCall) ? takenTwiceAtOnce().or(this::takenTooOften) : Optional.empty();
+  private Optional<Certificate> lostUpdate() {
+    return replaces(refusedCall) ? replacedTwice().or(this::replacedTooOften) : Optional.empty();
   }
 
   /** Whether the call replaced the value that the refused call found. */
@@ -104,7 +104,7 @@ final class RegisterContradictionFinder {
    * Looks for another call that replaced the value, although nobody can have written it again in
    * between.
    */
-  private Optional<Certificate> takenTwiceAtOnce() {
+  private Optional<Certificate> replacedTwice() {
     return core.stream()
         .filter(call -> call != refusedCall && replaces(call))
         .filter(call -> calls.returned()[call] < calls.returned()[refusedCall])
@@ -112,30 +112,30 @@ final class RegisterContradictionFinder {
         .filter(call -> possibleSources().allMatch(put -> calls.precedes(put, refusedCall)))
         .boxed()
         .findFirst()
-        .map(call -> takenTwiceBy(call));
+        .map(call -> lostUpdateBy(call));
   }
 
-  private Optional<Certificate> takenTooOften() {
+  private Optional<Certificate> replacedTooOften() {
     int[] earlier =
         IntStream.range(0, calls.size())
             .filter(
                 call -> replaces(call) && calls.returned()[call] < calls.returned()[refusedCall])
             .toArray();
-    return earlier.length < timesWritten() ? Optional.empty() : Optional.of(takenTwiceBy(earlier));
+    return earlier.length < timesWritten() ? Optional.empty() : Optional.of(lostUpdateBy(earlier));
   }
 
   /**
-   * @param earlier the calls that took the value before the refused one
+   * @param earlier the calls that replaced the value before the refused call
    */
-  private Certificate takenTwiceBy(int... earlier) {
+  private Certificate lostUpdateBy(int... earlier) {
     return new Certificate.TakenTwice(
         readValue(),
         operations(possibleSources()),
         operations(IntStream.concat(IntStream.of(earlier), IntStream.of(refusedCall))));
   }
 
-  private List<Operation> operations(IntStream some) {
-    return some.mapToObj(calls::operation).toList();
+  private List<Operation> operations(IntStream selected) {
+    return selected.mapToObj(calls::operation).toList();
   }
 
   /** The calls that write the value and began before the refused call returned. */
@@ -162,29 +162,29 @@ final class RegisterContradictionFinder {
     if (swapped.isPresent()) {
       return swapped;
     }
-    OptionalInt seen =
+    OptionalInt earlierRead =
         core.stream()
             .filter(
                 call -> call != refusedCall && expected(call) == value && !calls.isCrashed(call))
             .reduce((one, other) -> calls.returned()[one] <= calls.returned()[other] ? one : other);
-    if (seen.isEmpty()) {
+    if (earlierRead.isEmpty()) {
       return Optional.empty();
     }
     return core.stream()
-        .filter(call -> showsOtherValue(call) && calls.precedes(seen.getAsInt(), call))
+        .filter(call -> showsOtherValue(call) && calls.precedes(earlierRead.getAsInt(), call))
         .filter(call -> calls.precedes(call, refusedCall))
         .boxed()
         .findFirst()
-        .map(call -> cameBack(seen.getAsInt(), call));
+        .map(call -> cameBack(earlierRead.getAsInt(), call));
   }
 
-  private Certificate cameBack(int seen, int since) {
+  private Certificate cameBack(int earlierRead, int replacement) {
     return new Certificate.CameBack(
         calls.operation(refusedCall),
         readValue(),
         operations(possibleSources()),
-        calls.operation(seen),
-        calls.operation(since));
+        calls.operation(earlierRead),
+        calls.operation(replacement));
   }
 
   /** Whether the object held another value after the call. */
@@ -205,42 +205,44 @@ final class RegisterContradictionFinder {
         .filter(call -> written(call) == ANY && showsOtherValue(call) && !calls.isCrashed(call))
         .limit(CANDIDATES_MAX)
         .filter(call -> possibleSources().allMatch(put -> calls.precedes(put, call)))
-        .filter(
-            call -> puts(expected(call), call).allMatch(put -> calls.precedes(put, refusedCall)))
+        .filter(call ->
+            writersOf(expected(call), call).allMatch(put -> calls.precedes(put, refusedCall)))
         .boxed()
         .findFirst()
         .map(call ->
             new Certificate.Disagreement(
                 calls.operation(call),
                 calls.operation(refusedCall),
-                operations(IntStream.concat(puts(expected(call), call), possibleSources()))));
+                operations(IntStream.concat(writersOf(expected(call), call), possibleSources()))));
   }
 
-  /** The calls that write the value {@code other} and began before {@code finder} returned. */
-  private IntStream puts(int other, int finder) {
+  /** The writers of a value that began before the reader returned. */
+  private IntStream writersOf(int other, int reader) {
     return IntStream.range(0, calls.size())
-        .filter(call -> written(call) == other && calls.invoked()[call] < calls.returned()[finder]);
+        .filter(call -> written(call) == other && calls.invoked()[call] < calls.returned()[reader]);
   }
 
   private Optional<Certificate> overwritten() {
-    return between(call -> written(call) != ANY && written(call) != value)
+    return interveningCall(call -> written(call) != ANY && written(call) != value)
         .map(write ->
-            overwritten(write, sawNewer(write) ? Evidence.SEEN_WRITE : Evidence.UNSEEN_WRITE));
+            overwritten(
+                write, wasNewerValueRead(write) ? Evidence.SEEN_WRITE : Evidence.UNSEEN_WRITE));
   }
 
   private Optional<Certificate> newerValueRead() {
-    return between(call -> written(call) == ANY && expected(call) != ANY && expected(call) != value)
+    return interveningCall(
+            call -> written(call) == ANY && expected(call) != ANY && expected(call) != value)
         .map(other -> overwritten(other, Evidence.READ));
   }
 
-  private Certificate overwritten(int since, Evidence evidence) {
+  private Certificate overwritten(int replacement, Evidence evidence) {
     List<Operation> origins = operations(IntStream.of(sources).filter(core::get));
     return new Certificate.Overwritten(
-        calls.operation(refusedCall), readValue(), origins, calls.operation(since), evidence);
+        calls.operation(refusedCall), readValue(), origins, calls.operation(replacement), evidence);
   }
 
   /** Whether some call read the value of that write, or of a later acknowledged one. */
-  private boolean sawNewer(int write) {
+  private boolean wasNewerValueRead(int write) {
     BitSet newer = new BitSet();
     IntStream.range(0, calls.size())
         .filter(call -> written(call) != ANY && calls.precedes(call, refusedCall))
@@ -255,7 +257,7 @@ final class RegisterContradictionFinder {
    * Finds a call that began after all writes of the value had returned, and that returned before
    * the refused call began.
    */
-  private Optional<Integer> between(IntPredicate wanted) {
+  private Optional<Integer> interveningCall(IntPredicate wanted) {
     return core.stream()
         .filter(wanted)
         .filter(call -> calls.precedes(call, refusedCall))

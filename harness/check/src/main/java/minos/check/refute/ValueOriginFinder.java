@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * operation that failed, began too late, or wrote a value that only looks the same.
  */
 public final class ValueOriginFinder {
-  private static final Set<String> PUTS =
+  private static final Set<String> WRITE_NAMES =
       Set.of("write", "put", "cas", "enqueue", "push", "add", "append");
 
   private final Columns columns;
   private final Certificate.Unfounded certificate;
   private final long readCompletion;
-  private final Map<Integer, Boolean> alike = new HashMap<>();
+  private final Map<Integer, Boolean> isAlikeCache = new HashMap<>();
 
   private ValueOriginFinder(Columns columns, Certificate.Unfounded certificate) {
     this.columns = columns;
@@ -48,34 +48,34 @@ public final class ValueOriginFinder {
   }
 
   private Optional<Operation> findOrigin(IntStream operations) {
-    int wanted = columns.values().find(certificate.value());
-    Operation late = null;
+    int readValueId = columns.values().find(certificate.value());
+    Operation lateWrite = null;
     Operation similar = null;
     for (int operation : operations.toArray()) {
-      if (PUTS.contains(columns.fAt(columns.f(operation)))) {
+      if (WRITE_NAMES.contains(columns.fAt(columns.f(operation)))) {
         int writtenValue = writtenValue(operation);
-        if (writtenValue == wanted
+        if (writtenValue == readValueId
             && columns.isFailed(operation)
             && beganBeforeReadEnded(operation)) {
           return Optional.of(columns.operation(operation));
         }
-        if (writtenValue == wanted && late == null && !columns.isFailed(operation)) {
-          late = columns.operation(operation);
+        if (writtenValue == readValueId && lateWrite == null && !columns.isFailed(operation)) {
+          lateWrite = columns.operation(operation);
         } else if (similar == null
             && !columns.isFailed(operation)
-            && alike.computeIfAbsent(writtenValue, this::isAlike)
+            && isAlikeCache.computeIfAbsent(writtenValue, this::isAlike)
             && beganBeforeReadEnded(operation)) {
           similar = columns.operation(operation);
         }
       }
     }
-    return Optional.ofNullable(late == null ? similar : late);
+    return Optional.ofNullable(lateWrite == null ? similar : lateWrite);
   }
 
   private int writtenValue(int operation) {
     int argument = columns.argument(operation);
-    boolean swaps = columns.fAt(columns.f(operation)).equals("cas");
-    int second = swaps ? columns.values().second(argument) : Values.NONE;
+    boolean isCas = columns.fAt(columns.f(operation)).equals("cas");
+    int second = isCas ? columns.values().second(argument) : Values.NONE;
     return second == Values.NONE ? argument : second;
   }
 

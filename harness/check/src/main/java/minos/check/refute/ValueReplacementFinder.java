@@ -10,17 +10,14 @@ import minos.check.calls.RegisterTransitions;
  * the first later call that certainly happened, and either wrote any value or read a different one.
  */
 final class ValueReplacementFinder {
-  /**
-   * A placeholder for the value read by a call that writes, since its write alone proves a
-   * replacement.
-   */
+  /** Replaces the read value for a writing call, since any write proves a replacement. */
   private static final int ANY_WRITE = -2;
 
   private final Calls calls;
   private final int[] written;
   private final int[] firstReturn;
-  private final int[] firstFound;
-  private final int[] otherReturn;
+  private final int[] firstReadValue;
+  private final int[] otherValueReturn;
 
   /**
    * Indexes the returns of the witnesses.
@@ -32,25 +29,25 @@ final class ValueReplacementFinder {
     written = Arrays.stream(calls.kind()).map(values::written).toArray();
     int ranks = 2 * calls.size() + 1;
     firstReturn = new int[ranks + 1];
-    firstFound = new int[ranks + 1];
-    otherReturn = new int[ranks + 1];
+    firstReadValue = new int[ranks + 1];
+    otherValueReturn = new int[ranks + 1];
     Arrays.fill(firstReturn, Calls.NEVER);
-    Arrays.fill(firstFound, RegisterTransitions.ANY);
-    Arrays.fill(otherReturn, Calls.NEVER);
+    Arrays.fill(firstReadValue, RegisterTransitions.ANY);
+    Arrays.fill(otherValueReturn, Calls.NEVER);
     int[] witnessAt = new int[ranks];
     Arrays.fill(witnessAt, -1);
     witnesses.stream().forEach(call -> witnessAt[calls.invoked()[call]] = call);
     for (int rank = ranks - 1; rank >= 0; rank--) {
       firstReturn[rank] = firstReturn[rank + 1];
-      firstFound[rank] = firstFound[rank + 1];
-      otherReturn[rank] = otherReturn[rank + 1];
+      firstReadValue[rank] = firstReadValue[rank + 1];
+      otherValueReturn[rank] = otherValueReturn[rank + 1];
       int witness = witnessAt[rank];
       if (witness >= 0 && !calls.isCrashed(witness)) {
-        int found = values.expected(calls.kind()[witness]);
+        int readValue = values.expected(calls.kind()[witness]);
         if (written[witness] != RegisterTransitions.ANY) {
           recordReturn(rank, calls.returned()[witness], ANY_WRITE);
-        } else if (found != RegisterTransitions.ANY) {
-          recordReturn(rank, calls.returned()[witness], found);
+        } else if (readValue != RegisterTransitions.ANY) {
+          recordReturn(rank, calls.returned()[witness], readValue);
         }
       }
     }
@@ -60,15 +57,15 @@ final class ValueReplacementFinder {
    * Keeps the two earliest returns that belong to different values, among the calls that begin at
    * the rank or later.
    */
-  private void recordReturn(int rank, int returned, int found) {
+  private void recordReturn(int rank, int returned, int readValue) {
     if (returned < firstReturn[rank]) {
-      if (found != firstFound[rank]) {
-        otherReturn[rank] = firstReturn[rank];
+      if (readValue != firstReadValue[rank]) {
+        otherValueReturn[rank] = firstReturn[rank];
       }
       firstReturn[rank] = returned;
-      firstFound[rank] = found;
-    } else if (found != firstFound[rank] && returned < otherReturn[rank]) {
-      otherReturn[rank] = returned;
+      firstReadValue[rank] = readValue;
+    } else if (readValue != firstReadValue[rank] && returned < otherValueReturn[rank]) {
+      otherValueReturn[rank] = returned;
     }
   }
 
@@ -78,6 +75,6 @@ final class ValueReplacementFinder {
       return Calls.NEVER;
     }
     int after = calls.returned()[writer] + 1;
-    return firstFound[after] == written[writer] ? otherReturn[after] : firstReturn[after];
+    return firstReadValue[after] == written[writer] ? otherValueReturn[after] : firstReturn[after];
   }
 }

@@ -26,9 +26,9 @@ final class WindowOrders {
   private final SearchBudget budget;
   private final Set<Configuration> tried = new HashSet<>();
   private final List<OrderedCall> order = new ArrayList<>();
-  private final BitSet states = new BitSet();
+  private final BitSet visitedStates = new BitSet();
   private final Set<Integer> statesAtRefusal = new LinkedHashSet<>();
-  private List<OrderedCall> longest = List.of();
+  private List<OrderedCall> longestOrder = List.of();
 
   private record Configuration(BitSet members, int state) {}
 
@@ -54,7 +54,7 @@ final class WindowOrders {
     for (ResumeState start : starts) {
       BitSet placed = new BitSet();
       for (int i = 0; i < members.length; i++) {
-        placed.set(i, start.used().get(members[i]));
+        placed.set(i, start.linearized().get(members[i]));
       }
       tried.clear();
       if (mayComplete(start, placed, start.state())) {
@@ -66,7 +66,7 @@ final class WindowOrders {
 
   /** Whether another call would change any of the states that the orders have passed through. */
   boolean isChangedBy(int call) {
-    return states.stream()
+    return visitedStates.stream()
         .anyMatch(state -> {
           int next = transitions.step(state, calls.kind()[call]);
           return next != StateTransitions.ILLEGAL && next != state;
@@ -79,8 +79,8 @@ final class WindowOrders {
   }
 
   /** An order of the calls that returned before the refused one, with few of unknown outcome. */
-  List<OrderedCall> longest() {
-    return longest;
+  List<OrderedCall> longestOrder() {
+    return longestOrder;
   }
 
   private boolean mayComplete(ResumeState start, BitSet placed, int state) {
@@ -93,12 +93,12 @@ final class WindowOrders {
         || budget.timeIsUp()) {
       return true;
     }
-    states.set(state);
+    visitedStates.set(state);
     if (deadline == calls.returned()[refused]) {
-      longest =
-          statesAtRefusal.isEmpty() || countCrashed(order) < countCrashed(longest)
+      longestOrder =
+          statesAtRefusal.isEmpty() || countCrashed(order) < countCrashed(longestOrder)
               ? List.copyOf(order)
-              : longest;
+              : longestOrder;
       statesAtRefusal.add(state);
     }
     for (int i = placed.nextClearBit(0);
@@ -126,8 +126,8 @@ final class WindowOrders {
     return false;
   }
 
-  private long countCrashed(List<OrderedCall> some) {
-    return some.stream().filter(it -> calls.isCrashed(it.call())).count();
+  private long countCrashed(List<OrderedCall> orderedCalls) {
+    return orderedCalls.stream().filter(it -> calls.isCrashed(it.call())).count();
   }
 
   private int firstReturn(BitSet placed) {

@@ -15,13 +15,10 @@ final class BacktrackStack {
   private long[] configurations = new long[16];
   private int[] positions = new int[16];
 
-  /**
-   * For each return, the index after its last choice, which is also the index of the next return's
-   * first choice.
-   */
+  /** For each choice point, the exclusive end index of its choices. */
   private int[] ends = new int[16];
 
-  /** For each return, the next choice to try. */
+  /** For each choice point, the next choice to try. */
   private int[] cursors = new int[16];
 
   private long[] choices = new long[64];
@@ -57,7 +54,7 @@ final class BacktrackStack {
    *
    * @param move index of the open call, or one of the constants
    */
-  void offer(int kind, int move) {
+  void addChoice(int kind, int move) {
     int end = ends[size - 1]++;
     if (end == choices.length) {
       choices = Arrays.copyOf(choices, 2 * end);
@@ -66,7 +63,7 @@ final class BacktrackStack {
   }
 
   /** Tries another choice first at the current point, at random. */
-  void swapFirst(SplittableRandom random) {
+  void randomizeFirst(SplittableRandom random) {
     int first = size == 1 ? 0 : ends[size - 2];
     int count = ends[size - 1] - first;
     if (count > 1) {

@@ -36,12 +36,12 @@ final class BestFirstSearch {
   private final PriorityQueue<Task> tasks = new PriorityQueue<>();
   private final long[] current;
 
-  /** The states that were possible before the return at {@link #furthest}. */
+  /** The states that were possible before the return at {@link #furthestReturn}. */
   private final BitSet statesAtFurthest = new BitSet();
 
   private int position;
-  private int furthest = -1;
-  private int tasksMade;
+  private int furthestReturn = -1;
+  private int nextSerial;
 
   /** The groups of calls that a task can try, in the order in which a configuration tries them. */
   private enum Choice {
@@ -87,7 +87,7 @@ final class BestFirstSearch {
     SearchMoves moves =
         new SearchMoves(calls, transitions, new SearchPaths(), SearchOptimizations.ALL);
     BestFirstSearch search = new BestFirstSearch(moves, budget);
-    return search.searchFrom(List.of(ResumeState.idle(transitions.initial())))
+    return search.searchFrom(List.of(ResumeState.quiescent(transitions.initial())))
             instanceof SearchResult.Linearizable
         ? Optional.of(moves.order(search.current))
         : Optional.empty();
@@ -106,14 +106,14 @@ final class BestFirstSearch {
       }
     }
     while (!tasks.isEmpty()) {
-      if (!budget.spend()
+      if (!budget.spendStep()
           || !budget.checkMemory(seen.bytes() + moves.bytes() + TASK_BYTES * tasks.size())) {
         int returned =
             (int)
-                Arrays.stream(calls.events(), 0, furthest)
+                Arrays.stream(calls.events(), 0, furthestReturn)
                     .filter(event -> (event & 1) == 1)
                     .count();
-        return new SearchResult.Exhausted(calls.events()[furthest] >> 1, returned);
+        return new SearchResult.Exhausted(calls.events()[furthestReturn] >> 1, returned);
       }
       Task task = tasks.remove();
       if (seen.isLive(task.entry())
@@ -123,7 +123,7 @@ final class BestFirstSearch {
       }
     }
     return new SearchResult.Refused(
-        calls.events()[furthest] >> 1,
+        calls.events()[furthestReturn] >> 1,
         statesAtFurthest.stream()
             .limit(FrontierSearch.REPORTED_STATES_MAX)
             .mapToObj(transitions::describe)
@@ -139,12 +139,12 @@ final class BestFirstSearch {
       goTo(at);
       moves.normalize(current);
       boolean mayReturn = moves.mayReturn(current);
-      if (!mayReturn || moves.mayStillBeDone(current)) {
+      if (!mayReturn || moves.mayStillApply(current)) {
         int entry = seen.addAt(current, at);
         if (entry < 0) {
           return false;
         }
-        tasks.add(new Task(entry, at, Choice.OPEN, 0, at - totalPenalty, tasksMade++));
+        tasks.add(new Task(entry, at, Choice.OPEN, 0, at - totalPenalty, nextSerial++));
       }
       if (!mayReturn) {
         noteDeadEnd();
@@ -156,11 +156,11 @@ final class BestFirstSearch {
   }
 
   private void noteDeadEnd() {
-    if (position > furthest) {
-      furthest = position;
+    if (position > furthestReturn) {
+      furthestReturn = position;
       statesAtFurthest.clear();
     }
-    if (position == furthest) {
+    if (position == furthestReturn) {
       statesAtFurthest.set(SearchMoves.state(current));
     }
   }
@@ -174,14 +174,14 @@ final class BestFirstSearch {
     seen.copyTo(task.entry(), current);
     current[0] = seen.state(task.entry());
     Choice choice = task.choice();
-    int count = choice == Choice.OPEN ? moves.open().size() : moves.crashed().worthTrying();
+    int count = choice == Choice.OPEN ? moves.open().size() : moves.crashed().candidates();
     for (int i = task.from(); i < count; i++) {
       if (choice == Choice.OPEN ? tryOpenCall(i) : tryCrashedCall(count - 1 - i, choice)) {
-        tasks.add(new Task(task.entry(), position, choice, i + 1, task.score(), tasksMade++));
+        tasks.add(new Task(task.entry(), position, choice, i + 1, task.score(), nextSerial++));
         return true;
       }
     }
-    if (choice != Choice.LONG_CRASHED && moves.crashed().worthTrying() > 0) {
+    if (choice != Choice.LONG_CRASHED && moves.crashed().candidates() > 0) {
       Choice next = choice == Choice.OPEN ? Choice.RECENTLY_CRASHED : Choice.LONG_CRASHED;
       tasks.add(
           new Task(
@@ -190,14 +190,14 @@ final class BestFirstSearch {
               next,
               0,
               task.score() + choice.penalty - next.penalty,
-              tasksMade++));
+              nextSerial++));
     }
     return false;
   }
 
   private boolean tryOpenCall(int i) {
     int kind = moves.open().kind(i);
-    if (moves.isEager(kind) || !moves.isNext(current, i)) {
+    if (moves.isEager(kind) || !moves.isNextOfKind(current, i)) {
       return false;
     }
     int state = transitions.step(SearchMoves.state(current), kind);
@@ -208,8 +208,8 @@ final class BestFirstSearch {
   }
 
   private boolean tryCrashedCall(int i, Choice choice) {
-    int kind = moves.crashed().worthTrying(i);
-    int age = moves.open().returned(0) - calls.invoked()[moves.crashed().latest(kind)];
+    int kind = moves.crashed().candidates(i);
+    int age = moves.open().returned(0) - calls.invoked()[moves.crashed().lastInvoked(kind)];
     if ((age <= RECENT_EVENTS) != (choice == Choice.RECENTLY_CRASHED)
         || !moves.isNextCrashed(current, kind)) {
       return false;

@@ -8,13 +8,12 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
 
 /**
- * Offers the choices that a depth-first search has at a return, the most promising first.
+ * Orders a depth-first search's choices at a return, the most promising first.
  *
- * <p>On a register, each write provides its value only once, and a compare-and-set consumes the
- * value that it finds. So the search prefers moves that waste no value. Before a value is
- * overwritten, it linearizes the compare-and-sets that expect that value. It linearizes a write
- * that is about to return if a call still needs the written value, and another write can restore
- * the current value.
+ * <p>On a register, each write provides its value only once, and a compare-and-set consumes its
+ * expected value. So the search prefers moves that waste no value. Before overwriting a value, it
+ * linearizes the compare-and-sets that expect the value. It linearizes a returning write if a call
+ * still needs the written value and another write can restore the current value.
  */
 final class ChoiceOrder {
   private static final int LOOKAHEAD_EVENTS = 64;
@@ -28,14 +27,14 @@ final class ChoiceOrder {
   private final Style style;
 
   /** The register value that the search needs next; {@code ANY} if it needs no particular one. */
-  private int goal = ANY;
+  private int goalValue = ANY;
 
   /** For each value, the number of calls of unknown outcome needed to get from it to the goal. */
   private final int[] distance;
 
   private boolean hasDistances;
 
-  /** Whether compare-and-sets are offered before anything that overwrites the value they find. */
+  /** Whether compare-and-sets come before calls that overwrite their expected value. */
   private final boolean prefersCas;
 
   /** Whether some choice was left out. */
@@ -43,7 +42,7 @@ final class ChoiceOrder {
 
   /** The choices that the search tries first. */
   enum Style {
-    /** Tries the call that returns next, or calls that lead to the value that it must find. */
+    /** Tries the next call to return, or calls that lead to its expected value. */
     IN_TIME,
     /** Tries calls that lead to the value that will be read next. */
     AS_FOUND
@@ -66,32 +65,32 @@ final class ChoiceOrder {
   }
 
   /**
-   * Offers all choices before the return of a call.
+   * Adds all choices before a call's return.
    *
    * @param position the position of the return
    */
-  void offer(long[] configuration, int position) {
+  void addChoices(long[] configuration, int position) {
     int call = calls.events()[position] >> 1;
-    goal =
+    goalValue =
         style == Style.AS_FOUND
             ? nextNeededValue(configuration, position)
             : expected(calls.kind()[call]);
     hasDistances = false;
     boolean mayReturn = moves.mayReturn(configuration);
-    boolean returnsFirst = prefersCas ? !isWorthDoing(configuration) : returnsFirst();
+    boolean returnsFirst = prefersCas ? !shouldApplyWrite(configuration) : returnsFirst();
     if (mayReturn && returnsFirst) {
-      branches.offer(0, BacktrackStack.RETURN);
+      branches.addChoice(0, BacktrackStack.RETURN);
     }
     if (prefersCas) {
-      offerSwaps(configuration);
+      addCasChoices(configuration);
     }
-    offerOpen(configuration, true);
-    offerCrashed(configuration, true);
+    addOpenChoices(configuration, true);
+    addCrashedChoices(configuration, true);
     if (mayReturn && !returnsFirst) {
-      branches.offer(0, BacktrackStack.RETURN);
+      branches.addChoice(0, BacktrackStack.RETURN);
     }
-    offerOpen(configuration, false);
-    offerCrashed(configuration, false);
+    addOpenChoices(configuration, false);
+    addCrashedChoices(configuration, false);
   }
 
   private boolean returnsFirst() {
@@ -102,7 +101,7 @@ final class ChoiceOrder {
    * Whether to linearize the write that is about to return: a call needs its value, and another
    * write can restore the current value.
    */
-  private boolean isWorthDoing(long[] configuration) {
+  private boolean shouldApplyWrite(long[] configuration) {
     boolean isNeeded = false;
     boolean isRestorable = false;
     for (int i = 0; i < open.size(); i++) {
@@ -127,10 +126,7 @@ final class ChoiceOrder {
     return expected(kind) == ANY && written(kind) != ANY;
   }
 
-  /**
-   * The next value that a call must find and that is not there now, looking only a few events
-   * ahead.
-   */
+  /** The next expected value that differs from the current value, within a short lookahead. */
   private int nextNeededValue(long[] configuration, int position) {
     if (!(transitions instanceof RegisterTransitions)) {
       return ANY;
@@ -154,46 +150,46 @@ final class ChoiceOrder {
         && moves.isSettled(configuration, open.slotOfCall(call));
   }
 
-  /** Offers the compare-and-sets that find the present value. */
-  private void offerSwaps(long[] configuration) {
+  /** Adds the compare-and-sets that expect the current value. */
+  private void addCasChoices(long[] configuration) {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
       if (expected(kind) == SearchMoves.state(configuration)
           && !moves.isEager(kind)
-          && moves.isNext(configuration, i)) {
-        branches.offer(kind, i);
+          && moves.isNextOfKind(configuration, i)) {
+        branches.addChoice(kind, i);
       }
     }
   }
 
   /**
-   * @param direct whether to offer calls that leave the wanted value, or all others
+   * @param goalWriters whether to add the calls that write the goal, or all others
    */
-  private void offerOpen(long[] configuration, boolean direct) {
+  private void addOpenChoices(long[] configuration, boolean goalWriters) {
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
-      boolean writesGoal = writesGoal(kind) || (i == 0 && goal == ANY);
-      boolean isOffered = prefersCas && expected(kind) != ANY;
-      if (writesGoal == direct
-          && !isOffered
+      boolean writesGoal = writesGoal(kind) || (i == 0 && goalValue == ANY);
+      boolean isAlreadyAdded = prefersCas && expected(kind) != ANY;
+      if (writesGoal == goalWriters
+          && !isAlreadyAdded
           && !moves.isEager(kind)
-          && moves.isNext(configuration, i)
+          && moves.isNextOfKind(configuration, i)
           && transitions.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL) {
-        branches.offer(kind, i);
+        branches.addChoice(kind, i);
       }
     }
   }
 
-  /** Offers only calls on a shortest path to the wanted value, since there are very many others. */
-  private void offerCrashed(long[] configuration, boolean direct) {
+  /** Adds only calls on a shortest path to the goal, since there are very many others. */
+  private void addCrashedChoices(long[] configuration, boolean goalWriters) {
     CrashedCalls crashed = moves.crashed();
-    for (int i = 0; i < crashed.worthTrying(); i++) {
-      int kind = crashed.worthTrying(i);
-      if (writesGoal(kind) == direct
+    for (int i = 0; i < crashed.candidates(); i++) {
+      int kind = crashed.candidates(i);
+      if (writesGoal(kind) == goalWriters
           && transitions.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL
           && moves.isNextCrashed(configuration, kind)) {
-        if (isNearer(SearchMoves.state(configuration), kind)) {
-          branches.offer(kind, BacktrackStack.CRASHED);
+        if (approachesGoal(SearchMoves.state(configuration), kind)) {
+          branches.addChoice(kind, BacktrackStack.CRASHED);
         } else {
           hasPruned = true;
         }
@@ -201,17 +197,17 @@ final class ChoiceOrder {
     }
   }
 
-  /** Whether a call of this kind leaves the value that the search needs. */
+  /** Whether a call of this kind writes the goal. */
   private boolean writesGoal(int kind) {
-    return goal != ANY && written(kind) == goal;
+    return goalValue != ANY && written(kind) == goalValue;
   }
 
   /**
-   * Whether a call of this kind brings a register nearer to the value that the search needs; always
-   * true for other objects.
+   * Whether a call of this kind brings a register nearer to the goal; always true for other
+   * objects.
    */
-  private boolean isNearer(int state, int kind) {
-    if (goal == ANY) {
+  private boolean approachesGoal(int state, int kind) {
+    if (goalValue == ANY) {
       return !(transitions instanceof RegisterTransitions);
     }
     if (!hasDistances) {
@@ -223,16 +219,16 @@ final class ChoiceOrder {
 
   private void computeDistances(CrashedCalls crashed) {
     Arrays.fill(distance, UNREACHABLE);
-    distance[goal] = 0;
-    for (boolean more = true; more; ) {
-      more = false;
-      for (int i = 0; i < crashed.worthTrying(); i++) {
-        int kind = crashed.worthTrying(i);
+    distance[goalValue] = 0;
+    for (boolean changed = true; changed; ) {
+      changed = false;
+      for (int i = 0; i < crashed.candidates(); i++) {
+        int kind = crashed.candidates(i);
         int expected = expected(kind);
         int rest = distance[written(kind)];
         if (expected != ANY && rest != UNREACHABLE && rest + 1 < distance[expected]) {
           distance[expected] = rest + 1;
-          more = true;
+          changed = true;
         }
       }
     }

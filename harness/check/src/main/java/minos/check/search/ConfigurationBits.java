@@ -2,19 +2,17 @@ package minos.check.search;
 
 import java.util.Arrays;
 
-/**
- * Bit sets within a configuration, each of which begins at the long with the index {@code base}.
- */
+/** Bit sets within a configuration; each starts at {@code configuration[base]}. */
 final class ConfigurationBits {
   private ConfigurationBits() {}
 
-  static long[] all(int count) {
+  static long[] allOnes(int count) {
     long[] ones = new long[count];
     Arrays.fill(ones, -1);
     return ones;
   }
 
-  static boolean has(long[] configuration, int base, int bit) {
+  static boolean isSet(long[] configuration, int base, int bit) {
     return (configuration[base + (bit >> 6)] & (1L << bit)) != 0;
   }
 

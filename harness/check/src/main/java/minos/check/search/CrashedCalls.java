@@ -8,10 +8,10 @@ import minos.check.calls.StateTransitions;
 import minos.history.Indices;
 
 /**
- * The calls of unknown outcome that may still explain the results of other calls, each with its own
- * bit in a configuration. Calls of one kind are interchangeable and have neighbouring bits in order
- * of invocation, so only the first unused one is tried. Once no call can need a kind any more, all
- * its bits are set, so that configurations that differ only in it become equal.
+ * The calls of unknown outcome that may still explain other results, each with a bit in a
+ * configuration. Calls of one kind are interchangeable and have adjacent bits in invocation order,
+ * so only the first unused call is tried. A kind that no call can need any more is retired: all its
+ * bits are set, which merges configurations that differ only in those bits.
  */
 final class CrashedCalls {
   private final boolean prunes;
@@ -21,16 +21,16 @@ final class CrashedCalls {
   private final int[] invokedByKind;
 
   /** Kinds that have bits, in order of their last use. */
-  private final int[] retiring;
+  private final int[] retirementOrder;
 
   private final int[] retiresAt;
-  private final long[] retired;
+  private final long[] retiredMask;
   private final int[] active;
-  private final int[] worthTrying;
+  private final int[] candidates;
   private final int[] chosenInRound;
   private final int[] wantedInRound;
-  private int retiredKinds;
-  private int activeKinds;
+  private int retiredCount;
+  private int activeCount;
   private int candidateCount;
   private int round;
 
@@ -41,7 +41,7 @@ final class CrashedCalls {
    * @param hasLaterCalls whether more calls will follow, which may need any of these calls
    */
   CrashedCalls(Calls calls, StateTransitions transitions, boolean prunes, boolean hasLaterCalls) {
-    int kinds = calls.kinds();
+    int kinds = calls.kindCount();
     this.prunes = prunes;
     int[] lastUse = lastUse(calls, transitions, prunes && !hasLaterCalls);
     bitOf = new int[calls.size()];
@@ -60,21 +60,21 @@ final class CrashedCalls {
     }
     invokedByKind = new int[kinds];
     active = new int[kinds];
-    worthTrying = new int[kinds];
+    candidates = new int[kinds];
     chosenInRound = new int[kinds];
     wantedInRound =
         new int[transitions instanceof RegisterTransitions register ? register.valueCount() : 0];
     retiresAt = lastUse;
     int[] withBits = Indices.where(kinds, kind -> firstBit[kind] < firstBit[kind + 1]);
-    retiring = Indices.sorted(withBits, kind -> lastUse[kind]);
-    retired = new long[(callOf.length + 63) >> 6];
+    retirementOrder = Indices.sorted(withBits, kind -> lastUse[kind]);
+    retiredMask = new long[(callOf.length + 63) >> 6];
   }
 
   private static int[] lastUse(Calls calls, StateTransitions transitions, boolean mayRetire) {
-    int[] lastUse = new int[calls.kinds()];
+    int[] lastUse = new int[calls.kindCount()];
     Arrays.fill(lastUse, Calls.NEVER);
     if (mayRetire && transitions instanceof RegisterTransitions register) {
-      int[] needed = register.lastNeeded(calls);
+      int[] needed = register.lastNeededRanks(calls);
       for (int kind = 0; kind < lastUse.length; kind++) {
         int written = register.written(kind);
         lastUse[kind] = written == RegisterTransitions.ANY ? -1 : needed[written];
@@ -89,7 +89,7 @@ final class CrashedCalls {
   }
 
   /** The call of a kind that was invoked last. */
-  int latest(int kind) {
+  int lastInvoked(int kind) {
     return callOf[firstBit[kind] + invokedByKind[kind] - 1];
   }
 
@@ -98,100 +98,101 @@ final class CrashedCalls {
     return bitOf[call];
   }
 
-  int words() {
-    return retired.length;
+  int wordCount() {
+    return retiredMask.length;
   }
 
   void invoke(int call, int kind) {
     if (bitOf[call] >= 0 && invokedByKind[kind]++ == 0) {
-      active[activeKinds++] = kind;
+      active[activeCount++] = kind;
     }
   }
 
   /** Retires the kinds that no call needs from this event on. */
-  void advance(int rank) {
+  void retireBefore(int rank) {
     boolean changed = false;
-    while (retiredKinds < retiring.length && retiresAt[retiring[retiredKinds]] < rank) {
-      int kind = retiring[retiredKinds++];
+    while (retiredCount < retirementOrder.length
+        && retiresAt[retirementOrder[retiredCount]] < rank) {
+      int kind = retirementOrder[retiredCount++];
       for (int bit = firstBit[kind]; bit < firstBit[kind + 1]; bit++) {
-        retired[bit >> 6] |= 1L << bit;
+        retiredMask[bit >> 6] |= 1L << bit;
       }
       changed = true;
     }
     if (changed) {
       int kept = 0;
-      for (int i = 0; i < activeKinds; i++) {
+      for (int i = 0; i < activeCount; i++) {
         if (retiresAt[active[i]] >= rank) {
           active[kept++] = active[i];
         }
       }
-      activeKinds = kept;
+      activeCount = kept;
     }
   }
 
   /** Undoes the invocation of a call. */
-  void undoCrashedCall(int call, int kind) {
+  void undoInvoke(int call, int kind) {
     if (bitOf[call] >= 0 && --invokedByKind[kind] == 0) {
       int kept = 0;
-      for (int i = 0; i < activeKinds; i++) {
+      for (int i = 0; i < activeCount; i++) {
         if (active[i] != kind) {
           active[kept++] = active[i];
         }
       }
-      activeKinds = kept;
+      activeCount = kept;
     }
   }
 
   /** Undoes retirements that were for later events. */
   void rewind(int rank) {
-    while (retiredKinds > 0 && retiresAt[retiring[retiredKinds - 1]] >= rank) {
-      int kind = retiring[--retiredKinds];
+    while (retiredCount > 0 && retiresAt[retirementOrder[retiredCount - 1]] >= rank) {
+      int kind = retirementOrder[--retiredCount];
       for (int bit = firstBit[kind]; bit < firstBit[kind + 1]; bit++) {
-        retired[bit >> 6] &= ~(1L << bit);
+        retiredMask[bit >> 6] &= ~(1L << bit);
       }
       if (invokedByKind[kind] > 0) {
-        active[activeKinds++] = kind;
+        active[activeCount++] = kind;
       }
     }
   }
 
   /** Sets the bits of retired kinds in a configuration. */
   void markRetired(long[] configuration, int base) {
-    for (int word = 0; word < retired.length; word++) {
-      configuration[base + word] |= retired[word];
+    for (int word = 0; word < retiredMask.length; word++) {
+      configuration[base + word] |= retiredMask[word];
     }
   }
 
   /**
-   * Chooses the kinds worth trying before the next return: those that write a value that an open
-   * call must find, or that a kind already chosen must find.
+   * Selects the kinds to try before the next return: writers of a value that an open call or an
+   * already selected kind expects.
    */
   void selectCandidates(StateTransitions transitions, OpenCalls open) {
     candidateCount = 0;
     if (!prunes || !(transitions instanceof RegisterTransitions register)) {
-      System.arraycopy(active, 0, worthTrying, 0, activeKinds);
-      candidateCount = activeKinds;
+      System.arraycopy(active, 0, candidates, 0, activeCount);
+      candidateCount = activeCount;
       return;
     }
     round++;
     for (int i = 0; i < open.size(); i++) {
-      want(register.expected(open.kind(i)));
+      markWanted(register.expected(open.kind(i)));
     }
-    for (boolean more = true; more; ) {
-      more = false;
-      for (int i = 0; i < activeKinds; i++) {
+    for (boolean changed = true; changed; ) {
+      changed = false;
+      for (int i = 0; i < activeCount; i++) {
         int kind = active[i];
         if (wantedInRound[register.written(kind)] == round && chosenInRound[kind] != round) {
           chosenInRound[kind] = round;
-          worthTrying[candidateCount++] = kind;
-          want(register.expected(kind));
-          more = true;
+          candidates[candidateCount++] = kind;
+          markWanted(register.expected(kind));
+          changed = true;
         }
       }
     }
   }
 
-  private void want(int value) {
+  private void markWanted(int value) {
     if (value != RegisterTransitions.ANY) {
       wantedInRound[value] = round;
     }
@@ -199,19 +200,19 @@ final class CrashedCalls {
 
   /** The number of kinds that some call may still need. */
   int active() {
-    return activeKinds;
+    return activeCount;
   }
 
   int active(int i) {
     return active[i];
   }
 
-  int worthTrying() {
+  int candidates() {
     return candidateCount;
   }
 
-  int worthTrying(int i) {
-    return worthTrying[i];
+  int candidates(int i) {
+    return candidates[i];
   }
 
   /** The next bit of this kind that the configuration has not used; -1 if there is none. */

@@ -11,7 +11,7 @@ import minos.check.calls.StateTransitions;
 
 /**
  * Searches breadth-first: follows all possible configurations from event to event, and so finds the
- * first event that no order explains.
+ * first non-linearizable event.
  */
 final class FrontierSearch {
   static final int REPORTED_STATES_MAX = 20;
@@ -23,9 +23,9 @@ final class FrontierSearch {
   private final long[] current;
   private final long[] successor;
   private final SearchConfigurationSet seen;
-  private final List<ArrayDeque<Integer>> toTry = new ArrayList<>();
+  private final List<ArrayDeque<Integer>> queuesByUseCount = new ArrayList<>();
   private SearchConfigurationSet frontier;
-  private SearchConfigurationSet next;
+  private SearchConfigurationSet nextFrontier;
 
   /** The number of configurations that the search may still examine. */
   private long remainingConfigurations = Long.MAX_VALUE;
@@ -39,7 +39,7 @@ final class FrontierSearch {
     successor = new long[current.length];
     seen = moves.newConfigurationSet();
     frontier = moves.newConfigurationSet();
-    next = moves.newConfigurationSet();
+    nextFrontier = moves.newConfigurationSet();
   }
 
   /**
@@ -60,15 +60,13 @@ final class FrontierSearch {
     return search.searchFrom(starts);
   }
 
-  /**
-   * Returns an order that explains all calls; empty if there is none, or if time or memory ran out.
-   */
+  /** Returns a linearization; empty if there is none, or if time or memory ran out. */
   static Optional<int[]> order(Calls calls, StateTransitions transitions, SearchBudget budget) {
     FrontierSearch search =
         new FrontierSearch(
             budget,
             new SearchMoves(calls, transitions, new SearchPaths(), SearchOptimizations.ALL));
-    if (!(search.searchFrom(List.of(ResumeState.idle(transitions.initial())))
+    if (!(search.searchFrom(List.of(ResumeState.quiescent(transitions.initial())))
         instanceof SearchResult.Linearizable)) {
       return Optional.empty();
     }
@@ -103,7 +101,7 @@ final class FrontierSearch {
                 at, search.frontier.stream().map(new SearchResumption(moves)::stateOf).toList());
       }
       if (best == null) {
-        search.forgetOldStates();
+        search.evictOldStates();
       }
       int event = calls.events()[at];
       if ((event & 1) == 0) {
@@ -123,7 +121,7 @@ final class FrontierSearch {
    * @param to position after the last event
    * @param maxConfigurations the maximum number of configurations to examine
    */
-  static Window window(
+  static Window searchWindow(
       SearchBudget budget,
       SearchMoves moves,
       long[] start,
@@ -162,27 +160,27 @@ final class FrontierSearch {
       new SearchResumption(moves).configurationsOf(start).forEach(frontier::add);
     }
 
-    int returned = 0;
+    int returnedCount = 0;
     for (int event : calls.events()) {
       int call = event >> 1;
       if ((event & 1) == 0) {
         moves.invoke(call);
         continue;
       }
-      forgetOldStates();
+      evictOldStates();
       if (!advanceOverReturn(call)) {
-        return new SearchResult.Exhausted(call, returned);
+        return new SearchResult.Exhausted(call, returnedCount);
       }
       if (frontier.size() == 0) {
         return new SearchResult.Refused(call, possibleStates());
       }
-      returned++;
+      returnedCount++;
     }
     return new SearchResult.Linearizable();
   }
 
-  /** With timeouts, a user's model passes through millions of states, of which few come again. */
-  private void forgetOldStates() {
+  /** With timed-out calls, a user's model visits millions of states, and few recur. */
+  private void evictOldStates() {
     if (transitions.isOpaque() && budget.isCacheTooLarge(transitions.bytes())) {
       BitSet live = new BitSet();
       frontier.stream().forEach(configuration -> live.set(SearchMoves.state(configuration)));
@@ -193,42 +191,39 @@ final class FrontierSearch {
   /** Advances the frontier over the return of a call; false if time or memory ran out. */
   private boolean advanceOverReturn(int call) {
     moves.prepareReturn(call);
-    next.clear();
+    nextFrontier.clear();
     seen.clear();
     for (int entry = 0; entry < frontier.end(); entry++) {
       if (frontier.isLive(entry)) {
         frontier.copyTo(entry, current);
         moves.normalize(current);
         addConfiguration(current, moves.mayReturn(current));
-        if (!spend()) {
+        if (!spendStep()) {
           return false;
         }
       }
     }
-    if (!tryAll()) {
+    if (!expandAll()) {
       return false;
     }
     moves.open().removeFirst();
     SearchConfigurationSet spare = frontier;
-    frontier = next;
-    next = spare;
+    frontier = nextFrontier;
+    nextFrontier = spare;
     return true;
   }
 
-  /**
-   * Tries the configurations that have used the fewest calls first, since they can make others
-   * unnecessary.
-   */
-  private boolean tryAll() {
-    for (int used = 0; used < toTry.size(); used++) {
-      ArrayDeque<Integer> level = toTry.get(used);
+  /** Expands configurations with the fewest used calls first, since they may dominate others. */
+  private boolean expandAll() {
+    for (int useCount = 0; useCount < queuesByUseCount.size(); useCount++) {
+      ArrayDeque<Integer> level = queuesByUseCount.get(useCount);
       for (Integer entry = level.pollLast(); entry != null; entry = level.pollLast()) {
         if (seen.isLive(entry)) {
           seen.copyTo(entry, current);
           advanceByOpenCalls();
           advanceByCrashedCalls();
-          if (!spend() || !budget.checkMemory(bytes())) {
-            toTry.clear();
+          if (!spendStep() || !budget.checkMemory(bytes())) {
+            queuesByUseCount.clear();
             return false;
           }
         }
@@ -237,19 +232,19 @@ final class FrontierSearch {
     return true;
   }
 
-  private boolean spend() {
-    return remainingConfigurations-- > 0 && budget.spend();
+  private boolean spendStep() {
+    return remainingConfigurations-- > 0 && budget.spendStep();
   }
 
   private long bytes() {
-    return seen.bytes() + next.bytes() + frontier.bytes() + moves.bytes();
+    return seen.bytes() + nextFrontier.bytes() + frontier.bytes() + moves.bytes();
   }
 
   private void advanceByOpenCalls() {
     OpenCalls open = moves.open();
     for (int i = 0; i < open.size(); i++) {
       int kind = open.kind(i);
-      if (!moves.isEager(kind) && moves.isNext(current, i)) {
+      if (!moves.isEager(kind) && moves.isNextOfKind(current, i)) {
         int state = transitions.step(SearchMoves.state(current), kind);
         if (state != StateTransitions.ILLEGAL) {
           System.arraycopy(current, 0, successor, 0, current.length);
@@ -266,8 +261,8 @@ final class FrontierSearch {
   }
 
   private void advanceByCrashedCalls() {
-    for (int i = 0; i < moves.crashed().worthTrying(); i++) {
-      int kind = moves.crashed().worthTrying(i);
+    for (int i = 0; i < moves.crashed().candidates(); i++) {
+      int kind = moves.crashed().candidates(i);
       int state = transitions.step(SearchMoves.state(current), kind);
       if (state != StateTransitions.ILLEGAL && moves.isNextCrashed(current, kind)) {
         System.arraycopy(current, 0, successor, 0, current.length);
@@ -283,18 +278,18 @@ final class FrontierSearch {
    * @param isReady whether the call may return now and could not before the last step
    */
   private void addConfiguration(long[] configuration, boolean isReady) {
-    boolean needsExpansion = !moves.mayReturn(configuration) || moves.mayStillBeDone(configuration);
+    boolean needsExpansion = !moves.mayReturn(configuration) || moves.mayStillApply(configuration);
     int entry = needsExpansion ? seen.add(configuration) : -1;
     if (entry >= 0) {
-      int used = moves.useCount(configuration);
-      while (toTry.size() <= used) {
-        toTry.add(new ArrayDeque<>());
+      int useCount = moves.useCount(configuration);
+      while (queuesByUseCount.size() <= useCount) {
+        queuesByUseCount.add(new ArrayDeque<>());
       }
-      toTry.get(used).addLast(entry);
+      queuesByUseCount.get(useCount).addLast(entry);
     }
     if (isReady) {
       moves.applyReturn(configuration);
-      next.add(configuration);
+      nextFrontier.add(configuration);
     }
   }
 

@@ -28,17 +28,17 @@ final class GoalDirectedSearch {
   private static final int TRIALS_MIN = 20_000;
   private static final int TRIALS_PER_CALL = 20;
 
-  /** A refutation looks at this many times as many events as the search went back. */
+  /** A refutation examines this * (events backtracked) events. */
   private static final int REFUTATION_WINDOW_FACTOR = 4;
 
   /** The limit of a breadth-first search past an obstacle; doubles each time it is not enough. */
   private static final long WINDOW_CONFIGURATIONS = 100_000;
 
-  /** Once the search has been stuck, it tries another choice first at one in this many returns. */
+  /** After a stall, the first choice is randomized with probability 1 / this. */
   private static final int SHUFFLE_ONE_IN = 8;
 
   private final Calls calls;
-  private final StateTransitions steps;
+  private final StateTransitions transitions;
   private final SearchBudget budget;
   private final SearchMoves moves;
   private final StallLimits stallLimits;
@@ -52,16 +52,16 @@ final class GoalDirectedSearch {
   private int position;
 
   /** Position of the last return that was reached. */
-  private int furthest = -1;
+  private int furthestReturn = -1;
 
-  /** The states that were possible before the return at {@link #furthest}. */
+  /** The states that were possible before the return at {@link #furthestReturn}. */
   private final BitSet statesAtFurthest = new BitSet();
 
   /** Whether the history begins in the model's initial state. */
   private boolean isWholeHistory = true;
 
   /** How often the search was stuck and continued elsewhere. */
-  private int jumps;
+  private int stallCount;
 
   /**
    * Whether the search pruned something that a legal order, or the list of possible states, may
@@ -72,11 +72,11 @@ final class GoalDirectedSearch {
   /**
    * When the search counts as stuck.
    *
-   * @param steps the number of steps without progress
+   * @param transitions the number of steps without progress
    * @param events the minimum number of events to go back then; half as many are searched beyond
    *     the obstacle
    */
-  record StallLimits(int steps, int events) {
+  record StallLimits(int transitions, int events) {
     static final StallLimits DEFAULT = new StallLimits(2_000, 64);
   }
 
@@ -84,7 +84,7 @@ final class GoalDirectedSearch {
       SearchBudget budget, Style style, SearchMoves moves, long[] start, StallLimits stallLimits) {
     this.stallLimits = stallLimits;
     this.calls = moves.calls();
-    this.steps = moves.transitions();
+    this.transitions = moves.transitions();
     this.budget = budget;
     this.moves = moves;
     open = moves.open();
@@ -92,7 +92,7 @@ final class GoalDirectedSearch {
     seen = moves.newConfigurationSet();
     branches = new BacktrackStack(current.length);
     reachability =
-        steps instanceof RegisterTransitions values
+        transitions instanceof RegisterTransitions values
             ? new ValueReachabilityCheck(calls, values, moves)
             : null;
     choiceOrder = new ChoiceOrder(moves, branches, style);
@@ -101,75 +101,76 @@ final class GoalDirectedSearch {
   /** Searches for an order; empty if the search gave up. */
   static Optional<SearchResult> search(
       Calls calls,
-      StateTransitions steps,
+      StateTransitions transitions,
       SearchBudget budget,
       Style style,
       SearchOptimizations reductions,
       StallLimits stallLimits) {
-    SearchMoves moves = new SearchMoves(calls, steps, null, reductions);
+    SearchMoves moves = new SearchMoves(calls, transitions, null, reductions);
     return new GoalDirectedSearch(budget, style, moves, moves.initial(), stallLimits).run();
   }
 
   /** Searches from each possible configuration until one leads to the end. */
   static Optional<SearchResult> searchFrom(
       Calls calls,
-      StateTransitions steps,
+      StateTransitions transitions,
       SearchBudget budget,
       Style style,
       List<ResumeState> starts) {
     List<SearchResult.Refused> refused = new ArrayList<>();
     boolean gaveUp = false;
     for (ResumeState start : starts) {
-      int ways =
-          new SearchResumption(new SearchMoves(calls, steps, null, SearchOptimizations.ALL))
+      int variantCount =
+          new SearchResumption(new SearchMoves(calls, transitions, null, SearchOptimizations.ALL))
               .configurationsOf(start)
               .size();
-      for (int way = 0; way < ways; way++) {
-        SearchMoves moves = new SearchMoves(calls, steps, null, SearchOptimizations.ALL);
-        long[] first = new SearchResumption(moves).configurationsOf(start).get(way);
+      for (int variant = 0; variant < variantCount; variant++) {
+        SearchMoves moves = new SearchMoves(calls, transitions, null, SearchOptimizations.ALL);
+        long[] first = new SearchResumption(moves).configurationsOf(start).get(variant);
         GoalDirectedSearch search =
             new GoalDirectedSearch(budget, style, moves, first, StallLimits.DEFAULT);
         search.isWholeHistory = false;
-        Optional<SearchResult> found = search.run();
-        if (found.orElse(null) instanceof SearchResult.Refused one) {
-          refused.add(one);
-        } else if (found.isPresent()) {
-          return found;
+        Optional<SearchResult> result = search.run();
+        if (result.orElse(null) instanceof SearchResult.Refused refusal) {
+          refused.add(refusal);
+        } else if (result.isPresent()) {
+          return result;
         }
-        gaveUp |= found.isEmpty();
+        gaveUp |= result.isEmpty();
       }
     }
     Comparator<SearchResult.Refused> byReturn =
-        Comparator.comparingInt(one -> calls.returned()[one.call()]);
+        Comparator.comparingInt(refusal -> calls.returned()[refusal.call()]);
     return gaveUp ? Optional.empty() : refused.stream().max(byReturn).map(last -> last);
   }
 
   /** Returns the order that was found; empty if there is none, or if the search gave up. */
   static Optional<int[]> order(
-      Calls calls, StateTransitions steps, SearchBudget budget, Style style) {
-    SearchMoves moves = new SearchMoves(calls, steps, new SearchPaths(), SearchOptimizations.ALL);
+      Calls calls, StateTransitions transitions, SearchBudget budget, Style style) {
+    SearchMoves moves =
+        new SearchMoves(calls, transitions, new SearchPaths(), SearchOptimizations.ALL);
     GoalDirectedSearch search =
         new GoalDirectedSearch(budget, style, moves, moves.initial(), StallLimits.DEFAULT);
     return search
         .run()
-        .filter(found -> found instanceof SearchResult.Linearizable)
-        .map(found -> search.moves.order(search.current));
+        .filter(result -> result instanceof SearchResult.Linearizable)
+        .map(result -> search.moves.order(search.current));
   }
 
   private Optional<SearchResult> run() {
     long trials = Math.max(TRIALS_MIN, (long) TRIALS_PER_CALL * calls.size());
-    int best = furthest;
+    int best = furthestReturn;
     int doublings = 0;
     int stalledSteps = 0;
     advance();
     while (position < calls.events().length) {
-      if (furthest > best) {
-        best = furthest;
+      if (furthestReturn > best) {
+        best = furthestReturn;
         stalledSteps = 0;
         doublings = 0;
-      } else if (stalledSteps++ > (long) stallLimits.steps() << doublings) {
+      } else if (stalledSteps++ > (long) stallLimits.transitions() << doublings) {
         stalledSteps = 0;
-        Optional<SearchResult> refuted = jump(WINDOW_CONFIGURATIONS << doublings++);
+        Optional<SearchResult> refuted = escapeStall(WINDOW_CONFIGURATIONS << doublings++);
         if (refuted.isPresent()) {
           return refuted;
         }
@@ -181,7 +182,7 @@ final class GoalDirectedSearch {
             ? Optional.empty()
             : Optional.of(refused(possibleStates()));
       }
-      if (trials-- == 0 || !budget.spend() || !budget.checkMemory(bytes())) {
+      if (trials-- == 0 || !budget.spendStep() || !budget.checkMemory(bytes())) {
         return Optional.empty();
       }
       applyChoice(branches.next());
@@ -191,29 +192,29 @@ final class GoalDirectedSearch {
   }
 
   /**
-   * Gets a stuck search moving: continues with a configuration past the obstacle that {@link
-   * FrontierSearch} finds or, if that takes too long, with other choices at an earlier return.
-   * Returns a result if the next call to return has no explanation at all.
+   * Escapes a stall: continues past the obstacle with a configuration from {@link FrontierSearch}
+   * or, if that takes too long, with other choices at an earlier return. Returns a result if the
+   * next return is provably non-linearizable.
    */
-  private Optional<SearchResult> jump(long maxConfigurations) {
+  private Optional<SearchResult> escapeStall(long maxConfigurations) {
     hasPruned = true;
-    jumps++;
-    for (int back = stallLimits.events(); ; back *= 2) {
-      backtrackTo(furthest - back);
+    stallCount++;
+    for (int eventsBack = stallLimits.events(); ; eventsBack *= 2) {
+      backtrackTo(furthestReturn - eventsBack);
       int from = position;
       FrontierSearch.Window window =
-          FrontierSearch.window(
-              budget, moves, current, from, windowEnd(furthest), maxConfigurations);
+          FrontierSearch.searchWindow(
+              budget, moves, current, from, windowEnd(furthestReturn), maxConfigurations);
       position = window.position();
       if (window.end().isPresent()) {
         System.arraycopy(window.end().get(), 0, current, 0, current.length);
         return Optional.empty();
       }
-      if (!window.hitLimit() && position > furthest) {
-        furthest = position - 1;
+      if (!window.hitLimit() && position > furthestReturn) {
+        furthestReturn = position - 1;
       }
       rewind(from);
-      if (isRefuted(furthest - REFUTATION_WINDOW_FACTOR * back)) {
+      if (isRefuted(furthestReturn - REFUTATION_WINDOW_FACTOR * eventsBack)) {
         return Optional.of(refused(List.of()));
       }
       if (window.hitLimit() || branches.size() == 1) {
@@ -225,13 +226,13 @@ final class GoalDirectedSearch {
 
   /**
    * Whether the calls since a position prove that no order explains the return at {@link
-   * #furthest}.
+   * #furthestReturn}.
    */
   private boolean isRefuted(int since) {
     return isWholeHistory
-        && steps instanceof RegisterTransitions values
+        && transitions instanceof RegisterTransitions values
         && SingleValueRefutation.refutes(
-            calls, values, Math.max(0, since), calls.events()[furthest] >> 1, budget);
+            calls, values, Math.max(0, since), calls.events()[furthestReturn] >> 1, budget);
   }
 
   /** Returns the position of a return some events after the given one; the end if there is none. */
@@ -258,9 +259,8 @@ final class GoalDirectedSearch {
   }
 
   /**
-   * Advances to the next return with a choice. A write that may return and whose value nobody needs
-   * leaves no choice: nobody reads before another write comes. But its value is then missing from
-   * the possible states.
+   * Advances to the next return with a choice. A settled write of an unneeded value is no choice,
+   * since it is overwritten unread. Its value is then missing from the possible states.
    */
   private void advance() {
     for (; position < calls.events().length; position++) {
@@ -272,8 +272,8 @@ final class GoalDirectedSearch {
       moves.prepareReturn(call);
       moves.normalize(current);
       boolean mayReturn = moves.mayReturn(current);
-      boolean isPending = mayReturn && moves.mayStillBeDone(current);
-      if (!mayReturn || (isPending && moves.isNeeded())) {
+      boolean isPending = mayReturn && moves.mayStillApply(current);
+      if (!mayReturn || (isPending && moves.isWriteNeeded())) {
         pushChoices(call);
         return;
       }
@@ -285,11 +285,11 @@ final class GoalDirectedSearch {
 
   /** Stores the choices at a return, unless the configuration was tried before or leads nowhere. */
   private void pushChoices(int call) {
-    if (position > furthest) {
-      furthest = position;
+    if (position > furthestReturn) {
+      furthestReturn = position;
       statesAtFurthest.clear();
     }
-    if (position == furthest) {
+    if (position == furthestReturn) {
       statesAtFurthest.set(SearchMoves.state(current));
     }
     if (reachability != null && !reachability.areAllReachable(current, calls.returned()[call])) {
@@ -298,9 +298,9 @@ final class GoalDirectedSearch {
     }
     if (seen.addAt(current, position) >= 0) {
       branches.push(current, position);
-      choiceOrder.offer(current, position);
-      if (jumps > 0 && random.nextInt(SHUFFLE_ONE_IN) == 0) {
-        branches.swapFirst(random);
+      choiceOrder.addChoices(current, position);
+      if (stallCount > 0 && random.nextInt(SHUFFLE_ONE_IN) == 0) {
+        branches.randomizeFirst(random);
       }
     }
   }
@@ -332,7 +332,7 @@ final class GoalDirectedSearch {
       open.removeFirst();
       position++;
     } else {
-      int state = steps.step(SearchMoves.state(current), kind);
+      int state = transitions.step(SearchMoves.state(current), kind);
       if (move == BacktrackStack.CRASHED) {
         moves.linearizeCrashed(current, kind, state);
       } else {
@@ -343,17 +343,17 @@ final class GoalDirectedSearch {
 
   /** The result if no order passes the last return that was reached. */
   private SearchResult refused(List<String> possible) {
-    return new SearchResult.Refused(calls.events()[furthest] >> 1, possible);
+    return new SearchResult.Refused(calls.events()[furthestReturn] >> 1, possible);
   }
 
   /**
-   * Returns the states that were possible before the return at {@link #furthest}; some may be
+   * Returns the states that were possible before the return at {@link #furthestReturn}; some may be
    * missing if the search left something out.
    */
   private List<String> possibleStates() {
     return statesAtFurthest.stream()
         .limit(FrontierSearch.REPORTED_STATES_MAX)
-        .mapToObj(steps::describe)
+        .mapToObj(transitions::describe)
         .toList();
   }
 }

@@ -10,29 +10,27 @@ import minos.check.search.ChoiceOrder.Style;
 import minos.check.search.GoalDirectedSearch.StallLimits;
 
 /**
- * Searches for an order of the calls on one object that both its model and real time allow.
+ * Searches for a linearization of the calls on one object.
  *
- * <p>The search goes through the events in order. Calls that have returned are linearized ("done"),
- * and calls not yet invoked are not, so a configuration names only open calls. Calls are linearized
- * just in time: when a call must return, the search tries the sequences of open calls that end with
- * it (Lowe, Testing for Linearizability, 2017). These reductions keep configurations few without
- * changing the answer:
+ * <p>The search goes through the events in order. Returned calls are linearized and uninvoked calls
+ * are not, so a configuration tracks only open calls. Calls are linearized just in time: when a
+ * call must return, the search tries the sequences of open calls that end with it (Lowe, Testing
+ * for Linearizability, 2017). These reductions prune configurations without changing the answer:
  *
  * <ul>
- *   <li>A read is done as soon as it is legal, since it could be moved here from any later
+ *   <li>A read is linearized as soon as it is legal, since it could be moved there from any later
  *       position.
- *   <li>Calls of one kind are interchangeable: the first to return is done first.
- *   <li>Nobody reads the value of a write that comes just before another write, see {@link
- *       SearchMoves}.
- *   <li>A configuration dominates another if it has done more reads, and used fewer writes and
- *       calls of unknown outcome, see {@link SearchConfigurationSet}. Calls of unknown outcome that
- *       no call needs are not tried, see {@link CrashedCalls}.
+ *   <li>Calls of one kind are interchangeable: the first to return is linearized first.
+ *   <li>A write directly before another write is never read, see {@link SearchMoves}.
+ *   <li>A configuration dominates another if it has linearized more reads, and fewer writes and
+ *       calls of unknown outcome, see {@link SearchConfigurationSet}. Unneeded calls of unknown
+ *       outcome are not tried, see {@link CrashedCalls}.
  * </ul>
  *
- * <p>A depth-first search usually finds an order soon if there is one, see {@link
- * GoalDirectedSearch}. If it takes long, a breadth-first search follows all configurations, see
- * {@link FrontierSearch}. Short histories are searched breadth-first from the start, as long as
- * there are few configurations. Models of the user get {@link BestFirstSearch} first.
+ * <p>A depth-first search usually finds an existing order quickly, see {@link GoalDirectedSearch}.
+ * If it takes long, a breadth-first search follows all configurations, see {@link FrontierSearch}.
+ * Short histories are searched breadth-first from the start, while there are few configurations.
+ * User-defined models start with {@link BestFirstSearch}.
  */
 public final class LinearizationSearch {
   private static final int SHORT_HISTORY_CALLS = 256;
@@ -52,7 +50,7 @@ public final class LinearizationSearch {
       StateTransitions transitions,
       SearchBudget budget,
       SearchOptimizations reductions) {
-    List<ResumeState> starts = List.of(ResumeState.idle(transitions.initial()));
+    List<ResumeState> starts = List.of(ResumeState.quiescent(transitions.initial()));
     if (transitions.isOpaque() && reductions.depthFirst()) {
       return bestFirst(calls, transitions, budget, reductions, starts);
     }
@@ -99,8 +97,8 @@ public final class LinearizationSearch {
   }
 
   /**
-   * Falls back to the breadth-first search, which needs less memory. If both give up, only the
-   * best-first search has reached the call that is probably wrong.
+   * Falls back to the breadth-first search, which needs less memory. If both give up, returns the
+   * best-first result, which points to the probably wrong call.
    */
   private static SearchResult bestFirst(
       Calls calls,
@@ -140,31 +138,31 @@ public final class LinearizationSearch {
       LongFunction<SearchResult> breadthFirst,
       Function<Style, Optional<SearchResult>> depthFirst) {
     if (reductions.quickSearch() && calls.size() <= SHORT_HISTORY_CALLS) {
-      SearchResult found = breadthFirst.apply(QUICK_SEARCH_CONFIGURATIONS);
-      if (!(found instanceof SearchResult.Exhausted)) {
-        return found;
+      SearchResult result = breadthFirst.apply(QUICK_SEARCH_CONFIGURATIONS);
+      if (!(result instanceof SearchResult.Exhausted)) {
+        return result;
       }
     }
     for (Style style : reductions.depthFirst() ? Style.values() : new Style[0]) {
-      Optional<SearchResult> found = depthFirst.apply(style);
-      if (found.isPresent()) {
-        return found.get();
+      Optional<SearchResult> result = depthFirst.apply(style);
+      if (result.isPresent()) {
+        return result.get();
       }
     }
     return breadthFirst.apply(Long.MAX_VALUE);
   }
 
   /**
-   * Returns an order that explains all calls; empty if there is none, or if time or memory ran out.
-   * The order contains only the calls of unknown outcome that it needs.
+   * Returns a linearization; empty if there is none, or if time or memory ran out. It contains only
+   * the necessary calls of unknown outcome.
    */
-  public static Optional<int[]> order(
+  public static Optional<int[]> findOrder(
       Calls calls, StateTransitions transitions, SearchBudget budget) {
-    Optional<int[]> found =
+    Optional<int[]> result =
         transitions.isOpaque()
             ? BestFirstSearch.order(calls, transitions, budget)
             : GoalDirectedSearch.order(calls, transitions, budget, Style.IN_TIME)
                 .or(() -> GoalDirectedSearch.order(calls, transitions, budget, Style.AS_FOUND));
-    return found.or(() -> FrontierSearch.order(calls, transitions, budget));
+    return result.or(() -> FrontierSearch.order(calls, transitions, budget));
   }
 }

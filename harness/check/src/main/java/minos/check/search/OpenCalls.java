@@ -26,36 +26,36 @@ final class OpenCalls {
    * @param needsExactMatch for each kind, whether configurations must agree on having done such a
    *     call, because it is neither a read nor a write
    */
-  OpenCalls(Calls all, boolean[] needsExactMatch) {
+  OpenCalls(Calls allCalls, boolean[] needsExactMatch) {
     this.needsExactMatch = needsExactMatch;
-    kindOf = all.kind();
-    returned = all.returned();
-    slotOf = new int[all.size()];
-    latestOfKind = new int[all.kinds()];
-    latestRound = new int[all.kinds()];
-    int slots = assignSlots(all);
+    kindOf = allCalls.kind();
+    returned = allCalls.returned();
+    slotOf = new int[allCalls.size()];
+    latestOfKind = new int[allCalls.kindCount()];
+    latestRound = new int[allCalls.kindCount()];
+    int slots = assignSlots(allCalls);
     calls = new int[slots];
     previousOfKind = new int[slots];
     exactMask = new long[(slots + 63) >> 6];
   }
 
-  private int assignSlots(Calls all) {
-    int[] free = new int[all.size()];
-    int freeSlots = 0;
+  private int assignSlots(Calls allCalls) {
+    int[] slotPool = new int[allCalls.size()];
+    int poolSize = 0;
     int slots = 0;
-    for (int event : all.events()) {
+    for (int event : allCalls.events()) {
       int call = event >> 1;
       if ((event & 1) == 1) {
-        free[freeSlots++] = slotOf[call];
-      } else if (!all.isCrashed(call)) {
-        slotOf[call] = freeSlots > 0 ? free[--freeSlots] : slots++;
+        slotPool[poolSize++] = slotOf[call];
+      } else if (!allCalls.isCrashed(call)) {
+        slotOf[call] = poolSize > 0 ? slotPool[--poolSize] : slots++;
       }
     }
     return slots;
   }
 
   /** The number of longs that contain a bit for each slot. */
-  int words() {
+  int wordCount() {
     return exactMask.length;
   }
 

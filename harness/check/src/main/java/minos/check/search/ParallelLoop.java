@@ -18,7 +18,7 @@ public final class ParallelLoop {
    *
    * @param threads how many run at once; with 1 the loop runs on this thread
    */
-  public static void each(int count, int threads, IntConsumer body) {
+  public static void forEachIndex(int count, int threads, IntConsumer body) {
     AtomicInteger next = new AtomicInteger();
     Runnable worker =
         () -> {
@@ -37,8 +37,8 @@ public final class ParallelLoop {
   private static void runOn(int workers, Runnable worker) {
     try (ExecutorService pool =
         Executors.newFixedThreadPool(workers, Thread.ofPlatform().daemon().factory())) {
-      for (Future<?> one : pool.invokeAll(nCopies(workers, Executors.callable(worker)))) {
-        one.get();
+      for (Future<?> future : pool.invokeAll(nCopies(workers, Executors.callable(worker)))) {
+        future.get();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -9,13 +9,13 @@ import java.util.BitSet;
  * @param state the number of the object's state
  * @param settled open calls that may return. Each is either linearized, or a write that may have
  *     been overwritten unread and may also still take effect
- * @param used open calls and calls of unknown outcome that are linearized, and cannot take effect
- *     again
+ * @param linearized open calls and calls of unknown outcome that are linearized, and cannot take
+ *     effect again
  */
-public record ResumeState(int state, BitSet settled, BitSet used) {
+public record ResumeState(int state, BitSet settled, BitSet linearized) {
 
   /** Creates a state without open calls. */
-  static ResumeState idle(int state) {
+  static ResumeState quiescent(int state) {
     return new ResumeState(state, new BitSet(), new BitSet());
   }
 }

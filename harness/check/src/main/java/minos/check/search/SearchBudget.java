@@ -41,7 +41,7 @@ public final class SearchBudget {
   }
 
   /** Counts one configuration; returns false once the time limit is reached. */
-  boolean spend() {
+  boolean spendStep() {
     configurations++;
     if (++steps >= STEPS_PER_CLOCK_READ) {
       steps = 0;

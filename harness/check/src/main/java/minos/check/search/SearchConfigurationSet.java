@@ -19,12 +19,12 @@ final class SearchConfigurationSet {
 
   private final long[] exactMask;
   private final int usedOffset;
-  private final int words;
+  private final int comparedWords;
   private final int stride;
   private long[] cells;
   private int[] hashes;
-  private int[] next;
-  private int[] heads;
+  private int[] nextInBucket;
+  private int[] bucketHeads;
   private int end;
   private int size;
 
@@ -39,12 +39,12 @@ final class SearchConfigurationSet {
   SearchConfigurationSet(long[] exactMask, int usedWords, int extraWords) {
     this.exactMask = exactMask;
     usedOffset = 1 + exactMask.length;
-    words = usedOffset + usedWords;
-    stride = words + extraWords;
+    comparedWords = usedOffset + usedWords;
+    stride = comparedWords + extraWords;
     cells = new long[CAPACITY_MIN * stride];
-    next = new int[CAPACITY_MIN];
+    nextInBucket = new int[CAPACITY_MIN];
     hashes = new int[CAPACITY_MIN];
-    heads = new int[2 * CAPACITY_MIN];
+    bucketHeads = new int[2 * CAPACITY_MIN];
   }
 
   int size() {
@@ -76,19 +76,19 @@ final class SearchConfigurationSet {
   }
 
   long bytes() {
-    return 8L * cells.length + 8L * next.length + 4L * heads.length;
+    return 8L * cells.length + 8L * nextInBucket.length + 4L * bucketHeads.length;
   }
 
   /** Removes all configurations, and frees memory if far more was allocated than used. */
   void clear() {
-    if (next.length > 1024 && next.length > 8 * end) {
+    if (nextInBucket.length > 1024 && nextInBucket.length > 8 * end) {
       int capacity = Math.max(CAPACITY_MIN, Integer.highestOneBit(end + 1) << 1);
       cells = new long[capacity * stride];
-      next = new int[capacity];
+      nextInBucket = new int[capacity];
       hashes = new int[capacity];
-      heads = new int[2 * capacity];
+      bucketHeads = new int[2 * capacity];
     } else {
-      Arrays.fill(heads, 0);
+      Arrays.fill(bucketHeads, 0);
     }
     end = 0;
     size = 0;
@@ -101,7 +101,9 @@ final class SearchConfigurationSet {
    */
   int add(long[] configuration) {
     int hash = hash(configuration);
-    for (int entry = heads[hash & (heads.length - 1)] - 1; entry >= 0; entry = next[entry] - 1) {
+    for (int entry = bucketHeads[hash & (bucketHeads.length - 1)] - 1;
+        entry >= 0;
+        entry = nextInBucket[entry] - 1) {
       int base = entry * stride;
       if (hashes[entry] == hash
           && cells[base] == configuration[0]
@@ -115,7 +117,7 @@ final class SearchConfigurationSet {
         }
       }
     }
-    if (end == next.length) {
+    if (end == nextInBucket.length) {
       grow();
     }
     System.arraycopy(configuration, 0, cells, end * stride, stride);
@@ -138,9 +140,9 @@ final class SearchConfigurationSet {
   }
 
   private void link(int entry) {
-    int slot = hashes[entry] & (heads.length - 1);
-    next[entry] = heads[slot];
-    heads[slot] = entry + 1;
+    int slot = hashes[entry] & (bucketHeads.length - 1);
+    nextInBucket[entry] = bucketHeads[slot];
+    bucketHeads[slot] = entry + 1;
   }
 
   private boolean matchesExactBits(int base, long[] configuration) {
@@ -158,7 +160,7 @@ final class SearchConfigurationSet {
         return false;
       }
     }
-    for (int word = usedOffset; word < words; word++) {
+    for (int word = usedOffset; word < comparedWords; word++) {
       if ((one[oneBase + word] & ~other[otherBase + word]) != 0) {
         return false;
       }
@@ -177,10 +179,10 @@ final class SearchConfigurationSet {
   }
 
   private void grow() {
-    next = Arrays.copyOf(next, 2 * next.length);
-    hashes = Arrays.copyOf(hashes, next.length);
+    nextInBucket = Arrays.copyOf(nextInBucket, 2 * nextInBucket.length);
+    hashes = Arrays.copyOf(hashes, nextInBucket.length);
     cells = Arrays.copyOf(cells, Math.multiplyExact(2, cells.length));
-    heads = new int[2 * next.length];
+    bucketHeads = new int[2 * nextInBucket.length];
     for (int entry = 0; entry < end; entry++) {
       if (isLive(entry)) {
         link(entry);

@@ -1,8 +1,8 @@
 package minos.check.search;
 
-import static minos.check.search.ConfigurationBits.all;
+import static minos.check.search.ConfigurationBits.allOnes;
 import static minos.check.search.ConfigurationBits.clear;
-import static minos.check.search.ConfigurationBits.has;
+import static minos.check.search.ConfigurationBits.isSet;
 import static minos.check.search.ConfigurationBits.set;
 
 import java.util.Objects;
@@ -12,25 +12,23 @@ import minos.check.calls.StateTransitions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps that a search can take from a configuration. A call is "done" once it is linearized. A
- * configuration is an array of longs:
+ * The moves that a search can make from a configuration. A configuration is an array of longs:
  *
  * <ul>
  *   <li>the state;
- *   <li>bits of the open calls that are settled, that is, may return;
- *   <li>bits of the open writes that are used up;
- *   <li>bits of the calls of unknown outcome that are used up.
+ *   <li>bits of the settled open calls, which may return;
+ *   <li>bits of the used (linearized) open writes;
+ *   <li>bits of the used calls of unknown outcome.
  * </ul>
  *
- * <p>Other writes may have happened just before a write without anybody reading their values. So
- * once a write is done, all open writes are settled: each may return, and until it does, it may
- * still be done.
+ * <p>Any open write may have taken effect, unread, just before another write. So linearizing a
+ * write settles all open writes: each may return, and until then may still be linearized.
  *
- * <p>A user's model does not say which calls only read. With such a model a call is settled as soon
- * as it would not change the state. Like a write, it may still be done until it returns: a put of
+ * <p>A user's model does not say which calls only read. There, a call is settled as soon as it
+ * would not change the state. Like a write, it may still be linearized until it returns: a put of
  * the current value would change a later state.
  *
- * <p>This file is long because only it knows the bit layout, and most steps change several parts at
+ * <p>This file is long because it hides the bit layout, and most moves change several parts at
  * once.
  */
 final class SearchMoves {
@@ -40,23 +38,17 @@ final class SearchMoves {
   private final OpenCalls open;
   private final CrashedCalls crashed;
 
-  /**
-   * The index, within a configuration, of the first long with the bits of open writes that are used
-   * up.
-   */
+  /** The word offset of the bits of used open writes. */
   private final int usedWritesOffset;
 
-  /**
-   * The index, within a configuration, of the first long with the bits of calls of unknown outcome
-   * that are used up.
-   */
+  /** The word offset of the bits of used calls of unknown outcome. */
   private final int usedCrashesOffset;
 
-  private final int words;
+  private final int wordCount;
   private final SearchOptimizations reductions;
   private final boolean[] isWriteKind;
 
-  /** For each kind, whether such a call may still be done once it is settled. */
+  /** For each kind, whether a settled call may still be linearized. */
   private final boolean[] mayApplyAfterSettling;
 
   /** For each value, the rank of the last event at which a call may need to find it. */
@@ -94,26 +86,28 @@ final class SearchMoves {
     this.reductions = reductions;
     this.calls = calls;
     this.transitions = transitions;
-    crashed = new CrashedCalls(calls, transitions, reductions.uselessCrashes(), hasLaterCalls);
-    isWriteKind = new boolean[calls.kinds()];
-    mayApplyAfterSettling = new boolean[calls.kinds()];
-    boolean any = false;
+    crashed = new CrashedCalls(calls, transitions, reductions.crashPruning(), hasLaterCalls);
+    isWriteKind = new boolean[calls.kindCount()];
+    mayApplyAfterSettling = new boolean[calls.kindCount()];
+    boolean needsUsedBits = false;
     lastNeeded =
-        transitions instanceof RegisterTransitions all ? all.lastNeeded(calls) : new int[0];
+        transitions instanceof RegisterTransitions register
+            ? register.lastNeededRanks(calls)
+            : new int[0];
     for (int kind = 0; reductions.settling() && kind < isWriteKind.length; kind++) {
       isWriteKind[kind] = transitions.overwrites(kind);
       mayApplyAfterSettling[kind] =
           isWriteKind[kind] || (transitions.isOpaque() && !transitions.onlyReads(kind));
-      any |= mayApplyAfterSettling[kind];
+      needsUsedBits |= mayApplyAfterSettling[kind];
     }
     boolean[] needsExactMatch = new boolean[isWriteKind.length];
     for (int kind = 0; kind < needsExactMatch.length; kind++) {
       needsExactMatch[kind] = !mayApplyAfterSettling[kind] && !transitions.onlyReads(kind);
     }
     open = new OpenCalls(calls, needsExactMatch);
-    usedWritesOffset = 1 + open.words();
-    usedCrashesOffset = any ? usedWritesOffset + open.words() : usedWritesOffset;
-    words = usedCrashesOffset + crashed.words();
+    usedWritesOffset = 1 + open.wordCount();
+    usedCrashesOffset = needsUsedBits ? usedWritesOffset + open.wordCount() : usedWritesOffset;
+    wordCount = usedCrashesOffset + crashed.wordCount();
     this.paths = paths;
   }
 
@@ -121,8 +115,8 @@ final class SearchMoves {
   SearchConfigurationSet newConfigurationSet() {
     int extraWords = paths == null ? 0 : 1;
     return reductions.dominance()
-        ? new SearchConfigurationSet(open.exactMask(), words - usedWritesOffset, extraWords)
-        : new SearchConfigurationSet(all(words - 1), 0, extraWords);
+        ? new SearchConfigurationSet(open.exactMask(), wordCount - usedWritesOffset, extraWords)
+        : new SearchConfigurationSet(allOnes(wordCount - 1), 0, extraWords);
   }
 
   boolean isWrite(int call) {
@@ -132,7 +126,7 @@ final class SearchMoves {
   /** Returns the calls that led to a configuration, in order. */
   int[] order(long[] configuration) {
     SearchPaths known = Objects.requireNonNull(paths);
-    return known.order(configuration[words], calls, this::isWrite);
+    return known.order(configuration[wordCount], calls, this::isWrite);
   }
 
   long bytes() {
@@ -141,7 +135,7 @@ final class SearchMoves {
 
   private void extendPath(long[] configuration, int call) {
     if (paths != null) {
-      configuration[words] = paths.addChild(configuration[words], call, rank);
+      configuration[wordCount] = paths.addChild(configuration[wordCount], call, rank);
     }
   }
 
@@ -162,7 +156,7 @@ final class SearchMoves {
   }
 
   long[] initial() {
-    long[] configuration = new long[words + (paths == null ? 0 : 1)];
+    long[] configuration = new long[wordCount + (paths == null ? 0 : 1)];
     configuration[0] = transitions.initial();
     return configuration;
   }
@@ -184,7 +178,7 @@ final class SearchMoves {
   }
 
   boolean isCrashedUsed(long[] configuration, int call) {
-    return crashed.bit(call) >= 0 && has(configuration, usedCrashesOffset, crashed.bit(call));
+    return crashed.bit(call) >= 0 && isSet(configuration, usedCrashesOffset, crashed.bit(call));
   }
 
   static int state(long[] configuration) {
@@ -194,7 +188,7 @@ final class SearchMoves {
   /** The number of open writes and calls of unknown outcome that a configuration has used up. */
   int useCount(long[] configuration) {
     int count = 0;
-    for (int word = usedWritesOffset; word < words; word++) {
+    for (int word = usedWritesOffset; word < wordCount; word++) {
       count += Long.bitCount(configuration[word]);
     }
     return count;
@@ -215,7 +209,7 @@ final class SearchMoves {
       if ((calls.events()[at] & 1) == 1) {
         open.addFirst(call);
       } else if (calls.isCrashed(call)) {
-        crashed.undoCrashedCall(call, calls.kind()[call]);
+        crashed.undoInvoke(call, calls.kind()[call]);
       } else {
         open.remove(call);
       }
@@ -227,7 +221,7 @@ final class SearchMoves {
   /** Prepares for the return of a call. */
   void prepareReturn(int call) {
     rank = calls.returned()[call];
-    crashed.advance(rank);
+    crashed.retireBefore(rank);
     crashed.selectCandidates(transitions, open);
   }
 
@@ -237,7 +231,7 @@ final class SearchMoves {
    */
   void normalize(long[] configuration) {
     crashed.markRetired(configuration, usedCrashesOffset);
-    doReads(configuration);
+    linearizeReads(configuration);
   }
 
   /** Whether calls of this kind are performed as soon as they are possible. */
@@ -245,14 +239,14 @@ final class SearchMoves {
     return reductions.eagerReads() && transitions.onlyReads(kind);
   }
 
-  /** Whether a call is possible, and leaves the state alone. */
-  private boolean readsNow(int state, int kind) {
+  /** Whether a call is legal and leaves the state unchanged. */
+  private boolean actsAsRead(int state, int kind) {
     return isEager(kind)
         ? transitions.step(state, kind) != StateTransitions.ILLEGAL
         : mayApplyAfterSettling[kind] && transitions.step(state, kind) == state;
   }
 
-  private void doReads(long[] configuration) {
+  private void linearizeReads(long[] configuration) {
     if (transitions.isOpaque()) {
       transitions.prefetch(
           state(configuration),
@@ -262,8 +256,8 @@ final class SearchMoves {
     for (int i = 0; i < open.size(); i++) {
       int slot = open.slot(i);
       if (!isWriteKind[open.kind(i)]
-          && !has(configuration, 1, slot)
-          && readsNow(state(configuration), open.kind(i))) {
+          && !isSet(configuration, 1, slot)
+          && actsAsRead(state(configuration), open.kind(i))) {
         set(configuration, 1, slot);
         extendPath(configuration, open.call(i));
       }
@@ -272,21 +266,21 @@ final class SearchMoves {
 
   /** Whether the next call to return may return in this configuration. */
   boolean mayReturn(long[] configuration) {
-    return has(configuration, 1, open.slot(0));
+    return isSet(configuration, 1, open.slot(0));
   }
 
   boolean isSettled(long[] configuration, int slot) {
-    return has(configuration, 1, slot);
+    return isSet(configuration, 1, slot);
   }
 
   /** Whether the next call to return is a write that may still take effect. */
-  boolean mayStillBeDone(long[] configuration) {
+  boolean mayStillApply(long[] configuration) {
     return mayApplyAfterSettling[open.kind(0)]
-        && !has(configuration, usedWritesOffset, open.slot(0));
+        && !isSet(configuration, usedWritesOffset, open.slot(0));
   }
 
-  /** Whether a later call may need the value that the next call to return writes. */
-  boolean isNeeded() {
+  /** Whether a later call may need the value written by the next call to return. */
+  boolean isWriteNeeded() {
     return !(transitions instanceof RegisterTransitions values)
         || lastNeeded[values.written(open.kind(0))] > rank;
   }
@@ -302,16 +296,16 @@ final class SearchMoves {
 
   /** Whether the open call has not taken effect yet. */
   boolean isPending(long[] configuration, int i) {
-    return !has(
+    return !isSet(
         configuration, mayApplyAfterSettling[open.kind(i)] ? usedWritesOffset : 1, open.slot(i));
   }
 
   /** Whether the open call is the next of its kind to take effect. */
-  boolean isNext(long[] configuration, int i) {
+  boolean isNextOfKind(long[] configuration, int i) {
     int previousOfKind = reductions.symmetry() ? open.previousOfKind(i) : -1;
     return isPending(configuration, i)
         && (previousOfKind < 0
-            || has(
+            || isSet(
                 configuration, isWriteKind[open.kind(i)] ? usedWritesOffset : 1, previousOfKind));
   }
 
@@ -326,30 +320,30 @@ final class SearchMoves {
   boolean isNextCrashed(long[] configuration, int kind) {
     int previousOfKind = reductions.symmetry() ? open.lastOfKind(kind) : -1;
     return (previousOfKind < 0
-            || has(configuration, isWriteKind[kind] ? usedWritesOffset : 1, previousOfKind))
+            || isSet(configuration, isWriteKind[kind] ? usedWritesOffset : 1, previousOfKind))
         && crashed.nextUnusedBit(kind, configuration, usedCrashesOffset) >= 0;
   }
 
-  /** Performs the open call, which leaves a new state. */
+  /** Linearizes the open call, which leads to the given state. */
   void linearize(long[] configuration, int i, int state) {
     configuration[0] = state;
     extendPath(configuration, open.call(i));
     if (isWriteKind[open.kind(i)]) {
       settleWrites(configuration);
     }
-    markDone(configuration, open.call(i));
-    doReads(configuration);
+    markLinearized(configuration, open.call(i));
+    linearizeReads(configuration);
   }
 
-  /** Marks an open call as done. */
-  void markDone(long[] configuration, int call) {
+  /** Marks an open call as linearized. */
+  void markLinearized(long[] configuration, int call) {
     set(configuration, 1, open.slotOfCall(call));
     if (mayApplyAfterSettling[calls.kind()[call]]) {
       set(configuration, usedWritesOffset, open.slotOfCall(call));
     }
   }
 
-  /** Performs a call of unknown outcome, which leaves a new state. */
+  /** Linearizes a call of unknown outcome, which leads to the given state. */
   void linearizeCrashed(long[] configuration, int kind, int state) {
     int bit = crashed.nextUnusedBit(kind, configuration, usedCrashesOffset);
     configuration[0] = state;
@@ -358,7 +352,7 @@ final class SearchMoves {
     if (isWriteKind[kind]) {
       settleWrites(configuration);
     }
-    doReads(configuration);
+    linearizeReads(configuration);
   }
 
   private void settleWrites(long[] configuration) {

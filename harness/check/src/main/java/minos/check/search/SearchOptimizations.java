@@ -10,7 +10,7 @@ package minos.check.search;
  * @param eagerReads whether reads are done as soon as they are legal
  * @param symmetry whether calls of one kind are interchangeable
  * @param dominance whether configurations that have used more calls are left out
- * @param uselessCrashes whether calls of unknown outcome that cannot help are left out
+ * @param crashPruning whether calls of unknown outcome that cannot help are left out
  */
 public record SearchOptimizations(
     boolean quickSearch,
@@ -19,7 +19,7 @@ public record SearchOptimizations(
     boolean eagerReads,
     boolean symmetry,
     boolean dominance,
-    boolean uselessCrashes) {
+    boolean crashPruning) {
   public static final SearchOptimizations ALL =
       new SearchOptimizations(true, true, true, true, true, true, true);
   public static final SearchOptimizations NONE =

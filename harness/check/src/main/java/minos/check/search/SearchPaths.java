@@ -16,7 +16,7 @@ final class SearchPaths {
   private int[] parent = new int[1024];
   private int[] call = new int[1024];
 
-  /** For each call in the tree, the rank of the return before which it was done. */
+  /** For each call in the tree, the rank of the first return after its linearization. */
   private int[] rank = new int[1024];
 
   private int size = 1;
@@ -43,7 +43,7 @@ final class SearchPaths {
     int[] steps = new int[calls.size()];
     int first = steps.length;
     for (int at = (int) node; at != ROOT; at = parent[at]) {
-      // A call that was settled as a read and then done counts where it was done.
+      // A call that was settled as a read and linearized later counts only at the later point.
       if (!onPath.get(call[at])) {
         onPath.set(call[at]);
         steps[--first] = at;

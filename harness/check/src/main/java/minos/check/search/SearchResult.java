@@ -6,15 +6,15 @@ import minos.history.Operation;
 
 /** The result of a search on one object. */
 public sealed interface SearchResult {
-  /** Some order explains all calls. */
+  /** The calls are linearizable. */
   record Linearizable() implements SearchResult {}
 
   /**
-   * No order explains all calls; contains the first call that none explains.
+   * The calls are not linearizable.
    *
-   * @param call the first call to return that no order explains
-   * @param possibleStates states that the object could have been in by then, in words; empty if not
-   *     all of them are known
+   * @param call the earliest-returning call that cannot be linearized
+   * @param possibleStates describes the object's possible states at that point; empty unless all
+   *     are known
    */
   record Refused(int call, List<String> possibleStates) implements SearchResult {}
 

@@ -13,9 +13,8 @@ record SearchResumption(SearchMoves moves) {
   private static final int CONFIGURATIONS_MAX = 1 << 10;
 
   /**
-   * Creates the configurations before the first event from a state that earlier calls have left.
-   * Usually one; if calls that were writes count as none here, one for each subset of them that may
-   * have been done.
+   * Converts a resume state to start configurations. There is usually one. If settled writes no
+   * longer count as writes in this search, there is one per subset of them.
    *
    * @throws IllegalArgumentException if there are too many
    */
@@ -23,23 +22,23 @@ record SearchResumption(SearchMoves moves) {
     Calls calls = moves.calls();
     long[] first = moves.initial();
     first[0] = resumed.state();
-    if (resumed.settled().isEmpty() && resumed.used().isEmpty()) {
-      return List.of(first); // as for each whole history, of which there may be very many
+    if (resumed.settled().isEmpty() && resumed.linearized().isEmpty()) {
+      return List.of(first); // fast path for whole histories, which may be very many
     }
     List<long[]> all = new ArrayList<>(List.of(first));
     resumed.settled().stream()
         .filter(call -> !calls.isCrashed(call))
         .forEach(moves.open()::prepareSlot);
-    for (int call : resumed.used().stream().toArray()) {
+    for (int call : resumed.linearized().stream().toArray()) {
       if (!calls.isCrashed(call)) {
-        moves.markDone(first, call);
+        moves.markLinearized(first, call);
       } else {
         moves.markCrashedUsed(first, call);
       }
     }
-    BitSet mayBeDone = (BitSet) resumed.settled().clone();
-    mayBeDone.andNot(resumed.used());
-    for (int call : mayBeDone.stream().toArray()) {
+    BitSet onlySettled = (BitSet) resumed.settled().clone();
+    onlySettled.andNot(resumed.linearized());
+    for (int call : onlySettled.stream().toArray()) {
       if (moves.mayApplyAfterSettling(call)) {
         all.forEach(configuration -> moves.markSettled(configuration, call));
       } else if (all.size() == CONFIGURATIONS_MAX) {
@@ -48,7 +47,7 @@ record SearchResumption(SearchMoves moves) {
                 + " Access");
       } else {
         List<long[]> done = all.stream().map(long[]::clone).toList();
-        done.forEach(configuration -> moves.markDone(configuration, call));
+        done.forEach(configuration -> moves.markLinearized(configuration, call));
         all.addAll(done);
       }
     }
@@ -59,15 +58,15 @@ record SearchResumption(SearchMoves moves) {
   ResumeState stateOf(long[] configuration) {
     OpenCalls open = moves.open();
     BitSet settled = new BitSet();
-    BitSet usedUp = new BitSet();
+    BitSet linearized = new BitSet();
     for (int i = 0; i < open.size(); i++) {
       settled.set(open.call(i), moves.isSettled(configuration, open.slot(i)));
-      usedUp.set(open.call(i), !moves.isPending(configuration, i));
+      linearized.set(open.call(i), !moves.isPending(configuration, i));
     }
     for (int call = 0; call < moves.calls().size(); call++) {
 
-      usedUp.set(call, usedUp.get(call) || moves.isCrashedUsed(configuration, call));
+      linearized.set(call, linearized.get(call) || moves.isCrashedUsed(configuration, call));
     }
-    return new ResumeState(SearchMoves.state(configuration), settled, usedUp);
+    return new ResumeState(SearchMoves.state(configuration), settled, linearized);
   }
 }

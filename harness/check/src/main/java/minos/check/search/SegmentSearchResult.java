@@ -3,9 +3,9 @@ package minos.check.search;
 import java.util.List;
 
 /**
- * The result of a search over a part of the events.
+ * The result of searching one segment.
  *
- * @param result whether some order explains them
- * @param ends states that are possible after them; empty if no order explains them
+ * @param result whether the segment is linearizable
+ * @param endStates the possible end states; empty if it is not linearizable
  */
-public record SegmentSearchResult(SearchResult result, List<ResumeState> ends) {}
+public record SegmentSearchResult(SearchResult result, List<ResumeState> endStates) {}

@@ -16,10 +16,10 @@ import minos.check.calls.StateTransitions;
  * state that the earlier calls may have left. If it finds no order, the original history has none
  * either.
  *
- * @param isOpen whether each call was open before the first event
+ * @param openAtStart whether each call was open before the first event
  */
 record SingleValueRefutation(
-    Calls calls, RegisterTransitions transitions, boolean isWholeHistory, BitSet isOpen) {
+    Calls calls, RegisterTransitions transitions, boolean isWholeHistory, BitSet openAtStart) {
   private static final int KEPT_VALUE = 0;
   private static final int OTHER_VALUES = 1;
 
@@ -30,27 +30,33 @@ record SingleValueRefutation(
   private static final int OPEN_CAS_MAX = 8;
 
   /**
-   * Whether some value shows that no order explains the calls.
+   * Whether some value proves the calls non-linearizable.
    *
-   * @param from position of the first event to look at
-   * @param last the call that seems to have no explanation; its value is examined first
+   * @param from the position of the first event to examine
+   * @param suspectCall the suspect call; its value is examined first
    */
   static boolean refutes(
-      Calls calls, RegisterTransitions transitions, int from, int last, SearchBudget budget) {
+      Calls calls,
+      RegisterTransitions transitions,
+      int from,
+      int suspectCall,
+      SearchBudget budget) {
     int first = calls.events()[from] >> 1;
     int since = (calls.events()[from] & 1) == 0 ? calls.invoked()[first] : calls.returned()[first];
     BitSet kept = new BitSet();
-    BitSet isOpen = new BitSet();
+    BitSet openAtStart = new BitSet();
     for (int call = 0; call < calls.size(); call++) {
-      if (calls.returned()[call] >= since && calls.invoked()[call] < calls.returned()[last]) {
-        isOpen.set(kept.cardinality(), calls.invoked()[call] < since && !calls.isCrashed(call));
+      if (calls.returned()[call] >= since
+          && calls.invoked()[call] < calls.returned()[suspectCall]) {
+        openAtStart.set(
+            kept.cardinality(), calls.invoked()[call] < since && !calls.isCrashed(call));
         kept.set(call);
       }
     }
-    Calls keptCalls = calls.only(kept).upToReturnOf(kept.get(0, last).cardinality());
+    Calls keptCalls = calls.subset(kept).upToReturnOf(kept.get(0, suspectCall).cardinality());
     SingleValueRefutation refutation =
-        new SingleValueRefutation(keptCalls, transitions, from == 0, isOpen);
-    int value = transitions.expected(calls.kind()[last]);
+        new SingleValueRefutation(keptCalls, transitions, from == 0, openAtStart);
+    int value = transitions.expected(calls.kind()[suspectCall]);
     return (value != RegisterTransitions.ANY && refutation.isRefutedBy(value, budget))
         || IntStream.range(0, transitions.valueCount())
             .anyMatch(other -> other != value && refutation.isRefutedBy(other, budget));
@@ -70,7 +76,7 @@ record SingleValueRefutation(
         new RegisterTransitions(expected, written, 2, String::valueOf, initial).searchInput(calls);
     List<ResumeState> starts =
         isWholeHistory
-            ? List.of(ResumeState.idle(initial))
+            ? List.of(ResumeState.quiescent(initial))
             : starts(merged.calls().kind(), merged.transitions());
     return !starts.isEmpty()
         && FrontierSearch.search(
@@ -97,18 +103,18 @@ record SingleValueRefutation(
    */
   private List<ResumeState> starts(int[] kind, StateTransitions merged) {
     BitSet settled = new BitSet();
-    BitSet used = new BitSet();
+    BitSet linearized = new BitSet();
     int openCasCount = 0;
-    for (int call = isOpen.nextSetBit(0); call >= 0; call = isOpen.nextSetBit(call + 1)) {
+    for (int call = openAtStart.nextSetBit(0); call >= 0; call = openAtStart.nextSetBit(call + 1)) {
       settled.set(call);
-      used.set(call, merged.onlyReads(kind[call]));
-      boolean isSwap = !merged.onlyReads(kind[call]) && !merged.overwrites(kind[call]);
-      openCasCount += isSwap ? 1 : 0;
+      linearized.set(call, merged.onlyReads(kind[call]));
+      boolean isCas = !merged.onlyReads(kind[call]) && !merged.overwrites(kind[call]);
+      openCasCount += isCas ? 1 : 0;
     }
     return openCasCount > OPEN_CAS_MAX
         ? List.of()
         : List.of(
-            new ResumeState(KEPT_VALUE, settled, used),
-            new ResumeState(OTHER_VALUES, settled, used));
+            new ResumeState(KEPT_VALUE, settled, linearized),
+            new ResumeState(OTHER_VALUES, settled, linearized));
   }
 }

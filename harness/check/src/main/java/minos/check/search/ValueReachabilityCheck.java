@@ -16,7 +16,7 @@ final class ValueReachabilityCheck {
   private final RegisterTransitions register;
   private final SearchMoves moves;
 
-  /** The ranks at which the calls that write each value begin, stored one value after another. */
+  /** The invocation ranks of all writes, grouped by value. */
   private final int[] writeInvocations;
 
   private final int[] starts;
@@ -62,14 +62,14 @@ final class ValueReachabilityCheck {
       if (expected != RegisterTransitions.ANY
           && availableInRound[expected] != round
           && moves.isPending(configuration, i)
-          && !beginsBetween(expected, rank, open.returned(i))) {
+          && !hasWriteBetween(expected, rank, open.returned(i))) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean beginsBetween(int value, int after, int before) {
+  private boolean hasWriteBetween(int value, int after, int before) {
     int at = Arrays.binarySearch(writeInvocations, starts[value], starts[value + 1], after);
     int next = at >= 0 ? at : -at - 1;
     return next < starts[value + 1] && writeInvocations[next] < before;

@@ -1,6 +1,6 @@
 /**
- * Searches for an order that explains the calls on one object, for any model, within a budget.
- * Internal to the checkers. Read {@link minos.check.search.LinearizationSearch} first.
+ * Searches for a linearization of the calls on one object, for any model, within a budget. Internal
+ * to the checkers. Read {@link minos.check.search.LinearizationSearch} first.
  */
 @NullMarked
 package minos.check.search;

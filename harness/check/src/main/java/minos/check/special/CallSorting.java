@@ -8,12 +8,12 @@ public final class CallSorting {
   private CallSorting() {}
 
   /**
-   * Inserts calls into an order of others, as early as real time allows. In the order each call
-   * takes effect at its invocation or, if that is later, when the previous one does.
+   * Inserts calls into an existing order, as early as real time allows. Each ordered call takes
+   * effect at max(its invocation, its predecessor's effect).
    *
    * @param order an order that agrees with real time
-   * @param others calls to insert
-   * @param after for each inserted call, a call of the order that must precede it, or {@link
+   * @param others the calls to insert
+   * @param after for each inserted call, an ordered call that must precede it, or {@link
    *     SpecializedAlgorithm#NO_CALL}
    */
   public static int[] insert(Calls calls, int[] order, int[] others, int[] after) {

@@ -19,12 +19,12 @@ import minos.history.Values;
  *
  * @param value for each call, the value that it put in or took out; {@link
  *     SpecializedAlgorithm#NO_CALL} for a call that found nothing to take or has an unknown outcome
- * @param put for each value, the call that put it in; {@link SpecializedAlgorithm#NO_CALL} if there
- *     is none
- * @param puts which calls put values in
+ * @param putByValue for each value, the call that put it in; {@link SpecializedAlgorithm#NO_CALL}
+ *     if there is none
+ * @param putCalls which calls put values in
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
-public record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet puts) {
+public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, BitSet putCalls) {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   /**
@@ -37,39 +37,39 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet put
     Columns columns = calls.columns();
     DenseNumbering numbers = new DenseNumbering();
     int[] value = new int[calls.size()];
-    BitSet puts = new BitSet();
+    BitSet putCalls = new BitSet();
     for (int call = 0; call < value.length; call++) {
       int op = calls.op()[call];
       String f = calls.f(call);
       boolean isPut = f.equals(putName);
       int content = isPut ? columns.argument(op) : columns.result(op);
       boolean isKnown = isPut || !calls.isCrashed(call);
-      value[call] = isKnown && content != Values.NIL ? numbers.of(content) : NONE;
-      puts.set(call, isPut);
+      value[call] = isKnown && content != Values.NIL ? numbers.intern(content) : NONE;
+      putCalls.set(call, isPut);
       if (isPut ? value[call] == NONE : !f.equals(takeName)) {
         return Optional.empty();
       }
     }
-    int[] put = new int[numbers.size()];
-    Arrays.fill(put, NONE);
-    for (int call = puts.nextSetBit(0); call >= 0; call = puts.nextSetBit(call + 1)) {
-      if (put[value[call]] != NONE) {
+    int[] putByValue = new int[numbers.size()];
+    Arrays.fill(putByValue, NONE);
+    for (int call = putCalls.nextSetBit(0); call >= 0; call = putCalls.nextSetBit(call + 1)) {
+      if (putByValue[value[call]] != NONE) {
         return Optional.empty();
       }
-      put[value[call]] = call;
+      putByValue[value[call]] = call;
     }
-    return Optional.of(new DistinctValueCalls(calls, value, put, puts));
+    return Optional.of(new DistinctValueCalls(calls, value, putByValue, putCalls));
   }
 
   /** Whether the result of some completed call depends on the state. */
-  public boolean observes() {
+  public boolean observesState() {
     return IntStream.range(0, value.length)
-        .anyMatch(call -> !puts.get(call) && !calls.isCrashed(call));
+        .anyMatch(call -> !putCalls.get(call) && !calls.isCrashed(call));
   }
 
   /** The calls that may have taken any value, since their outcome is unknown. */
   public int[] unknownTakes() {
-    return Indices.where(value.length, call -> !puts.get(call) && calls.isCrashed(call));
+    return Indices.where(value.length, call -> !putCalls.get(call) && calls.isCrashed(call));
   }
 
   /**
@@ -78,7 +78,7 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet put
    *
    * @param rank an event's rank; calls that began before it have returned or never will
    */
-  public SpecializedAlgorithm.Forgettable forgettable(int rank) {
+  public SpecializedAlgorithm.Discardable discardable(int rank) {
     int open = 0;
     int size = 0;
     int lastEmptyRank = 0;
@@ -91,7 +91,7 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet put
         open++;
       } else {
         open--;
-        size += puts.get(call) ? 1 : value[call] == NONE ? 0 : -1;
+        size += putCalls.get(call) ? 1 : value[call] == NONE ? 0 : -1;
         lastEmptyRank = open == 0 && size == 0 ? at : lastEmptyRank;
       }
     }
@@ -100,13 +100,13 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet put
       done.set(call);
     }
     return done.isEmpty()
-        ? SpecializedAlgorithm.Forgettable.NONE
-        : new SpecializedAlgorithm.Forgettable(done, Optional.of(List.of()));
+        ? SpecializedAlgorithm.Discardable.NONE
+        : new SpecializedAlgorithm.Discardable(done, Optional.of(List.of()));
   }
 
   /** Creates the contradiction that a call took a value that had not been put in by then. */
-  public Contradiction unfounded(int take) {
-    int source = put[value[take]];
+  public Contradiction takenBeforePut(int take) {
+    int source = putByValue[value[take]];
     Operation taker = calls.operation(take);
     List<Operation> late = source == NONE ? List.of() : List.of(calls.operation(source));
     return Contradiction.of(
@@ -117,12 +117,12 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] put, BitSet put
 
   /** Creates the contradiction that two calls took the same value. */
   public Contradiction takenTwice(int first, int again) {
-    Operation source = calls.operation(put[value[first]]);
+    Operation source = calls.operation(putByValue[value[first]]);
     Certificate twice =
         new Certificate.TakenTwice(
             source.invocation().value(),
             List.of(source),
             List.of(calls.operation(first), calls.operation(again)));
-    return Contradiction.of(twice, put[value[first]], first, again);
+    return Contradiction.of(twice, putByValue[value[first]], first, again);
   }
 }

@@ -13,13 +13,13 @@ public final class FirstContradictionFinder {
   /**
    * Searches backwards from a known contradiction, in growing steps.
    *
-   * @param known rank of an event with a contradiction
+   * @param knownRank rank of an event with a contradiction
    * @param contradictionAt tests an event: returns the same or an earlier rank that has a
    *     contradiction, or empty if the event has none
    */
-  public static int of(int known, IntFunction<OptionalInt> contradictionAt) {
+  public static int of(int knownRank, IntFunction<OptionalInt> contradictionAt) {
     int low = 0;
-    int high = known;
+    int high = knownRank;
     for (int stride = 1; low < high; ) {
       int probe = Math.max(low, high - stride);
       OptionalInt sooner = contradictionAt.apply(probe);
@@ -35,12 +35,12 @@ public final class FirstContradictionFinder {
   }
 
   /** Like {@link #of}, for a test that only tells whether an event has a contradiction. */
-  public static int firstWhere(int known, IntPredicate contradicts) {
+  public static int firstWhere(int knownRank, IntPredicate contradicts) {
     return of(
-        known, probe -> contradicts.test(probe) ? OptionalInt.of(probe) : OptionalInt.empty());
+        knownRank, probe -> contradicts.test(probe) ? OptionalInt.of(probe) : OptionalInt.empty());
   }
 
-  /** The last return among the calls, or the event if that comes first. */
+  /** Returns min(last return among the calls, event). */
   public static int lastReturn(Calls calls, BitSet core, int event) {
     int last = core.stream().map(call -> calls.returned()[call]).max().orElseThrow();
     return Math.min(last, event);

@@ -4,19 +4,19 @@ import java.util.Optional;
 import minos.check.calls.Calls;
 
 /**
- * Finds an order that explains the calls on one object, or shows that there is none, but not why.
+ * Finds a linearization of the calls on one object, or proves without explanation that none exists.
  */
 public interface OrderFinder {
   Calls calls();
 
   /**
-   * Returns an order that explains all events up to a given one. Empty only if there is none; then
-   * there is none for later events either.
+   * Returns a linearization of the events up to a rank. Empty only if none exists; then no longer
+   * prefix has one either.
    *
-   * <p>Calls that return after the last event may have happened or not. If there are such calls,
-   * the order may also be one that only a later event excludes.
+   * <p>Calls that return later may or may not have happened. With such calls, a later event may
+   * still rule out the returned order.
    *
-   * @param last the rank of the event
+   * @param lastRank the rank of the last event
    */
-  Optional<int[]> order(int last);
+  Optional<int[]> order(int lastRank);
 }

@@ -31,7 +31,7 @@ public interface SpecializedAlgorithm {
       return new Contradiction(core, certificate);
     }
 
-    /** Creates the contradiction that some calls have no order, if no other rule names it. */
+    /** Creates the generic contradiction, for when no specific rule applies. */
     public static Contradiction noOrder(Calls calls, BitSet core, int refused) {
       return new Contradiction(
           core,
@@ -46,40 +46,39 @@ public interface SpecializedAlgorithm {
   Calls calls();
 
   /** Whether the result of some completed call depends on the state. */
-  boolean observes();
+  boolean observesState();
 
   /**
-   * Returns a contradiction among the events up to a given one; empty if some order explains them.
-   * Calls that return later may or may not have happened, and calls that begin later did not. A
-   * contradiction stays one whatever comes later.
+   * Returns a contradiction among the events up to a rank; empty if they are linearizable. Calls
+   * that return later may or may not have happened, and calls that begin later did not. Later
+   * events never resolve a contradiction.
    *
-   * @param last the rank of the event
+   * @param lastRank the rank of the last event
    */
-  Optional<Contradiction> contradiction(int last);
+  Optional<Contradiction> contradiction(int lastRank);
 
   /**
-   * Calls that an online check can forget, since no later call depends on them.
+   * Calls that an online check can discard, since no later call depends on them.
    *
    * @param calls the calls
-   * @param resultingState what a read would return after these calls, which is the initial state
-   *     for checking later calls; if empty, the initial state stays the same
+   * @param resultingState the state after these calls, as a read would return it; the new initial
+   *     state. If empty, the initial state is unchanged
    */
-  record Forgettable(BitSet calls, Optional<Object> resultingState) {
-    public static final Forgettable NONE = new Forgettable(new BitSet(), Optional.empty());
+  record Discardable(BitSet calls, Optional<Object> resultingState) {
+    public static final Discardable NONE = new Discardable(new BitSet(), Optional.empty());
   }
 
   /**
-   * The calls that can be forgotten; to be called only if there is no contradiction.
+   * The calls that can be discarded; requires that there is no contradiction.
    *
-   * @param rank the rank from which on yet unknown calls may begin and return
+   * @param rank the first rank at which future calls may begin or return
    */
-  Forgettable forgettable(int rank);
+  Discardable discardable(int rank);
 
   /**
-   * An order that explains all calls up to an event; to be called only if there is no
-   * contradiction.
+   * A linearization up to an event; requires that there is no contradiction.
    *
-   * @param last the rank of the event
+   * @param lastRank the rank of the event
    */
-  int[] order(int last);
+  int[] order(int lastRank);
 }

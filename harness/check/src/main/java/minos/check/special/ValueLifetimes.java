@@ -10,40 +10,39 @@ import minos.check.special.SpecializedAlgorithm.Contradiction;
 import minos.history.Indices;
 
 /**
- * When each value of a queue or stack was put in and taken out, as far as the events up to a given
- * one show. Moments are numbered like events: moment 5 is between events 5 and 6.
+ * When each value of a queue or stack was put and taken, according to a prefix of the events.
+ * Moment 5 lies between events 5 and 6.
  *
- * <p>A value is certainly inside from the return of the call that put it in until the invocation of
- * the call that took it out. If the latter comes first, the value need not have been inside for any
- * time.
+ * <p>A value is certainly present from its put's return to its take's invocation. If the take is
+ * invoked first, that interval is empty.
  */
 public final class ValueLifetimes {
   public static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   private final DistinctValueCalls valueCalls;
   private final Calls calls;
-  private final int limit;
+  private final int lastRank;
 
   /** For each value, the call that took it; {@link #NONE} if there is none. */
-  private final int[] take;
+  private final int[] takeByValue;
 
-  /** Calls that took a value that another call takes, too; only one of them can have returned. */
-  private final BitSet takenAgain = new BitSet();
+  /** Takes that share their value with another take; only one of them can have returned. */
+  private final BitSet duplicateTakes = new BitSet();
 
   private final Optional<Contradiction> contradiction;
 
   /**
    * Matches each value with the call that took it.
    *
-   * @param limit the rank of the last visible event: calls that return later may or may not have
+   * @param lastRank the rank of the last visible event: calls that return later may or may not have
    *     happened
    */
-  public ValueLifetimes(DistinctValueCalls valueCalls, int limit) {
+  public ValueLifetimes(DistinctValueCalls valueCalls, int lastRank) {
     this.valueCalls = valueCalls;
-    this.limit = limit;
+    this.lastRank = lastRank;
     calls = valueCalls.calls();
-    take = new int[valueCalls.put().length];
-    Arrays.fill(take, NONE);
+    takeByValue = new int[valueCalls.putByValue().length];
+    Arrays.fill(takeByValue, NONE);
     contradiction = matchTakes();
   }
 
@@ -54,12 +53,12 @@ public final class ValueLifetimes {
   public ValueLifetimes addLaterTakes() {
     for (int call = 0; call < valueCalls.value().length; call++) {
       int value = valueCalls.value()[call];
-      if (value != NONE && !valueCalls.puts().get(call) && take[value] != call) {
-        if (take[value] != NONE) {
-          takenAgain.set(take[value]);
-          takenAgain.set(call);
+      if (value != NONE && !valueCalls.putCalls().get(call) && takeByValue[value] != call) {
+        if (takeByValue[value] != NONE) {
+          duplicateTakes.set(takeByValue[value]);
+          duplicateTakes.set(call);
         }
-        take[value] = firstToReturn(take[value], call);
+        takeByValue[value] = firstToReturn(takeByValue[value], call);
       }
     }
     return this;
@@ -70,16 +69,18 @@ public final class ValueLifetimes {
   }
 
   private Optional<Contradiction> matchTakes() {
-    for (int call = 0; call < valueCalls.value().length && calls.invoked()[call] <= limit; call++) {
+    for (int call = 0;
+        call < valueCalls.value().length && calls.invoked()[call] <= lastRank;
+        call++) {
       int value = valueCalls.value()[call];
-      if (value != NONE && !valueCalls.puts().get(call) && ended(call) != Calls.NEVER) {
-        if (valueCalls.put()[value] == NONE || putBegan(value) > ended(call)) {
-          return Optional.of(valueCalls.unfounded(call));
+      if (value != NONE && !valueCalls.putCalls().get(call) && returnedAt(call) != Calls.NEVER) {
+        if (valueCalls.putByValue()[value] == NONE || putBegan(value) > returnedAt(call)) {
+          return Optional.of(valueCalls.takenBeforePut(call));
         }
-        if (take[value] != NONE) {
-          return Optional.of(valueCalls.takenTwice(take[value], call));
+        if (takeByValue[value] != NONE) {
+          return Optional.of(valueCalls.takenTwice(takeByValue[value], call));
         }
-        take[value] = call;
+        takeByValue[value] = call;
       }
     }
     return Optional.empty();
@@ -92,38 +93,39 @@ public final class ValueLifetimes {
 
   /** The first moment after all visible events. */
   public int end() {
-    return Math.min(limit, calls.events().length - 1) + 1;
+    return Math.min(lastRank, calls.events().length - 1) + 1;
   }
 
   /** The values that pass a test and whose put began within the visible events. */
-  public int[] values(IntPredicate test) {
+  public int[] valuesWhere(IntPredicate test) {
     return Indices.where(
-        take.length, value -> put(value) != NONE && putBegan(value) <= limit && test.test(value));
+        takeByValue.length,
+        value -> putCall(value) != NONE && putBegan(value) <= lastRank && test.test(value));
   }
 
-  public int put(int value) {
-    return valueCalls.put()[value];
+  public int putCall(int value) {
+    return valueCalls.putByValue()[value];
   }
 
-  public int take(int value) {
-    return take[value];
+  public int takeCall(int value) {
+    return takeByValue[value];
   }
 
   public int putBegan(int value) {
-    return calls.invoked()[valueCalls.put()[value]];
+    return calls.invoked()[valueCalls.putByValue()[value]];
   }
 
   public int putEnded(int value) {
-    return ended(valueCalls.put()[value]);
+    return returnedAt(valueCalls.putByValue()[value]);
   }
 
-  /** When the call began that took the value; {@link Calls#NEVER} if there is none. */
+  /** The invocation of the value's take; {@link Calls#NEVER} if there is none. */
   public int takeBegan(int value) {
-    return take[value] == NONE ? Calls.NEVER : calls.invoked()[take[value]];
+    return takeByValue[value] == NONE ? Calls.NEVER : calls.invoked()[takeByValue[value]];
   }
 
   public int takeEnded(int value) {
-    return take[value] == NONE ? Calls.NEVER : ended(take[value]);
+    return takeByValue[value] == NONE ? Calls.NEVER : returnedAt(takeByValue[value]);
   }
 
   /** The first moment at which the value can have been put in and taken out. */
@@ -134,7 +136,7 @@ public final class ValueLifetimes {
   /**
    * For each moment up to {@link #end}, how many of the given values were certainly inside.
    *
-   * @param values values that satisfy {@link #isCertainlyInside}
+   * @param values values that satisfy {@link #isCertainlyPresent}
    */
   public int[] countsByMoment(int[] values) {
     int[] changes = new int[end() + 1];
@@ -149,28 +151,27 @@ public final class ValueLifetimes {
   }
 
   /** Whether the value was certainly inside for some time. */
-  public boolean isCertainlyInside(int value) {
+  public boolean isCertainlyPresent(int value) {
     return putEnded(value) < takeBegan(value);
   }
 
   /** Whether the value was certainly put in or taken out. */
-  public boolean isCertain(int value) {
+  public boolean hasCompletedCall(int value) {
     return putEnded(value) != Calls.NEVER || takeEnded(value) != Calls.NEVER;
   }
 
   /** The calls that certainly found nothing to take. */
   public int[] emptyTakes() {
     return Indices.where(
-        calls.size(), call -> valueCalls.value()[call] == NONE && ended(call) != Calls.NEVER);
+        calls.size(), call -> valueCalls.value()[call] == NONE && returnedAt(call) != Calls.NEVER);
   }
 
   /**
-   * Chooses a smallest subset of values such that at each moment one of them was certainly inside;
-   * empty if some moment is not covered.
+   * A smallest subset of values whose lifetimes cover {@code [from, to)}; empty if there is none.
    *
    * @param values the candidates, sorted by {@link #putEnded}
    */
-  public int[] covering(int[] values, int from, int to) {
+  public int[] minimalCover(int[] values, int from, int to) {
     IntStream.Builder chosen = IntStream.builder();
     int next = 0;
     for (int moment = from; moment < to; ) {
@@ -193,23 +194,23 @@ public final class ValueLifetimes {
   public BitSet calls(int[] values) {
     BitSet calls = new BitSet();
     for (int value : values) {
-      calls.set(put(value));
-      if (take[value] != NONE) {
-        calls.set(take[value]);
+      calls.set(putCall(value));
+      if (takeByValue[value] != NONE) {
+        calls.set(takeByValue[value]);
       }
-      takenAgain.stream().filter(call -> valueCalls.value()[call] == value).forEach(calls::set);
+      duplicateTakes.stream().filter(call -> valueCalls.value()[call] == value).forEach(calls::set);
     }
     return calls;
   }
 
   /** The values that were certainly put in, but that no call is known to have taken. */
   public int[] neverTaken() {
-    return values(value -> take[value] == NONE && putEnded(value) != Calls.NEVER);
+    return valuesWhere(value -> takeByValue[value] == NONE && putEnded(value) != Calls.NEVER);
   }
 
   /** Assumes that a call of unknown outcome took a value. */
   public void assumeTaken(int value, int call) {
-    take[value] = call;
+    takeByValue[value] = call;
   }
 
   /** The last event at which one of these values was certainly taken. */
@@ -221,8 +222,8 @@ public final class ValueLifetimes {
         .orElse(Calls.NEVER);
   }
 
-  /** Returns a call and, if it took a value, also the call that had put this value in. */
-  public BitSet callsWith(int call) {
+  /** Returns a call and, if it took a value, that value's put. */
+  public BitSet callAndItsPut(int call) {
     int value = valueCalls.value()[call];
     BitSet both = value == NONE ? new BitSet() : calls(new int[] {value});
     both.set(call);
@@ -230,7 +231,7 @@ public final class ValueLifetimes {
   }
 
   /** The return of a call; {@link Calls#NEVER} if it is not visible. */
-  public int ended(int call) {
-    return calls.returned()[call] <= limit ? calls.returned()[call] : Calls.NEVER;
+  public int returnedAt(int call) {
+    return calls.returned()[call] <= lastRank ? calls.returned()[call] : Calls.NEVER;
   }
 }

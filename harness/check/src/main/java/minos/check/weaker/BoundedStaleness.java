@@ -30,12 +30,12 @@ import minos.model.Model;
 public record BoundedStaleness(
     String name,
     String reasonPrefix,
-    Linearizability linear,
+    Linearizability baseChecker,
     Optional<Duration> maxAge,
     Model<?> model)
     implements Checker {
   public BoundedStaleness {
-    linear = linear.named(name);
+    baseChecker = baseChecker.named(name);
   }
 
   /**
@@ -71,7 +71,9 @@ public record BoundedStaleness(
   public Verdict check(Columns history, Budget budget) {
     if (maxAge.isEmpty()) {
       return withReasonPrefix(
-          name, reasonPrefix, Verdicts.unknownIfModelFailed(model, linear.check(history, budget)));
+          name,
+          reasonPrefix,
+          Verdicts.unknownIfModelFailed(model, baseChecker.check(history, budget)));
     }
     if (history.events() > 0 && history.time(0) == history.time(history.events() - 1)) {
       return Verdict.unknown(name, "Not checked: the history has no times.");
@@ -80,7 +82,7 @@ public record BoundedStaleness(
       IntPredicate isRead =
           op -> history.isOk(op) && model.onlyReads(CallsByObject.call(model, history, op));
       Columns backdated = history.withEarlierBegins(isRead, maxAge.get().toNanos());
-      return withReasonPrefix(name, reasonPrefix, linear.check(backdated, budget));
+      return withReasonPrefix(name, reasonPrefix, baseChecker.check(backdated, budget));
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name, "Not checked: %s.".formatted(e.getMessage()));
     }

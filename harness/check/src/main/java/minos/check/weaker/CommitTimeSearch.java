@@ -5,29 +5,26 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Looks for a sequentially consistent order in the way in which stores produce one: each update
- * takes effect at some moment while it runs, and only reads lag behind. The search guesses these
- * moments. When an operation is about to end and does not fit, the search undoes the last updates
- * of that object and guesses again. If that fails often, it lets operations take effect later.
+ * A heuristic search for a sequentially consistent order that mimics real stores: each update
+ * commits while it runs, and only reads lag. The search guesses the commit times. If an operation
+ * about to complete is illegal, the search undoes that object's last updates and guesses again.
+ * After many failures, it lets operations take effect late.
  *
- * <p>So a wrong guess shows soon, and is undone without a change to the other objects. The search
- * cannot show that there is no order.
+ * <p>So a wrong guess is noticed early, and undone without changing other objects. The search
+ * cannot prove that no order exists.
  */
 final class CommitTimeSearch<S> {
-  /**
-   * After this many failures without progress, each further failure lets operations be one more
-   * event late.
-   */
+  /** Slack in events = failures without progress - this, if positive. */
   private static final int FAILURES_BEFORE_SLACK = 300;
 
   private final OperationsByProcess<S> history;
   private final Interleaving<S> order;
   private final SplittableRandom random = new SplittableRandom(0);
 
-  /** For each update, the event at which it is taken to happen. */
+  /** The guessed commit event of each update. */
   private final Map<Integer, Integer> commitTimes = new HashMap<>();
 
-  private int furthest;
+  private int maxOkCount;
   private int failures;
 
   CommitTimeSearch(OperationsByProcess<S> history) {
@@ -45,11 +42,12 @@ final class CommitTimeSearch<S> {
       }
       int due = required[0];
       for (int next : required) {
-        due = history.ended(next) < history.ended(due) ? next : due;
+        due = history.completedAt(next) < history.completedAt(due) ? next : due;
       }
-      int process = choose(required, history.ended(due), 0);
+      int process = chooseProcess(required, history.completedAt(due), 0);
       if (process == Interleaving.NONE && failures > FAILURES_BEFORE_SLACK) {
-        process = choose(required, history.ended(due), failures - FAILURES_BEFORE_SLACK);
+        process =
+            chooseProcess(required, history.completedAt(due), failures - FAILURES_BEFORE_SLACK);
       }
       if (process == Interleaving.NONE) {
         backtrack(random.nextInt(4) > 0 ? due : required[random.nextInt(required.length)]);
@@ -63,17 +61,17 @@ final class CommitTimeSearch<S> {
   /**
    * The process whose update comes next.
    *
-   * @param now the event at which the first operation ends that is not in the order yet
-   * @param slack for how many events operations may be late
+   * @param now the earliest completion among the unordered operations
+   * @param slack how many events late operations may be
    */
-  private int choose(int[] required, int now, int slack) {
+  private int chooseProcess(int[] required, int now, int slack) {
     int chosen = Interleaving.NONE;
     int earliest = Integer.MAX_VALUE;
     for (int process = 0; process < history.byProcess().size(); process++) {
       int update = order.next(process);
       if (update != Interleaving.NONE
-          && history.began(update) - slack < now
-          && order.fits(update)) {
+          && history.invokedAt(update) - slack < now
+          && order.isLegalNext(update)) {
         int commitTime =
             history.isOk(update) ? commitTime(update) : commitTimeOfUnknown(update, required);
         if (commitTime < earliest && order.delayCausedBy(update) <= slack) {
@@ -87,7 +85,7 @@ final class CommitTimeSearch<S> {
 
   private int commitTime(int update) {
     return commitTimes.computeIfAbsent(
-        update, unused -> random.nextInt(history.began(update), history.ended(update)));
+        update, unused -> random.nextInt(history.invokedAt(update), history.completedAt(update)));
   }
 
   /** An update of unknown outcome happens when another operation needs it, at the last moment. */
@@ -96,10 +94,10 @@ final class CommitTimeSearch<S> {
     int state = order.stateAfter(update);
     for (int waiting : required) {
       if (history.object(waiting) == history.object(update)
-          && history.ended(waiting) < commitTime
-          && !order.fits(waiting)
+          && history.completedAt(waiting) < commitTime
+          && !order.isLegalNext(waiting)
           && order.stateAfter(state, waiting) != Interleaving.NONE) {
-        commitTime = history.ended(waiting);
+        commitTime = history.completedAt(waiting);
       }
     }
     return commitTime;
@@ -107,13 +105,13 @@ final class CommitTimeSearch<S> {
 
   /** Undoes the last updates of an operation's object: usually a few, occasionally many. */
   private void backtrack(int stuck) {
-    failures = order.okCount() > furthest ? 1 : failures + 1;
-    furthest = Math.max(furthest, order.okCount());
+    failures = order.okCount() > maxOkCount ? 1 : failures + 1;
+    maxOkCount = Math.max(maxOkCount, order.okCount());
     int object = history.object(stuck);
     int updatesToUndo = 1 + random.nextInt(2 * Integer.lowestOneBit(failures) + 2);
     int size = order.size();
     for (int place = size - 1; place >= 0 && updatesToUndo > 0; place--) {
-      int operation = order.at(place);
+      int operation = order.operationAt(place);
       if (history.object(operation) == object && !history.onlyReads(operation)) {
         resetGuess(operation);
         size = place;
@@ -133,12 +131,12 @@ final class CommitTimeSearch<S> {
     commitTimes.remove(update);
     if (!history.isOk(update) && random.nextBoolean()) {
       commitTimes.put(
-          update, history.began(update) + random.nextInt(2 * history.byProcess().size()));
+          update, history.invokedAt(update) + random.nextInt(2 * history.byProcess().size()));
     }
   }
 
   /** The largest number of ok operations that the search could put in order. */
-  int furthest() {
-    return Math.max(furthest, order.okCount());
+  int maxOkCount() {
+    return Math.max(maxOkCount, order.okCount());
   }
 }

@@ -25,10 +25,10 @@ final class Interleaving<S> {
   private final int[] positions;
 
   /** The state of each object, by its number in {@link #states}. */
-  private final int[] current;
+  private final int[] currentStates;
 
   private final List<S> states = new ArrayList<>();
-  private final Map<S, Integer> numbers = new HashMap<>();
+  private final Map<S, Integer> stateIds = new HashMap<>();
   private final DenseNumbering transitions = new DenseNumbering();
   private int[] targets = new int[16];
 
@@ -58,8 +58,8 @@ final class Interleaving<S> {
   Interleaving(OperationsByProcess<S> history) {
     this.history = history;
     positions = new int[history.byProcess().size()];
-    current = new int[history.objects()];
-    Arrays.fill(current, number(history.model().initial()));
+    currentStates = new int[history.objectCount()];
+    Arrays.fill(currentStates, intern(history.model().initial()));
     processes = new int[history.size()];
     operations = new int[history.size()];
     statesBefore = new int[history.size()];
@@ -69,8 +69,8 @@ final class Interleaving<S> {
             program -> Arrays.stream(program).forEach(operation -> setPending(operation, true)));
   }
 
-  private int number(S state) {
-    return numbers.computeIfAbsent(
+  private int intern(S state) {
+    return stateIds.computeIfAbsent(
         state,
         fresh -> {
           states.add(fresh);
@@ -84,36 +84,36 @@ final class Interleaving<S> {
     return positions[process] < program.length ? program[positions[process]] : NONE;
   }
 
-  /**
-   * The number of the state after an operation, if it came now; {@link #NONE} if it does not fit.
-   */
+  /** The state id after appending an operation; {@link #NONE} if that is illegal. */
   int stateAfter(int operation) {
-    return stateAfter(current[history.object(operation)], operation);
+    return stateAfter(currentStates[history.object(operation)], operation);
   }
 
   int stateAfter(int state, int operation) {
-    int known = transitions.size();
-    int transition = transitions.of((long) state << 32 | history.kind(operation));
-    if (transition == known) {
-      targets = known == targets.length ? Arrays.copyOf(targets, 2 * known) : targets;
+    int cachedCount = transitions.size();
+    int transition = transitions.intern((long) state << 32 | history.kind(operation));
+    if (transition == cachedCount) {
+      targets = cachedCount == targets.length ? Arrays.copyOf(targets, 2 * cachedCount) : targets;
       targets[transition] =
           history
               .model()
               .step(states.get(state), history.call(operation))
-              .map(this::number)
+              .map(this::intern)
               .orElse(NONE);
     }
     return targets[transition];
   }
 
-  boolean fits(int operation) {
+  boolean isLegalNext(int operation) {
     return operation != NONE && stateAfter(operation) != NONE;
   }
 
-  /** Adds all reads that fit, which cannot do harm. */
+  /** Appends all legal reads, which is always safe. */
   void addReads() {
     for (int process = 0; process < positions.length; process++) {
-      while (next(process) != NONE && history.onlyReads(next(process)) && fits(next(process))) {
+      while (next(process) != NONE
+          && history.onlyReads(next(process))
+          && isLegalNext(next(process))) {
         add(process);
       }
     }
@@ -128,16 +128,16 @@ final class Interleaving<S> {
   }
 
   /** The operation at a place of the order. */
-  int at(int place) {
+  int operationAt(int place) {
     return operations[place];
   }
 
-  /** Adds the next operation of a process, which must fit. */
+  /** Appends a process's next operation, which must be legal. */
   void add(int process) {
     int operation = next(process);
     processes[size] = process;
     operations[size] = operation;
-    statesBefore[size++] = current[history.object(operation)];
+    statesBefore[size++] = currentStates[history.object(operation)];
     change(process, 1, operation, stateAfter(operation));
   }
 
@@ -152,16 +152,16 @@ final class Interleaving<S> {
   private void change(int process, int delta, int operation, int state) {
     int object = history.object(operation);
     toggleInHash(operation);
-    toggleInHash(~((long) object << 32 | current[object]));
+    toggleInHash(~((long) object << 32 | currentStates[object]));
     toggleInHash(~((long) object << 32 | state));
-    current[object] = state;
+    currentStates[object] = state;
     positions[process] += delta;
     okCount += history.isOk(operation) ? delta : 0;
     setPending(operation, delta < 0);
   }
 
-  private void toggleInHash(long fact) {
-    SplittableRandom bits = new SplittableRandom(fact);
+  private void toggleInHash(long hashInput) {
+    SplittableRandom bits = new SplittableRandom(hashInput);
     hashHigh ^= bits.nextLong();
     hashLow ^= bits.nextLong();
   }
@@ -171,15 +171,15 @@ final class Interleaving<S> {
         .access(operation)
         .ifPresent(access -> {
           if (access.finds() && history.isOk(operation)) {
-            set(readers, operation, access.found(), isPending);
+            updateIndex(readers, operation, access.found(), isPending);
           }
           if (access.leaves()) {
-            set(writers, operation, access.left(), isPending);
+            updateIndex(writers, operation, access.left(), isPending);
           }
         });
   }
 
-  private void set(
+  private void updateIndex(
       Map<RegisterValue, NavigableSet<Integer>> byValue,
       int operation,
       @Nullable Object value,
@@ -196,25 +196,27 @@ final class Interleaving<S> {
   }
 
   /**
-   * For how many events an operation that needs the register's value would have to wait beyond its
-   * end, if this update came now; {@link #FOREVER} if no other write brings the value back.
+   * How many events past its completion a pending reader of the current value must wait if this
+   * update comes now; {@link #FOREVER} if no write restores the value.
    */
   int delayCausedBy(int update) {
     int object = history.object(update);
-    if (!history.areRegisters() || stateAfter(update) == current[object]) {
+    if (!history.areRegisters() || stateAfter(update) == currentStates[object]) {
       return 0;
     }
     RegisterValue registerValue =
-        new RegisterValue(object, ((Optional<?>) states.get(current[object])).map(value -> value));
-    Optional<Integer> reader = first(readers, registerValue, update);
+        new RegisterValue(
+            object, ((Optional<?>) states.get(currentStates[object])).map(value -> value));
+    Optional<Integer> reader = firstPending(readers, registerValue, update);
     return reader.isEmpty()
         ? 0
-        : first(writers, registerValue, update)
-            .map(writer -> Math.max(0, history.began(writer) - history.ended(reader.get())))
+        : firstPending(writers, registerValue, update)
+            .map(writer ->
+                Math.max(0, history.invokedAt(writer) - history.completedAt(reader.get())))
             .orElse(FOREVER);
   }
 
-  private static Optional<Integer> first(
+  private static Optional<Integer> firstPending(
       Map<RegisterValue, NavigableSet<Integer>> byValue, RegisterValue registerValue, int except) {
     NavigableSet<Integer> pending = byValue.get(registerValue);
     if (pending == null || pending.isEmpty()) {
@@ -244,6 +246,6 @@ final class Interleaving<S> {
 
   /** The state of an operation's object, in words. */
   String describeState(int operation) {
-    return history.model().describe(states.get(current[history.object(operation)]));
+    return history.model().describe(states.get(currentStates[history.object(operation)]));
   }
 }

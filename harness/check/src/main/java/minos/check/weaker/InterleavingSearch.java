@@ -10,10 +10,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Searches depth-first for an order of the operations of all processes, for sequential consistency.
- * A read that fits is taken at once; of updates, the one that ended first in real time is tried
- * first. Configurations that led nowhere are not tried again. Complete, but slow to undo a choice
- * that shows as wrong only many steps later.
+ * Searches depth-first for a sequentially consistent order. Legal reads are appended at once;
+ * updates are tried in order of completion. Dead ends are not tried again. Complete, but slow to
+ * undo a choice that proves wrong only many steps later.
  */
 final class InterleavingSearch<S> {
   private static final int BYTES_PER_CONFIGURATION = 80;
@@ -37,7 +36,7 @@ final class InterleavingSearch<S> {
    *
    * @param size the length of the order at this configuration
    */
-  private record Branch(int size, Interleaving.Fingerprint from, Deque<Integer> processes) {}
+  private record Branch(int size, Interleaving.Fingerprint fingerprint, Deque<Integer> processes) {}
 
   private final OperationsByProcess<S> history;
   private final Interleaving<S> order;
@@ -45,7 +44,7 @@ final class InterleavingSearch<S> {
 
   private final Deque<Branch> path = new ArrayDeque<>();
   private final Set<Interleaving.Fingerprint> deadEnds = new HashSet<>();
-  private int furthest = -1;
+  private int maxOkCount = -1;
   private List<BlockedOperation> blocked = List.of();
   private long configurations;
 
@@ -71,15 +70,15 @@ final class InterleavingSearch<S> {
         pushBranch();
         continue;
       }
-      if (order.okCount() > furthest) {
-        furthest = order.okCount();
+      if (order.okCount() > maxOkCount) {
+        maxOkCount = order.okCount();
         blocked =
             Arrays.stream(order.nextRequired())
                 .mapToObj(next -> new BlockedOperation(next, order.describeState(next)))
                 .toList();
       }
 
-      deadEnds.add(path.pop().from());
+      deadEnds.add(path.pop().fingerprint());
     }
     return path.isEmpty() ? Outcome.NONE : Outcome.FOUND;
   }
@@ -90,10 +89,10 @@ final class InterleavingSearch<S> {
       Deque<Integer> updates = new ArrayDeque<>();
       IntStream.range(0, history.byProcess().size())
           .filter(process ->
-              order.fits(order.next(process))
+              order.isLegalNext(order.next(process))
                   && order.delayCausedBy(order.next(process)) != Interleaving.FOREVER)
           .boxed()
-          .sorted(Comparator.comparingInt(process -> history.ended(order.next(process))))
+          .sorted(Comparator.comparingInt(process -> history.completedAt(order.next(process))))
           .forEach(updates::add);
       path.push(new Branch(order.size(), order.fingerprint(), updates));
     }
@@ -108,8 +107,8 @@ final class InterleavingSearch<S> {
   }
 
   /** The largest number of ok operations that the search could put in order. */
-  int furthest() {
-    return Math.max(furthest, order.okCount());
+  int maxOkCount() {
+    return Math.max(maxOkCount, order.okCount());
   }
 
   /** For the longest order that was found, the next ok operation of each process. */

@@ -97,7 +97,7 @@ final class OperationsByProcess<S> {
     return sequences;
   }
 
-  int objects() {
+  int objectCount() {
     return columns.keys();
   }
 
@@ -123,30 +123,30 @@ final class OperationsByProcess<S> {
   }
 
   /**
-   * The first operation that needs a register value which nobody writes, and which either is not
-   * the initial value or comes after its process has seen another value.
+   * The first read of a register value that nobody writes. The initial value counts only after the
+   * reader's process has seen another value.
    */
   OptionalInt firstImpossibleRead() {
     Set<List<Object>> written = new HashSet<>();
     sequences.stream()
         .flatMapToInt(Arrays::stream)
-        .forEach(one ->
-            access(one)
+        .forEach(op ->
+            access(op)
                 .filter(Access::leaves)
-                .ifPresent(write -> written.add(version(one, write.left()))));
+                .ifPresent(write -> written.add(valueKey(op, write.left()))));
     return sequences.stream()
         .flatMapToInt(sequence -> {
-          Set<Integer> changed = new HashSet<>();
-          for (int one : sequence) {
-            Access access = access(one).filter(unused -> isOk(one)).orElse(Access.NONE);
+          Set<Integer> changedObjects = new HashSet<>();
+          for (int op : sequence) {
+            Access access = access(op).filter(unused -> isOk(op)).orElse(Access.NONE);
             boolean isInitial = Optional.ofNullable(access.found()).equals(model.initial());
             if (access.finds()
-                && !written.contains(version(one, access.found()))
-                && (!isInitial || changed.contains(object(one)))) {
-              return IntStream.of(one);
+                && !written.contains(valueKey(op, access.found()))
+                && (!isInitial || changedObjects.contains(object(op)))) {
+              return IntStream.of(op);
             }
             if (access.leaves() || (access.finds() && !isInitial)) {
-              changed.add(object(one));
+              changedObjects.add(object(op));
             }
           }
           return IntStream.empty();
@@ -155,11 +155,11 @@ final class OperationsByProcess<S> {
   }
 
   /** A map key for a value of an operation's object. */
-  List<Object> version(int operation, @Nullable Object value) {
+  List<Object> valueKey(int operation, @Nullable Object value) {
     return List.of(object(operation), Optional.ofNullable(value));
   }
 
-  int began(int operation) {
+  int invokedAt(int operation) {
     return columns.invoked(operation);
   }
 
@@ -172,7 +172,7 @@ final class OperationsByProcess<S> {
   }
 
   /** When the operation ended in real time; the search tries operations in this order. */
-  int ended(int operation) {
+  int completedAt(int operation) {
     return isOk(operation) ? columns.completed(operation) : Integer.MAX_VALUE;
   }
 }

@@ -32,9 +32,9 @@ import minos.model.OneValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks sequential consistency of registers on which each value is written once: it is the same as
- * serializability in the order of each process, with each operation as a transaction. That check
- * learns from the reads, and finds contradictions that a search would need too long for.
+ * Checks sequential consistency of registers with unique values as strong-session serializability,
+ * with one transaction per operation. That check infers dependencies from the reads, and finds
+ * contradictions much faster than a search.
  */
 final class RegistersAsTransactions {
   private static final Isolation LEVEL =
@@ -49,7 +49,7 @@ final class RegistersAsTransactions {
       String name, OperationsByProcess<?> byProcess, Columns history, Budget budget) {
     if (!byProcess.areRegisters()
         || !(byProcess.model() instanceof OneValue model)
-        || !areDistinct(byProcess, model)) {
+        || !areWritesUnique(byProcess, model)) {
       return Optional.empty();
     }
     Columns columns = transactions(byProcess, history);
@@ -70,14 +70,15 @@ final class RegistersAsTransactions {
 
   private static Reason reason(FoundAnomaly found) {
     return Reason.of("%s %s: %s.")
-        .formatted(SequentialConsistency.NO_ORDER, found.anomaly().name(), found.description());
+        .formatted(
+            SequentialConsistency.NO_ORDER_MESSAGE, found.anomaly().name(), found.description());
   }
 
   private static IntStream operations(OperationsByProcess<?> byProcess) {
     return byProcess.byProcess().stream().flatMapToInt(Arrays::stream);
   }
 
-  private static boolean areDistinct(OperationsByProcess<?> byProcess, OneValue model) {
+  private static boolean areWritesUnique(OperationsByProcess<?> byProcess, OneValue model) {
     Set<List<Object>> written = new HashSet<>();
     return !(model.initial().orElse(null) instanceof Map)
         && operations(byProcess)
@@ -86,37 +87,38 @@ final class RegistersAsTransactions {
               return !(access.found() instanceof List)
                   && (!access.leaves()
                       || (!Optional.ofNullable(access.left()).equals(model.initial())
-                          && written.add(byProcess.version(operation, access.left()))));
+                          && written.add(byProcess.valueKey(operation, access.left()))));
             });
   }
 
   /**
-   * The ok operations, and those of unknown outcome whose values they depend on; the rest need not
-   * happen.
+   * The ok operations, plus the indeterminate writes that they depend on; the rest need not happen.
    */
-  private static BitSet tookEffect(OperationsByProcess<?> byProcess) {
-    Map<List<Object>, Integer> unknown = new HashMap<>();
+  private static BitSet effectiveOps(OperationsByProcess<?> byProcess) {
+    Map<List<Object>, Integer> unknownWrites = new HashMap<>();
     operations(byProcess)
-        .filter(one -> !byProcess.isOk(one))
-        .forEach(one ->
-            unknown.put(byProcess.version(one, byProcess.access(one).orElseThrow().left()), one));
-    BitSet tookEffect = new BitSet();
+        .filter(op -> !byProcess.isOk(op))
+        .forEach(op ->
+            unknownWrites.put(
+                byProcess.valueKey(op, byProcess.access(op).orElseThrow().left()), op));
+    BitSet effectiveOps = new BitSet();
     for (int ok : operations(byProcess).filter(byProcess::isOk).toArray()) {
       for (Integer next = ok; next != null; ) {
-        tookEffect.set(next);
+        effectiveOps.set(next);
         Access access = byProcess.access(next).orElseThrow();
-        next = access.finds() ? unknown.remove(byProcess.version(next, access.found())) : null;
+        next =
+            access.finds() ? unknownWrites.remove(byProcess.valueKey(next, access.found())) : null;
       }
     }
-    return tookEffect;
+    return effectiveOps;
   }
 
   private static Columns transactions(OperationsByProcess<?> byProcess, Columns history) {
-    BitSet tookEffect = tookEffect(byProcess);
+    BitSet effectiveOps = effectiveOps(byProcess);
     ColumnsBuilder transactions = new ColumnsBuilder();
     for (int event = 0; event < history.events(); event++) {
       int number = history.event(event) >> 1;
-      if (tookEffect.get(number)) {
+      if (effectiveOps.get(number)) {
         Operation operation = history.operation(number);
         Op op =
             (history.event(event) & 1) == 0
@@ -130,7 +132,7 @@ final class RegistersAsTransactions {
                 byProcess.access(number).orElseThrow()));
       }
     }
-    tookEffect.stream()
+    effectiveOps.stream()
         .filter(number -> history.completed(number) == Columns.NEVER)
         .forEach(open ->
             transactions.add(

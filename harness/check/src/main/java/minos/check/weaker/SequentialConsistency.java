@@ -25,13 +25,13 @@ import minos.model.Model;
  * RegistersAsTransactions}.
  */
 public record SequentialConsistency(Model<?> model) implements Checker {
-  static final String NO_ORDER =
+  static final String NO_ORDER_MESSAGE =
       "No order of all operations keeps the order of each process and explains every result.";
 
   private static final String NAME = "sequential";
 
   private static final int STEPS_PER_TURN = 1024;
-  private static final int TURNS_WITHOUT_MEMORY = 100;
+  private static final int TURNS_AFTER_OOM = 100;
 
   @Override
   public String name() {
@@ -61,30 +61,31 @@ public record SequentialConsistency(Model<?> model) implements Checker {
           Reason.of(
                   "%s Nobody wrote the value that %s needs, and it cannot have been the initial one"
                       + " by then.")
-              .formatted(NO_ORDER, describe(history, byProcess, impossibleRead.getAsInt())));
+              .formatted(
+                  NO_ORDER_MESSAGE, describe(history, byProcess, impossibleRead.getAsInt())));
     }
     long startNanos = budget.nanoClock().getAsLong();
-    Budget quarter = within(budget, budget.time().dividedBy(4));
+    Budget quarter = withTimeLimit(budget, budget.time().dividedBy(4));
     if (Linearizability.ofRecorded(model).brief().check(history, quarter).validity()
         == Validity.VALID) {
       return Verdict.valid(NAME);
     }
     return RegistersAsTransactions.check(
-            NAME, byProcess, history, within(budget, budget.time().dividedBy(2)))
+            NAME, byProcess, history, withTimeLimit(budget, budget.time().dividedBy(2)))
         .orElseGet(() ->
             search(
                 byProcess,
                 history,
-                within(
+                withTimeLimit(
                     budget,
                     budget.time().minusNanos(budget.nanoClock().getAsLong() - startNanos))));
   }
 
-  private static Budget within(Budget budget, Duration time) {
+  private static Budget withTimeLimit(Budget budget, Duration time) {
     return new Budget(new Limits(time, budget.limits().memoryBytes()), budget.nanoClock());
   }
 
-  /** Decides by the two searches alone, which take turns. */
+  /** Alternates between the exhaustive and the heuristic search. */
   static <S> Verdict search(OperationsByProcess<S> byProcess, Columns history, Budget budget) {
     BooleanSupplier isTimedOut = budget.startTimer();
     InterleavingSearch<S> exhaustiveSearch =
@@ -92,7 +93,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
     CommitTimeSearch<S> heuristicSearch = new CommitTimeSearch<>(byProcess);
     String why = "The check ran out of time; raise --check-budget";
     // If one search has no memory left, the other goes on for a while.
-    int turnsLeft = TURNS_WITHOUT_MEMORY;
+    int turnsLeft = TURNS_AFTER_OOM;
     do {
       InterleavingSearch.Outcome outcome = exhaustiveSearch.run(STEPS_PER_TURN);
       if (outcome == InterleavingSearch.Outcome.NONE) {
@@ -112,13 +113,13 @@ public record SequentialConsistency(Model<?> model) implements Checker {
                 why,
                 exhaustiveSearch.configurations(),
                 byProcess.okCount(),
-                Math.max(exhaustiveSearch.furthest(), heuristicSearch.furthest())));
+                Math.max(exhaustiveSearch.maxOkCount(), heuristicSearch.maxOkCount())));
   }
 
   private static Reason describe(Columns history, OperationsByProcess<?> byProcess, int number) {
     Operation operation = history.operation(number);
     String key = operation.key() == null ? "" : " of key " + operation.key();
-    return Reason.naming(
+    return Reason.ofOperation(
         operation, operation.f() + key + " with value " + byProcess.call(number).result(), "");
   }
 
@@ -126,11 +127,11 @@ public record SequentialConsistency(Model<?> model) implements Checker {
       Columns history, OperationsByProcess<S> byProcess, InterleavingSearch<S> search) {
     List<Reason> stuck =
         search.blocked().stream()
-            .map(one ->
+            .map(blocked ->
                 Reason.of(
-                    describe(history, byProcess, one.operation()),
+                    describe(history, byProcess, blocked.operation()),
                     " finds the state ",
-                    one.state()))
+                    blocked.state()))
             .toList();
     return Verdicts.invalid(
         NAME,
@@ -138,6 +139,9 @@ public record SequentialConsistency(Model<?> model) implements Checker {
                 "%s The longest beginning of such an order that may lead on has %,d of %,d"
                     + " operations; after it, %s.")
             .formatted(
-                NO_ORDER, search.furthest(), byProcess.okCount(), Reason.join(", and ", stuck)));
+                NO_ORDER_MESSAGE,
+                search.maxOkCount(),
+                byProcess.okCount(),
+                Reason.join(", and ", stuck)));
   }
 }

@@ -45,8 +45,8 @@ final class SessionOrder {
     }
   }
 
-  /** A node, and the operations of a process there, by their object. */
-  private record Session(String node, Map<Integer, List<Integer>> seen) {}
+  /** A process's node, and its operations there by object. */
+  private record Session(String node, Map<Integer, List<Integer>> earlierOps) {}
 
   SessionOrder(Columns history, IntPredicate isRead) {
     this.history = history;
@@ -80,42 +80,45 @@ final class SessionOrder {
               history.process(op),
               new Session(node, new HashMap<>()),
               (old, next) -> old.node.equals(node) ? old : next);
-      List<Integer> seen = session.seen.computeIfAbsent(history.key(op), any -> new ArrayList<>());
+      List<Integer> earlierOps =
+          session.earlierOps.computeIfAbsent(history.key(op), any -> new ArrayList<>());
       if (isRead.test(op)) {
-        for (int before : seen) {
-          if (isOlderThanSeen(before, op)) {
-            return Optional.of(sentence(before, op));
+        for (int earlierOp : earlierOps) {
+          if (isOlderThanSeen(earlierOp, op)) {
+            return Optional.of(sentence(earlierOp, op));
           }
         }
-        seen.clear();
+        earlierOps.clear();
       }
-      seen.add(op);
+      earlierOps.add(op);
     }
     return Optional.empty();
   }
 
-  private boolean isOlderThanSeen(int before, int read) {
+  private boolean isOlderThanSeen(int earlierOp, int read) {
     int key = history.key(read);
-    Object found = state(read);
-    if (found instanceof List<?> elements) {
-      return isRead.test(before)
-          ? state(before) instanceof List<?> known && !new HashSet<>(elements).containsAll(known)
-          : Set.of("add", "append").contains(f(before)) && !elements.contains(argument(before));
+    Object readValue = state(read);
+    if (readValue instanceof List<?> elements) {
+      return isRead.test(earlierOp)
+          ? state(earlierOp) instanceof List<?> earlierValue
+              && !new HashSet<>(elements).containsAll(earlierValue)
+          : Set.of("add", "append").contains(f(earlierOp))
+              && !elements.contains(argument(earlierOp));
     }
     if (counters.contains(key)) {
       return !decrementedCounters.contains(key)
-          && isRead.test(before)
-          && state(before) instanceof Long known
-          && found instanceof Long now
-          && now < known;
+          && isRead.test(earlierOp)
+          && state(earlierOp) instanceof Long earlierValue
+          && readValue instanceof Long count
+          && count < earlierValue;
     }
-    Span older = writeSpans.get(new State(key, found));
-    Span newer = writeSpans.get(new State(key, state(before)));
+    Span older = writeSpans.get(new State(key, readValue));
+    Span newer = writeSpans.get(new State(key, state(earlierOp)));
     return older != null
         && newer != null
-        && (isRead.test(before) || setsRegister(before))
+        && (isRead.test(earlierOp) || setsRegister(earlierOp))
         && older.lastCompletion
-            < (isRead.test(before) ? newer.firstInvocation : history.invoked(before));
+            < (isRead.test(earlierOp) ? newer.firstInvocation : history.invoked(earlierOp));
   }
 
   private boolean setsRegister(int op) {
@@ -140,19 +143,21 @@ final class SessionOrder {
     return history.fAt(history.f(op));
   }
 
-  private Reason sentence(int before, int read) {
+  private Reason sentence(int earlierOp, int read) {
     Object key = history.keyAt(history.key(read));
     return Reason.of("A client went back%s: %s found %s, although %s had %s %s.")
         .formatted(
             key == null ? "" : " at key " + key,
             describe(read),
             state(read),
-            describe(before),
-            isRead.test(before) ? "found" : "the newer value",
-            isRead.test(before) || setsRegister(before) ? state(before) : argument(before));
+            describe(earlierOp),
+            isRead.test(earlierOp) ? "found" : "the newer value",
+            isRead.test(earlierOp) || setsRegister(earlierOp)
+                ? state(earlierOp)
+                : argument(earlierOp));
   }
 
   private Reason describe(int op) {
-    return Reason.naming(history.operation(op), f(op), "");
+    return Reason.ofOperation(history.operation(op), f(op), "");
   }
 }

@@ -33,10 +33,10 @@ record StaleReadModel<S>(Model<S> baseModel, int versions) implements DerivedMod
           ? Optional.of(states)
           : Optional.empty();
     }
-    return baseModel.step(states.getLast(), call).map(next -> after(states, next));
+    return baseModel.step(states.getLast(), call).map(next -> appendState(states, next));
   }
 
-  private List<S> after(List<S> states, S next) {
+  private List<S> appendState(List<S> states, S next) {
     if (next.equals(states.getLast())) {
       return states;
     }

@@ -13,23 +13,24 @@ import minos.history.Columns;
 
 /**
  * Checks a store whose reads may return any state that an object once had. Changes must be
- * linearizable, and the {@linkplain #FINAL final reads} must reflect all acknowledged changes.
+ * linearizable, and the {@linkplain #FINAL_FIELD final reads} must reflect all acknowledged
+ * changes.
  *
- * @param keepsSessions whether a client must also never read an older state than it has seen; see
+ * @param checksSessions whether a client must also never read an older state than it has seen; see
  *     {@link SessionOrder}
  */
-public record StaleReads(Linearizability linear, boolean keepsSessions) implements Checker {
-  /** The field that marks the reads which begin when the nodes have had the time to agree. */
-  public static final String FINAL = "final";
+public record StaleReads(Linearizability baseChecker, boolean checksSessions) implements Checker {
+  /** The field that marks reads invoked after the nodes had time to converge. */
+  public static final String FINAL_FIELD = "final";
 
   @Override
   public String name() {
-    return keepsSessions ? "sequential-reads" : "stale-reads";
+    return checksSessions ? "sequential-reads" : "stale-reads";
   }
 
   @Override
   public Checker brief() {
-    return new StaleReads(linear.brief(), keepsSessions);
+    return new StaleReads(baseChecker.brief(), checksSessions);
   }
 
   @Override
@@ -38,14 +39,16 @@ public record StaleReads(Linearizability linear, boolean keepsSessions) implemen
       IntPredicate isRead =
           op ->
               history.isOk(op)
-                  && linear.model().onlyReads(CallsByObject.call(linear.model(), history, op));
-      Verdict states = checkStates(history, isRead, budget);
-      return keepsSessions && states.validity() != Validity.INVALID
+                  && baseChecker
+                      .model()
+                      .onlyReads(CallsByObject.call(baseChecker.model(), history, op));
+      Verdict stateVerdict = checkStates(history, isRead, budget);
+      return checksSessions && stateVerdict.validity() != Validity.INVALID
           ? new SessionOrder(history, isRead)
               .violation()
               .map(why -> Verdicts.invalid(name(), why))
-              .orElse(states)
-          : states;
+              .orElse(stateVerdict)
+          : stateVerdict;
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name(), "Not checked: %s.".formatted(e.getMessage()));
     }
@@ -70,7 +73,9 @@ public record StaleReads(Linearizability linear, boolean keepsSessions) implemen
             .withBeginsAt(op -> isRead.test(op) && !isFinal(history, op), op -> Long.MIN_VALUE);
     Verdict verdict =
         BoundedStaleness.withReasonPrefix(
-            name(), "Even if reads may be stale: ", linear.named(name()).check(backdated, budget));
+            name(),
+            "Even if reads may be stale: ",
+            baseChecker.named(name()).check(backdated, budget));
     boolean needsFinalReads = IntStream.range(0, history.size()).anyMatch(isRead);
     return verdict.validity() == Validity.VALID && needsFinalReads && firstFinal == history.size()
         ? Verdict.unknown(
@@ -79,6 +84,6 @@ public record StaleReads(Linearizability linear, boolean keepsSessions) implemen
   }
 
   private static boolean isFinal(Columns history, int op) {
-    return history.furtherFields(history.invoked(op)).containsKey(FINAL);
+    return history.furtherFields(history.invoked(op)).containsKey(FINAL_FIELD);
   }
 }

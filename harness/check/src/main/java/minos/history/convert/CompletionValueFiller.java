@@ -13,10 +13,10 @@ final class CompletionValueFiller {
   private final Map<Integer, @Nullable Object> arguments = new HashMap<>();
 
   /**
-   * Returns the op, with the value of its invocation if it is a completion without a value. Takes
-   * all ops in order.
+   * Fills in a completion's missing value from its invocation. Must be called for all ops, in
+   * order.
    */
-  Op complete(Op op) {
+  Op fillValue(Op op) {
     if (op.isByNemesis()) {
       return op;
     }

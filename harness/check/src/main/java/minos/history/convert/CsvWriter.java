@@ -28,7 +28,7 @@ final class CsvWriter implements OpWriter {
   public String header() {
     List<String> names = new ArrayList<>(CsvSyntax.COLUMNS);
     names.addAll(extraColumns);
-    return row(names.stream().map(CsvWriter::name).toList());
+    return row(names.stream().map(CsvWriter::nameCell).toList());
   }
 
   @Override
@@ -55,7 +55,7 @@ final class CsvWriter implements OpWriter {
     cells.add(String.valueOf(op.time()));
     cells.add(op.isByNemesis() ? "nemesis" : String.valueOf(op.process()));
     cells.add(op.type().name().toLowerCase(Locale.ROOT));
-    cells.add(name(op.f()));
+    cells.add(nameCell(op.f()));
     cells.add(cell(op.key()));
     cells.add(cell(op.value()));
     extraColumns.forEach(name -> cells.add(cell(op.extra().get(name))));
@@ -71,17 +71,15 @@ final class CsvWriter implements OpWriter {
       return "";
     }
     boolean plain =
-        value instanceof String text
-            && !CsvSyntax.readsAsOtherValue(text)
-            && !CsvSyntax.isFormula(text);
-    return quoted(plain ? String.valueOf(value) : JsonLines.value(value));
+        value instanceof String text && !CsvSyntax.isAmbiguous(text) && !CsvSyntax.isFormula(text);
+    return quoteIfNeeded(plain ? String.valueOf(value) : JsonLines.toJson(value));
   }
 
-  private static String name(String name) {
-    return quoted(CsvSyntax.isFormula(name) ? JsonLines.value(name) : name);
+  private static String nameCell(String name) {
+    return quoteIfNeeded(CsvSyntax.isFormula(name) ? JsonLines.toJson(name) : name);
   }
 
-  private static String quoted(String text) {
+  private static String quoteIfNeeded(String text) {
     boolean plain = text.chars().noneMatch(c -> ",\"\n\r".indexOf(c) >= 0);
     return plain ? text : "\"" + text.replace("\"", "\"\"") + "\"";
   }

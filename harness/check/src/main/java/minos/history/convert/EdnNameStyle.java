@@ -31,20 +31,20 @@ enum EdnNameStyle {
   }
 
   /** Converts a value to the form that {@link EdnText} prints. */
-  @Nullable Object value(@Nullable Object value) {
+  @Nullable Object convert(@Nullable Object value) {
     if (this == STRINGS) {
       return value;
     }
     return IndependentTuples.isTransaction(value) && value instanceof List<?> steps
         ? steps.stream().map(this::step).toList()
-        : withNamedKeys(value);
+        : withKeywordKeys(value);
   }
 
   private List<@Nullable Object> step(@Nullable Object step) {
     List<@Nullable Object> parts = new ArrayList<>();
     if (step instanceof List<?> list) {
       parts.add(new Keyword(stepName(String.valueOf(list.getFirst()))));
-      list.stream().skip(1).forEach(part -> parts.add(withNamedKeys(part)));
+      list.stream().skip(1).forEach(part -> parts.add(withKeywordKeys(part)));
     }
     return parts;
   }
@@ -57,16 +57,16 @@ enum EdnNameStyle {
     };
   }
 
-  private static @Nullable Object withNamedKeys(@Nullable Object value) {
+  private static @Nullable Object withKeywordKeys(@Nullable Object value) {
     return switch (value) {
       case List<?> list -> {
         List<@Nullable Object> copy = new ArrayList<>();
-        list.forEach(element -> copy.add(withNamedKeys(element)));
+        list.forEach(element -> copy.add(withKeywordKeys(element)));
         yield copy;
       }
       case Map<?, ?> map -> {
         Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
-        map.forEach((key, element) -> copy.put(key(String.valueOf(key)), withNamedKeys(element)));
+        map.forEach((key, element) -> copy.put(key(String.valueOf(key)), withKeywordKeys(element)));
         yield copy;
       }
       case null, default -> value;

@@ -7,7 +7,7 @@ import java.util.Map;
 import minos.history.Op;
 
 /** Writes histories as EDN with one map per line, like Jepsen's {@code history.edn}. */
-record EdnWriter(EdnKeyStyle keys, EdnNameStyle names, ConversionLosses losses)
+record EdnWriter(EdnKeyStyle keyStyle, EdnNameStyle nameStyle, ConversionLosses losses)
     implements OpWriter {
 
   @Override
@@ -18,19 +18,20 @@ record EdnWriter(EdnKeyStyle keys, EdnNameStyle names, ConversionLosses losses)
     fields.add(":process " + EdnText.process(op));
     fields.add(":type :" + op.type().name().toLowerCase(Locale.ROOT));
     fields.add(":f " + EdnText.name(op.f()));
-    boolean client = !op.isByNemesis();
-    if (client && keys == EdnKeyStyle.FIELDS) {
+    boolean isClientOp = !op.isByNemesis();
+    if (isClientOp && keyStyle == EdnKeyStyle.FIELDS) {
       fields.add(":key " + EdnText.value(op.key()));
       losses.add("uses :key, which Jepsen and Knossos ignore");
     }
-    Object value = client ? names.value(op.value()) : op.value();
-    fields.add(":value " + EdnText.value(keys.withKey(op, value)));
+    Object value = isClientOp ? nameStyle.convert(op.value()) : op.value();
+    fields.add(":value " + EdnText.value(keyStyle.withKey(op, value)));
     for (Map.Entry<String, Object> field : op.extra().entrySet()) {
       Object content = field.getValue();
       fields.add(
           EdnText.name(field.getKey())
               + " "
-              + EdnText.value(field.getKey().equals("exception") ? names.value(content) : content));
+              + EdnText.value(
+                  field.getKey().equals("exception") ? nameStyle.convert(content) : content));
     }
     return "{" + String.join(", ", fields) + "}\n";
   }

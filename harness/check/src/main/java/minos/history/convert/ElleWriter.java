@@ -11,12 +11,12 @@ import minos.history.Op;
  * otherwise.
  */
 final class ElleWriter implements OpWriter {
-  private final CompletionValueFiller completions = new CompletionValueFiller();
+  private final CompletionValueFiller valueFiller = new CompletionValueFiller();
   private final ConversionLosses losses;
   private final EdnWriter edn;
 
   /** The invocations without a completion so far, by process. */
-  private final Map<Integer, Op> open = new LinkedHashMap<>();
+  private final Map<Integer, Op> pending = new LinkedHashMap<>();
 
   private long lastIndex;
   private long lastTime;
@@ -32,30 +32,30 @@ final class ElleWriter implements OpWriter {
       losses.add("has no nemesis");
       return "";
     }
-    Op complete = completions.complete(op);
-    if (op.key() != null || !IndependentTuples.isTransaction(complete.value())) {
+    Op filled = valueFiller.fillValue(op);
+    if (op.key() != null || !IndependentTuples.isTransaction(filled.value())) {
       throw new NotRepresentableException(
           op, "Elle checks transactions, such as [[:append 3 1] [:r 4 nil]], not " + op.f());
     }
     if (op.type() == Op.Type.INVOKE) {
-      open.put(op.process(), op);
+      pending.put(op.process(), op);
     } else {
-      open.remove(op.process());
+      pending.remove(op.process());
     }
     lastIndex = op.index();
     lastTime = op.time();
-    return edn.line(complete);
+    return edn.line(filled);
   }
 
   @Override
   public String footer() throws NotRepresentableException {
     StringBuilder tail = new StringBuilder();
-    for (Op op : open.values()) {
+    for (Op op : pending.values()) {
       lastIndex++;
-      Op end =
+      Op info =
           new Op(
               lastIndex, lastTime, op.process(), Op.Type.INFO, op.f(), null, op.value(), Map.of());
-      tail.append(edn.line(end));
+      tail.append(edn.line(info));
     }
     return tail.toString();
   }

@@ -14,7 +14,7 @@ public enum ExportTarget {
   /** Jepsen's {@code serve}, which shows a folder for each run. */
   JEPSEN;
 
-  /** The name for options. */
+  /** The name on the command line. */
   String label() {
     return name().toLowerCase(Locale.ROOT);
   }

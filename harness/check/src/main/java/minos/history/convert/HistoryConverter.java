@@ -15,8 +15,8 @@ public final class HistoryConverter {
   /**
    * Writes all ops without flushing.
    *
-   * @return what the format cannot represent, one line for each kind
-   * @throws NotRepresentableException if that matters for the verdict
+   * @return a note for each kind of information that was lost
+   * @throws NotRepresentableException if a loss affects the verdict
    */
   public static List<String> write(Columns columns, HistoryFormat format, Writer out)
       throws IOException, NotRepresentableException {
@@ -26,10 +26,10 @@ public final class HistoryConverter {
   }
 
   /**
-   * Writes transactions as Elle accepts them, without flushing.
+   * Writes transactions for Elle, without flushing.
    *
-   * @return what Elle's histories lack, one line for each kind
-   * @throws NotRepresentableException if there are other operations
+   * @return a note for each kind of information that was lost
+   * @throws NotRepresentableException if an op is not a transaction
    */
   public static List<String> writeForElle(Columns columns, Writer out)
       throws IOException, NotRepresentableException {

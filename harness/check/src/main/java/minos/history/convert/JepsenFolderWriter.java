@@ -19,34 +19,34 @@ public final class JepsenFolderWriter {
    */
   public static void write(Columns columns, String results, Path folder)
       throws IOException, NotRepresentableException {
-    EdnKeyStyle keys = EdnKeyStyle.ofJepsen(columns);
+    EdnKeyStyle keyStyle = EdnKeyStyle.ofJepsen(columns);
     write(
         columns,
-        new EdnWriter(keys, EdnNameStyle.KEYWORDS, new ConversionLosses()),
+        new EdnWriter(keyStyle, EdnNameStyle.KEYWORDS, new ConversionLosses()),
         folder,
         "history.edn");
-    write(columns, op -> textLine(keys, op), folder, "history.txt");
+    write(columns, op -> textLine(keyStyle, op), folder, "history.txt");
     Files.writeString(folder.resolve("results.edn"), results);
   }
 
   private static void write(Columns columns, OpWriter writer, Path folder, String name)
       throws IOException, NotRepresentableException {
-    CompletionValueFiller completions = new CompletionValueFiller();
+    CompletionValueFiller valueFiller = new CompletionValueFiller();
     try (Writer out = Files.newBufferedWriter(folder.resolve(name))) {
-      HistoryConverter.write(columns, op -> writer.line(completions.complete(op)), out);
+      HistoryConverter.write(columns, op -> writer.line(valueFiller.fillValue(op)), out);
     }
   }
 
   /** A line of {@code history.txt}: process, type, operation, value and error between tabs. */
-  private static String textLine(EdnKeyStyle keys, Op op) {
-    Object value = op.isByNemesis() ? op.value() : EdnNameStyle.KEYWORDS.value(op.value());
+  private static String textLine(EdnKeyStyle keyStyle, Op op) {
+    Object value = op.isByNemesis() ? op.value() : EdnNameStyle.KEYWORDS.convert(op.value());
     Object error = op.extra().get("error");
     return String.join(
             "\t",
             EdnText.process(op),
             ":" + op.type().name().toLowerCase(Locale.ROOT),
             EdnText.name(op.f()),
-            EdnText.value(keys.withKey(op, value)))
+            EdnText.value(keyStyle.withKey(op, value)))
         + (error == null ? "" : "\t" + String.valueOf(error).replaceAll("\\s+", " "))
         + "\n";
   }

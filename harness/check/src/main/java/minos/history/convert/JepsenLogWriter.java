@@ -6,19 +6,19 @@ import java.util.Map;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
-/** Writes histories as a Jepsen log: one event per line, without index, time and further fields. */
-record JepsenLogWriter(EdnKeyStyle keys, ConversionLosses losses) implements OpWriter {
+/** Writes histories as a Jepsen log: one event per line, without index, time and extra fields. */
+record JepsenLogWriter(EdnKeyStyle keyStyle, ConversionLosses losses) implements OpWriter {
 
   @Override
   public String line(Op op) throws NotRepresentableException {
-    if (keys == EdnKeyStyle.FIELDS) {
+    if (keyStyle == EdnKeyStyle.FIELDS) {
       throw new NotRepresentableException(op, "a Jepsen log cannot represent keys");
     }
     if (!EdnText.isKeyword(op.f())) {
       throw new NotRepresentableException(
           op, "a Jepsen log cannot represent the operation " + op.f());
     }
-    Object value = keys.withKey(op, op.value());
+    Object value = keyStyle.withKey(op, op.value());
     if (containsMap(value)) {
       throw new NotRepresentableException(op, "a Jepsen log cannot represent the value " + value);
     }

@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Writes a folder with one file per object, since {@code knossos.cli} checks one object per file.
  */
 public final class KnossosFolderWriter {
-  private static final int NAME_MAX = 80;
+  private static final int NAME_CHARS_MAX = 80;
 
   private KnossosFolderWriter() {}
 
   /**
    * Writes {@code KEY.edn} for each key, or {@code history.edn} if there are no keys.
    *
-   * @return what the files lack, one line for each kind
-   * @throws NotRepresentableException if Knossos' command line has no model with such operations
+   * @return a note for each kind of lost information
+   * @throws NotRepresentableException if {@code knossos.cli} has no model for the operations
    */
   public static List<String> write(Columns columns, Path folder)
       throws IOException, NotRepresentableException {
@@ -40,7 +40,7 @@ public final class KnossosFolderWriter {
     for (int object = 0; object < columns.keys(); object++) {
       int[] events =
           Arrays.copyOfRange(byKey.events(), byKey.starts()[object], byKey.starts()[object + 1]);
-      String name = name(columns.keyAt(object));
+      String name = fileName(columns.keyAt(object));
       while (!names.add(name.toLowerCase(Locale.ROOT))) {
         name = name + "-" + object;
       }
@@ -51,9 +51,11 @@ public final class KnossosFolderWriter {
     return losses.notes("a history for Knossos");
   }
 
-  private static String name(@Nullable Object key) {
+  private static String fileName(@Nullable Object key) {
     String name = key == null ? "history" : String.valueOf(key);
-    String plain = name.replaceAll("[^\\p{L}\\p{N}._-]|^\\.", "_");
-    return plain.isEmpty() ? "_" : plain.substring(0, Math.min(plain.length(), NAME_MAX));
+    String safeName = name.replaceAll("[^\\p{L}\\p{N}._-]|^\\.", "_");
+    return safeName.isEmpty()
+        ? "_"
+        : safeName.substring(0, Math.min(safeName.length(), NAME_CHARS_MAX));
   }
 }

@@ -9,20 +9,20 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the operations on one object in the form that {@code knossos.cli} accepts, for its models
- * register, cas-register and mutex.
+ * Writes the operations on one object for {@code knossos.cli} and its models register, cas-register
+ * and mutex.
  *
- * <p>In Knossos, a read of nil matches any value. If a read really returned nil, the keyword {@code
- * :nil} represents that value, and an added first write stores it.
+ * <p>In Knossos, a read of nil matches any value. So if a read really returned nil, this writer
+ * encodes nil as {@code :nil}, and prepends a write of {@code :nil}.
  */
 final class KnossosObjectWriter {
   private static final String NIL = ":nil";
-  private static final String ANYTHING = "nil";
+  private static final String WILDCARD = "nil";
 
   private final Columns columns;
   private final int[] events;
 
-  /** The value before the first write, as EDN; empty if Knossos begins with the same value. */
+  /** The initial value as EDN; empty if no initial write is needed. */
   private final String initial;
 
   /**
@@ -77,23 +77,23 @@ final class KnossosObjectWriter {
     Object argument = invocation.value();
     return switch (op.f()) {
       case "read", "get" ->
-          line(op.time(), op.process(), type, "read", isInvocation ? ANYTHING : value(op.value()));
+          line(op.time(), op.process(), type, "read", isInvocation ? WILDCARD : toEdn(op.value()));
       case "write", "put" -> {
         if (!isInvocation && returnsVersion(argument, op.value())) {
           throw new NotRepresentableException(op, "knossos.cli has no registers with versions");
         }
-        yield line(op.time(), op.process(), type, "write", value(argument));
+        yield line(op.time(), op.process(), type, "write", toEdn(argument));
       }
-      case "delete" -> line(op.time(), op.process(), type, "write", value(null));
+      case "delete" -> line(op.time(), op.process(), type, "write", toEdn(null));
       case "cas" -> {
         if (!(argument instanceof List<?> pair) || pair.size() != 2) {
           throw new NotRepresentableException(
               op, "knossos.cli needs a cas of [old new], not " + argument);
         }
-        String values = "[" + value(pair.getFirst()) + " " + value(pair.getLast()) + "]";
+        String values = "[" + toEdn(pair.getFirst()) + " " + toEdn(pair.getLast()) + "]";
         yield line(op.time(), op.process(), type, "cas", values);
       }
-      case "acquire", "release" -> line(op.time(), op.process(), type, op.f(), ANYTHING);
+      case "acquire", "release" -> line(op.time(), op.process(), type, op.f(), WILDCARD);
       default ->
           throw new NotRepresentableException(
               op, "knossos.cli supports read, write, cas, acquire and release, not " + op.f());
@@ -105,7 +105,7 @@ final class KnossosObjectWriter {
         .formatted(time, process, type, f, value);
   }
 
-  private String value(@Nullable Object value) {
+  private String toEdn(@Nullable Object value) {
     return value == null && initial.equals(NIL) ? NIL : EdnText.value(value);
   }
 

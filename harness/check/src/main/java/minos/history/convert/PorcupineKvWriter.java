@@ -43,7 +43,7 @@ final class PorcupineKvWriter implements OpWriter {
       throw new NotRepresentableException(
           op, "porcupine's kv needs strings as keys, not " + op.key());
     }
-    String f = f(op);
+    String f = kvName(op);
     if (op.value() != null ? !(op.value() instanceof String) : !f.equals("get")) {
       throw new NotRepresentableException(
           op, "porcupine's kv needs strings as values, not " + op.value());
@@ -59,7 +59,7 @@ final class PorcupineKvWriter implements OpWriter {
             EdnText.value(op.value()));
   }
 
-  private static String f(Op op) throws NotRepresentableException {
+  private static String kvName(Op op) throws NotRepresentableException {
     return switch (op.f()) {
       case "get", "read" -> "get";
       case "put", "write" -> "put";

@@ -8,30 +8,30 @@ import java.util.regex.Pattern;
  * a cell.
  */
 public final class CsvSyntax {
-  private static final Pattern FRACTION = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
+  private static final Pattern DECIMAL = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
 
   private static final Pattern ROUNDED = Pattern.compile("-?[0-9]([.,][0-9]+)?E\\+[0-9]{2}");
 
-  /** A name in quotes, so that no spreadsheet calculates it. */
+  /** A name quoted so that spreadsheets do not evaluate it. */
   private static final Pattern QUOTED_FORMULA = Pattern.compile("\"[=+@-].*\"", Pattern.DOTALL);
 
-  /** The names of the columns that a history has; other columns are further fields. */
+  /** The standard column names; other columns become extra fields. */
   public static final List<String> COLUMNS =
       List.of("index", "time", "process", "type", "f", "key", "value");
 
   private CsvSyntax() {}
 
   /** Whether a cell with this string would be read as another value, such as a number or nil. */
-  public static boolean readsAsOtherValue(String text) {
+  public static boolean isAmbiguous(String text) {
     return text.isEmpty()
         || text.equals("nil")
         || !text.strip().equals(text)
-        || isWholeNumber(text)
+        || isInteger(text)
         || looksLikeJson(text)
         || isSpreadsheetBoolean(text);
   }
 
-  /** Whether a spreadsheet would calculate a cell with this string instead of showing it. */
+  /** Whether a spreadsheet would evaluate this string as a formula. */
   public static boolean isFormula(String text) {
     return !text.isEmpty() && "=+-@".indexOf(text.charAt(0)) >= 0;
   }
@@ -49,12 +49,12 @@ public final class CsvSyntax {
     return text.equals("TRUE") || text.equals("FALSE");
   }
 
-  /** Whether a cell is a whole number whose last digits a spreadsheet has removed. */
+  /** Whether a spreadsheet has rounded the integer in a cell, as in 1.23E+18. */
   public static boolean isRounded(String text) {
     return ROUNDED.matcher(text).matches();
   }
 
-  public static boolean isWholeNumber(String text) {
+  public static boolean isInteger(String text) {
     int firstDigit = text.startsWith("-") ? 1 : 0;
     for (int i = firstDigit; i < text.length(); i++) {
       if (text.charAt(i) < '0' || text.charAt(i) > '9') {
@@ -73,6 +73,6 @@ public final class CsvSyntax {
         || text.equals("null")
         || text.equals("true")
         || text.equals("false")
-        || ((first == '-' || Character.isDigit(first)) && FRACTION.matcher(text).matches());
+        || ((first == '-' || Character.isDigit(first)) && DECIMAL.matcher(text).matches());
   }
 }

@@ -11,25 +11,24 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of the fields in which a recorder stores the parts of an event, and its names for
- * operation types.
+ * A recorder's names for fields, op types and operations.
  *
- * @param customNames maps the standard name of a {@link #EVENT_FIELDS part of an event}, a type or
- *     an operation to the recorder's name; anything unmapped has its standard name or a known alias
- * @param isForCustomModel whether a model of the user interprets arguments and results, so that
- *     they must stay as they were recorded
+ * @param customNames maps the standard name of a {@link #EVENT_FIELDS field}, type or operation to
+ *     the recorder's name; anything unmapped has its standard name or a known alias
+ * @param isForCustomModel whether a user-defined model interprets arguments and results, which must
+ *     then stay as recorded
  */
 public record FieldNames(Map<String, String> customNames, boolean isForCustomModel) {
-  /** The usual names, which work for every file. */
+  /** The standard names and aliases only. */
   public static final FieldNames DEFAULT = new FieldNames(Map.of(), false);
 
-  /** The names of all parts of an event. */
+  /** The standard fields of an event. */
   static final List<String> EVENT_FIELDS = CsvSyntax.COLUMNS;
 
-  /** What an operation returned, if it is stored beside its argument. */
+  /** The field for a result that is stored apart from the argument. */
   public static final String RESULT = "result";
 
-  /** The names of the fields that only whole operations have, such as the time of the call. */
+  /** The fields that occur only if one record holds both invocation and completion. */
   static final List<String> OPERATION_FIELDS = List.of("call", "return", RESULT);
 
   private static final List<String> TYPES = List.of("invoke", "ok", "fail", "info");
@@ -82,9 +81,9 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
           Map.entry("timeout", Op.Type.INFO));
 
   static {
-    for (String part : EVENT_FIELDS) {
-      FIELD_BY_ALIAS.put(part, part);
-      ALIASES.getOrDefault(part, List.of()).forEach(name -> FIELD_BY_ALIAS.put(name, part));
+    for (String field : EVENT_FIELDS) {
+      FIELD_BY_ALIAS.put(field, field);
+      ALIASES.getOrDefault(field, List.of()).forEach(name -> FIELD_BY_ALIAS.put(name, field));
     }
   }
 
@@ -95,16 +94,16 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
   /**
    * Parses {@code process=client,f=op,ok=done}.
    *
-   * @throws IllegalArgumentException if it has another form, or another name before the {@code =}
+   * @throws IllegalArgumentException if the syntax is wrong, or a name before {@code =} is unknown
    */
   public static FieldNames parse(String text) {
     Map<String, String> customNames = new LinkedHashMap<>();
     for (String mapping : text.split(",", -1)) {
       String[] pair = mapping.split("=", 2);
-      String part = pair[0].strip();
+      String field = pair[0].strip();
       boolean known =
-          EVENT_FIELDS.contains(part) || OPERATION_FIELDS.contains(part) || TYPES.contains(part);
-      if (pair.length < 2 || pair[1].isBlank() || !(known || OPERATIONS.contains(part))) {
+          EVENT_FIELDS.contains(field) || OPERATION_FIELDS.contains(field) || TYPES.contains(field);
+      if (pair.length < 2 || pair[1].isBlank() || !(known || OPERATIONS.contains(field))) {
         throw new IllegalArgumentException(
             ("\"%s\": expected NAME=FIELD with a name among %s, TYPE=WORD with a type among %s, or"
                     + " OPERATION=WORD, such as enqueue=offer")
@@ -113,8 +112,8 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
                     String.join(", ", EVENT_FIELDS) + ", call, return, result",
                     String.join(", ", TYPES)));
       }
-      if (customNames.put(part, pair[1].strip()) != null) {
-        throw new IllegalArgumentException(part + " occurs twice");
+      if (customNames.put(field, pair[1].strip()) != null) {
+        throw new IllegalArgumentException(field + " occurs twice");
       }
     }
     return new FieldNames(customNames, false);
@@ -124,7 +123,7 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
     return new FieldNames(customNames, isCustom);
   }
 
-  /** Whether a name is the usual one of a part of an event. */
+  /** Whether this is the standard name of an event field. */
   public static boolean isEventField(String name) {
     return switch (name) {
       case "index", "time", "process", "type", "f", "key", "value" -> true;
@@ -132,17 +131,17 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
     };
   }
 
-  /** Whether a name probably means a part of an event, although it is not the usual name. */
+  /** Whether a name is an alias of a standard field, such as {@code client}. */
   public static boolean isAlias(String name) {
     return !isEventField(name) && FIELD_BY_ALIAS.containsKey(name.toLowerCase(Locale.ROOT));
   }
 
-  /** Whether a name may mean the value of an event, though it is not the usual one. */
+  /** Whether a name is an alias of {@code value}, such as {@code arg}. */
   public static boolean isValueAlias(String name) {
     return !isEventField(name) && "value".equals(FIELD_BY_ALIAS.get(name.toLowerCase(Locale.ROOT)));
   }
 
-  /** Whether all parts of an event have their usual names. */
+  /** Whether no custom name or alias is in use. */
   public boolean areStandard(Iterable<String> fields) {
     if (!customNames.isEmpty()) {
       return false;
@@ -156,51 +155,53 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
   }
 
   /**
-   * Finds out which part of an event each field contains.
+   * Resolves custom names and aliases.
    *
    * @param fields all names in one event, or in the header of a table
-   * @return the part for each name that has one
-   * @throws IllegalArgumentException if two names may be the same part
+   * @return the standard name by recorded name, for known fields
+   * @throws IllegalArgumentException if two names are aliases of one field
    */
   public Map<String, String> resolveFields(Iterable<String> fields) {
-    Map<String, String> byName = new HashMap<>();
-    Map<String, String> byPart = new HashMap<>();
-    customNames.forEach((part, name) -> {
-      if (EVENT_FIELDS.contains(part) || OPERATION_FIELDS.contains(part)) {
-        byName.put(name, part);
-        byPart.put(part, name);
+    Map<String, String> fieldByName = new HashMap<>();
+    Map<String, String> nameByField = new HashMap<>();
+    customNames.forEach((field, name) -> {
+      if (EVENT_FIELDS.contains(field) || OPERATION_FIELDS.contains(field)) {
+        fieldByName.put(name, field);
+        nameByField.put(field, name);
       }
     });
     for (String name : fields) {
-      if (EVENT_FIELDS.contains(name) && !byPart.containsKey(name) && !byName.containsKey(name)) {
-        byName.put(name, name);
-        byPart.put(name, name);
+      if (EVENT_FIELDS.contains(name)
+          && !nameByField.containsKey(name)
+          && !fieldByName.containsKey(name)) {
+        fieldByName.put(name, name);
+        nameByField.put(name, name);
       }
     }
-    Map<String, String> similar = new HashMap<>();
+    Map<String, String> aliases = new HashMap<>();
     for (String name : fields) {
-      String part = FIELD_BY_ALIAS.get(name.toLowerCase(Locale.ROOT));
-      if (part != null && !byPart.containsKey(part) && !byName.containsKey(name)) {
-        String other = similar.put(part, name);
+      String field = FIELD_BY_ALIAS.get(name.toLowerCase(Locale.ROOT));
+      if (field != null && !nameByField.containsKey(field) && !fieldByName.containsKey(name)) {
+        String other = aliases.put(field, name);
         if (other != null) {
           throw new IllegalArgumentException(
               "fields \"%s\" and \"%s\" may both be %s; choose one with --fields %s=%s"
-                  .formatted(other, name, part, part, name));
+                  .formatted(other, name, field, field, name));
         }
       }
     }
-    similar.forEach((part, name) -> byName.put(name, part));
-    return byName;
+    aliases.forEach((field, name) -> fieldByName.put(name, field));
+    return fieldByName;
   }
 
   /** The operation type that a word stands for. */
-  public Optional<Op.Type> type(@Nullable Object word) {
+  public Optional<Op.Type> parseType(@Nullable Object word) {
     if (!(word instanceof String text)) {
       return Optional.empty();
     }
-    Op.Type usual = customNames.isEmpty() ? TYPE_BY_NAME.get(text) : null;
-    if (usual != null) {
-      return Optional.of(usual);
+    Op.Type standard = customNames.isEmpty() ? TYPE_BY_NAME.get(text) : null;
+    if (standard != null) {
+      return Optional.of(standard);
     }
     for (String type : TYPES) {
       if (text.equals(customNames.get(type))) {
@@ -216,11 +217,11 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
    * The standard name of an operation, or the word itself if it is not mapped; empty if an unmapped
    * word is blank or not a string.
    */
-  public Optional<String> operation(@Nullable Object word) {
+  public Optional<String> operationName(@Nullable Object word) {
     String text = String.valueOf(word);
-    for (String usual : customNames.isEmpty() ? List.<String>of() : OPERATIONS) {
-      if (text.equals(customNames.get(usual))) {
-        return Optional.of(usual);
+    for (String standard : customNames.isEmpty() ? List.<String>of() : OPERATIONS) {
+      if (text.equals(customNames.get(standard))) {
+        return Optional.of(standard);
       }
     }
     if (!(word instanceof String) || text.isBlank()) {
@@ -239,13 +240,13 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
   }
 
   /**
-   * The part of a whole operation that a field contains, such as the time of its call; the name of
-   * the field if it contains none.
+   * Returns {@code call}, {@code return} or {@code result} if the field maps to one of them;
+   * otherwise its name in lower case.
    */
   public String operationFieldOf(String name) {
-    for (String part : OPERATION_FIELDS) {
-      if (name.equals(customNames.get(part))) {
-        return part;
+    for (String field : OPERATION_FIELDS) {
+      if (name.equals(customNames.get(field))) {
+        return field;
       }
     }
     String normalized = name.toLowerCase(Locale.ROOT);
@@ -255,10 +256,10 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
   }
 
   /**
-   * Whether processes may have names instead of numbers: only if the user has named the field that
-   * contains them.
+   * Whether processes may be strings instead of numbers: only if the user has mapped the field
+   * {@code process}.
    */
-  public boolean mayNameProcesses() {
+  public boolean allowsProcessNames() {
     return customNames.containsKey("process");
   }
 }

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /** The file format of a history. */
 public enum HistoryFormat {
-  /** The format of Minos: one JSON object a line. */
+  /** The format of Minos: one JSON object per line. */
   JSON_LINES("jsonl", "JSON lines", "json"),
   /** Maps of Jepsen and Knossos, in a vector or one after another. */
   EDN("edn", "EDN", "edn"),
@@ -28,12 +28,12 @@ public enum HistoryFormat {
     this.otherExtension = otherExtension;
   }
 
-  /** Name for options, and usual file extension. */
+  /** The command-line name and usual file extension. */
   public String label() {
     return label;
   }
 
-  /** The name of the format in sentences. */
+  /** The name of the format in messages. */
   public String title() {
     return title;
   }

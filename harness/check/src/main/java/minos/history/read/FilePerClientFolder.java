@@ -15,14 +15,13 @@ import java.util.stream.Stream;
 import minos.history.read.session.CobraLogReader;
 
 /**
- * A folder in which all files together form one history, and each has the operations of one client:
- * the reports of etcd's robustness tests, with {@code client-N/operations.json}, and the logs of
- * Cobra.
+ * A folder that holds one history as one file per client: the reports of etcd's robustness tests
+ * ({@code client-N/operations.json}), or the logs of Cobra.
  */
 public final class FilePerClientFolder {
-  private static final String OPERATIONS = "operations.json";
-  private static final String CLIENT = "client-\\d+";
-  private static final String LOG = ".log";
+  private static final String REPORT_FILE = "operations.json";
+  private static final String CLIENT_REGEX = "client-\\d+";
+  private static final String LOG_SUFFIX = ".log";
   private static final int PEEK_BYTES = 1 << 16;
 
   private FilePerClientFolder() {}
@@ -33,13 +32,14 @@ public final class FilePerClientFolder {
       List<Path> paths = contents.sorted().toList();
       List<Path> reports =
           paths.stream()
-              .filter(client -> client.getFileName().toString().matches(CLIENT))
-              .map(client -> client.resolve(OPERATIONS))
+              .filter(client -> client.getFileName().toString().matches(CLIENT_REGEX))
+              .map(client -> client.resolve(REPORT_FILE))
               .filter(Files::isRegularFile)
               .toList();
       List<Path> logs =
           paths.stream()
-              .filter(log -> log.getFileName().toString().endsWith(LOG) && Files.isRegularFile(log))
+              .filter(log ->
+                  log.getFileName().toString().endsWith(LOG_SUFFIX) && Files.isRegularFile(log))
               .toList();
       return !reports.isEmpty() ? reports : areCobraLogs(logs) ? logs : List.of();
     }
@@ -47,21 +47,21 @@ public final class FilePerClientFolder {
 
   /** Whether all non-empty logs are in Cobra's format; some clients may have done nothing. */
   private static boolean areCobraLogs(List<Path> logs) throws IOException {
-    boolean found = false;
+    boolean hasContent = false;
     for (Path log : logs) {
       try (InputStream in = Files.newInputStream(log)) {
         byte[] head = in.readNBytes(PEEK_BYTES);
         if (head.length > 0 && !CobraLogReader.isFormat(head)) {
           return false;
         }
-        found |= head.length > 0;
+        hasContent |= head.length > 0;
       }
     }
-    return found;
+    return hasContent;
   }
 
-  /** Why a file cannot be checked alone, if it has the operations of one client. */
-  public static Optional<String> whyNotAlone(Path file) throws IOException {
+  /** An error message if the file holds only one of a history's clients. */
+  public static Optional<String> partialFileError(Path file) throws IOException {
     return historyFolderOf(file)
         .map(historyFolder ->
             "%s has the operations of one client only; check the clients together: %s"
@@ -76,10 +76,10 @@ public final class FilePerClientFolder {
     }
     Path outer = folder.getParent();
     boolean isReport =
-        path.endsWith(OPERATIONS)
+        path.endsWith(REPORT_FILE)
             && outer != null
-            && folder.getFileName().toString().matches(CLIENT);
-    if (!isReport && !path.toString().endsWith(LOG)) {
+            && folder.getFileName().toString().matches(CLIENT_REGEX);
+    if (!isReport && !path.toString().endsWith(LOG_SUFFIX)) {
       return Optional.empty();
     }
     Path historyFolder = isReport ? Objects.requireNonNull(outer) : folder;

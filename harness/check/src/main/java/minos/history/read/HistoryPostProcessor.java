@@ -29,32 +29,32 @@ public final class HistoryPostProcessor {
   private HistoryPostProcessor() {}
 
   /**
-   * Completes a history of any recorder.
+   * Post-processes a history from any recorder.
    *
-   * @param notes receives what was converted, in words
+   * @param notes receives a note for each conversion
    */
-  static Columns of(
-      HistoryAssembler columns,
+  static Columns process(
+      HistoryAssembler assembler,
       InvalidInputHandler problems,
       FieldNames names,
       List<String> notes) {
-    Columns recorded = asRecorded(columns, problems);
-    MisplacedValues.repair(columns.builder()).ifPresent(problems::warn);
-    if (!columns.hasKeys() && IndependentTuples.split(columns.builder())) {
+    Columns recorded = asRecorded(assembler, problems);
+    MisplacedValues.repair(assembler.builder()).ifPresent(problems::warn);
+    if (!assembler.hasKeys() && IndependentTuples.split(assembler.builder())) {
       notes.add("values [key value] were split: one object for each key");
     }
     if (!names.isForCustomModel()) {
-      markRefusedAsFailed(columns.builder(), problems::warn);
+      markRefusedAsFailed(assembler.builder(), problems::warn);
     }
     return recorded;
   }
 
   /**
-   * Marks refused operations that were recorded as ok with the result false as failed. Some
-   * recorders write {@code ok} for each operation that was answered, and the answer as its value.
+   * Changes the type of refused operations (ok with the result false) to fail. Some recorders write
+   * {@code ok} for every response, with the response as the value.
    */
-  public static void markRefusedAsFailed(ColumnsBuilder columns, Consumer<String> warnings) {
-    Columns view = columns.columns();
+  public static void markRefusedAsFailed(ColumnsBuilder builder, Consumer<String> warnings) {
+    Columns view = builder.columns();
     int falseId = view.values().find(false);
     Map<String, Integer> counts = new TreeMap<>();
     int trueId = view.values().find(true);
@@ -70,7 +70,7 @@ public final class HistoryPostProcessor {
           && view.result(operation) == falseId
           && view.argument(operation) != falseId
           && (f.equals("cas") || namesReturningTrue.contains(f))) {
-        columns.markFailed(operation);
+        builder.markFailed(operation);
         counts.merge(f, 1, Integer::sum);
       }
     }
@@ -81,18 +81,18 @@ public final class HistoryPostProcessor {
   }
 
   /** Completes a history whose values need no conversion. */
-  static Columns asRecorded(HistoryAssembler columns, InvalidInputHandler problems) {
-    if (columns.addEarlyCompletions()) {
+  static Columns asRecorded(HistoryAssembler assembler, InvalidInputHandler problems) {
+    if (assembler.addEarlyCompletions()) {
       problems.warn(
           "no operation has an invocation, so all operations count as concurrent; record "
               + "invocations, too, for a stricter check");
     }
-    if (columns.numbering().backwardsMillis() > 0) {
+    if (assembler.numbering().backwardsMillis() > 0) {
       problems.warn(
           ("times go back by up to %,d ms; Minos uses the order of the events and ignores their "
                   + "times")
-              .formatted(columns.numbering().backwardsMillis()));
+              .formatted(assembler.numbering().backwardsMillis()));
     }
-    return columns.builder().columns();
+    return assembler.builder().columns();
   }
 }

@@ -58,8 +58,8 @@ public final class HistoryReader {
   public static ReadResult readMinosHistory(InputStream in, String name)
       throws IOException, MalformedHistoryException {
     InvalidInputHandler problems = new InvalidInputHandler(name, false);
-    HistoryAssembler columns = JsonLinesReader.load(in, problems, FieldNames.DEFAULT);
-    History history = HistoryPostProcessor.asRecorded(columns, problems).history();
+    HistoryAssembler assembler = JsonLinesReader.load(in, problems, FieldNames.DEFAULT);
+    History history = HistoryPostProcessor.asRecorded(assembler, problems).history();
     return new ReadResult(history, problems.warnings());
   }
 
@@ -177,25 +177,25 @@ public final class HistoryReader {
     }
     Optional<CsvHeader> csvHeader = CsvHeader.find(head, names);
     HistoryFormat format = csvHeader.isPresent() ? HistoryFormat.CSV : detectFormat(head);
-    HistoryAssembler columns =
+    HistoryAssembler assembler =
         switch (format) {
           case JSON_LINES -> loadJson(in, JsonShape.of(head, names), problems, names);
           case EDN, KV -> EdnHistoryReader.load(in, problems, names, notes);
           case JEPSEN_LOG -> JepsenLogReader.load(in, problems, names, notes);
           case CSV -> CsvHistoryReader.load(in, csvHeader.orElseThrow(), problems, names);
         };
-    return postProcess(columns, problems, names, notes);
+    return postProcess(assembler, problems, names, notes);
   }
 
   private static LoadedHistory postProcess(
-      HistoryAssembler columns,
+      HistoryAssembler assembler,
       InvalidInputHandler problems,
       FieldNames names,
       List<String> notes) {
     return new LoadedHistory(
-        HistoryPostProcessor.of(columns, problems, names, notes),
+        HistoryPostProcessor.process(assembler, problems, names, notes),
         problems.warnings(),
-        problems.skipped(),
+        problems.skippedCount(),
         problems.omissions(),
         List.copyOf(notes));
   }
@@ -212,8 +212,8 @@ public final class HistoryReader {
   }
 
   /**
-   * Detects the format by the first character that is not blank. A log may begin with anything, so
-   * all that is neither JSON nor EDN is read as one.
+   * Detects the format by the first non-blank character. Input that is neither JSON nor EDN counts
+   * as a log, since a log may begin with anything.
    */
   private static HistoryFormat detectFormat(byte[] head) {
     int at = 0;
@@ -224,19 +224,19 @@ public final class HistoryReader {
       return head.length == 0 ? HistoryFormat.JSON_LINES : HistoryFormat.EDN;
     }
     char first = (char) head[at];
-    if ((first == '{' && isJson(head, at + 1)) || (first == '[' && isArray(head, at + 1))) {
+    if ((first == '{' && isJsonObject(head, at + 1))
+        || (first == '[' && isJsonArray(head, at + 1))) {
       return HistoryFormat.JSON_LINES;
     }
     return "{[(;#".indexOf(first) < 0
-            || JepsenLogReader.isFirstEventInLogFormat(
-                new String(head, StandardCharsets.ISO_8859_1))
+            || JepsenLogReader.isLogFormat(new String(head, StandardCharsets.ISO_8859_1))
         ? HistoryFormat.JEPSEN_LOG
         : HistoryFormat.EDN;
   }
 
   /** Whether an object begins as in JSON: with a quoted name, not a keyword. */
-  private static boolean isJson(byte[] head, int after) {
-    int at = after;
+  private static boolean isJsonObject(byte[] head, int from) {
+    int at = from;
     while (at < head.length && head[at] <= ' ' && head[at] >= 0) {
       at++;
     }
@@ -247,14 +247,14 @@ public final class HistoryReader {
    * Whether the file is an array of JSON objects, or of arrays of them. An empty array is also
    * valid EDN.
    */
-  private static boolean isArray(byte[] head, int after) {
-    int at = after;
+  private static boolean isJsonArray(byte[] head, int from) {
+    int at = from;
     int nested = 0;
     while (at < head.length && (head[at] <= ' ' || head[at] == '[') && head[at] >= 0) {
       nested += head[at] == '[' ? 1 : 0;
       at++;
     }
-    return nested <= 1 && at + 1 < head.length && head[at] == '{' && isJson(head, at + 1);
+    return nested <= 1 && at + 1 < head.length && head[at] == '{' && isJsonObject(head, at + 1);
   }
 
   private static byte[] peek(BufferedInputStream in, int bytes) throws IOException {

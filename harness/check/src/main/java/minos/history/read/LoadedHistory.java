@@ -9,8 +9,8 @@ import minos.history.read.event.MissingEventCounts;
  *
  * @param warnings what was skipped and why, as {@code file:line:column: what}
  * @param skipped number of skipped malformed lines
- * @param omissions what the history lacks without them
- * @param notes which values were converted, in words
+ * @param omissions the events lost with those lines
+ * @param notes a note for each conversion of values
  */
 public record LoadedHistory(
     Columns columns,

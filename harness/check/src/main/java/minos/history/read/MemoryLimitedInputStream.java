@@ -8,12 +8,12 @@ import java.lang.management.ManagementFactory;
 import minos.history.format.HistoryTooLongException;
 
 /**
- * Refuses a large file early if its history will not fit in memory. Otherwise that would show only
- * when memory is full, after long reading and much longer garbage collections.
+ * Rejects a large file early if its history will not fit in memory, instead of running out of
+ * memory after long reading and much longer garbage collections.
  */
 final class MemoryLimitedInputStream extends FilterInputStream {
-  /** Shares of the file after which the memory for all of it is estimated. */
-  private static final double[] SAMPLES = {0.03, 0.1, 0.3};
+  /** Fractions of the file at which total memory use is extrapolated. */
+  private static final double[] SAMPLE_POINTS = {0.03, 0.1, 0.3};
 
   /** A history needs at most this many bytes of memory for each uncompressed byte of its file. */
   private static final int GROWTH_MAX = 3;
@@ -21,22 +21,22 @@ final class MemoryLimitedInputStream extends FilterInputStream {
   private static final int COMPRESSION_MAX = 15;
 
   private final String name;
-  private final long size;
+  private final long fileBytes;
   private final long baselineBytes;
   private long bytesRead;
-  private int sample;
+  private int nextSample;
 
-  private MemoryLimitedInputStream(InputStream in, String name, long size) {
+  private MemoryLimitedInputStream(InputStream in, String name, long fileBytes) {
     super(in);
     this.name = name;
-    this.size = size;
+    this.fileBytes = fileBytes;
     this.baselineBytes = usedBytesAfterGc();
   }
 
-  /** Guards a file, unless it is so small that it fits in any case. */
-  static InputStream of(InputStream in, String name, long size) {
+  /** Wraps the stream, unless the file is small enough to always fit. */
+  static InputStream of(InputStream in, String name, long fileBytes) {
     int growth = GROWTH_MAX * (name.endsWith(".gz") ? COMPRESSION_MAX : 1);
-    return size < maxBytes() / growth ? in : new MemoryLimitedInputStream(in, name, size);
+    return fileBytes < maxBytes() / growth ? in : new MemoryLimitedInputStream(in, name, fileBytes);
   }
 
   @Override
@@ -55,13 +55,13 @@ final class MemoryLimitedInputStream extends FilterInputStream {
 
   private void countAndCheck(int bytes) throws HistoryTooLongException {
     bytesRead += bytes;
-    if (sample < SAMPLES.length && bytesRead >= SAMPLES[sample] * size) {
-      sample++;
+    if (nextSample < SAMPLE_POINTS.length && bytesRead >= SAMPLE_POINTS[nextSample] * fileBytes) {
+      nextSample++;
       long gcCount = gcCount();
       long used = usedBytesAfterGc();
-      double needed = (double) (used - baselineBytes) * size / bytesRead;
-      // Trust the estimate only if a GC ran, since garbage would count otherwise: some users
-      // disable explicit GC.
+      double needed = (double) (used - baselineBytes) * fileBytes / bytesRead;
+      // Some users disable explicit GC. Trust the estimate only if a GC ran; otherwise it includes
+      // garbage.
       if (gcCount() > gcCount && needed > maxBytes() - baselineBytes) {
         throw new HistoryTooLongException(name, (long) needed + baselineBytes);
       }

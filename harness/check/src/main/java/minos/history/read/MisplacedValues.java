@@ -19,13 +19,13 @@ final class MisplacedValues {
   private static final Set<String> WRITES =
       Set.of("write", "put", "append", "add", "enqueue", "push");
 
-  private final ColumnsBuilder columns;
+  private final ColumnsBuilder builder;
   private final Columns view;
   private final int[] writes;
 
-  private MisplacedValues(ColumnsBuilder columns) {
-    this.columns = columns;
-    view = columns.columns();
+  private MisplacedValues(ColumnsBuilder builder) {
+    this.builder = builder;
+    view = builder.columns();
     writes =
         IntStream.range(0, view.size()).filter(operation -> isWrite(view, operation)).toArray();
   }
@@ -34,9 +34,9 @@ final class MisplacedValues {
     return WRITES.contains(view.fAt(view.f(operation)));
   }
 
-  /** Moves the values to where they belong, and says where they were; empty if none moved. */
-  static Optional<String> repair(ColumnsBuilder columns) {
-    Columns view = columns.columns();
+  /** Moves the values; returns a warning that names their source, or empty if none moved. */
+  static Optional<String> repair(ColumnsBuilder builder) {
+    Columns view = builder.columns();
     boolean hasValue =
         IntStream.range(0, view.size())
             .anyMatch(
@@ -44,7 +44,7 @@ final class MisplacedValues {
     if (hasValue) {
       return Optional.empty();
     }
-    MisplacedValues values = new MisplacedValues(columns);
+    MisplacedValues values = new MisplacedValues(builder);
     return values.writes.length == 0
         ? Optional.empty()
         : values.moveFromField().or(values::moveFromCompletions);
@@ -69,7 +69,7 @@ final class MisplacedValues {
       int value =
           event == view.invoked(operation) ? view.argument(operation) : view.result(operation);
       if (value == Values.NIL) {
-        columns.setValue(event, view.values().of(view.furtherFields(event).get(name)));
+        builder.setValue(event, view.values().of(view.furtherFields(event).get(name)));
       }
     }
     return Optional.of(
@@ -77,7 +77,7 @@ final class MisplacedValues {
             .formatted(name, name));
   }
 
-  /** The names of an event's further fields that are not null. */
+  /** The names of an event's non-null extra fields. */
   private Set<String> nonNullFields(int event) {
     Map<String, Object> fields = view.furtherFields(event);
     return fields.keySet().stream()
@@ -86,16 +86,16 @@ final class MisplacedValues {
   }
 
   private Optional<String> moveFromCompletions() {
-    int[] possible = Arrays.stream(writes).filter(write -> !view.isFailed(write)).toArray();
+    int[] notFailed = Arrays.stream(writes).filter(write -> !view.isFailed(write)).toArray();
     // If all writes have the same result, it is an acknowledgement, such as "OK".
     boolean areValues =
-        Arrays.stream(possible).allMatch(write -> view.result(write) != Values.NIL)
-            && Arrays.stream(possible).map(view::result).distinct().count() > 1;
+        Arrays.stream(notFailed).allMatch(write -> view.result(write) != Values.NIL)
+            && Arrays.stream(notFailed).map(view::result).distinct().count() > 1;
     if (!areValues) {
       return Optional.empty();
     }
     Arrays.stream(writes)
-        .forEach(write -> columns.setValue(view.invoked(write), view.result(write)));
+        .forEach(write -> builder.setValue(view.invoked(write), view.result(write)));
     return Optional.of("writes begin without a value; Minos took that of their completions");
   }
 }

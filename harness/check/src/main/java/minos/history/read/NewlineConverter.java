@@ -4,16 +4,13 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/**
- * Replaces carriage returns by newlines, in texts whose lines end with a carriage return only; some
- * programs on a Mac still write them.
- */
+/** Replaces CR with LF in files with CR-only line endings, which some Mac programs still write. */
 final class NewlineConverter extends FilterInputStream {
   NewlineConverter(InputStream in) {
     super(in);
   }
 
-  /** Whether the beginning of a text contains carriage returns but no newline. */
+  /** Whether the first bytes of a file contain a CR but no LF. */
   static boolean hasOnlyCarriageReturns(byte[] head) {
     boolean hasReturns = false;
     for (byte c : head) {

@@ -50,16 +50,16 @@ public final class OpStream {
     byte[] bytes;
     boolean isLast;
     do {
-      ByteArrayOutputStream read = new ByteArrayOutputStream();
+      ByteArrayOutputStream buffer = new ByteArrayOutputStream();
       int next = in.read();
       for (; next >= 0 && next != '\n'; next = in.read()) {
-        read.write(next);
+        buffer.write(next);
       }
-      bytes = read.toByteArray();
+      bytes = buffer.toByteArray();
       isLast = next < 0;
       line++;
     } while (!isLast && LineReader.isBlank(bytes, 0, bytes.length));
-    return LineReader.isBlank(bytes, 0, bytes.length) ? Optional.empty() : op(bytes, isLast);
+    return LineReader.isBlank(bytes, 0, bytes.length) ? Optional.empty() : parseLine(bytes, isLast);
   }
 
   /** Describes what was skipped and why. */
@@ -67,12 +67,12 @@ public final class OpStream {
     return problems.warnings();
   }
 
-  private Optional<Op> op(byte[] bytes, boolean isLast)
+  private Optional<Op> parseLine(byte[] bytes, boolean isLast)
       throws IOException, MalformedHistoryException {
     try {
       Op op = parser.parse(bytes, 0, bytes.length);
       numbering.advanceTo(op.index(), op.time());
-      Optional<String> objection = wellFormed.objection(op);
+      Optional<String> objection = wellFormed.checkNext(op);
       if (objection.isPresent()) {
         problems.report(line, 1, objection.get(), MissingEventKind.UNREADABLE);
       }
@@ -86,7 +86,7 @@ public final class OpStream {
       return Optional.empty();
     } catch (IllegalArgumentException e) {
       problems.report(
-          line, parser.column(), String.valueOf(e.getMessage()), MissingEventKind.UNREADABLE);
+          line, parser.errorColumn(), String.valueOf(e.getMessage()), MissingEventKind.UNREADABLE);
       return Optional.empty();
     }
   }

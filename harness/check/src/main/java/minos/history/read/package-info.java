@@ -1,7 +1,7 @@
 /**
- * Reads recorded histories: unpacks a file, detects its format, and passes it to the parser in
- * {@code json}, {@code edn}, {@code jepsen}, {@code csv} or {@code session}. These read through
- * {@code text}, and pass what they find to {@code event} or {@code operation}. Read {@link
+ * Reads recorded histories: decompresses a file, detects its format, and passes it to the parser in
+ * {@code json}, {@code edn}, {@code jepsen}, {@code csv} or {@code session}. The parsers read bytes
+ * through {@code text}, and feed {@code event} or {@code operation}. Read {@link
  * minos.history.read.HistoryReader} first.
  */
 @NullMarked

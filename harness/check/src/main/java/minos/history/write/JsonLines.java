@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes histories as JSON lines, one op per line: {@code
  * {"index":0,"time":1203441,"process":0,"type":"invoke","f":"write","key":"x","value":3}}. Fields
- * are written in this order, then further ones by name, so equal ops give the same bytes.
+ * are written in this order, then extra fields by name, so equal ops give the same bytes.
  */
 public final class JsonLines {
   private static final JsonFactory JSON =
@@ -38,7 +38,7 @@ public final class JsonLines {
   }
 
   /** Formats a value as JSON. */
-  public static String value(@Nullable Object value) {
+  public static String toJson(@Nullable Object value) {
     return printToString(printer -> printer.write(value));
   }
 
@@ -52,10 +52,10 @@ public final class JsonLines {
     void printWith(JsonLines printer) throws IOException;
   }
 
-  private static String printToString(PrintAction printing) {
+  private static String printToString(PrintAction action) {
     try {
       JsonLines printer = new JsonLines();
-      printing.printWith(printer);
+      action.printWith(printer);
       printer.json.flush();
       return printer.buffer.toString(StandardCharsets.UTF_8);
     } catch (IOException e) {
@@ -77,7 +77,7 @@ public final class JsonLines {
     json.writeStringField("type", typeName(op.type()));
     json.writeStringField("f", op.f());
     // Without a key, readers would take a value such as [1, 2] for [key, value].
-    if (op.key() != null || IndependentTuples.isLikeTuple(op)) {
+    if (op.key() != null || IndependentTuples.looksLikeTuple(op)) {
       json.writeFieldName("key");
       write(op.key());
     }
@@ -107,7 +107,7 @@ public final class JsonLines {
       case null -> json.writeNull();
       case Long number -> json.writeNumber(number);
       case String text -> json.writeString(text);
-      case Boolean truth -> json.writeBoolean(truth);
+      case Boolean flag -> json.writeBoolean(flag);
       case Double number -> json.writeNumber(number);
       case BigInteger number -> json.writeNumber(number);
       case List<?> list -> {

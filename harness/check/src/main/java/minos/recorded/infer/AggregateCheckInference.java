@@ -23,20 +23,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AggregateCheckInference {
   private static final Set<String> READS = Set.of("r", "read");
-  private static final int STEP_PARTS = 3;
+  private static final int STEP_LENGTH = 3;
 
   /** How many results to look at; they all have one shape. */
   private static final int SAMPLE_SIZE = 500;
 
   private final Columns columns;
   private final JepsenTest test;
-  private final Set<String> operations;
+  private final Set<String> opNames;
 
   private AggregateCheckInference(Columns columns, JepsenTest test) {
     this.columns = columns;
     this.test = test;
-    operations =
-        IntStream.range(0, columns.fs()).mapToObj(columns::fAt).collect(Collectors.toSet());
+    opNames = IntStream.range(0, columns.fs()).mapToObj(columns::fAt).collect(Collectors.toSet());
   }
 
   /** The aggregate check for these operations, with its options; empty if a model may fit them. */
@@ -44,7 +43,7 @@ public final class AggregateCheckInference {
     return Optional.ofNullable(new AggregateCheckInference(columns, test).inferCheck());
   }
 
-  /** Says what the history lacks for this check to find anything, such as a second total. */
+  /** Describes what the history lacks for this check to be meaningful, such as a second total. */
   public static Optional<String> missingEvidence(Columns columns, String check) {
     return Optional.ofNullable(
             new AggregateCheckInference(columns, JepsenTest.NONE).describeMissingEvidence(check))
@@ -54,12 +53,12 @@ public final class AggregateCheckInference {
   private @Nullable String describeMissingEvidence(String check) {
     long nonEmptyReads =
         sampleResults("read").stream()
-            .filter(found -> !List.of().equals(found) && !Map.of().equals(found))
+            .filter(result -> !List.of().equals(result) && !Map.of().equals(result))
             .count();
     return switch (check) {
       // These operations could also belong to a register whose reads return rows.
       case "causal-reverse", "causal-reverse:strict" ->
-          allResultsMatch("read", found -> found instanceof List<?> all && all.size() < 2)
+          allResultsMatch("read", result -> result instanceof List<?> rows && rows.size() < 2)
               ? "reads of several elements"
               : null;
       case "dirty-read" ->
@@ -110,18 +109,17 @@ public final class AggregateCheckInference {
       return isLongFork(columns) ? "long-fork" : inferListReadCheck();
     }
     boolean isKafka =
-        KafkaCheck.OPERATIONS.containsAll(operations)
-            && Stream.of("send", "send-commit", "assign", "subscribe")
-                .anyMatch(operations::contains);
+        KafkaCheck.OPERATIONS.containsAll(opNames)
+            && Stream.of("send", "send-commit", "assign", "subscribe").anyMatch(opNames::contains);
     return isKafka || (matchesOperations("txn", "poll", "crash") && hasSends()) ? "kafka" : null;
   }
 
   /**
-   * Whether the history contains the first named operation, and no operation outside the given
-   * names.
+   * Whether the history's operation names include {@code names[0]} and are a subset of {@code
+   * names}.
    */
   private boolean matchesOperations(String... names) {
-    return operations.contains(names[0]) && List.of(names).containsAll(operations);
+    return opNames.contains(names[0]) && List.of(names).containsAll(opNames);
   }
 
   private static boolean isBalances(@Nullable Object read) {
@@ -141,7 +139,7 @@ public final class AggregateCheckInference {
                             && "send".equals(parts.getFirst())));
   }
 
-  /** The first results of an operation that are not nil. */
+  /** The first non-nil results of an operation. */
   private List<@Nullable Object> sampleResults(String f) {
     return IntStream.range(0, columns.size())
         .filter(operation ->
@@ -216,7 +214,7 @@ public final class AggregateCheckInference {
     return !hasSets ? null : hasFailedWrite() ? "causal-reverse:strict" : "causal-reverse";
   }
 
-  /** Whether each transaction writes 1 to a key of its own, or reads several keys. */
+  /** Whether each transaction writes 1 to a unique key, or reads several keys. */
   private static boolean isLongFork(Columns columns) {
     Set<Object> written = new HashSet<>();
     boolean readsSeveral = false;
@@ -229,7 +227,7 @@ public final class AggregateCheckInference {
         readsSeveral |= steps.size() > 1;
       } else if (steps.size() > 1
           || !(steps.getFirst() instanceof List<?> write)
-          || write.size() != STEP_PARTS
+          || write.size() != STEP_LENGTH
           || !Long.valueOf(1).equals(write.getLast())
           || !written.add(write.get(1))) {
         return false;
@@ -240,7 +238,7 @@ public final class AggregateCheckInference {
 
   private static boolean isRead(Object step) {
     return step instanceof List<?> parts
-        && parts.size() == STEP_PARTS
+        && parts.size() == STEP_LENGTH
         && parts.getFirst() instanceof String verb
         && READS.contains(verb);
   }

@@ -28,20 +28,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a result that a built-in model or check would accept regardless of its value. Each method
- * returns the predicate of a sentence, such as {@code ignores what put returns, such as 20 at index
- * 3}.
+ * returns a message fragment, such as {@code ignores what put returns, such as 20 at index 3}.
  */
 public record IgnoredResults(Columns columns) {
-  /** The rows of Jepsen's workload {@code dirty-read} hold this before the first write. */
+  /** The initial value of each row in Jepsen's workload {@code dirty-read}. */
   private static final String INITIAL_ROW = "-1";
 
-  /** What the model with this name ignores; empty for a model of the user. */
-  public Optional<String> ofModel(String name) {
+  /** A result that the named model ignores; empty for a custom model. */
+  public Optional<String> byModel(String name) {
     return switch (Models.named(name).orElse(null)) {
       case null -> Optional.empty();
-      case MultiRegister usesAll -> Optional.empty();
-      case VersionedRegister usesAll -> Optional.empty();
-      case VersionedKeyValue usesAll -> Optional.empty();
+      case MultiRegister model -> Optional.empty();
+      case VersionedRegister model -> Optional.empty();
+      case VersionedKeyValue model -> Optional.empty();
       case EtcdStore store -> findSuccessfulCall(call -> !EtcdCalls.isFullyCheckable(call));
       case AddAndGetCounter counter -> findNilRead();
       case OldValueStore store ->
@@ -49,16 +48,14 @@ public record IgnoredResults(Columns columns) {
               call -> new KeyValue().deed(call.f()).orElse(null) == store.returning());
       case FencedLock lock -> findUnusedUpdateResult(call -> call.f().equals("acquire"));
       case Elements set ->
-          findUnusedUpdateResult(ModelInference::returnsWhetherChanged).or(this::findNilRead);
+          findUnusedUpdateResult(ModelInference::returnsChangedFlag).or(this::findNilRead);
       case OneValue register -> findUnusedUpdateResult(call -> false);
       default -> findUnusedUpdateResult(call -> false).or(this::findNilRead);
     };
   }
 
-  /**
-   * What the aggregate check with this name and these options ignores, even with {@code :strict}.
-   */
-  public Optional<String> ofCheck(String name) {
+  /** A result that the aggregate check (name and options) ignores, even with {@code :strict}. */
+  public Optional<String> byCheck(String name) {
     return findUnusedUpdateResult(call -> name.equals("monotonic"))
         .or(() -> name.matches("dirty-read|sequential") ? findUnwrittenValue() : Optional.empty())
         .or(() ->
@@ -73,11 +70,12 @@ public record IgnoredResults(Columns columns) {
    */
   public Optional<String> findRefusedCas() {
     Predicate<Call> isCas = call -> call.f().equals("cas");
-    Predicate<Call> isNo = call -> Long.valueOf(0).equals(call.result());
-    Predicate<Call> isYes = call -> Long.valueOf(1).equals(call.result());
-    return findUnusedUpdateResult(isCas.and(isNo).negate())
-        .filter(what -> findSuccessfulCall(isCas.and(isNo.or(isYes).negate())).isEmpty())
-        .map(what -> what + ", which may mean that it was refused: record that as fail");
+    Predicate<Call> returnsZero = call -> Long.valueOf(0).equals(call.result());
+    Predicate<Call> returnsOne = call -> Long.valueOf(1).equals(call.result());
+    return findUnusedUpdateResult(isCas.and(returnsZero).negate())
+        .filter(
+            message -> findSuccessfulCall(isCas.and(returnsZero.or(returnsOne).negate())).isEmpty())
+        .map(message -> message + ", which may mean that it was refused: record that as fail");
   }
 
   private Optional<String> findSuccessfulCall(Predicate<Call> isIgnored) {
@@ -112,16 +110,16 @@ public record IgnoredResults(Columns columns) {
       } else if (columns.isOk(operation)
           && !isNil
           && event == columns.completed(operation)
-          && !(isRead && isEmpty(operation))) {
+          && !(isRead && isEmptyRead(operation))) {
         nonEmptyKeys.set(columns.key(operation));
       }
     }
     return Optional.empty();
   }
 
-  private boolean isEmpty(int read) {
-    Object found = columns.values().get(columns.result(read));
-    return List.of().equals(found) || Long.valueOf(0).equals(found);
+  private boolean isEmptyRead(int read) {
+    Object result = columns.values().get(columns.result(read));
+    return List.of().equals(result) || Long.valueOf(0).equals(result);
   }
 
   /**
@@ -132,22 +130,22 @@ public record IgnoredResults(Columns columns) {
     Set<String> known = new HashSet<>(Set.of(INITIAL_ROW));
     IntStream.range(0, columns.size())
         .forEach(operation ->
-            leaves(columns.values().get(columns.argument(operation))).forEach(known::add));
+            flatten(columns.values().get(columns.argument(operation))).forEach(known::add));
     return describeFirst(
         IntStream.range(0, columns.size())
             .boxed()
             .filter(operation ->
                 columns.isOk(operation) && columns.fAt(columns.f(operation)).endsWith("read"))
             .filter(read ->
-                leaves(columns.values().get(columns.result(read)))
+                flatten(columns.values().get(columns.result(read)))
                     .anyMatch(value ->
                         !known.contains(value)
                             && !known.contains(value.replaceFirst("_\\d+$", "")))));
   }
 
-  private static Stream<String> leaves(@Nullable Object value) {
+  private static Stream<String> flatten(@Nullable Object value) {
     return value instanceof List<?> list
-        ? list.stream().flatMap(IgnoredResults::leaves)
+        ? list.stream().flatMap(IgnoredResults::flatten)
         : Stream.ofNullable(value).map(String::valueOf);
   }
 

@@ -14,29 +14,29 @@ import minos.history.read.jepsen.JepsenResults;
 import minos.history.read.jepsen.JepsenRunFolder;
 
 /**
- * What the folder of a run says about the test that Jepsen or Maelstrom ran. A history alone does
- * not show what the store promised.
+ * The test that Jepsen or Maelstrom ran, as read from the run's folder. A history alone does not
+ * show the store's guarantees.
  *
  * @param name the test's name, which in Maelstrom is the workload's name; empty if unknown
  * @param settings the beginning of {@code jepsen.log}, with the command line and the test's options
  */
 public record JepsenTest(String name, String settings, Optional<JepsenResults> results) {
-  /** For a history that is not in such a folder. */
+  /** For a history outside a Jepsen run folder. */
   public static final JepsenTest NONE = new JepsenTest("", "", Optional.empty());
 
   private static final int SETTINGS_BYTES = 1 << 18;
 
-  /** Reads the files beside a history; what cannot be read counts as missing. */
+  /** Reads the files beside a history; unreadable files count as missing. */
   public static JepsenTest readNextTo(Path history) {
     Optional<JepsenResults> results = JepsenRunFolder.results(history);
     try {
       Path folder = history.toAbsolutePath().resolveSibling(".").toRealPath();
-      if (JepsenRunFolder.history(folder).isEmpty()) {
+      if (JepsenRunFolder.historyFile(folder).isEmpty()) {
         return new JepsenTest("", "", results);
       }
-      Path test = folder.getParent();
+      Path testFolder = folder.getParent();
       return new JepsenTest(
-          test == null ? "" : String.valueOf(test.getFileName()),
+          testFolder == null ? "" : String.valueOf(testFolder.getFileName()),
           settings(folder.resolve("jepsen.log")),
           results);
     } catch (IOException e) {

@@ -94,8 +94,8 @@ public final class ModelInference {
   }
 
   private void dropUnlikely() {
-    boolean transactions = calls.stream().allMatch(ModelInference::isTransaction);
-    candidates.removeIf(model -> model instanceof MultiRegister != transactions);
+    boolean allTransactions = calls.stream().allMatch(ModelInference::isTransaction);
+    candidates.removeIf(model -> model instanceof MultiRegister != allTransactions);
     boolean versioned =
         hasCandidate(VersionedRegister.class)
             && calls.stream().allMatch(ModelInference::hasNullVersion);
@@ -105,8 +105,8 @@ public final class ModelInference {
     if (findCollectionRead().isPresent()) {
       candidates.removeIf(model -> model instanceof OneValue || model instanceof OldValueStore);
     }
-    chooseByResultsOfUpdates();
-    chooseByResultsOfAdditions();
+    filterByUpdateResults();
+    filterByAddResults();
     // Registers and key-values behave the same for the operations that both have.
     List<String> equivalentNames =
         candidates.stream()
@@ -118,7 +118,7 @@ public final class ModelInference {
     if (hasCandidate(ListAppend.class) && anyCall(ModelInference::readsList)) {
       candidates.removeIf(model -> model instanceof KeyValue);
     }
-    if (hasCandidate(GrowOnlySet.class) && !anyCall(ModelInference::returnsWhetherChanged)) {
+    if (hasCandidate(GrowOnlySet.class) && !anyCall(ModelInference::returnsChangedFlag)) {
       candidates.removeIf(model -> model instanceof Elements);
     }
     if (!anyCall(call -> call.f().equals("acquire") || call.f().equals("release"))) {
@@ -131,15 +131,16 @@ public final class ModelInference {
       candidates.add(new Mutex());
     }
     if (hasCandidate(FifoQueue.class) && hasCandidate(PriorityQueue.class)) {
-      QueueModelEvidence order = QueueModelEvidence.of(columns);
+      QueueModelEvidence evidence = QueueModelEvidence.of(columns);
       candidates.removeIf(model ->
-          (model instanceof FifoQueue && order.isByPriority())
-              || (model instanceof PriorityQueue && (order.ordersCoincide() || order.isFifo())));
+          (model instanceof FifoQueue && evidence.isPriority())
+              || (model instanceof PriorityQueue
+                  && (evidence.ordersCoincide() || evidence.isFifo())));
     }
   }
 
   /** Keeps a model whose updates return old values only if the results look like old values. */
-  private void chooseByResultsOfUpdates() {
+  private void filterByUpdateResults() {
     for (Model<?> model : List.copyOf(candidates)) {
       if (model instanceof OldValueStore store) {
         UpdateResults results =
@@ -151,21 +152,23 @@ public final class ModelInference {
         if (!results.areOldValues()) {
           candidates.removeIf(other -> other.name().equals(store.name()));
         } else if (results.hasEmptyResult()) {
-          // Otherwise the results may as well be versions, and both models are tried.
+          // Without an empty result, the results could be versions, so both models stay.
           candidates.removeIf(other -> other instanceof OneValue || other instanceof ListAppend);
         }
       }
     }
   }
 
-  /** Keeps the counter whose additions return the count only if they return more than an echo. */
-  private void chooseByResultsOfAdditions() {
+  /**
+   * Keeps {@link AddAndGetCounter} only if additions return more than an echo of their argument.
+   */
+  private void filterByAddResults() {
     List<Call> additions = calls.stream().filter(call -> !call.f().equals("read")).toList();
     if (!hasCandidate(AddAndGetCounter.class)
         || UpdateResults.of(columns, UpdateResults.UPDATES).informativeUpdates().isEmpty()) {
       candidates.removeIf(model -> model instanceof AddAndGetCounter);
     } else if (additions.stream().allMatch(call -> call.known() && call.argument() == null)) {
-      // Old counts would begin at 0, and an acknowledgement is always the same number.
+      // Get-and-add results would start at 0, and an acknowledgement would be constant.
       LongSummaryStatistics counts =
           additions.stream()
               .mapToLong(call -> call.result() instanceof Long count ? count : 0)
@@ -186,12 +189,12 @@ public final class ModelInference {
             .toList();
     List<Call> writes =
         calls.stream().filter(call -> call.f().equals("write") || call.f().equals("put")).toList();
-    boolean differs =
+    boolean shapesDiffer =
         !writes.isEmpty()
             && writes.stream()
                 .noneMatch(call -> call.argument() == null || isCollection(call.argument()))
             && reads.stream().allMatch(call -> isCollection(call.result()));
-    return differs ? reads.stream().findFirst() : Optional.empty();
+    return shapesDiffer ? reads.stream().findFirst() : Optional.empty();
   }
 
   private static boolean isCollection(@Nullable Object value) {
@@ -246,8 +249,8 @@ public final class ModelInference {
   }
 
   private static boolean isUnknownName(Model<?> model, Call call) {
-    Call bare = new Call(call.f(), 1L, false, null);
-    return stepError(model, bare).filter(UnknownOperationException.class::isInstance).isPresent();
+    Call probe = new Call(call.f(), 1L, false, null);
+    return stepError(model, probe).filter(UnknownOperationException.class::isInstance).isPresent();
   }
 
   private boolean hasCandidate(Class<?> kind) {
@@ -267,7 +270,7 @@ public final class ModelInference {
     return call.f().equals("read") && call.result() instanceof List;
   }
 
-  static boolean returnsWhetherChanged(Call call) {
+  static boolean returnsChangedFlag(Call call) {
     return (call.f().equals("add") || call.f().equals("remove"))
         && call.known()
         && call.argument() != null

@@ -5,39 +5,37 @@ import minos.history.Columns;
 import minos.history.DenseNumbering;
 
 /**
- * Evidence whether a queue is FIFO or a priority queue: counts in which order it returned elements
- * that it certainly held at the same time. Only elements that were enqueued once count.
+ * Evidence whether a queue is FIFO or a priority queue: the dequeue order of elements that were
+ * certainly in the queue together. Only elements that were enqueued once count.
  *
- * @param fifoViolations how often a younger element was dequeued just before an older one
+ * @param fifoViolations how often a newer element was dequeued just before an older one
  * @param priorityViolations how often a larger number was dequeued just before a smaller one
  * @param ordersCoincide whether numbers were enqueued sequentially and never decreased, so that the
  *     oldest element is always the smallest
  */
 record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean ordersCoincide) {
   /**
-   * The number of violations that rules an order out; with fewer, the queue may promise this order
-   * and have a bug.
+   * This many violations rule out an order; fewer may be a bug in a queue that promises the order.
    */
   private static final int VIOLATIONS_MIN = 20;
 
-  /** How many times rarer the violations of the other order must be. */
-  private static final int TIMES_RARER = 10;
+  /** The minimum ratio between the two orders' violation counts. */
+  private static final int RATIO_MIN = 10;
 
   private static final int NONE = -1;
 
   /** Whether the oldest element comes out first, and the smallest often does not. */
   boolean isFifo() {
-    return priorityViolations >= VIOLATIONS_MIN
-        && fifoViolations <= priorityViolations / TIMES_RARER;
+    return priorityViolations >= VIOLATIONS_MIN && fifoViolations <= priorityViolations / RATIO_MIN;
   }
 
   /** Whether the smallest element comes out first, and the oldest often does not. */
-  boolean isByPriority() {
-    return fifoViolations >= VIOLATIONS_MIN && priorityViolations <= fifoViolations / TIMES_RARER;
+  boolean isPriority() {
+    return fifoViolations >= VIOLATIONS_MIN && priorityViolations <= fifoViolations / RATIO_MIN;
   }
 
   static QueueModelEvidence of(Columns columns) {
-    int[] enqueues = enqueues(columns);
+    int[] enqueueOf = matchEnqueues(columns);
     int[] lastDequeue = new int[columns.keys()];
     Arrays.fill(lastDequeue, NONE);
     int[] previousDequeue = new int[columns.size()];
@@ -48,13 +46,13 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
       int key = columns.key(operation);
       if ((columns.event(event) & 1) == 0) {
         previousDequeue[operation] = lastDequeue[key];
-      } else if (enqueues[operation] != NONE) {
+      } else if (enqueueOf[operation] != NONE) {
         lastDequeue[key] = operation;
         int first = previousDequeue[operation];
         // Only if the queue certainly held the second element when it returned the first.
-        if (first != NONE && endsBefore(columns, enqueues[operation], columns.invoked(first))) {
-          int firstInvoked = columns.invoked(enqueues[first]);
-          fifoViolations += endsBefore(columns, enqueues[operation], firstInvoked) ? 1 : 0;
+        if (first != NONE && endsBefore(columns, enqueueOf[operation], columns.invoked(first))) {
+          int firstInvoked = columns.invoked(enqueueOf[first]);
+          fifoViolations += endsBefore(columns, enqueueOf[operation], firstInvoked) ? 1 : 0;
           priorityViolations +=
               isSmaller(columns, columns.result(operation), columns.result(first)) ? 1 : 0;
         }
@@ -97,30 +95,30 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
   /**
    * Maps each completed dequeue to the only operation that enqueued its element, if there is one.
    */
-  private static int[] enqueues(Columns columns) {
+  private static int[] matchEnqueues(Columns columns) {
     int dequeue = dequeueNameIndex(columns);
     DenseNumbering elements = new DenseNumbering();
     int[] enqueuedBy = new int[columns.size()];
     for (int operation = 0; operation < columns.size(); operation++) {
       if (columns.f(operation) != dequeue && !columns.isFailed(operation)) {
         int knownCount = elements.size();
-        int element = elements.of(element(columns, operation, columns.argument(operation)));
+        int element = elements.intern(elementKey(columns, operation, columns.argument(operation)));
         enqueuedBy[element] = element < knownCount ? NONE : operation;
       }
     }
-    int enqueued = elements.size();
-    int[] enqueues = new int[columns.size()];
-    Arrays.fill(enqueues, NONE);
+    int enqueuedCount = elements.size();
+    int[] enqueueOf = new int[columns.size()];
+    Arrays.fill(enqueueOf, NONE);
     for (int operation = 0; operation < columns.size(); operation++) {
       if (columns.f(operation) == dequeue && columns.isOk(operation)) {
-        int element = elements.of(element(columns, operation, columns.result(operation)));
-        enqueues[operation] = element < enqueued ? enqueuedBy[element] : NONE;
+        int element = elements.intern(elementKey(columns, operation, columns.result(operation)));
+        enqueueOf[operation] = element < enqueuedCount ? enqueuedBy[element] : NONE;
       }
     }
-    return enqueues;
+    return enqueueOf;
   }
 
-  private static long element(Columns columns, int operation, int value) {
+  private static long elementKey(Columns columns, int operation, int value) {
     return ((long) columns.key(operation) << 32) | value;
   }
 

@@ -48,9 +48,9 @@ public final class UnusedInput {
   private UnusedInput() {}
 
   /** Returns a warning about the extra fields that no check reads; empty if there are none. */
-  public static Optional<String> unusedFieldsWarning(Columns columns, FieldNames mapped) {
+  public static Optional<String> unusedFieldsWarning(Columns columns, FieldNames fieldNames) {
     Set<String> names = unusedFields(columns);
-    names.removeAll(mapped.customNames().values());
+    names.removeAll(fieldNames.customNames().values());
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -92,14 +92,14 @@ public final class UnusedInput {
     return names;
   }
 
-  /** Why the history cannot be checked, if it has writes but not a single value. */
+  /** An error message if the history has writes but no values at all. */
   public static Optional<String> noValuesError(Columns columns) {
-    boolean hasNone =
+    boolean allNil =
         IntStream.range(0, columns.size())
             .allMatch(operation ->
                 columns.argument(operation) == Values.NIL
                     && (!columns.isOk(operation) || columns.result(operation) == Values.NIL));
-    if (!hasNone || writesOfNil(columns) == 0) {
+    if (!allNil || nilWriteCount(columns) == 0) {
       return Optional.empty();
     }
     Set<String> names = unusedFields(columns);
@@ -111,12 +111,12 @@ public final class UnusedInput {
                     .formatted(formatNames(names))));
   }
 
-  private static long writesOfNil(Columns columns) {
-    boolean[] writes = UpdateResults.nameMask(columns, List.of("write", "put"));
+  private static long nilWriteCount(Columns columns) {
+    boolean[] isWrite = UpdateResults.nameMask(columns, List.of("write", "put"));
     return Indices.where(
             columns.size(),
             operation ->
-                writes[columns.f(operation)]
+                isWrite[columns.f(operation)]
                     && columns.argument(operation) == Values.NIL
                     && !columns.isFailed(operation))
         .length;
@@ -124,9 +124,11 @@ public final class UnusedInput {
 
   /** Returns a warning if a register model treats writes without a value as writes of nil. */
   public static Optional<String> missingValuesWarning(Columns columns, String model) {
-    long nil = Models.named(model).orElse(null) instanceof OneValue ? writesOfNil(columns) : 0;
-    return nil == 0
+    long nilWrites =
+        Models.named(model).orElse(null) instanceof OneValue ? nilWriteCount(columns) : 0;
+    return nilWrites == 0
         ? Optional.empty()
-        : Optional.of("writes without a value count as writes of nil (%,d of them)".formatted(nil));
+        : Optional.of(
+            "writes without a value count as writes of nil (%,d of them)".formatted(nilWrites));
   }
 }

@@ -33,7 +33,7 @@ record UpdateResults(
   /** The results of the operations with these names. */
   static UpdateResults of(Columns columns, List<String> names) {
     boolean[] isSelected = nameMask(columns, names);
-    int[] differing =
+    int[] nonEchoes =
         Indices.where(
             columns.size(),
             operation ->
@@ -42,16 +42,17 @@ record UpdateResults(
                     && columns.result(operation) != columns.argument(operation));
     Values values = columns.values();
     BitSet written = new BitSet();
-    for (int operation = 0; operation < columns.size() && differing.length > 0; operation++) {
+    for (int operation = 0; operation < columns.size() && nonEchoes.length > 0; operation++) {
       written.set(columns.argument(operation));
       written.set(Math.max(Values.NIL, values.second(columns.argument(operation))));
     }
-    int empty = values.find("");
-    IntPredicate isNothing =
-        operation -> columns.result(operation) == Values.NIL || columns.result(operation) == empty;
+    int emptyId = values.find("");
+    IntPredicate isEmptyResult =
+        operation ->
+            columns.result(operation) == Values.NIL || columns.result(operation) == emptyId;
     List<Integer> informativeUpdates =
-        Arrays.stream(differing)
-            .filter(isNothing.negate())
+        Arrays.stream(nonEchoes)
+            .filter(isEmptyResult.negate())
             .filter(operation -> !isAcknowledgement(columns, operation, written))
             .boxed()
             .toList();
@@ -64,28 +65,28 @@ record UpdateResults(
                 operation -> isSelected[columns.f(operation)] && columns.isOk(operation))
             .length;
     boolean areOld =
-        2L * differing.length > successCount
+        2L * nonEchoes.length > successCount
             && informativeUpdates.stream()
                 .allMatch(operation ->
                     names.contains("append")
                         ? returnsOldString(columns, operation)
                         : written.get(columns.result(operation)));
     return new UpdateResults(
-        informativeUpdates, areOld, Arrays.stream(differing).anyMatch(isNothing));
+        informativeUpdates, areOld, Arrays.stream(nonEchoes).anyMatch(isEmptyResult));
   }
 
   /** Returns, for each operation name in the columns, whether it is among the given names. */
   static boolean[] nameMask(Columns columns, List<String> names) {
-    boolean[] named = new boolean[columns.fs()];
-    for (int f = 0; f < named.length; f++) {
-      named[f] = names.contains(columns.fAt(f));
+    boolean[] mask = new boolean[columns.fs()];
+    for (int f = 0; f < mask.length; f++) {
+      mask[f] = names.contains(columns.fAt(f));
     }
-    return named;
+    return mask;
   }
 
   /**
-   * Whether the result merely acknowledges the update. A 0 may instead be an old count or a refused
-   * cas, and a value that was written may be the replaced value.
+   * Whether the result merely acknowledges the update. Exceptions: 0 may be an old count or a
+   * refused cas, and a value written elsewhere may be the old value.
    */
   private static boolean isAcknowledgement(Columns columns, int update, BitSet written) {
     String f = columns.fAt(columns.f(update));

@@ -17,7 +17,7 @@ public final class BarLabel {
   public static String ofOperation(String label, int maxChars) {
     return label.length() > maxChars && maxChars < TRUNCATED_CHARS_MIN
         ? ""
-        : ChartFrame.shortened(label, maxChars);
+        : ChartFrame.truncate(label, maxChars);
   }
 
   /**

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import minos.report.html.markup.MarkupWriter;
 
-/** Draws the parts that all charts over time have in common: fault bands and the time axis. */
+/** Draws what all timeline charts share: fault bands and the time axis. */
 public final class ChartFrame {
   public static final double WIDTH = 1120;
   public static final double LEFT = 84;
@@ -20,25 +20,25 @@ public final class ChartFrame {
   private ChartFrame() {}
 
   /**
-   * Assigns each fault to the first free row, where it is drawn as a thin strip. Returns an empty
-   * list unless so many faults overlap that their bands would merge into one grey block.
+   * Assigns each fault to the first free row of thin strips. Returns an empty list if at most two
+   * faults overlap; more full-height bands would merge into one grey block.
    */
   public static List<Integer> stripRows(List<? extends Band> faults) {
-    List<Long> ends = new ArrayList<>();
+    List<Long> rowEnds = new ArrayList<>();
     List<Integer> rows = new ArrayList<>();
     for (Band fault : faults) {
       int row =
-          IntStream.range(0, ends.size())
-              .filter(it -> ends.get(it) <= fault.from())
+          IntStream.range(0, rowEnds.size())
+              .filter(it -> rowEnds.get(it) <= fault.from())
               .findFirst()
-              .orElse(ends.size());
-      if (row == ends.size()) {
-        ends.add(fault.to());
+              .orElse(rowEnds.size());
+      if (row == rowEnds.size()) {
+        rowEnds.add(fault.to());
       }
-      ends.set(row, fault.to());
+      rowEnds.set(row, fault.to());
       rows.add(Math.min(row, STRIPS_MAX - 1));
     }
-    return ends.size() > 2 ? rows : List.of();
+    return rowEnds.size() > 2 ? rows : List.of();
   }
 
   public static String cssClass(Band fault, List<Integer> rows) {
@@ -70,7 +70,7 @@ public final class ChartFrame {
       double left = axis.x(fault.from());
       double width = Math.max(1, axis.x(fault.to()) - left);
       markup.open("g", "class", cssClass(fault, rows));
-      markup.leaf("title", fault.label());
+      markup.textTag("title", fault.label());
       double y = rows.isEmpty() ? top : top + 12 + rows.get(i) * STRIP_HEIGHT;
       Svg.rect(markup, left, y, width, rows.isEmpty() ? bottom - top : STRIP_HEIGHT - 1);
       double textLeft = Math.max(left + 3, lastLabelEnd);
@@ -79,7 +79,7 @@ public final class ChartFrame {
         int maxChars = Math.min(charsToEdge, Math.max(10, (int) (width / CHARACTER_WIDTH)));
         String label = BarLabel.ofFault(fault.label(), maxChars);
         if (!label.isEmpty()) {
-          markup.leaf("text", label, "x", textLeft, "y", top + 10);
+          markup.textTag("text", label, "x", textLeft, "y", top + 10);
           lastLabelEnd = textLeft + label.length() * CHARACTER_WIDTH + 6;
         }
       }
@@ -92,14 +92,14 @@ public final class ChartFrame {
     markup.open("g", "class", "axis");
     for (long tick : axis.ticks()) {
       double x = axis.x(tick);
-      markup.empty("line", "x1", x, "x2", x, "y1", top, "y2", bottom);
-      markup.leaf("text", axis.label(tick), "x", x, "y", bottom + 14, "text-anchor", "middle");
+      markup.emptyTag("line", "x1", x, "x2", x, "y1", top, "y2", bottom);
+      markup.textTag("text", axis.label(tick), "x", x, "y", bottom + 14, "text-anchor", "middle");
     }
     for (TimeAxis.Piece piece : axis.pieces()) {
-      if (piece.cut()) {
+      if (piece.isCut()) {
         String gap = axis.label(piece.to() - piece.from());
         double middle = (piece.left() + piece.right()) / 2;
-        markup.empty(
+        markup.emptyTag(
             "rect",
             "class",
             "cut",
@@ -111,7 +111,7 @@ public final class ChartFrame {
             piece.right() - piece.left(),
             "height",
             bottom - top);
-        markup.leaf("text", "… " + gap, "x", middle, "y", top + 10, "text-anchor", "middle");
+        markup.textTag("text", "… " + gap, "x", middle, "y", top + 10, "text-anchor", "middle");
       }
     }
     markup.close();
@@ -120,11 +120,11 @@ public final class ChartFrame {
   /** Defines the clip path {@code plot}, which hides everything left and right of the axis. */
   public static void defineClipPath(MarkupWriter markup, double bottom) {
     markup.open("defs").open("clipPath", "id", "plot");
-    markup.empty("rect", "x", LEFT, "y", 0, "width", RIGHT - LEFT, "height", bottom);
+    markup.emptyTag("rect", "x", LEFT, "y", 0, "width", RIGHT - LEFT, "height", bottom);
     markup.close().close();
   }
 
-  public static String shortened(String text, int length) {
+  public static String truncate(String text, int length) {
     return text.length() <= length ? text : text.substring(0, Math.max(1, length - 1)) + "…";
   }
 }

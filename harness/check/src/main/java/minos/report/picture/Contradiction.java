@@ -15,20 +15,20 @@ import minos.check.proof.ViolationExplainer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The smallest part of a history that has no legal order.
+ * The smallest non-linearizable part of a history.
  *
  * @param key the object, or null if there is only one
- * @param core its operations, ordered by start time
- * @param refusedIndex index of the operation that fits no order of the others
- * @param rule name of the anomaly: {@code stale read}
+ * @param core the operations, ordered by start time
+ * @param illegalIndex index of the operation that cannot be linearized
+ * @param anomaly name of the anomaly: {@code stale read}
  * @param sentence describes the anomaly in this history
- * @param keyedSentence the same with the key, if there is one: {@code stale read on key 3: ...}
+ * @param keyedSentence the description with the key, if any: {@code stale read on key 3: ...}
  */
 public record Contradiction(
     @Nullable Object key,
     List<OperationSpan> core,
-    long refusedIndex,
-    String rule,
+    long illegalIndex,
+    String anomaly,
     String sentence,
     Reason keyedSentence,
     Details details) {
@@ -55,17 +55,17 @@ public record Contradiction(
   }
 
   /** The time at which the first operation began, in nanoseconds since the run began. */
-  public long from() {
+  public long startNanos() {
     return core.stream().mapToLong(OperationSpan::from).min().orElse(0);
   }
 
   /** The time at which all operations had returned, in nanoseconds since the run began. */
-  public long seenNanos() {
+  public long endNanos() {
     return core.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(0);
   }
 
   /**
-   * The operations to show: all of them, or a window around the operation that fits no order.
+   * The operations to show: all of them, or a window around the illegal operation.
    *
    * @param maxOperations the maximum number of operations
    */
@@ -74,7 +74,7 @@ public record Contradiction(
       return core;
     }
     int at = 0;
-    while (at < core.size() - 1 && core.get(at).index() != refusedIndex) {
+    while (at < core.size() - 1 && core.get(at).index() != illegalIndex) {
       at++;
     }
     // Earlier operations explain more than later ones.

@@ -16,18 +16,18 @@ import minos.report.html.markup.StyleSheet;
 import minos.report.picture.TimeAxis.Interval;
 
 /**
- * Draws the operations on one object in real time, one lane per process, with faults behind them.
+ * Draws the operations on one object over time, one lane per process, with faults behind them.
  *
  * @param spans operations on this object, ordered by start time
  * @param core indices of the operations in the contradiction
- * @param order the longest legal order: indices of its operations, with the state after each
- * @param refusedIndex index of the operation that fits no order
+ * @param order the longest legal order: the resulting state by operation index
+ * @param illegalIndex index of the operation that cannot be linearized
  */
 public record ContradictionChart(
     List<OperationSpan> spans,
     Set<Long> core,
     SequencedMap<Long, String> order,
-    long refusedIndex,
+    long illegalIndex,
     List<? extends ChartFrame.Band> faults) {
   private static final int CONTEXT_OPERATIONS_MAX = 300;
   private static final int IMAGE_OPERATIONS_MAX = 40;
@@ -38,10 +38,10 @@ public record ContradictionChart(
   private static final double CHARACTER_WIDTH = 6.3;
   private static final int TOP_LABEL_CHARS_MAX = 30;
 
-  /** Draws a part of a page, with a caption. */
+  /** Draws the chart and caption into a page. */
   public void draw(MarkupWriter markup) {
     if (spans.isEmpty()) {
-      markup.leaf("p", "No operations to draw.");
+      markup.textTag("p", "No operations to draw.");
       return;
     }
     TimeAxis axis = axis();
@@ -54,23 +54,23 @@ public record ContradictionChart(
         "Operations by process over time; the table above has the same data");
     lanes(markup, axis, drawn, lanes);
     markup.close().close();
-    long shown = drawn.stream().filter(span -> lanes.containsKey(span.process())).count();
-    markup.leaf("p", caption(axis, shown), "class", "note");
+    long shownCount = drawn.stream().filter(span -> lanes.containsKey(span.process())).count();
+    markup.textTag("p", caption(axis, shownCount), "class", "note");
   }
 
   /** Draws the smallest contradiction as an SVG file, for bug reports and other pages. */
-  public static String image(Contradiction contradiction, List<? extends ChartFrame.Band> faults) {
+  public static String toSvg(Contradiction contradiction, List<? extends ChartFrame.Band> faults) {
     List<OperationSpan> spans = contradiction.excerpt(IMAGE_OPERATIONS_MAX);
     return new ContradictionChart(
             spans,
             spans.stream().map(OperationSpan::index).collect(Collectors.toSet()),
             contradiction.details().order().get(),
-            contradiction.refusedIndex(),
+            contradiction.illegalIndex(),
             faults)
         .standaloneSvg();
   }
 
-  /** Draws an SVG file that stands alone. */
+  /** Draws a standalone SVG file. */
   private String standaloneSvg() {
     TimeAxis axis = axis();
     List<OperationSpan> drawn = spansToDraw(axis);
@@ -88,11 +88,11 @@ public record ContradictionChart(
         height,
         "viewBox",
         "0 0 " + width + " " + height);
-    markup.style(StyleSheet.PICTURES);
+    markup.style(StyleSheet.CHART_CSS);
     FillPatterns.define(markup);
-    markup.empty("rect", "width", width, "height", height, "style", "fill:var(--paper)");
+    markup.emptyTag("rect", "width", width, "height", height, "style", "fill:var(--paper)");
     lanes(markup, axis, drawn, lanes);
-    return markup.close().image();
+    return markup.close().toMarkup();
   }
 
   private static double height(Map<Integer, Integer> lanes) {
@@ -110,12 +110,12 @@ public record ContradictionChart(
     ChartFrame.drawAxis(markup, axis, TOP, bottom);
     LabelSpace labels = new LabelSpace();
     lanes.forEach((process, lane) -> {
-      markup.leaf("text", "process " + process, "class", "lane", "x", 4, "y", middle(lane) + 4);
+      markup.textTag("text", "process " + process, "class", "lane", "x", 4, "y", centerY(lane) + 4);
       List<OperationSpan> laneSpans =
           drawn.stream().filter(span -> span.process() == process).toList();
-      // The operation that fits no order gets its label first.
+      // The illegal operation gets its label first.
       laneSpans.stream()
-          .sorted(Comparator.comparing(span -> span.index() != refusedIndex))
+          .sorted(Comparator.comparing(span -> span.index() != illegalIndex))
           .forEach(span -> drawBar(markup, axis, span, lane, laneSpans, labels));
     });
     LinearizationPath.draw(markup, steps(axis, drawn, lanes));
@@ -132,7 +132,7 @@ public record ContradictionChart(
       if (span != null && lane != null) {
         steps.add(
             new LinearizationPath.Step(
-                state, axis.x(span.from()), axis.x(span.to()), middle(lane) + BAR_HEIGHT / 2));
+                state, axis.x(span.from()), axis.x(span.to()), centerY(lane) + BAR_HEIGHT / 2));
       }
     });
     return steps;
@@ -150,23 +150,23 @@ public record ContradictionChart(
   /** The operations to draw: all of the contradiction, and others up to a limit. */
   private List<OperationSpan> spansToDraw(TimeAxis axis) {
     List<OperationSpan> drawn = new ArrayList<>();
-    int others = 0;
+    int contextCount = 0;
     for (OperationSpan span : spans) {
       if (isInContradiction(span)) {
         drawn.add(span);
-      } else if (isNear(axis, span) && others < CONTEXT_OPERATIONS_MAX) {
+      } else if (isVisible(axis, span) && contextCount < CONTEXT_OPERATIONS_MAX) {
         drawn.add(span);
-        others++;
+        contextCount++;
       }
     }
     return drawn;
   }
 
   /**
-   * Whether an operation is near enough to be drawn; one with unknown outcome counts only while its
-   * client waited for it.
+   * Whether an operation overlaps the axis; an unknown outcome counts only until the client stopped
+   * waiting.
    */
-  private static boolean isNear(TimeAxis axis, OperationSpan span) {
+  private static boolean isVisible(TimeAxis axis, OperationSpan span) {
     return axis.shows(span.from(), span.lastKnownTime());
   }
 
@@ -176,19 +176,19 @@ public record ContradictionChart(
 
   /** Lanes for the processes of the contradiction, and for others up to a limit. */
   private Map<Integer, Integer> lanes(List<OperationSpan> drawn) {
-    Set<Integer> chosen = new LinkedHashSet<>();
-    drawn.stream().filter(this::isInContradiction).forEach(span -> chosen.add(span.process()));
+    Set<Integer> processes = new LinkedHashSet<>();
+    drawn.stream().filter(this::isInContradiction).forEach(span -> processes.add(span.process()));
     drawn.forEach(span -> {
-      if (chosen.size() < LANES_MAX) {
-        chosen.add(span.process());
+      if (processes.size() < LANES_MAX) {
+        processes.add(span.process());
       }
     });
     Map<Integer, Integer> lanes = new HashMap<>();
-    chosen.stream().sorted().forEach(process -> lanes.put(process, lanes.size()));
+    processes.stream().sorted().forEach(process -> lanes.put(process, lanes.size()));
     return lanes;
   }
 
-  private static double middle(int lane) {
+  private static double centerY(int lane) {
     return TOP + lane * LANE_HEIGHT + LANE_HEIGHT / 2;
   }
 
@@ -202,27 +202,27 @@ public record ContradictionChart(
     double left = axis.x(span.from());
     double right = axis.x(Math.min(span.to(), latestBarEnd(axis, span, laneSpans)));
     double width = Math.max(3, right - left);
-    double top = middle(lane) - BAR_HEIGHT / 2;
+    double top = centerY(lane) - BAR_HEIGHT / 2;
     markup.open("g", "class", cssClass(span));
-    markup.leaf("title", title(span));
-    markup.empty("rect", "x", left, "y", top, "width", width, "height", BAR_HEIGHT, "rx", 2);
+    markup.textTag("title", tooltip(span));
+    markup.emptyTag("rect", "x", left, "y", top, "width", width, "height", BAR_HEIGHT, "rx", 2);
     String label = label(span);
     if (label.length() * CHARACTER_WIDTH < width) {
-      markup.leaf("text", label, "x", left + 4, "y", middle(lane) + 4);
+      markup.textTag("text", label, "x", left + 4, "y", centerY(lane) + 4);
     } else if (core.contains(span.index())) {
       String topLabel = BarLabel.ofOperation(label, TOP_LABEL_CHARS_MAX);
       double labelWidth = topLabel.length() * CHARACTER_WIDTH;
       double x = Math.min(left, axis.right() - labelWidth);
       if (labels.tryReserve(lane, x, x + labelWidth)) {
-        markup.leaf("text", topLabel, "x", x, "y", top - 1, "class", "over");
+        markup.textTag("text", topLabel, "x", x, "y", top - 1, "class", "over");
       }
     }
     markup.close();
   }
 
   /**
-   * The time up to which an operation without end is drawn: the start of the next one in its lane,
-   * or the end of the chart.
+   * Where the bar of an open-ended operation stops: at the next operation in its lane, or at the
+   * end of the chart.
    */
   private static long latestBarEnd(
       TimeAxis axis, OperationSpan span, List<OperationSpan> laneSpans) {
@@ -235,34 +235,34 @@ public record ContradictionChart(
 
   private String cssClass(OperationSpan span) {
     String outcome = span.outcome().name().toLowerCase(Locale.ROOT);
-    if (span.index() == refusedIndex) {
+    if (span.index() == illegalIndex) {
       return "op " + outcome + " refused";
     }
     return core.contains(span.index()) ? "op " + outcome : "op " + outcome + " dim";
   }
 
   public static String label(OperationSpan span) {
-    String result = span.result();
+    String result = span.resultText();
     return switch (span.outcome()) {
-      case OK -> span.call() + (result.equals("ok") ? "" : " → " + result.substring(3));
-      case FAIL -> span.call() + " ✗";
-      case INFO, INVOKE -> span.call() + " ?";
+      case OK -> span.callText() + (result.equals("ok") ? "" : " → " + result.substring(3));
+      case FAIL -> span.callText() + " ✗";
+      case INFO, INVOKE -> span.callText() + " ?";
     };
   }
 
-  public static String title(OperationSpan span) {
+  public static String tooltip(OperationSpan span) {
     return "process %s: %s → %s%s, from %s%s"
         .formatted(
             span.process(),
-            span.call(),
-            span.result(),
+            span.callText(),
+            span.resultText(),
             span.node().isEmpty() ? "" : ", answered by " + span.node(),
             OperationSpan.seconds(span.from()),
             span.latency() < 0 ? "" : " to " + OperationSpan.seconds(span.from() + span.latency()));
   }
 
-  private String caption(TimeAxis axis, long shown) {
-    return String.format(Locale.ROOT, "%,d of %,d", shown, spans.size())
+  private String caption(TimeAxis axis, long shownCount) {
+    return String.format(Locale.ROOT, "%,d of %,d", shownCount, spans.size())
         + " operations on this key, "
         + axis.label(axis.from())
         + " to "

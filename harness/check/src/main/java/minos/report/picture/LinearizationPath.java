@@ -14,7 +14,7 @@ final class LinearizationPath {
    * An operation in the order.
    *
    * @param state a description of the object's state after the operation
-   * @param from the horizontal position at which the operation began; {@code to} is where it ended
+   * @param from the x coordinate of the operation's start; {@code to} is that of its end
    */
   record Step(String state, double from, double to, double y) {}
 
@@ -22,17 +22,18 @@ final class LinearizationPath {
     if (steps.isEmpty()) {
       return;
     }
-    double[] at = points(steps);
+    double[] xs = points(steps);
     StringBuilder path = new StringBuilder();
-    for (int i = 0; i < at.length; i++) {
+    for (int i = 0; i < xs.length; i++) {
       path.append(
-          String.format(Locale.ROOT, "%s%.1f %.1f", i == 0 ? "M" : "L", at[i], steps.get(i).y()));
+          String.format(Locale.ROOT, "%s%.1f %.1f", i == 0 ? "M" : "L", xs[i], steps.get(i).y()));
     }
-    markup.open("g", "class", "order").empty("path", "d", path);
-    for (int i = 0; i < at.length; i++) {
-      markup.open("g").leaf("title", "step " + (i + 1) + ": state " + steps.get(i).state());
-      markup.empty("circle", "cx", at[i], "cy", steps.get(i).y(), "r", RADIUS);
-      markup.leaf("text", i + 1, "x", at[i], "y", steps.get(i).y() + 3.5, "text-anchor", "middle");
+    markup.open("g", "class", "order").emptyTag("path", "d", path);
+    for (int i = 0; i < xs.length; i++) {
+      markup.open("g").textTag("title", "step " + (i + 1) + ": state " + steps.get(i).state());
+      markup.emptyTag("circle", "cx", xs[i], "cy", steps.get(i).y(), "r", RADIUS);
+      markup.textTag(
+          "text", i + 1, "x", xs[i], "y", steps.get(i).y() + 3.5, "text-anchor", "middle");
       markup.close();
     }
     markup.close();

@@ -77,18 +77,18 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
   }
 
   /** The invocation as text: {@code write 3}, {@code read}, {@code cas [1, 2]}. */
-  public String call() {
+  public String callText() {
     Object argument = invocation.value();
     return argument == null ? invocation.f() : invocation.f() + " " + text(argument);
   }
 
   /** The completion as text: {@code ok 3}, {@code fail}, {@code info: timeout}. */
-  public String result() {
+  public String resultText() {
     if (completion == null) {
       return "info: no response";
     }
     Object error = completion.extra().get("error");
-    String cause = error == null ? "" : ": " + shortened(error);
+    String cause = error == null ? "" : ": " + truncate(error);
     return switch (completion.type()) {
       case OK -> isInformative(completion.value()) ? "ok " + text(completion.value()) : "ok";
       case FAIL -> "fail" + cause;
@@ -99,7 +99,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
   /** The node that answered; empty if the system does not report it. */
   public String node() {
     Object node = completion == null ? null : completion.extra().get("node");
-    return node == null ? "" : shortened(node);
+    return node == null ? "" : truncate(node);
   }
 
   /**
@@ -112,9 +112,9 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
         : List.of();
   }
 
-  /** Names its row in a table: {@code 14.200 s, process 6: read}. */
+  /** The table row label: {@code 14.200 s, process 6: read}. */
   public String heading() {
-    return seconds(from()) + ", process " + process() + ": " + call();
+    return seconds(from()) + ", process " + process() + ": " + callText();
   }
 
   /** Formats a time as reports do: {@code 14.213 s}. */
@@ -128,10 +128,10 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
   }
 
   private static String text(@Nullable Object value) {
-    return shortened(OperationFormatter.value(value));
+    return truncate(OperationFormatter.value(value));
   }
 
-  private static String shortened(Object value) {
-    return ChartFrame.shortened(value.toString(), VALUE_CHARS_MAX);
+  private static String truncate(Object value) {
+    return ChartFrame.truncate(value.toString(), VALUE_CHARS_MAX);
   }
 }

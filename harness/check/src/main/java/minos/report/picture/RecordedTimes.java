@@ -37,16 +37,16 @@ public record RecordedTimes(long originNanos, long eventSpacingNanos) {
     return new Contradiction(
         recorded.key(),
         recorded.core().stream().map(this::of).toList(),
-        recorded.refusedIndex(),
-        recorded.rule(),
+        recorded.illegalIndex(),
+        recorded.anomaly(),
         recorded.sentence(),
         recorded.keyedSentence(),
         recorded.details());
   }
 
   public OperationSpan of(OperationSpan recorded) {
-    Op ended = recorded.completion();
-    return new OperationSpan(of(recorded.invocation()), ended == null ? null : of(ended));
+    Op completion = recorded.completion();
+    return new OperationSpan(of(recorded.invocation()), completion == null ? null : of(completion));
   }
 
   private Op of(Op op) {

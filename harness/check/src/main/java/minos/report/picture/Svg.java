@@ -12,21 +12,21 @@ public final class Svg {
       MarkupWriter markup, double height, String description, Object... extraAttributes) {
     String box = "0 0 %d %d".formatted((int) ChartFrame.WIDTH, (int) height);
     markup.open(
-        "svg", with(extraAttributes, "viewBox", box, "role", "img", "aria-label", description));
+        "svg", concat(extraAttributes, "viewBox", box, "role", "img", "aria-label", description));
   }
 
   public static void line(
       MarkupWriter markup, double x1, double y1, double x2, double y2, Object... extraAttributes) {
-    markup.empty("line", with(extraAttributes, "x1", x1, "y1", y1, "x2", x2, "y2", y2));
+    markup.emptyTag("line", concat(extraAttributes, "x1", x1, "y1", y1, "x2", x2, "y2", y2));
   }
 
   public static void rect(MarkupWriter markup, double x, double y, double width, double height) {
-    markup.empty("rect", "x", x, "y", y, "width", width, "height", height);
+    markup.emptyTag("rect", "x", x, "y", y, "width", width, "height", height);
   }
 
   public static void text(
       MarkupWriter markup, String text, double x, double y, Object... extraAttributes) {
-    markup.leaf("text", text, with(extraAttributes, "x", x, "y", y));
+    markup.textTag("text", text, concat(extraAttributes, "x", x, "y", y));
   }
 
   /** Draws a line across the chart, with its value on the left. */
@@ -35,7 +35,7 @@ public final class Svg {
     text(markup, value, ChartFrame.LEFT - 6, y + 4, "text-anchor", "end");
   }
 
-  private static Object[] with(Object[] extraAttributes, Object... first) {
+  private static Object[] concat(Object[] extraAttributes, Object... first) {
     return Stream.concat(Stream.of(first), Stream.of(extraAttributes)).toArray();
   }
 }

@@ -14,16 +14,16 @@ import java.util.Locale;
 public record TimeAxis(List<Piece> pieces) {
   private static final double CUT_WIDTH = 44;
 
-  /** Minimum share of the whole that is worth cutting out. */
+  /** Gaps above this fraction of the total time are cut out. */
   private static final double CUT_SHARE_MIN = 0.2;
 
   /** A period of the run, and the part of the chart where it is drawn. */
-  public record Piece(long from, long to, double left, double right, boolean cut) {}
+  public record Piece(long from, long to, double left, double right, boolean isCut) {}
 
   /** A period in nanoseconds. */
   public record Interval(long from, long to) {}
 
-  public static TimeAxis whole(long from, long to) {
+  public static TimeAxis uncut(long from, long to) {
     return new TimeAxis(
         List.of(new Piece(from, Math.max(to, from + 1), ChartFrame.LEFT, ChartFrame.RIGHT, false)));
   }
@@ -44,7 +44,7 @@ public record TimeAxis(List<Piece> pieces) {
         shown.stream()
             .map(each -> new Interval(Math.max(0, each.from() - margin), each.to() + margin))
             .toList();
-    return laidOut(padded);
+    return layOut(padded);
   }
 
   private static List<Interval> merged(List<Interval> intervals, long gapMin) {
@@ -62,10 +62,10 @@ public record TimeAxis(List<Piece> pieces) {
     return merged;
   }
 
-  private static TimeAxis laidOut(List<Interval> shown) {
+  private static TimeAxis layOut(List<Interval> shown) {
     double shownNanos =
         Math.max(1, shown.stream().mapToLong(each -> each.to() - each.from()).sum());
-    double perNano =
+    double pixelsPerNano =
         (ChartFrame.RIGHT - ChartFrame.LEFT - CUT_WIDTH * (shown.size() - 1)) / shownNanos;
     List<Piece> pieces = new ArrayList<>();
     double x = ChartFrame.LEFT;
@@ -74,7 +74,7 @@ public record TimeAxis(List<Piece> pieces) {
         pieces.add(new Piece(pieces.getLast().to(), each.from(), x, x + CUT_WIDTH, true));
         x += CUT_WIDTH;
       }
-      double width = (each.to() - each.from()) * perNano;
+      double width = (each.to() - each.from()) * pixelsPerNano;
       pieces.add(new Piece(each.from(), each.to(), x, x + width, false));
       x += width;
     }
@@ -96,7 +96,7 @@ public record TimeAxis(List<Piece> pieces) {
   /** Whether any part of this period is drawn. */
   public boolean shows(long start, long end) {
     return pieces.stream()
-        .anyMatch(piece -> !piece.cut() && start <= piece.to() && end >= piece.from());
+        .anyMatch(piece -> !piece.isCut() && start <= piece.to() && end >= piece.from());
   }
 
   /** The position of a time; times outside the axis get the position of its nearest end. */
@@ -114,8 +114,8 @@ public record TimeAxis(List<Piece> pieces) {
   public List<Long> ticks() {
     List<Long> ticks = new ArrayList<>();
     for (Piece piece : pieces) {
-      if (!piece.cut()) {
-        long step = step(piece.to() - piece.from(), (piece.right() - piece.left()) / 110);
+      if (!piece.isCut()) {
+        long step = tickStep(piece.to() - piece.from(), (piece.right() - piece.left()) / 110);
         for (long at = (piece.from() + step - 1) / step * step; at <= piece.to(); at += step) {
           ticks.add(at);
         }
@@ -135,11 +135,11 @@ public record TimeAxis(List<Piece> pieces) {
     return String.format(Locale.ROOT, "%." + decimals + "f s", time / 1e9);
   }
 
-  private static long step(long span, double tickCount) {
-    double rough = Math.max(1, span / Math.max(1, tickCount));
-    double power = Math.pow(10, Math.floor(Math.log10(rough)));
+  private static long tickStep(long span, double tickCount) {
+    double rawStep = Math.max(1, span / Math.max(1, tickCount));
+    double power = Math.pow(10, Math.floor(Math.log10(rawStep)));
     for (int factor : new int[] {1, 2, 5}) {
-      if (factor * power >= rough) {
+      if (factor * power >= rawStep) {
         return Math.max(1, (long) (factor * power));
       }
     }

@@ -1,6 +1,6 @@
 /**
- * The smallest contradiction as reports show it, and its picture, with the parts that all charts
- * over time share. Read {@link minos.report.picture.Contradiction} first.
+ * The smallest contradiction and its chart, and the code that all timeline charts share. Read
+ * {@link minos.report.picture.Contradiction} first.
  */
 @NullMarked
 package minos.report.picture;

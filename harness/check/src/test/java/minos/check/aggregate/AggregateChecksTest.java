@@ -283,7 +283,7 @@ class AggregateChecksTest {
 
   @Test
   void are_known_by_name() {
-    Set<String> names = AggregateChecks.all().keySet();
+    Set<String> names = AggregateChecks.summaries().keySet();
 
     assertTrue(
         names.stream().allMatch(name -> AggregateChecks.named(name).isPresent()), names::toString);

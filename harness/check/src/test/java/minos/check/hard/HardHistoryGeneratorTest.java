@@ -37,7 +37,9 @@ class HardHistoryGeneratorTest {
   void has_as_many_operations_and_unknown_outcomes_as_was_asked_for() {
     Columns history =
         HardHistoryGenerator.of(
-            HistoryShape.of(HistoryShape.Kind.REGISTER, 2000, 5).withCrashRate(0.1).keys(7));
+            HistoryShape.of(HistoryShape.Kind.REGISTER, 2000, 5)
+                .withCrashRate(0.1)
+                .withKeyCount(7));
 
     assertEquals(2000, history.size());
     assertEquals(7, history.keys());

@@ -147,7 +147,7 @@ class CertificateTest {
     assertEquals(history.operations(), found.core());
     assertEquals(
         Optional.empty(),
-        new CertificateCheck(new Register(), history.operations()).objection(found.certificate()));
+        new CertificateCheck(new Register(), history.operations()).findError(found.certificate()));
   }
 
   @Test
@@ -274,7 +274,7 @@ class CertificateTest {
     assertEquals(rule, found.certificate().rule());
     assertEquals(
         Optional.empty(),
-        new CertificateCheck(model, history.operations()).objection(found.certificate()));
+        new CertificateCheck(model, history.operations()).findError(found.certificate()));
   }
 
   private static Counterexample found(Model<?> model, History history) {
@@ -287,6 +287,6 @@ class CertificateTest {
   }
 
   private static void assertRefused(CertificateCheck check, Certificate certificate) {
-    assertTrue(check.objection(certificate).isPresent(), certificate::toString);
+    assertTrue(check.findError(certificate).isPresent(), certificate::toString);
   }
 }

@@ -94,7 +94,7 @@ class EveryModelTest {
         } else if (columns.keys() > 0) {
           var witness = one.witness(columns, 0, VAST).orElseThrow();
           Optional<String> objection =
-              new WitnessCheck(subject.model(), columns).objection(witness);
+              new WitnessCheck(subject.model(), columns).findError(witness);
           assertTrue(objection.isEmpty(), () -> objection + "\n" + this);
         }
       }
@@ -104,7 +104,7 @@ class EveryModelTest {
     private void confirm(Counterexample found) {
       Optional<String> objection =
           new CertificateCheck(subject.model(), history.operations())
-              .objection(found.certificate());
+              .findError(found.certificate());
       assertTrue(objection.isEmpty(), () -> objection + "\n" + found + "\n" + this);
       assertFalse(
           BruteForce.isLinearizable(subject.model(), found.core()),

@@ -71,7 +71,7 @@ class FencedLockAgainstBruteForceTest {
 
   private void compare(History history, String which) {
     CallsByObject layout = new CallsByObject(MODEL, Columns.of(history));
-    Optional<OrderFinder> finder = FencedLockAlgorithm.of(layout.callsWithoutUnknown(0, "read"));
+    Optional<OrderFinder> finder = FencedLockAlgorithm.of(layout.withoutCrashedReads(0, "read"));
     if (finder.isEmpty()) {
       undecided++;
       return;

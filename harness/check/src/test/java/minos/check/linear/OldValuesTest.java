@@ -82,7 +82,7 @@ class OldValuesTest {
     Counterexample found = verdict.parts().getFirst().counterexample().orElseThrow();
     assertEquals(
         Optional.empty(),
-        new CertificateCheck(model, history.operations()).objection(found.certificate()),
+        new CertificateCheck(model, history.operations()).findError(found.certificate()),
         () -> found + "\n" + shown);
     List<Operation> enough =
         history.operations().stream()

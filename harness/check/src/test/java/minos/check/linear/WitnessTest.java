@@ -92,7 +92,7 @@ class WitnessTest {
 
     Optional<String> objection =
         new WitnessCheck(new Register(), Columns.of(history))
-            .objection(new Witness(0, new int[] {1, 0}));
+            .findError(new Witness(0, new int[] {1, 0}));
 
     assertEquals(
         "The write at index 0 had returned before an earlier operation in the order began.",
@@ -111,13 +111,13 @@ class WitnessTest {
 
     Optional<String> objection =
         new WitnessCheck(new Register(), Columns.of(history))
-            .objection(new Witness(0, new int[] {0}));
+            .findError(new Witness(0, new int[] {0}));
 
     assertTrue(objection.orElseThrow().contains("cannot be in an order"), objection.get());
   }
 
   private static Optional<String> objection(int... order) {
-    return new WitnessCheck(new Register(), Columns.of(HISTORY)).objection(new Witness(0, order));
+    return new WitnessCheck(new Register(), Columns.of(HISTORY)).findError(new Witness(0, order));
   }
 
   private static void assertRefused(String why, int... order) {

@@ -40,7 +40,7 @@ class HistorySegmentTest {
 
     assertEquals(
         new SegmentResult.Passed<>(
-            List.of(SegmentBoundaryState.idle(Optional.of(5L))), Set.of(0L), true),
+            List.of(SegmentBoundaryState.quiescent(Optional.of(5L))), Set.of(0L), true),
         outcome);
   }
 

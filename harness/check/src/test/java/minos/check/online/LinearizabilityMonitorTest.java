@@ -39,7 +39,10 @@ class LinearizabilityMonitorTest {
   @CsvSource({"REGISTER, 0", "COUNTER, 0", "LIST, 0", "GROWING_SET, 0", "GROWING_SET, 20"})
   void lets_go_of_what_was_judged(HistoryShape.Kind kind, int values) {
     HistoryShape shape =
-        HistoryShape.of(kind, 20_000, 5).keys(10).withCrashRate(0.01).withDistinctValues(values);
+        HistoryShape.of(kind, 20_000, 5)
+            .withKeyCount(10)
+            .withCrashRate(0.01)
+            .withDistinctValues(values);
     List<Long> waiting = new ArrayList<>();
     LinearizabilityMonitor ofShape =
         LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
@@ -86,7 +89,8 @@ class LinearizabilityMonitorTest {
 
   @Test
   void finds_the_lie_in_a_long_history_when_it_is_told() {
-    HistoryShape shape = HistoryShape.of(HistoryShape.Kind.REGISTER, 20_000, 5).keys(2).falsified();
+    HistoryShape shape =
+        HistoryShape.of(HistoryShape.Kind.REGISTER, 20_000, 5).withKeyCount(2).falsified();
     LinearizabilityMonitor ofShape =
         LinearizabilityMonitor.ofRun(new Linearizability(shape.kind().model()));
     List<LinearizabilityViolation> seen = new ArrayList<>();

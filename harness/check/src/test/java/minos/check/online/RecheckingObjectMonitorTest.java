@@ -150,7 +150,7 @@ class RecheckingObjectMonitorTest {
 
   private static RecheckingObjectMonitor gathered(Model<?> model, int eventsMin) {
     return new RecheckingObjectMonitor(
-        DiscardedOperationEffects.nothing(model),
+        DiscardedOperationEffects.none(model),
         new MonitorLimits(configurations -> AMPLE, MEMORY, eventsMin));
   }
 

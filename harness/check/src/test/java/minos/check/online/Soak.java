@@ -20,7 +20,7 @@ final class Soak {
                 HistoryShape.Kind.valueOf(arguments[0].toUpperCase(Locale.ROOT)),
                 Integer.parseInt(arguments[1]),
                 Integer.parseInt(arguments[2]))
-            .keys(Integer.parseInt(arguments[3]))
+            .withKeyCount(Integer.parseInt(arguments[3]))
             .withCrashRate(Double.parseDouble(arguments[4]) / 100)
             .withDistinctValues(Integer.parseInt(arguments[5]));
     LinearizabilityMonitor monitor =

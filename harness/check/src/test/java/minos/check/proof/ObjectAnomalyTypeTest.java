@@ -358,7 +358,7 @@ class ObjectAnomalyTypeTest {
 
     assertEquals(
         Optional.empty(),
-        new CertificateCheck(example.model(), history.operations()).objection(found.certificate()));
+        new CertificateCheck(example.model(), history.operations()).findError(found.certificate()));
     assertEquals(example.sentence(), found.sentence());
     assertEquals(example.cause(), ObjectAnomalyType.of(found.certificate()));
   }

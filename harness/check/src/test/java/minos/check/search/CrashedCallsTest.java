@@ -71,7 +71,7 @@ class CrashedCallsTest {
     invokeAll();
     long[] configuration = new long[1];
 
-    crashed.advance(calls.returned()[4]);
+    crashed.retireBefore(calls.returned()[4]);
     crashed.markRetired(configuration, 0);
 
     assertEquals(1, crashed.active());
@@ -83,7 +83,7 @@ class CrashedCallsTest {
   @Test
   void are_there_again_when_the_search_goes_back_to_where_they_were_needed() {
     invokeAll();
-    crashed.advance(calls.returned()[4]);
+    crashed.retireBefore(calls.returned()[4]);
     long[] configuration = new long[1];
 
     crashed.rewind(calls.returned()[3]);
@@ -95,7 +95,7 @@ class CrashedCallsTest {
 
   @Test
   void are_not_there_again_when_they_had_not_begun_by_then() {
-    crashed.advance(calls.returned()[4]);
+    crashed.retireBefore(calls.returned()[4]);
 
     crashed.rewind(calls.returned()[3]);
 
@@ -106,9 +106,9 @@ class CrashedCallsTest {
   void are_not_there_while_the_search_is_back_before_their_beginning() {
     invokeAll();
 
-    crashed.undoCrashedCall(1, kind(1));
+    crashed.undoInvoke(1, kind(1));
     assertEquals(2, crashed.active());
-    crashed.undoCrashedCall(0, kind(0));
+    crashed.undoInvoke(0, kind(0));
 
     assertEquals(1, crashed.active());
     assertEquals(-1, crashed.nextUnusedBit(kind(0), new long[1], 0));

@@ -32,6 +32,6 @@ public final class FewerOptimizations {
         used.eagerReads(),
         used.symmetry(),
         used.dominance(),
-        used.uselessCrashes());
+        used.crashPruning());
   }
 }

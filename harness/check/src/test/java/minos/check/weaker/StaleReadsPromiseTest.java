@@ -38,7 +38,7 @@ class StaleReadsPromiseTest {
   }
 
   private void finalRead(int process, @Nullable Object value) {
-    add(process, Op.Type.INVOKE, "read", null, Map.of(StaleReads.FINAL, true));
+    add(process, Op.Type.INVOKE, "read", null, Map.of(StaleReads.FINAL_FIELD, true));
     add(process, Op.Type.OK, "read", value, Map.of());
   }
 

@@ -106,8 +106,8 @@ class ColumnsTest {
   private static String objection(String second) {
     try {
       WellFormednessCheck rules = new WellFormednessCheck();
-      rules.objection(parsed(INVOKE));
-      return rules.objection(parsed(second)).orElseThrow();
+      rules.checkNext(parsed(INVOKE));
+      return rules.checkNext(parsed(second)).orElseThrow();
     } catch (JsonProcessingException e) {
       return "not JSON";
     } catch (IOException | IllegalArgumentException e) {

@@ -68,10 +68,11 @@ public final class Knossos implements AutoCloseable {
     long startNanos = budget.nanoClock().getAsLong();
     Columns.ByKey byKey = columns.byKey();
     List<Verdict> parts = new ArrayList<>();
-    for (int object = 0; object < columns.keys(); object++) {
+    for (int keyIndex = 0; keyIndex < columns.keys(); keyIndex++) {
       int[] events =
-          Arrays.copyOfRange(byKey.events(), byKey.starts()[object], byKey.starts()[object + 1]);
-      Object key = columns.keyAt(object);
+          Arrays.copyOfRange(
+              byKey.events(), byKey.starts()[keyIndex], byKey.starts()[keyIndex + 1]);
+      Object key = columns.keyAt(keyIndex);
       String name = key == null ? NAME : NAME + " key " + key;
       long spentMillis = (budget.nanoClock().getAsLong() - startNanos) / 1_000_000;
       long remainingMillis = budget.time().toMillis() - spentMillis;
@@ -81,19 +82,19 @@ public final class Knossos implements AutoCloseable {
   }
 
   private Verdict checkObject(
-      String name, Columns columns, int[] events, KnossosModel model, long millis)
+      String name, Columns columns, int[] events, KnossosModel model, long timeoutMillis)
       throws KnossosMissingException {
-    if (millis <= 0) {
+    if (timeoutMillis <= 0) {
       return Verdict.unknown(name, "Knossos had no time left; raise --check-budget.");
     }
     try {
-      Optional<String> request = KnossosRequest.of(columns, events, model, millis);
+      Optional<String> request = KnossosRequest.of(columns, events, model, timeoutMillis);
       if (request.isEmpty()) {
         return Verdict.valid(name);
       }
       KnossosProcess process = ensureStarted();
       process.send(request.get());
-      return parseVerdict(name, process.awaitAnswer(millis + graceMillis));
+      return parseVerdict(name, process.awaitAnswer(timeoutMillis + graceMillis));
     } catch (UnsupportedByKnossosException e) {
       return Verdict.unknown(name, String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -103,12 +104,12 @@ public final class Knossos implements AutoCloseable {
   }
 
   private static Verdict parseVerdict(String name, String answer) {
-    String word = answer.split(" ", 2)[0];
-    String rest = answer.substring(Math.min(answer.length(), word.length() + 1));
-    return switch (word) {
+    String status = answer.split(" ", 2)[0];
+    String detail = answer.substring(Math.min(answer.length(), status.length() + 1));
+    return switch (status) {
       case "valid" -> Verdict.valid(name);
-      case "invalid" -> Verdict.invalid(name, "Knossos refuses " + rest + ".");
-      case "unknown" -> Verdict.unknown(name, "Knossos gave up: " + rest + ".");
+      case "invalid" -> Verdict.invalid(name, "Knossos refuses " + detail + ".");
+      case "unknown" -> Verdict.unknown(name, "Knossos gave up: " + detail + ".");
       default -> Verdict.unknown(name, "unrecognized response from Knossos: " + answer);
     };
   }

@@ -51,13 +51,13 @@ public record KnossosInstaller(Path folder) {
   public void fetch(String repository, String... properties) throws KnossosMissingException {
     try {
       Files.createDirectories(folder.getParent());
-      Path work = Files.createTempDirectory(folder.getParent(), "fetching-");
+      Path workFolder = Files.createTempDirectory(folder.getParent(), "fetching-");
       try {
-        runMaven(work, repository, List.of(properties));
+        runMaven(workFolder, repository, List.of(properties));
         Folders.delete(folder);
-        Files.move(work.resolve("jars"), folder);
+        Files.move(workFolder.resolve("jars"), folder);
       } finally {
-        Folders.delete(work);
+        Folders.delete(workFolder);
       }
     } catch (IOException e) {
       throw new KnossosMissingException(
@@ -65,14 +65,14 @@ public record KnossosInstaller(Path folder) {
     }
   }
 
-  private static void runMaven(Path work, String repository, List<String> properties)
+  private static void runMaven(Path workFolder, String repository, List<String> properties)
       throws KnossosMissingException, IOException {
-    Path pom = work.resolve("pom.xml");
+    Path pom = workFolder.resolve("pom.xml");
     try (InputStream pomResource =
         Objects.requireNonNull(KnossosInstaller.class.getResourceAsStream("pom.xml"))) {
       Files.copy(pomResource, pom);
     }
-    Path log = work.resolve("log");
+    Path log = workFolder.resolve("log");
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -82,7 +82,7 @@ public record KnossosInstaller(Path folder) {
                 "-f",
                 pom.toString(),
                 "dependency:copy-dependencies",
-                "-DoutputDirectory=" + work.resolve("jars"),
+                "-DoutputDirectory=" + workFolder.resolve("jars"),
                 "-Dknossos.repository=" + repository,
                 "-Dmaven.wagon.http.connectionTimeout=" + CONNECT_TIMEOUT_MILLIS,
                 "-Daether.connector.connectTimeout=" + CONNECT_TIMEOUT_MILLIS));
@@ -92,7 +92,7 @@ public record KnossosInstaller(Path folder) {
     if (maven.isProgramMissing()) {
       throw new KnossosMissingException("Knossos is fetched with Maven, which is not installed");
     }
-    if (maven.exit() == CommandResult.TIMED_OUT) {
+    if (maven.exitCode() == CommandResult.TIMED_OUT) {
       throw new KnossosMissingException(
           "Knossos was not fetched from %s within %d minutes"
               .formatted(repository, FETCH_TIMEOUT_MINUTES));

@@ -28,8 +28,8 @@ final class KnossosMain {
   private static final String SEARCH_NAMESPACE = "knossos.competition";
 
   /**
-   * The maximum number of model states that Knossos enumerates; to enumerate more takes longer than
-   * the search.
+   * The maximum number of model states that Knossos memoizes; more would take longer than the
+   * search.
    */
   private static final long STATES_MAX = 128;
 
@@ -49,10 +49,10 @@ final class KnossosMain {
     }
     disableSlowAnalysis();
     BlockingQueue<String> requests = new LinkedBlockingQueue<>();
-    Thread.ofPlatform().daemon().start(() -> receive(requests));
+    Thread.ofPlatform().daemon().start(() -> readRequests(requests));
     sendLine(answers, "ready");
     while (true) {
-      sendLine(answers, answer(requests.take()));
+      sendLine(answers, handleRequest(requests.take()));
     }
   }
 
@@ -69,7 +69,7 @@ final class KnossosMain {
    * Queues the requests, and halts this JVM at the end of standard input, which means that Minos
    * has exited.
    */
-  private static void receive(BlockingQueue<String> requests) {
+  private static void readRequests(BlockingQueue<String> requests) {
     try {
       new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
           .lines()
@@ -98,7 +98,7 @@ final class KnossosMain {
     answers.flush();
   }
 
-  private static String answer(String line) {
+  private static String handleRequest(String line) {
     try {
       Map<?, ?> request =
           (Map<?, ?>)

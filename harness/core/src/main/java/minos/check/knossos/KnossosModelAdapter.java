@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record KnossosModelAdapter<S>(Model<S> model, S state) implements InvocationHandler {
 
-  /** Returns a model of Minos in its initial state, with the interface that Knossos requires. */
+  /** Wraps a Minos model, in its initial state, in the interface that Knossos requires. */
   static <S> Object of(Model<S> model) {
     return new KnossosModelAdapter<>(model, model.initial()).proxy();
   }
@@ -56,20 +56,20 @@ record KnossosModelAdapter<S>(Model<S> model, S state) implements InvocationHand
     IFn get = Clojure.var("clojure.core", "get");
     Object f = get.invoke(op, Clojure.read(":f"));
     List<?> value = (List<?>) get.invoke(op, Clojure.read(":value"));
-    boolean known = value.size() == 2;
+    boolean hasResult = value.size() == 2;
     Call call =
         new Call(
             ((clojure.lang.Named) f).getName(),
             toJava(value.getFirst()),
-            known,
-            known ? toJava(value.getLast()) : null);
+            hasResult,
+            hasResult ? toJava(value.getLast()) : null);
     Optional<S> next = model.step(state, call);
     return next.isPresent()
         ? new KnossosModelAdapter<>(model, next.get()).proxy()
         : Clojure.var("knossos.model", "inconsistent").invoke("not possible");
   }
 
-  /** Converts a value of Clojure to a Java value that the models of Minos understand. */
+  /** Converts a Clojure value to the Java value that Minos models expect. */
   static @Nullable Object toJava(@Nullable Object value) {
     return switch (value) {
       case BigInt number -> number.toBigInteger();

@@ -31,7 +31,7 @@ final class KnossosRequest {
   private final TreeSet<String> registers = new TreeSet<>();
   private final StringBuilder history = new StringBuilder();
 
-  /** Whether Knossos uses the model of Minos, since it has none of its own. */
+  /** Whether Knossos uses a Minos model, since it has no equivalent. */
   private final boolean usesMinosModel;
 
   private KnossosRequest(Columns columns, KnossosModel modelSpec, boolean usesMinosModel) {
@@ -64,9 +64,9 @@ final class KnossosRequest {
   private Optional<String> translate(int[] events, long timeLimitMillis)
       throws UnsupportedByKnossosException {
     for (int event : events) {
-      add(event);
+      appendEvent(event);
     }
-    String model = usesMinosModel ? minosModel() : ":model " + model();
+    String model = usesMinosModel ? minosModel() : ":model " + knossosModel();
     return history.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -81,10 +81,10 @@ final class KnossosRequest {
             modelSpec.nilReads());
   }
 
-  private String model() throws UnsupportedByKnossosException {
+  private String knossosModel() throws UnsupportedByKnossosException {
     return switch (modelSpec.model()) {
-      case "register" -> "[register " + value(modelSpec.initial()) + "]";
-      case "cas-register", "key-value" -> "[cas-register " + value(modelSpec.initial()) + "]";
+      case "register" -> "[register " + toEdn(modelSpec.initial()) + "]";
+      case "cas-register", "key-value" -> "[cas-register " + toEdn(modelSpec.initial()) + "]";
       case "mutex" -> "[mutex]";
       case "fifo-queue" -> "[fifo-queue]";
       case "grow-only-set" -> "[set]";
@@ -94,7 +94,7 @@ final class KnossosRequest {
             initial.add(
                 EdnText.value(name)
                     + " "
-                    + value(MultiRegister.atFirst(modelSpec.initial(), name))));
+                    + toEdn(MultiRegister.atFirst(modelSpec.initial(), name))));
         yield "[multi-register {" + String.join(", ", initial) + "}]";
       }
       default ->
@@ -103,10 +103,10 @@ final class KnossosRequest {
     };
   }
 
-  private void add(int event) throws UnsupportedByKnossosException {
-    int number = event >> 1;
-    Operation operation = columns.operation(number);
-    if (columns.isFailed(number) || (isRead(operation) && !operation.isOk())) {
+  private void appendEvent(int event) throws UnsupportedByKnossosException {
+    int opIndex = event >> 1;
+    Operation operation = columns.operation(opIndex);
+    if (columns.isFailed(opIndex) || (isRead(operation) && !operation.isOk())) {
       return;
     }
     boolean isInvocation = (event & 1) == 0;
@@ -133,9 +133,9 @@ final class KnossosRequest {
     Object argument = operation.invocation().value();
     Call call = hasResult ? Call.of(operation) : new Call(operation.f(), argument, false, null);
     if (usesMinosModel) {
-      List<@Nullable Object> known =
+      List<@Nullable Object> knownValues =
           hasResult ? Arrays.asList(argument, call.result()) : Collections.singletonList(argument);
-      return new KnossosOperation(operation.f(), EdnText.value(known));
+      return new KnossosOperation(operation.f(), EdnText.value(knownValues));
     }
     return switch (modelSpec.model()) {
       case "register", "cas-register", "key-value" -> registerOperation(call);
@@ -153,16 +153,16 @@ final class KnossosRequest {
   private KnossosOperation registerOperation(Call call) throws UnsupportedByKnossosException {
     return switch (call.f()) {
       case "read", "get" ->
-          new KnossosOperation("read", call.known() ? value(call.result()) : UNKNOWN_VALUE);
-      case "write", "put" -> new KnossosOperation("write", value(call.argument()));
-      case "delete" -> new KnossosOperation("write", value(null));
+          new KnossosOperation("read", call.known() ? toEdn(call.result()) : UNKNOWN_VALUE);
+      case "write", "put" -> new KnossosOperation("write", toEdn(call.argument()));
+      case "delete" -> new KnossosOperation("write", toEdn(null));
       case "cas" -> {
         if (!(call.argument() instanceof List<?> pair) || pair.size() != 2) {
           throw new UnsupportedByKnossosException(
               "A cas takes [old, new], not " + call.argument() + ".");
         }
         yield new KnossosOperation(
-            "cas", "[" + value(pair.get(0)) + " " + value(pair.get(1)) + "]");
+            "cas", "[" + toEdn(pair.get(0)) + " " + toEdn(pair.get(1)) + "]");
       }
       default ->
           throw new UnsupportedByKnossosException(
@@ -179,10 +179,10 @@ final class KnossosRequest {
           "Knossos' set supports only add, and read of the whole set.");
     }
     return new KnossosOperation(
-        "read", call.result() instanceof List<?> list ? set(list) : UNKNOWN_VALUE);
+        "read", call.result() instanceof List<?> list ? toEdnSet(list) : UNKNOWN_VALUE);
   }
 
-  private static String set(List<?> elements) {
+  private static String toEdnSet(List<?> elements) {
     String list = EdnText.value(elements.stream().distinct().toList());
     return "#{" + list.substring(1, list.length() - 1) + "}";
   }
@@ -216,14 +216,15 @@ final class KnossosRequest {
       }
       String name = String.valueOf(parts.get(1));
       registers.add(name);
-      boolean reads = "read".equals(parts.getFirst()) || "r".equals(parts.getFirst());
-      String ednValue = reads && !hasResult ? UNKNOWN_VALUE : value(parts.get(2));
-      steps.add("[%s %s %s]".formatted(reads ? ":read" : ":write", EdnText.value(name), ednValue));
+      boolean isReadStep = "read".equals(parts.getFirst()) || "r".equals(parts.getFirst());
+      String ednValue = isReadStep && !hasResult ? UNKNOWN_VALUE : toEdn(parts.get(2));
+      steps.add(
+          "[%s %s %s]".formatted(isReadStep ? ":read" : ":write", EdnText.value(name), ednValue));
     }
     return "[" + String.join(" ", steps) + "]";
   }
 
-  private String value(@Nullable Object value) {
+  private String toEdn(@Nullable Object value) {
     return value == null && modelSpec.nilReads() == NilReads.ABSENT
         ? NIL_SENTINEL
         : EdnText.value(value);

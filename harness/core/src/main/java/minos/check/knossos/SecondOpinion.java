@@ -7,13 +7,13 @@ import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.proof.Reasons;
 
-/** The verdict of Minos on a history, and that of Knossos on the same history. */
+/** The verdicts of Minos and Knossos on the same history. */
 public record SecondOpinion(Verdict minos, Verdict knossos) {
 
   /** How the two verdicts compare. */
   public enum Comparison {
     AGREES("Knossos agrees"),
-    /** One finds the history valid and the other invalid, so one of them is wrong. */
+    /** One checker says valid and the other invalid, so one is wrong. */
     DIFFERS("Knossos disagrees"),
     /** At least one verdict is unknown. */
     UNDECIDED("Knossos could not confirm it");
@@ -35,12 +35,9 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
     }
   }
 
-  /**
-   * Finds the two verdicts in a verdict that {@link #combined} returned, or in one that contains
-   * such a verdict.
-   */
-  public static Optional<SecondOpinion> findIn(Verdict whole) {
-    List<Verdict> parts = whole.parts();
+  /** Searches a verdict tree for a {@link #combined} verdict, and returns its two parts. */
+  public static Optional<SecondOpinion> findIn(Verdict root) {
+    List<Verdict> parts = root.parts();
     if (parts.size() == 2 && parts.getLast().checker().equals(Knossos.NAME)) {
       return Optional.of(new SecondOpinion(parts.getFirst(), parts.getLast()));
     }
@@ -76,10 +73,10 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
   /** Describes both verdicts in one sentence. */
   public String disagreement() {
     return "Minos and Knossos disagree, so one of them is wrong: Minos finds the history %s, Knossos %s."
-        .formatted(opinion(minos), opinion(knossos));
+        .formatted(describe(minos), describe(knossos));
   }
 
-  private static String opinion(Verdict verdict) {
+  private static String describe(Verdict verdict) {
     String word =
         switch (verdict.validity()) {
           case VALID -> "linearizable";

@@ -32,10 +32,11 @@ public record SecondOpinionChecker(Linearizability minos, Knossos knossos) imple
 
   @Override
   public Verdict check(Columns history, Budget budget) {
-    Verdict first = ComposedChecker.verdictOrUnknown(name(), () -> minos.check(history, budget));
-    Verdict second =
+    Verdict minosVerdict =
+        ComposedChecker.verdictOrUnknown(name(), () -> minos.check(history, budget));
+    Verdict knossosVerdict =
         ComposedChecker.verdictOrUnknown(Knossos.NAME, () -> checkWithKnossos(history, budget));
-    return new SecondOpinion(first, second).combined();
+    return new SecondOpinion(minosVerdict, knossosVerdict).combined();
   }
 
   private Verdict checkWithKnossos(Columns history, Budget budget) {

@@ -4,7 +4,7 @@ import java.util.Optional;
 import minos.cluster.ServerLogFormat;
 import minos.cluster.StoreProfile;
 
-/** What a run can decide for the clients of a system, and what it can learn of its servers. */
+/** How a run can route a system's clients, and what it can learn about the servers. */
 public interface ClientRouting {
   /** The parts of the store description that runs and checks read. */
   default StoreProfile profile() {
@@ -28,7 +28,8 @@ public interface ClientRouting {
   }
 
   /**
-   * Whether each client, or each operation, is a program of its own, so that a run should have few.
+   * Whether each client or operation needs its own OS process, so that a run should use few
+   * clients.
    */
   default boolean hasCostlyClients() {
     return false;

@@ -8,6 +8,6 @@ public interface EventSource {
   /** Reports events from now on. The listener is called on any thread, and must be quick. */
   default void watch(Consumer<StoreEvent> listener) {}
 
-  /** Requests that, for a short while, a new leader be detected within milliseconds. */
+  /** Asks for fast leader detection, within milliseconds, for a short while. */
   default void expectElection() {}
 }

@@ -8,7 +8,7 @@ public interface PlantableFlaws {
   /** Marks a flaw that only a purpose-written test reveals, never a run. */
   String SCENE = "scene";
 
-  /** Marks a flaw that shows in the results of clients. */
+  /** Marks a flaw that is visible to clients. */
   String CLIENTS = "clients";
 
   /** The flaws that can be planted, by id, with one sentence each; usually none. */
@@ -16,9 +16,7 @@ public interface PlantableFlaws {
     return Map.of();
   }
 
-  /**
-   * For each flaw, where it shows, such as {@link #CLIENTS} or {@link #SCENE}; empty if unknown.
-   */
+  /** Where each flaw is visible, such as {@link #CLIENTS} or {@link #SCENE}; empty if unknown. */
   default Map<String, Set<String>> sights() {
     return Map.of();
   }

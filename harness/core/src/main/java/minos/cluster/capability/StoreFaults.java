@@ -6,11 +6,11 @@ import minos.cluster.Capability;
 import minos.cluster.CustomFaults;
 import minos.cluster.NodeVersions;
 
-/** The faults that need more from a store than its nodes and its network. */
+/** Faults that need store-specific support beyond nodes and network. */
 public interface StoreFaults {
   /**
-   * Capabilities that the running servers turned out to lack, and why, in addition to {@link
-   * minos.cluster.SystemUnderTest#lacks}; only among those that the faults of the run need.
+   * Capabilities that the run's faults need but the started servers turned out to lack, with
+   * reasons; adds to {@link minos.cluster.SystemUnderTest#lacks}.
    */
   default Map<Capability, String> lacks() {
     return Map.of();

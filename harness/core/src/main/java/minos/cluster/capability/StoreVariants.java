@@ -26,8 +26,7 @@ public interface StoreVariants {
   }
 
   /**
-   * The names of those {@linkplain minos.cluster.SystemUnderTest#customFaults custom faults} that a
-   * role has.
+   * The names of a role's {@linkplain minos.cluster.SystemUnderTest#customFaults custom faults}.
    */
   default Set<String> customFaultsOfRole(String role) {
     return Set.of();

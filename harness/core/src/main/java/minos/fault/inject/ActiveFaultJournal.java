@@ -20,7 +20,7 @@ public interface ActiveFaultJournal extends AutoCloseable {
   /** Records that all faults of a family are proven to be healed. */
   default void recordHealing(Fault.Family family, long nanos) {}
 
-  /** Records that the cluster is removed, or is left as it is. */
+  /** Records that the cluster was removed or deliberately kept. */
   @Override
   default void close() {}
 }

@@ -27,12 +27,12 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
     this(all, List.of());
   }
 
-  /** The nodes that faults of some families have hit. */
+  /** The nodes hit by faults of these families. */
   Set<String> nodes(Family... families) {
     return nodes(fault -> List.of(families).contains(fault.family()));
   }
 
-  /** The nodes that faults of some types have hit. */
+  /** The nodes hit by faults of these types. */
   Set<String> nodes(Collection<FaultType> types) {
     return nodes(fault -> types.contains(fault.type()));
   }
@@ -41,34 +41,34 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
    * The nodes that stay down until they are readmitted: they have lost their votes, so they may
    * only return as new members.
    */
-  Set<String> wiped() {
+  Set<String> wipedNodes() {
     return nodes(List.of(BuiltInFaultType.WIPE));
   }
 
   /** The nodes whose processes are ended or paused until a fault is healed. */
-  Set<String> down() {
+  Set<String> downNodes() {
     return nodes(Family.KILL, Family.PAUSE, Family.CRASH, Family.WIPE);
   }
 
   /** The nodes with a damaged file, which may refuse to start until that is healed. */
-  Set<String> damaged() {
+  Set<String> damagedNodes() {
     return nodes(fault -> fault.family() == Family.DISK && fault.type().losesData());
   }
 
   /** The nodes that an armed fault has killed, or may kill at any moment. */
-  Set<String> armed() {
+  Set<String> armedNodes() {
     return nodes(Fault::isArmed);
   }
 
-  private Set<String> nodes(Predicate<Fault> which) {
+  private Set<String> nodes(Predicate<Fault> filter) {
     return all.stream()
-        .filter(which)
+        .filter(filter)
         .flatMap(fault -> fault.namedNodes().stream())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** All active partitions, merged into one; empty if there is none. */
-  Optional<Grudge> partitions() {
+  Optional<Grudge> mergedGrudge() {
     return all.stream()
         .filter(fault -> fault.family() == Family.PARTITION)
         .map(fault -> fault.value().grudge().in(fault.type().manner()))
@@ -76,7 +76,7 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
   }
 
   /** All active packet faults, merged into one; empty if there is none. */
-  Optional<Disturbance> disturbances() {
+  Optional<Disturbance> mergedDisturbance() {
     return all.stream().flatMap(fault -> disturbance(fault).stream()).reduce(Disturbance::and);
   }
 

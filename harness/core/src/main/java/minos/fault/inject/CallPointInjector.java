@@ -24,64 +24,65 @@ final class CallPointInjector implements SingleNodeFaultInjector {
   /**
    * Creates the injector of one cluster.
    *
-   * @param linkLock is held while links change, whose proof fails if a node goes down meanwhile
-   * @param hasDamagedData tells which nodes may exit at any time
+   * @param linkLock held while links change, since a node going down would break the proof of the
+   *     change
+   * @param hasDamagedData tests whether a node may exit at any time
    */
   CallPointInjector(Object linkLock, Predicate<String> hasDamagedData) {
     this.linkLock = linkLock;
     this.hasDamagedData = hasDamagedData;
   }
 
-  /** Sets whether an armed fault gives up waiting for its call. From any thread. */
+  /** Sets whether an armed fault stops waiting for its call. Thread-safe. */
   void setDisarmed(boolean disarmed) {
     isDisarmed = disarmed;
   }
 
   @Override
   public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
-    if (!(change instanceof NodeChange.AtCall(CallPoint wanted))) {
+    if (!(change instanceof NodeChange.AtCall(CallPoint callPoint))) {
       throw change.unsupportedError();
     }
     SystemCalls calls = calls(node);
     SystemCalls.Hit hit =
         calls
-            .await(wanted, () -> isDisarmed && wanted.when() == CallPoint.When.ARMED)
+            .awaitCall(callPoint, () -> isDisarmed && callPoint.timing() == CallPoint.Timing.ARMED)
             .orElseThrow(() ->
                 new FaultNotApplicableException(
-                    node.name() + " " + whyMissed(wanted, calls.seenKinds())));
-    if (wanted.then() == CallPoint.Then.FAIL) {
+                    node.name() + " " + whyMissed(callPoint, calls.seenKinds())));
+    if (callPoint.action() == CallPoint.Action.FAIL) {
       nodesWithError.add(node.name());
       node.mayEnd(true);
     }
     synchronized (linkLock) {
-      calls.injectAt();
+      calls.injectAtCall();
     }
     Node.State state = node.state();
-    if (wanted.then().kills() && !state.isGone()) {
+    if (callPoint.action().kills() && !state.isGone()) {
       throw new FaultNotInjected(node.name() + " is " + state + " after its kill");
     }
     List<String> evidence =
         new ArrayList<>(
             List.of(
                 "%s: %s at %s: %s".formatted(node.name(), state, hit.file(), hit.point().label())));
-    Optional<DiskUse> use =
-        wanted.then() == CallPoint.Then.POWER_LOSS ? node.diskUse() : Optional.empty();
-    use.ifPresent(it -> evidence.add(it.describe(node.name())));
-    boolean hasSparedData = use.flatMap(DiskUse::blindness).isPresent();
+    Optional<DiskUse> diskUse =
+        callPoint.action() == CallPoint.Action.POWER_LOSS ? node.diskUse() : Optional.empty();
+    diskUse.ifPresent(it -> evidence.add(it.describe(node.name())));
+    boolean hasSparedData = diskUse.flatMap(DiskUse::blindness).isPresent();
     return new Injected(
         new NodeChange.AtCall(hit.point()),
         evidence,
         hasSparedData ? FaultExposure.ineffective(evidence.getLast()) : FaultExposure.FULL);
   }
 
-  private static String whyMissed(CallPoint wanted, List<String> seenKinds) {
+  private static String whyMissed(CallPoint callPoint, List<String> seenKinds) {
     if (seenKinds.isEmpty()) {
       return "made no call on a file in its data folder while the fault waited";
     }
     String kinds = "'" + String.join("', '", seenKinds) + "'";
-    return wanted.kind().startsWith(CallPoint.ANY)
+    return callPoint.kind().startsWith(CallPoint.ANY_KIND_PREFIX)
         ? "made too few calls while the fault waited: " + kinds
-        : "made no call '%s' while the fault waited, only %s".formatted(wanted.kind(), kinds);
+        : "made no call '%s' while the fault waited, only %s".formatted(callPoint.kind(), kinds);
   }
 
   @Override

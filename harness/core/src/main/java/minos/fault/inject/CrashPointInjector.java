@@ -94,7 +94,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     boolean hasLeaderOrCrashed =
         cluster.await(
             ELECTION_WAIT, () -> NodeReadinessWait.isGone(voter) || cluster.leader().isPresent());
-    Optional<Node> leader = cluster.leader().flatMap(this::node);
+    Optional<Node> leader = cluster.leader().flatMap(this::findNode);
     if (!hasLeaderOrCrashed || NodeReadinessWait.isGone(voter) || leader.isEmpty()) {
       return "";
     }
@@ -105,7 +105,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
           ? ""
           : "; it was the leader; " + transferLeadership(successor.get());
     }
-    if (!hasMajorityWithoutOneNode()) {
+    if (!canLoseOneNode()) {
       return "; " + leader.get().name() + " was the leader; " + transferLeadership(voter);
     }
     leader.get().kill();
@@ -113,11 +113,11 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
     return "; " + leader.get().name() + " was the leader, and was killed";
   }
 
-  private boolean hasMajorityWithoutOneNode() throws FaultNotInjected {
+  private boolean canLoseOneNode() throws FaultNotInjected {
     return 2 * (countRunning() - 1) > cluster.nodes().size();
   }
 
-  private Optional<Node> node(String name) {
+  private Optional<Node> findNode(String name) {
     return cluster.nodes().stream().filter(node -> node.name().equals(name)).findFirst();
   }
 
@@ -135,8 +135,8 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
   }
 
   /**
-   * Restarts the node without the crash point, and leaders that were killed to start an election.
-   * Nodes that another fault has killed stay down until that one is healed.
+   * Restarts the node without the crash point, and any leaders killed to force an election. Nodes
+   * that another crash or a wipe keeps down stay down.
    */
   @Override
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {

@@ -43,14 +43,14 @@ final class CustomFaultInjector implements TargetedFaultInjector {
   }
 
   /**
-   * Heals all nodes except those that keep their faults. A node that another fault keeps down or
-   * paused cannot execute a command, so it is healed together with that fault.
+   * Heals all nodes whose custom faults end. A node that another fault keeps down or paused cannot
+   * run a command, so it is healed together with that fault.
    *
    * @param active the faults that stay active
    */
   FaultOutcome heal(ActiveFaults active) {
     Set<String> stillFaulty = active.nodes(Family.CUSTOM);
-    Set<String> down = active.down();
+    Set<String> down = active.downNodes();
     return FaultOutcome.attemptOnNodes(
         cluster,
         name -> faultByNode.containsKey(name) && !stillFaulty.contains(name),
@@ -64,24 +64,26 @@ final class CustomFaultInjector implements TargetedFaultInjector {
 
   /** Heals the nodes that were down when their faults should have been healed, and are now up. */
   FaultOutcome healDelayed(ActiveFaults active) {
-    Set<String> down = active.down();
-    FaultOutcome outcome = FaultOutcome.healed(List.of());
+    Set<String> down = active.downNodes();
+    FaultOutcome outcome = FaultOutcome.succeeded(List.of());
     for (Node node : cluster.nodes()) {
       if (!down.contains(node.name()) && pendingHeals.remove(node.name())) {
-        FaultOutcome[] last = {FaultOutcome.attempt(null, node, this::heal)};
+        FaultOutcome[] lastAttempt = {FaultOutcome.attempt(null, node, this::heal)};
         // A server that has just been started may not yet answer.
         boolean healed =
             cluster.await(
                 START_TIMEOUT,
                 () -> {
-                  last[0] =
-                      last[0].isSuccess() ? last[0] : FaultOutcome.attempt(null, node, this::heal);
-                  return last[0].isSuccess();
+                  lastAttempt[0] =
+                      lastAttempt[0].isSuccess()
+                          ? lastAttempt[0]
+                          : FaultOutcome.attempt(null, node, this::heal);
+                  return lastAttempt[0].isSuccess();
                 });
         if (!healed) {
           pendingHeals.add(node.name());
         }
-        outcome = outcome.and(last[0]);
+        outcome = outcome.and(lastAttempt[0]);
       }
     }
     return outcome;

@@ -31,18 +31,18 @@ record DamagedFile(
     byte[] damagedContent,
     String evidence) {
   /**
-   * The number of bytes at the end of a log in which no bit is flipped, because a store cannot
-   * distinguish such damage from a torn last write that it never acknowledged.
+   * No bit is flipped in this many final bytes of a log: a store cannot tell such damage from a
+   * torn, unacknowledged last write.
    */
   private static final int SECTOR_BYTES = 512;
 
   /**
-   * Chooses a file, and either a bit to flip in its written part or a size that cuts off up to half
-   * of that part; empty if no file has enough data.
+   * Chooses a file, and either a bit to flip or a truncation of up to half its written bytes; empty
+   * if no file has enough data.
    */
   static Optional<NodeChange> choose(StoredFiles files, FileCorruption corruption, Seed seed)
       throws FaultNotInjected {
-    Map<String, Integer> corruptible = corruptible(files, corruption);
+    Map<String, Integer> corruptible = corruptibleBytes(files, corruption);
     if (corruptible.isEmpty()) {
       return Optional.empty();
     }
@@ -50,17 +50,17 @@ record DamagedFile(
     int written = Objects.requireNonNull(corruptible.get(name));
     Seed offsetSeed = seed.child("where");
     return Optional.of(
-        corruption.flips()
+        corruption.flipsBit()
             ? new NodeChange.FlippedBit(name, offsetSeed.below(written), seed.child("bit").below(8))
             : new NodeChange.TruncatedFile(
                 name, written - 1 - offsetSeed.below((written + 1) / 2)));
   }
 
-  /** Files that can be corrupted, and how many bytes of each. */
-  private static Map<String, Integer> corruptible(StoredFiles files, FileCorruption corruption)
+  /** The number of corruptible bytes, by file name. */
+  private static Map<String, Integer> corruptibleBytes(StoredFiles files, FileCorruption corruption)
       throws FaultNotInjected {
     Map<String, Integer> corruptible = new LinkedHashMap<>();
-    for (String name : files.list(corruption.file())) {
+    for (String name : files.list(corruption.fileKind())) {
       int bytes =
           StoredFiles.written(files.read(name))
               - (corruption == FileCorruption.FLIP_LOG ? SECTOR_BYTES : 0);
@@ -88,15 +88,15 @@ record DamagedFile(
     byte[] before = read(node, files, name);
     require(size < before.length, node, name + " is too short to be cut to " + size + " bytes");
     files.truncate(name, size);
-    int after = files.read(name).length;
-    require(after == size, node, name + " has " + after + " bytes, not " + size);
+    int newSize = files.read(name).length;
+    require(newSize == size, node, name + " has " + newSize + " bytes, not " + size);
     return new DamagedFile(
         name,
         false,
         size,
         Arrays.copyOfRange(before, size, before.length),
         Arrays.copyOf(before, size),
-        "%s cut from %d to %d bytes".formatted(name, before.length, after));
+        "%s cut from %d to %d bytes".formatted(name, before.length, newSize));
   }
 
   static DamagedFile revert(Node node, StoredFiles files, String name, byte[] older)
@@ -124,28 +124,29 @@ record DamagedFile(
     byte[] damagedContent = before.clone();
     damagedContent[offset] = flipped;
     files.write(name, offset, new byte[] {flipped});
-    byte now = files.read(name)[offset];
-    require(now == flipped, node, name + " at " + offset + " is still " + hex(now));
+    byte readBack = files.read(name)[offset];
+    require(readBack == flipped, node, name + " at " + offset + " is still " + hex(readBack));
     return new DamagedFile(
         name,
         true,
         offset,
         new byte[] {original},
         damagedContent,
-        "%s at %d: %s became %s".formatted(name, offset, hex(original), hex(now)));
+        "%s at %d: %s became %s".formatted(name, offset, hex(original), hex(readBack)));
   }
 
-  private static void require(boolean holds, Node node, String message) throws FaultNotInjected {
-    if (!holds) {
+  private static void require(boolean condition, Node node, String message)
+      throws FaultNotInjected {
+    if (!condition) {
       throw new FaultNotInjected(node.name() + ": " + message);
     }
   }
 
-  private static String hex(byte one) {
-    return HexFormat.of().toHexDigits(one);
+  private static String hex(byte value) {
+    return HexFormat.of().toHexDigits(value);
   }
 
-  private static boolean isListed(StoredFiles files, String name) throws FaultNotInjected {
+  private static boolean isLogOrSnapshot(StoredFiles files, String name) throws FaultNotInjected {
     for (StoredFiles.Kind kind : StoredFiles.Kind.values()) {
       if (files.list(kind).contains(name)) {
         return true;
@@ -156,7 +157,7 @@ record DamagedFile(
 
   /** A fault script may name any file, so only logs and snapshots are accepted. */
   private static byte[] read(Node node, StoredFiles files, String name) throws FaultNotInjected {
-    require(isListed(files, name), node, name + " is none of its logs and snapshots");
+    require(isLogOrSnapshot(files, name), node, name + " is none of its logs and snapshots");
     return files.read(name);
   }
 
@@ -165,15 +166,15 @@ record DamagedFile(
    * is compared.
    */
   private boolean isUntouched(StoredFiles files) throws FaultNotInjected {
-    if (!isListed(files, file)) {
+    if (!isLogOrSnapshot(files, file)) {
       return false;
     }
-    byte[] now = files.read(file);
+    byte[] current = files.read(file);
     int from = Math.max(0, position - SECTOR_BYTES / 2);
     int to = Math.min(damagedContent.length, from + SECTOR_BYTES);
     return isFlippedBit()
-        ? to <= now.length && Arrays.equals(now, from, to, damagedContent, from, to)
-        : Arrays.equals(now, damagedContent);
+        ? to <= current.length && Arrays.equals(current, from, to, damagedContent, from, to)
+        : Arrays.equals(current, damagedContent);
   }
 
   /**

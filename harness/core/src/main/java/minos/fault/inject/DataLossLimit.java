@@ -17,8 +17,8 @@ final class DataLossLimit {
   private final Supplier<Roles> roles;
 
   /**
-   * The nodes that have lost data; they count until the end of the run, since nobody can tell when
-   * they have caught up.
+   * The nodes that have lost data; they count until the run ends, since Minos cannot tell when they
+   * have caught up.
    */
   private final SortedSet<String> nodesWithLoss = new TreeSet<>();
 
@@ -29,34 +29,33 @@ final class DataLossLimit {
   }
 
   /**
-   * Returns the wanted nodes that may lose data, and counts them against the limit. If none may,
-   * returns a node that already counts.
+   * Returns the requested nodes that fit within the limit, and counts them. If none fits, returns a
+   * node that is already counted.
    */
-  List<String> allowLoss(List<String> wanted) {
-    List<String> losing = withinLimit(wanted);
-    nodesWithLoss.addAll(losing);
-    return losing;
+  List<String> allowLoss(List<String> requested) {
+    List<String> allowed = withinLimit(requested);
+    nodesWithLoss.addAll(allowed);
+    return allowed;
   }
 
   /**
-   * Returns those of the wanted nodes that may be removed from the cluster before {@link
-   * #markAllRejoined()} is called.
+   * Returns the requested nodes that may be removed; they count until {@link #markAllRejoined()}.
    */
-  List<String> allowRemoval(List<String> wanted) {
-    List<String> leaving = nodesWithLoss.isEmpty() ? wanted : withinLimit(wanted);
-    removedNodes.addAll(leaving);
-    return leaving;
+  List<String> allowRemoval(List<String> requested) {
+    List<String> allowed = nodesWithLoss.isEmpty() ? requested : withinLimit(requested);
+    removedNodes.addAll(allowed);
+    return allowed;
   }
 
   void markAllRejoined() {
     removedNodes.clear();
   }
 
-  private List<String> withinLimit(List<String> wanted) {
+  private List<String> withinLimit(List<String> requested) {
     Set<String> countedNodes = new TreeSet<>(nodesWithLoss);
     countedNodes.addAll(removedNodes);
     List<String> chosen = new ArrayList<>();
-    for (String node : wanted) {
+    for (String node : requested) {
       List<String> peers = roles.get().roleOf(node).nodes();
       if (countedNodes.contains(node)
           || peers.stream().filter(countedNodes::contains).count() < (peers.size() - 1) / 2) {
@@ -66,7 +65,7 @@ final class DataLossLimit {
     }
     return chosen.isEmpty()
         ? countedNodes.stream()
-            .filter(roles.get().roleOf(wanted.getFirst()).nodes()::contains)
+            .filter(roles.get().roleOf(requested.getFirst()).nodes()::contains)
             .limit(1)
             .toList()
         : chosen;

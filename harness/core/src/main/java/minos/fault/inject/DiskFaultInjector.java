@@ -34,9 +34,9 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
         || change instanceof NodeChange.TruncatedFile) {
       return corruptor.inject(node, change);
     }
-    Optional<DiskUse> use = node.diskUse();
-    if (use.isPresent() && use.get().written() == 0) {
-      throw new FaultNotApplicableException(use.get().describe(node.name()));
+    Optional<DiskUse> diskUse = node.diskUse();
+    if (diskUse.isPresent() && diskUse.get().written() == 0) {
+      throw new FaultNotApplicableException(diskUse.get().describe(node.name()));
     }
     Saboteur saboteur = node.saboteur();
     Report before = saboteur.report();
@@ -58,7 +58,7 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
     List<String> evidence =
         new ArrayList<>(
             List.of(node.name() + ": '" + change.label() + "': " + describeEffect(node, before)));
-    use.ifPresent(it -> evidence.add(it.describe(node.name())));
+    diskUse.ifPresent(it -> evidence.add(it.describe(node.name())));
     return new Injected(change, evidence);
   }
 
@@ -67,8 +67,8 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
       if (node.state() == State.GONE) {
         return true;
       }
-      Report now = node.saboteur().report();
-      return now.slowed() > before.slowed() || now.failed() > before.failed();
+      Report current = node.saboteur().report();
+      return current.slowed() > before.slowed() || current.failed() > before.failed();
     } catch (FaultNotInjected e) {
       return false; // the node is exiting, or too busy to answer
     }
@@ -79,10 +79,11 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
     if (after.isEmpty()) {
       return "exited; last output: " + node.lastWords();
     }
-    Report now = after.get();
-    return now.slowMillis() > 0
-        ? "%d fsyncs took %d ms longer".formatted(now.slowed() - before.slowed(), now.slowMillis())
-        : "%d disk operations failed".formatted(now.failed() - before.failed());
+    Report current = after.get();
+    return current.slowMillis() > 0
+        ? "%d fsyncs took %d ms longer"
+            .formatted(current.slowed() - before.slowed(), current.slowMillis())
+        : "%d disk operations failed".formatted(current.failed() - before.failed());
   }
 
   /** The report of a node; empty if the node has exited, or exits instead of answering. */
@@ -99,9 +100,9 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
 
   @Override
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
-    Optional<String> repaired = corruptor.heal(node);
-    if (repaired.isPresent()) {
-      return List.of(node.name() + ": " + repaired.get());
+    Optional<String> repairNote = corruptor.heal(node);
+    if (repairNote.isPresent()) {
+      return List.of(node.name() + ": " + repairNote.get());
     }
     if (node.state() == State.GONE) {
       if (node.saboteur().hearsWhileGone()) {
@@ -109,13 +110,13 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
       }
       node.start();
     }
-    Report now = NodeReadinessWait.awaitSaboteur(cluster, node).desist();
+    Report current = NodeReadinessWait.awaitSaboteur(cluster, node).desist();
     node.mayEnd(false);
-    if (now.slowMillis() > 0 || now.full()) {
-      throw new FaultNotInjected(node.name() + ": its disk is still faulty: " + now);
+    if (current.slowMillis() > 0 || current.full()) {
+      throw new FaultNotInjected(node.name() + ": its disk is still faulty: " + current);
     }
     return List.of(
         "%s: %s, %d slow fsyncs and %d failed disk operations during the fault"
-            .formatted(node.name(), node.state(), now.slowed(), now.failed()));
+            .formatted(node.name(), node.state(), current.slowed(), current.failed()));
   }
 }

@@ -42,14 +42,14 @@ final class FaultInjector {
   private final UpgradeInjector upgrades;
   private final CustomFaultInjector custom;
   private final GracefulStopInjector stops;
-  private final CallPointInjector calls;
+  private final CallPointInjector callPoints;
   private final Object linkLock = new Object();
 
   FaultInjector(Cluster cluster) {
     this.cluster = cluster;
     rolesAtStart = cluster.roles();
     DataLossLimit limit = new DataLossLimit(cluster::roles);
-    MembershipChangeRequester requests = new MembershipChangeRequester(cluster);
+    MembershipChangeRequester requester = new MembershipChangeRequester(cluster);
     partitions = new PartitionInjector(cluster);
     packets = new PacketFaultInjector(cluster);
     kills = new ProcessFaultInjector(cluster, State.GONE, Node::start);
@@ -59,16 +59,16 @@ final class FaultInjector {
     clocks = new MultiNodeFaultInjector(cluster, new ClockFaultInjector(), limit);
     FileCorruptor corruptor = new FileCorruptor(cluster);
     disks = new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster, corruptor), limit);
-    calls = new CallPointInjector(linkLock, corruptor::hasDamagedData);
+    callPoints = new CallPointInjector(linkLock, corruptor::hasDamagedData);
     // A cluster crashes either at system calls or at protocol points, never both.
     boolean supervisesSystemCalls =
         cluster.nodes().stream().anyMatch(node -> node.systemCalls().isPresent());
     crashes =
         new MultiNodeFaultInjector(
-            cluster, supervisesSystemCalls ? calls : new CrashPointInjector(cluster), limit);
-    wipes = new MultiNodeFaultInjector(cluster, new WipeInjector(requests), limit);
+            cluster, supervisesSystemCalls ? callPoints : new CrashPointInjector(cluster), limit);
+    wipes = new MultiNodeFaultInjector(cluster, new WipeInjector(requester), limit);
     resources = new MultiNodeFaultInjector(cluster, new ResourceLimitInjector(), limit);
-    members = new MembershipChangeInjector(cluster, requests, limit);
+    members = new MembershipChangeInjector(cluster, requester, limit);
     upgrades = new UpgradeInjector(cluster);
     custom = new CustomFaultInjector(cluster);
   }
@@ -84,7 +84,7 @@ final class FaultInjector {
         !fault.requiredCapability().needsHelp() || fault.family().has(FamilyTrait.ADDS_UP);
     Roles roles = hitsSpares ? cluster.roles() : rolesAtStart;
     TargetChooser chooser = new TargetChooser(cluster, roles, active.leaders(), fault.role());
-    return lockingLinks(fault.family(), () -> inject(fault, chooser, active, seed));
+    return withLinkLock(fault.family(), () -> inject(fault, chooser, active, seed));
   }
 
   private FaultOutcome inject(Fault fault, TargetChooser chooser, ActiveFaults active, Seed seed) {
@@ -119,8 +119,8 @@ final class FaultInjector {
     }
   }
 
-  /** Keeps an armed fault from killing its node in the middle of a change of links. */
-  private FaultOutcome lockingLinks(Family family, Supplier<FaultOutcome> change) {
+  /** Prevents an armed fault from killing its node while links change. */
+  private FaultOutcome withLinkLock(Family family, Supplier<FaultOutcome> change) {
     if (!family.has(FamilyTrait.OF_LINKS)) {
       return change.get();
     }
@@ -131,7 +131,7 @@ final class FaultInjector {
 
   /** See {@link CallPointInjector#setDisarmed}. */
   void setDisarmed(boolean disarmed) {
-    calls.setDisarmed(disarmed);
+    callPoints.setDisarmed(disarmed);
   }
 
   private TargetedFaultInjector killInjector(FaultType type) {
@@ -162,28 +162,29 @@ final class FaultInjector {
    * Heals all faults of a family except those that stay active.
    *
    * @param active the faults that stay active, in all families
-   * @param hitLater tests whether a newer fault has ended or paused a node in the meantime
+   * @param hasNewerFault tests whether a newer fault has ended or paused a node in the meantime
    */
-  FaultOutcome heal(Family family, ActiveFaults active, Predicate<String> hitLater) {
-    return lockingLinks(family, () -> healFamily(family, active, hitLater))
+  FaultOutcome heal(Family family, ActiveFaults active, Predicate<String> hasNewerFault) {
+    return withLinkLock(family, () -> healFamily(family, active, hasNewerFault))
         .and(custom.healDelayed(active));
   }
 
-  private FaultOutcome healFamily(Family family, ActiveFaults active, Predicate<String> hitLater) {
+  private FaultOutcome healFamily(
+      Family family, ActiveFaults active, Predicate<String> hasNewerFault) {
     Set<String> stillFaulty = active.nodes(family);
-    Set<String> wiped = active.wiped();
+    Set<String> wiped = active.wipedNodes();
     return switch (family) {
       case PARTITION -> partitions.heal(active);
       case PACKETS -> packets.heal(active);
       case KILL ->
           kills.heal(
-              hitLater
+              hasNewerFault
                   .or(stillFaulty::contains)
                   .or(wiped::contains)
-                  .or(active.damaged()::contains)
-                  .or(active.armed()::contains),
+                  .or(active.damagedNodes()::contains)
+                  .or(active.armedNodes()::contains),
               active.nodes(Family.PAUSE));
-      case PAUSE -> pauses.heal(hitLater.or(stillFaulty::contains), Set.of());
+      case PAUSE -> pauses.heal(hasNewerFault.or(stillFaulty::contains), Set.of());
       case CLOCK -> clocks.heal(stillFaulty, wiped);
       case DISK -> disks.heal(stillFaulty, wiped);
       case CRASH -> crashes.heal(stillFaulty, wiped);
@@ -198,7 +199,7 @@ final class FaultInjector {
     };
   }
 
-  /** Readmits wiped nodes, and then heals their other faults that should have ended before. */
+  /** Readmits wiped nodes, and then performs their deferred heals. */
   private FaultOutcome readmit(Set<String> stillFaulty, Set<String> wiped) {
     FaultOutcome healed = wipes.heal(stillFaulty, Set.of());
     for (MultiNodeFaultInjector each : List.of(clocks, disks, crashes, resources)) {

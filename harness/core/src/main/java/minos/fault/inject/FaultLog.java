@@ -36,7 +36,7 @@ final class FaultLog {
     private final Fault fault;
     private FaultRecord record;
 
-    /** Client operations that completed before it took effect. */
+    /** Client operations completed before the fault took effect. */
     private long opsCompletedBefore;
 
     /** Client operations that succeeded before the fault took effect. */
@@ -45,7 +45,7 @@ final class FaultLog {
     /** Whether the fault should have ended, even if its healing failed. */
     private boolean healRequested;
 
-    /** Whether it is being healed. */
+    /** Whether healing is in progress. */
     private boolean isHealing;
 
     Entry(Fault fault, FaultRecord record) {
@@ -75,8 +75,8 @@ final class FaultLog {
   }
 
   void recordInjection(
-      int number, FaultOutcome outcome, Nemesis.LoadProgress progress, Roles roles) {
-    Entry entry = entries.get(number);
+      int index, FaultOutcome outcome, Nemesis.LoadProgress progress, Roles roles) {
+    Entry entry = entries.get(index);
     FaultRecord requested = entry.record;
     entry.opsCompletedBefore = progress.completedOps();
     entry.opsOkBefore = progress.okOps();
@@ -84,7 +84,7 @@ final class FaultLog {
         outcome.isSuccess()
             && entry.opsOkBefore > 0 // else the store has not served anything yet
             && outcome.value() != null
-            && !outcome.value().equals(FaultValue.Nodes.NOBODY) // hit no node
+            && !outcome.value().equals(FaultValue.Nodes.EMPTY) // hit no node
             && entry.fault.leavesMajority(outcome.value(), roles);
     entry.record =
         new FaultRecord(
@@ -127,7 +127,7 @@ final class FaultLog {
   }
 
   /** The faults that {@link #beginHealing} would heal. */
-  List<Fault> toHeal(Fault.Family family, OptionalLong number) {
+  List<Fault> faultsToHeal(Fault.Family family, OptionalLong number) {
     return unhealed(family).stream()
         .filter(entry -> !entry.isHealing)
         .filter(entry ->
@@ -139,10 +139,10 @@ final class FaultLog {
   }
 
   /**
-   * Returns a predicate for nodes that are hit by faults which begin after this call; healing older
-   * faults must leave those nodes alone. May be used by any thread.
+   * Returns a thread-safe test for nodes hit by faults that begin after this call; healing older
+   * faults must skip these nodes.
    */
-  Predicate<String> hitLater() {
+  Predicate<String> hasNewerFault() {
     int next = entries.size();
     return node -> lastFaultByNode.getOrDefault(node, -1) >= next;
   }
@@ -150,14 +150,14 @@ final class FaultLog {
   /**
    * Whether another kind of fault has hit one of these nodes since shortly before a fault began.
    */
-  boolean wasDisturbed(int number, Set<String> nodes, long beforeNanos) {
-    Entry entry = entries.get(number);
-    long since = entry.record.requestedNanos() - beforeNanos;
+  boolean wasDisturbed(int index, Set<String> nodes, long lookbackNanos) {
+    Entry entry = entries.get(index);
+    long since = entry.record.requestedNanos() - lookbackNanos;
     return entries.stream()
         .filter(other -> other.fault.family() != entry.fault.family())
         .filter(other ->
             Objects.requireNonNullElse(other.record.healedNanos(), Long.MAX_VALUE) >= since)
-        // A crash at a call has no record yet when the command that it interrupts fails.
+        // A crash at a system call is not yet recorded when the interrupted command fails.
         .flatMap(other -> Stream.of(other.record.nodes(), FaultFootprint.nodes(other.fault)))
         .anyMatch(hit -> !Collections.disjoint(hit, nodes));
   }
@@ -166,8 +166,8 @@ final class FaultLog {
     return fault.family().has(FamilyTrait.OF_PROCESSES);
   }
 
-  /** Forgets healings that never completed, so that the next one heals these faults again. */
-  void forgetHealings() {
+  /** Abandons unfinished healings, so that the next healing retries their faults. */
+  void abandonHealings() {
     entries.forEach(entry -> entry.isHealing = false);
   }
 
@@ -181,7 +181,7 @@ final class FaultLog {
     return entries.get((int) number - 1);
   }
 
-  /** The active faults, without the one that has just begun. */
+  /** The active faults, except the fault that has just begun. */
   ActiveFaults activeExcept(int newFaultIndex) {
     return activeMatching(entry -> !entry.healRequested && entries.indexOf(entry) != newFaultIndex);
   }
@@ -193,11 +193,11 @@ final class FaultLog {
             && !healing.indexes().contains(entries.indexOf(entry)));
   }
 
-  private ActiveFaults activeMatching(Predicate<Entry> which) {
+  private ActiveFaults activeMatching(Predicate<Entry> filter) {
     return new ActiveFaults(
         entries.stream()
-            .filter(entry -> !entry.record.healed() && !entry.record.hitNobody())
-            .filter(which)
+            .filter(entry -> !entry.record.healed() && !entry.record.hitNoNode())
+            .filter(filter)
             .flatMap(entry -> resolve(entry).stream())
             .toList());
   }

@@ -54,16 +54,16 @@ record FaultOutcome(
   }
 
   /**
-   * Changes some nodes in the order of the cluster; continues after a failure, so that the state of
-   * all others is known.
+   * Changes the matching nodes in cluster order; continues after a failure, so that the other
+   * nodes' states are known.
    */
   static FaultOutcome attemptOnNodes(
-      Cluster cluster, Predicate<String> wanted, Change<Node> change) {
-    FaultOutcome all = healed(List.of());
+      Cluster cluster, Predicate<String> filter, Change<Node> change) {
+    FaultOutcome combined = succeeded(List.of());
     for (Node node : cluster.nodes()) {
-      all = wanted.test(node.name()) ? all.and(attempt(null, node, change)) : all;
+      combined = filter.test(node.name()) ? combined.and(attempt(null, node, change)) : combined;
     }
-    return all;
+    return combined;
   }
 
   FaultOutcome with(FaultValue other) {
@@ -74,8 +74,8 @@ record FaultOutcome(
     return new FaultOutcome(value, evidence, errors, other, disprovesFault);
   }
 
-  /** The outcome of a healing that has succeeded. */
-  static FaultOutcome healed(List<String> evidence) {
+  /** A successful outcome without a fault value. */
+  static FaultOutcome succeeded(List<String> evidence) {
     return new FaultOutcome(null, evidence, List.of());
   }
 
@@ -92,12 +92,12 @@ record FaultOutcome(
     return new FaultOutcome(
         value,
         List.of(),
-        List.of(error(cause)),
+        List.of(messageOf(cause)),
         FaultExposure.FULL,
         FaultDisproven.isCauseOf(cause));
   }
 
-  static String error(Exception cause) {
+  static String messageOf(Exception cause) {
     return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
   }
 
@@ -107,7 +107,7 @@ record FaultOutcome(
    * @param why at least one line
    */
   static FaultOutcome notApplicable(List<String> why) {
-    return new FaultOutcome(FaultValue.Nodes.NOBODY, why, List.of());
+    return new FaultOutcome(FaultValue.Nodes.EMPTY, why, List.of());
   }
 
   static FaultOutcome notApplicable(String why) {
@@ -145,6 +145,6 @@ record FaultOutcome(
     if (!evidence.isEmpty()) {
       extra.put("evidence", evidence);
     }
-    return new Completion(Op.Type.INFO, value == null ? null : value.stored(), extra);
+    return new Completion(Op.Type.INFO, value == null ? null : value.storedForm(), extra);
   }
 }

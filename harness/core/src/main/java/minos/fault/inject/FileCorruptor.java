@@ -41,17 +41,17 @@ final class FileCorruptor {
   private final Cluster cluster;
   private final Map<String, DamagedFile> damageByNode = new HashMap<>();
 
-  /** The nodes to heal, also those that turned out to have no file to corrupt. */
+  /** The nodes to heal, including nodes that had no file to corrupt. */
   private final Set<String> nodesToHeal = new HashSet<>();
 
-  private final Set<String> withDamagedData = new HashSet<>();
+  private final Set<String> damagedNodes = new HashSet<>();
 
   FileCorruptor(Cluster cluster) {
     this.cluster = cluster;
   }
 
   boolean hasDamagedData(String node) {
-    return withDamagedData.contains(node);
+    return damagedNodes.contains(node);
   }
 
   Injected inject(Node node, NodeChange change) throws FaultNotInjected {
@@ -59,14 +59,14 @@ final class FileCorruptor {
     if (node.state() == Node.State.LOST) {
       throw new FaultNotApplicableException(node.name() + " is down for good");
     }
-    if (change instanceof NodeChange.Corruption drawn
-        && !cluster.await(FILE_TIMEOUT, () -> hasFile(node, drawn.kind().file()))) {
-      throw noFileError(node, drawn.kind());
+    if (change instanceof NodeChange.Corruption corruption
+        && !cluster.await(FILE_TIMEOUT, () -> hasFile(node, corruption.kind().fileKind()))) {
+      throw noFileError(node, corruption.kind());
     }
     node.mayEnd(true);
     node.kill();
-    if (change instanceof NodeChange.Corruption drawn && drawn.kind().reverts()) {
-      return restartDamaged(node, change, revertFile(node, drawn));
+    if (change instanceof NodeChange.Corruption corruption && corruption.kind().reverts()) {
+      return restartDamaged(node, change, revertFile(node, corruption));
     }
     StoredFiles files = node.files();
     NodeChange exactChange =
@@ -77,20 +77,20 @@ final class FileCorruptor {
   }
 
   /**
-   * Copies the files of a node that is down, lets it run until one of them has changed, and puts
-   * the copy back: as from a backup, or on a disk that has acknowledged writes and dropped them.
+   * Copies a stopped node's files, runs the node until a file changes, and puts the copy back.
+   * Models a restored backup, or a disk that drops acknowledged writes.
    */
   private DamagedFile revertFile(Node node, NodeChange.Corruption change) throws FaultNotInjected {
-    StoredFiles.Kind kind = change.kind().file();
+    StoredFiles.Kind kind = change.kind().fileKind();
     Map<String, byte[]> copies = new HashMap<>();
     for (String name : node.files().list(kind)) {
       copies.put(name, node.files().read(name));
     }
-    for (Duration time = COPY_AGE_MIN;
-        time.compareTo(FILE_TIMEOUT) < 0;
-        time = time.multipliedBy(2)) {
+    for (Duration runTime = COPY_AGE_MIN;
+        runTime.compareTo(FILE_TIMEOUT) < 0;
+        runTime = runTime.multipliedBy(2)) {
       node.start();
-      cluster.await(time, () -> false);
+      cluster.await(runTime, () -> false);
       node.kill();
       StoredFiles files = node.files();
       for (String name : new Seed(change.seed()).shuffle(files.list(kind))) {
@@ -127,7 +127,7 @@ final class FileCorruptor {
 
   private static FaultNotApplicableException noFileError(Node node, FileCorruption corruption) {
     return new FaultNotApplicableException(
-        node.name() + " has no " + corruption.file().label() + " to corrupt");
+        node.name() + " has no " + corruption.fileKind().label() + " to corrupt");
   }
 
   /**
@@ -190,8 +190,8 @@ final class FileCorruptor {
       return Optional.of(
           isRestored ? "the file was restored, and the node started" : "no file was damaged");
     }
-    // A server that has loaded damaged data is right to stop whenever it notices the damage.
-    withDamagedData.add(node.name());
+    // A server that has loaded damaged data may legitimately exit at any later time.
+    damagedNodes.add(node.name());
     if (!isGone) {
       return Optional.of(
           damagedFile.isFlippedBit() && restoreWhileRunning(node, damagedFile)

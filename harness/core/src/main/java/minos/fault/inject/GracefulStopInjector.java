@@ -8,13 +8,13 @@ import minos.fault.FaultType;
 import minos.fault.FaultValue;
 
 /**
- * Stops nodes with SIGTERM. Like a service manager, it kills those that do not exit; the fault is
- * then not effective.
+ * Stops nodes with SIGTERM. Like a service manager, kills nodes that do not exit; the fault then
+ * counts as ineffective.
  */
 final class GracefulStopInjector implements TargetedFaultInjector {
   private final ProcessFaultInjector processes;
 
-  /** Once a stop has failed, the run does not wait for another. */
+  /** After one failed stop, later stops use SIGKILL at once. */
   private Optional<String> failure = Optional.empty();
 
   GracefulStopInjector(ProcessFaultInjector processes) {

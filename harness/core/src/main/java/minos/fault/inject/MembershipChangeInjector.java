@@ -17,7 +17,7 @@ import minos.fault.NodeChange;
 import minos.fault.NodeChange.Plain;
 import minos.generate.Seed;
 
-/** Changes the members of a cluster, by requests of several administrators at once. */
+/** Changes cluster membership through concurrent admin requests. */
 final class MembershipChangeInjector implements TargetedFaultInjector {
 
   private final Cluster cluster;
@@ -42,10 +42,10 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
           .map(spare -> requestChanges(Map.of(spare, change)))
           .orElseGet(() -> FaultOutcome.notApplicable("all spare nodes have joined"));
     }
-    Map<String, NodeChange> value = new TreeMap<>();
+    Map<String, NodeChange> changes = new TreeMap<>();
     (change == Plain.TRANSFER ? nodes : limit.allowRemoval(nodes))
-        .forEach(node -> value.put(node, change));
-    return requestChanges(value);
+        .forEach(node -> changes.put(node, change));
+    return requestChanges(changes);
   }
 
   @Override
@@ -53,11 +53,11 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
     return requestChanges(value.changes());
   }
 
-  private FaultOutcome requestChanges(Map<String, NodeChange> value) {
+  private FaultOutcome requestChanges(Map<String, NodeChange> changes) {
     needsHealing = true;
     try {
-      List<String> evidence = new ArrayList<>(requester.members().ask(changeRequests(value)));
-      List<String> demoted = demoted(value);
+      List<String> evidence = new ArrayList<>(requester.members().ask(changeRequests(changes)));
+      List<String> demoted = demoted(changes);
       if (!demoted.isEmpty()) {
         evidence.addAll(requester.members().ask(List.of(new Wish.Learn(demoted))));
       }
@@ -67,13 +67,13 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
         return FaultOutcome.notApplicable(evidence);
       }
       evidence.add(voters.get() + " according to the leader");
-      return new FaultOutcome(new FaultValue.Changes(value), evidence, List.of());
+      return new FaultOutcome(new FaultValue.Changes(changes), evidence, List.of());
     } catch (FaultNotInjected e) {
       // A store may refuse a transfer, for example to a partitioned node; the membership is then
       // unchanged.
-      return value.containsValue(Plain.TRANSFER)
+      return changes.containsValue(Plain.TRANSFER)
           ? FaultOutcome.notApplicable(String.valueOf(e.getMessage()))
-          : FaultOutcome.failed(new FaultValue.Changes(value), e);
+          : FaultOutcome.failed(new FaultValue.Changes(changes), e);
     }
   }
 
@@ -81,17 +81,19 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
    * Lists the membership changes to request; a single change removes all nodes that are to be
    * demoted, so that several voters change at once.
    */
-  private static List<Wish> changeRequests(Map<String, NodeChange> value) {
+  private static List<Wish> changeRequests(Map<String, NodeChange> changes) {
     List<Wish> changeRequests = new ArrayList<>();
-    if (!demoted(value).isEmpty()) {
-      changeRequests.add(new Wish.Remove(demoted(value)));
+    if (!demoted(changes).isEmpty()) {
+      changeRequests.add(new Wish.Remove(demoted(changes)));
     }
-    value.forEach((node, change) -> requestsForNode(node, change).forEach(changeRequests::add));
+    changes.forEach((node, change) -> requestsForNode(node, change).forEach(changeRequests::add));
     return changeRequests;
   }
 
-  private static List<String> demoted(Map<String, NodeChange> value) {
-    return value.keySet().stream().filter(node -> Plain.DEMOTE.equals(value.get(node))).toList();
+  private static List<String> demoted(Map<String, NodeChange> changes) {
+    return changes.keySet().stream()
+        .filter(node -> Plain.DEMOTE.equals(changes.get(node)))
+        .toList();
   }
 
   private static Stream<Wish> requestsForNode(String node, NodeChange change) {
@@ -113,20 +115,21 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
   FaultOutcome heal(Set<String> stillRemoved) {
     return needsHealing
         ? FaultOutcome.attempt(null, stillRemoved, this::readmitAllBut)
-        : FaultOutcome.healed(List.of());
+        : FaultOutcome.succeeded(List.of());
   }
 
   private List<String> readmitAllBut(Set<String> stillRemoved) throws FaultNotInjected {
-    List<String> all =
+    List<String> expected =
         requester.members().expected(cluster.nodes().stream().map(Node::name).toList()).stream()
             .filter(node -> !stillRemoved.contains(node))
             .sorted()
             .toList();
     String evidence = "";
-    for (String node : all) {
+    for (String node : expected) {
       evidence = requester.requestUntil(new Wish.Add(node), voters -> voters.contains(node));
     }
-    requester.requestUntil(new Wish.Add(all.getFirst()), voters -> List.copyOf(voters).equals(all));
+    requester.requestUntil(
+        new Wish.Add(expected.getFirst()), voters -> List.copyOf(voters).equals(expected));
     needsHealing = !stillRemoved.isEmpty();
     if (stillRemoved.isEmpty()) {
       limit.markAllRejoined();

@@ -50,7 +50,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
   }
 
   private FaultOutcome inject(Map<String, NodeChange> changes) {
-    SortedMap<String, NodeChange> value = new TreeMap<>();
+    SortedMap<String, NodeChange> applied = new TreeMap<>();
     List<String> evidence = new ArrayList<>();
     List<String> errors = new ArrayList<>();
     List<String> skipNotes = new ArrayList<>();
@@ -62,21 +62,21 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
         pendingHeals.remove(node.name()); // healed together with this fault
         try {
           SingleNodeFaultInjector.Injected injected = injector.inject(node, change);
-          value.put(node.name(), injected.change());
+          applied.put(node.name(), injected.change());
           evidence.addAll(injected.evidence());
           exposure =
               injected.exposure().ineffectiveReason().isPresent() ? injected.exposure() : exposure;
         } catch (FaultNotApplicableException e) {
           skipNotes.add("not applicable: " + e.getMessage());
         } catch (FaultNotInjected | IllegalArgumentException e) {
-          errors.add(FaultOutcome.error(e));
+          errors.add(FaultOutcome.messageOf(e));
         }
       }
     }
-    return value.isEmpty() && errors.isEmpty() && !skipNotes.isEmpty()
+    return applied.isEmpty() && errors.isEmpty() && !skipNotes.isEmpty()
         ? FaultOutcome.notApplicable(skipNotes)
         : new FaultOutcome(
-                new FaultValue.Changes(value.isEmpty() ? changes : value), evidence, errors)
+                new FaultValue.Changes(applied.isEmpty() ? changes : applied), evidence, errors)
             .with(exposure)
             .withNotes(skipNotes);
   }
@@ -88,18 +88,18 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
    * @param wiped nodes that must not be started yet; they are healed by {@link #healDelayed}
    */
   FaultOutcome heal(Set<String> stillFaulty, Set<String> wiped) {
-    Set<String> healing = new TreeSet<>(affected);
-    healing.removeAll(stillFaulty);
+    Set<String> nodesToHeal = new TreeSet<>(affected);
+    nodesToHeal.removeAll(stillFaulty);
     List<String> evidence = new ArrayList<>();
     for (String node : wiped) {
-      if (healing.remove(node)) {
+      if (nodesToHeal.remove(node)) {
         pendingHeals.add(node);
         evidence.add(node + ": healed later, because it has lost its disk and stays down");
       }
     }
     Set<String> untouched = new TreeSet<>(stillFaulty);
     untouched.addAll(wiped);
-    return FaultOutcome.healed(evidence).and(healEach(healing, untouched));
+    return FaultOutcome.succeeded(evidence).and(healEach(nodesToHeal, untouched));
   }
 
   /**
@@ -108,9 +108,9 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
    * @param wiped nodes that still must not be started
    */
   FaultOutcome healDelayed(Set<String> wiped) {
-    Set<String> healing = new TreeSet<>(pendingHeals);
-    healing.removeAll(wiped);
-    return healEach(healing, wiped);
+    Set<String> nodesToHeal = new TreeSet<>(pendingHeals);
+    nodesToHeal.removeAll(wiped);
+    return healEach(nodesToHeal, wiped);
   }
 
   private FaultOutcome healEach(Set<String> nodes, Set<String> untouched) {

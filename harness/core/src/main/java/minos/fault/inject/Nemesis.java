@@ -25,14 +25,13 @@ import minos.time.Attempt;
 import minos.time.Time;
 
 /**
- * Injects faults into a cluster, records them and heals them. Used on the run's event loop;
- * blocking work is offloaded. One action at a time, except for those whose footprints do not
- * overlap.
+ * Injects, records and heals faults. Used on the run's event loop; blocking work is offloaded.
+ * Actions run concurrently only if their footprints are disjoint.
  */
 public final class Nemesis {
   /**
-   * The outcome of a fault that loses data, if no client request has succeeded yet: until then, a
-   * new store may need all of its nodes to find out that none has lost data.
+   * The outcome of a data-losing fault before any client request has succeeded: until then, a new
+   * store may need all nodes to confirm that none has lost data.
    */
   private static final FaultOutcome TOO_EARLY =
       FaultOutcome.notApplicable("no client request has succeeded yet");
@@ -106,16 +105,16 @@ public final class Nemesis {
   /** The nodes and links that an action would affect. */
   public FaultFootprint footprint(FaultAction action) {
     return switch (action) {
-      case FaultAction.Inject inject -> FaultFootprint.ofBegin(inject.fault());
+      case FaultAction.Inject inject -> FaultFootprint.ofInjection(inject.fault());
       case FaultAction.Heal(Family family, OptionalLong number) ->
-          FaultFootprint.ofEnd(family, log.toHeal(family, number));
+          FaultFootprint.ofHealing(family, log.faultsToHeal(family, number));
     };
   }
 
   /** Abandons all incomplete actions, so that later actions can heal their faults. */
   public void abandonActions() {
     disarm();
-    log.forgetHealings();
+    log.abandonHealings();
   }
 
   /** Makes the injection of an armed fault complete soon, even if its system call has not come. */
@@ -174,23 +173,23 @@ public final class Nemesis {
       injector.setDisarmed(false);
     }
     journal.recordInjection(fault, progress.nanos());
-    int number = log.begin(fault, progress.nanos(), trigger);
+    int index = log.begin(fault, progress.nanos(), trigger);
     Seed faultSeed = seed;
     seed = seed.next().child(fault.label());
-    whenDue(
+    runWhenDue(
         fault,
         progress.nanos() + FIRST_SUCCESS_TIMEOUT_NANOS,
-        () -> apply(fault, number, faultSeed, done));
+        () -> apply(fault, index, faultSeed, done));
   }
 
   /**
-   * Runs the task at once or, if the fault loses data, after the first successful request, but no
-   * later than at the given time of the run.
+   * Runs the task now; for a data-losing fault, at the first successful request or the deadline,
+   * whichever comes first.
    */
-  private void whenDue(Fault fault, long deadlineNanos, Runnable task) {
+  private void runWhenDue(Fault fault, long deadlineNanos, Runnable task) {
     if (isTooEarly(fault) && progress.nanos() < deadlineNanos) {
       Time.Timer ignored =
-          time.after(POLL_INTERVAL_NANOS, () -> whenDue(fault, deadlineNanos, task));
+          time.after(POLL_INTERVAL_NANOS, () -> runWhenDue(fault, deadlineNanos, task));
     } else {
       task.run();
     }
@@ -200,14 +199,14 @@ public final class Nemesis {
     return progress.okOps() == 0 && fault.losesData();
   }
 
-  private void apply(Fault fault, int number, Seed faultSeed, Consumer<Completion> done) {
+  private void apply(Fault fault, int index, Seed faultSeed, Consumer<Completion> done) {
     boolean tooEarly = isTooEarly(fault);
-    ActiveFaults active = log.activeExcept(number);
+    ActiveFaults active = log.activeExcept(index);
     time.offload(
         () -> tooEarly ? TOO_EARLY : rejectIfEmpty(inject(fault, active, faultSeed)),
         attempt -> {
-          FaultOutcome outcome = excuseIfDisturbed(fault, number, outcome(attempt));
-          log.recordInjection(number, outcome, progress, cluster.roles());
+          FaultOutcome outcome = excuseIfDisturbed(fault, index, outcome(attempt));
+          log.recordInjection(index, outcome, progress, cluster.roles());
           done.accept(outcome.asCompletion());
         });
   }
@@ -215,28 +214,29 @@ public final class Nemesis {
   /**
    * The command of a custom fault may legitimately fail on a server that is down or catching up.
    */
-  private FaultOutcome excuseIfDisturbed(Fault fault, int number, FaultOutcome outcome) {
-    FaultValue hit = outcome.value();
+  private FaultOutcome excuseIfDisturbed(Fault fault, int index, FaultOutcome outcome) {
+    FaultValue faultValue = outcome.value();
     if (fault.family() != Family.CUSTOM
         || outcome.isSuccess()
-        || hit == null
-        || !log.wasDisturbed(number, hit.nodes(), cluster.takeover().toNanos())) {
+        || faultValue == null
+        || !log.wasDisturbed(index, faultValue.nodes(), cluster.takeover().toNanos())) {
       return outcome;
     }
     String why = "it failed during or just after another fault: " + outcome.errors().getFirst();
-    return new FaultOutcome(hit, outcome.errors(), List.of()).with(FaultExposure.ineffective(why));
+    return new FaultOutcome(faultValue, outcome.errors(), List.of())
+        .with(FaultExposure.ineffective(why));
   }
 
   /**
-   * A fault that names no node has done nothing, whatever its evidence: an empty partition would be
-   * proven by the links that other partitions have cut.
+   * A fault without nodes has done nothing, whatever its evidence: other partitions' cut links
+   * would "prove" an empty partition.
    */
   private static FaultOutcome rejectIfEmpty(FaultOutcome outcome) {
-    FaultValue hit = outcome.value();
+    FaultValue faultValue = outcome.value();
     return outcome.isSuccess()
-            && hit != null
-            && hit.nodes().isEmpty()
-            && !hit.equals(FaultValue.Nodes.NOBODY)
+            && faultValue != null
+            && faultValue.nodes().isEmpty()
+            && !faultValue.equals(FaultValue.Nodes.EMPTY)
         ? FaultOutcome.notApplicable("it would hit no node and no link")
         : outcome;
   }
@@ -248,15 +248,16 @@ public final class Nemesis {
     List<String> leaders = fault.role().map(cluster::primaries).orElseGet(cluster::primaries);
     FaultOutcome outcome =
         injector.inject(fault, new ActiveFaults(active.all(), leaders), faultSeed);
-    FaultValue hit = outcome.value();
-    if (hit == null || hit.equals(FaultValue.Nodes.NOBODY) || !outcome.isSuccess()) {
+    FaultValue faultValue = outcome.value();
+    if (faultValue == null || faultValue.equals(FaultValue.Nodes.EMPTY) || !outcome.isSuccess()) {
       return outcome;
     }
     if (leaders.isEmpty()) {
       return outcome.with(FaultExposure.missingLeader("no leader was known"));
     }
     boolean missedLeader =
-        fault.scope() == AutomaticTargetNodes.LEADER && !hit.nodes().contains(leaders.getFirst());
+        fault.target() == AutomaticTargetNodes.LEADER
+            && !faultValue.nodes().contains(leaders.getFirst());
     return missedLeader
         ? outcome.with(
             FaultExposure.missingLeader("the leader " + leaders.getFirst() + " could not be hit"))
@@ -266,9 +267,9 @@ public final class Nemesis {
   private void startHealing(Family family, OptionalLong number, Consumer<Completion> done) {
     FaultLog.Healing healing = log.beginHealing(family, number);
     ActiveFaults active = log.activeExcept(healing);
-    Predicate<String> hitLater = log.hitLater();
+    Predicate<String> hasNewerFault = log.hasNewerFault();
     time.offload(
-        () -> injector.heal(family, active, hitLater),
+        () -> injector.heal(family, active, hasNewerFault),
         attempt -> {
           FaultOutcome outcome = outcome(attempt);
           recordHealing(family, healing, outcome);

@@ -23,7 +23,7 @@ record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
   @Override
   public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
     Disturbance added = new Disturbance(type.packetFault().orElseThrow(), value.amounts());
-    Disturbance combined = active.disturbances().map(added::and).orElse(added);
+    Disturbance combined = active.mergedDisturbance().map(added::and).orElse(added);
     return FaultOutcome.attempt(
         new FaultValue.Amounts(added.amounts()),
         combined,
@@ -31,11 +31,11 @@ record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
   }
 
   /**
-   * Heals packet faults: the network has only one disturbance, which is replaced by the combination
-   * of those that remain active.
+   * The network holds a single disturbance; healing replaces it with the merge of the faults that
+   * stay active.
    */
   FaultOutcome heal(ActiveFaults active) {
-    Optional<Disturbance> remaining = active.disturbances();
+    Optional<Disturbance> remaining = active.mergedDisturbance();
     return FaultOutcome.attempt(
         null,
         cluster.network(),

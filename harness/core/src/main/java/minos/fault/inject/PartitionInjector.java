@@ -37,11 +37,11 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
   }
 
   /**
-   * Heals partitions: the network has only one partition, which is replaced by the combination of
-   * those that remain active.
+   * The network holds a single grudge; healing replaces it with the merge of the partitions that
+   * stay active.
    */
   FaultOutcome heal(ActiveFaults active) {
-    Optional<Grudge> remaining = active.partitions();
+    Optional<Grudge> remaining = active.mergedGrudge();
     return FaultOutcome.attempt(
         null,
         cluster.network(),
@@ -51,7 +51,7 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
   }
 
   FaultOutcome drop(Grudge grudge, ActiveFaults active) {
-    Grudge combined = active.partitions().map(grudge::and).orElse(grudge);
+    Grudge combined = active.mergedGrudge().map(grudge::and).orElse(grudge);
     return FaultOutcome.attempt(new FaultValue.CutLinks(grudge), combined, this::dropAndProve);
   }
 

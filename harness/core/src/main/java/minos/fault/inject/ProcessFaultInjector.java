@@ -53,7 +53,7 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
     FaultOutcome prepared =
         losesPower && value.nodes().size() > 1
             ? preparePowerLoss(value.nodes())
-            : FaultOutcome.healed(List.of());
+            : FaultOutcome.succeeded(List.of());
     List<String> changed = new ArrayList<>();
     FaultOutcome outcome =
         FaultOutcome.attemptOnNodes(
@@ -92,11 +92,11 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
    * @param changed receives the node if it has reached the wanted state
    */
   private static List<String> changeState(
-      Node node, NodeAction action, State wanted, List<String> changed) throws FaultNotInjected {
+      Node node, NodeAction action, State expected, List<String> changed) throws FaultNotInjected {
     action.applyTo(node);
     State state = node.state();
-    if (state != wanted) {
-      throw new FaultNotInjected(node.name() + " is " + state + ", not " + wanted);
+    if (state != expected) {
+      throw new FaultNotInjected(node.name() + " is " + state + ", not " + expected);
     }
     changed.add(node.name());
     return List.of(node.name() + ": " + state);
@@ -112,16 +112,17 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
     boolean hasHitData = false;
     for (Node node : cluster.nodes()) {
       try {
-        Optional<DiskUse> use = names.contains(node.name()) ? node.diskUse() : Optional.empty();
-        use.ifPresent(it -> evidence.add(it.describe(node.name())));
-        use.filter(it -> it.blindness().isPresent())
+        Optional<DiskUse> diskUse = names.contains(node.name()) ? node.diskUse() : Optional.empty();
+        diskUse.ifPresent(it -> evidence.add(it.describe(node.name())));
+        diskUse
+            .filter(it -> it.blindness().isPresent())
             .ifPresent(it -> sparedDataNotes.add(it.describe(node.name())));
-        hasHitData |= use.filter(DiskUse::isExposed).isPresent();
+        hasHitData |= diskUse.filter(DiskUse::isExposed).isPresent();
       } catch (FaultNotInjected e) {
         return outcome.and(FaultOutcome.failed(e));
       }
     }
-    FaultOutcome counted = outcome.and(FaultOutcome.healed(evidence));
+    FaultOutcome counted = outcome.and(FaultOutcome.succeeded(evidence));
     if (!sparedDataNotes.isEmpty()) {
       return counted.with(FaultExposure.ineffective(sparedDataNotes.getFirst()));
     }

@@ -16,8 +16,8 @@ import minos.fault.NodeChange;
 import minos.generate.Seed;
 
 /**
- * Restarts one node after the other with the next version of the store, and stops at the first that
- * fails, as an operator would. Healing returns them to the version that they had.
+ * A rolling upgrade to the store's next version; stops at the first failing node, as an operator
+ * would. Healing restores the previous versions.
  */
 final class UpgradeInjector implements TargetedFaultInjector {
 
@@ -65,7 +65,7 @@ final class UpgradeInjector implements TargetedFaultInjector {
           evidence.add(restart(node, version));
         } catch (FaultNotInjected e) {
           return new FaultOutcome(
-              new FaultValue.Changes(attempted), evidence, List.of(FaultOutcome.error(e)));
+              new FaultValue.Changes(attempted), evidence, List.of(FaultOutcome.messageOf(e)));
         }
       }
     }
@@ -120,7 +120,8 @@ final class UpgradeInjector implements TargetedFaultInjector {
       throw new FaultNotInjected(node.name() + " is paused and cannot be restarted");
     }
     boolean staysDown =
-        active.nodes(Family.KILL).contains(node.name()) || active.wiped().contains(node.name());
+        active.nodes(Family.KILL).contains(node.name())
+            || active.wipedNodes().contains(node.name());
     if (versions.canDowngrade() && !staysDown) {
       return restart(node, previousVersion);
     }

@@ -8,48 +8,46 @@ import java.util.function.Predicate;
 import minos.fault.FaultType;
 import minos.generate.Seed;
 
-/**
- * Draws the types of faults for one {@link DenseRound}; those that have not had a turn come first.
- */
+/** Draws the fault types for one {@link DenseRound}; untested types come first. */
 final class DenseFaults {
 
   private final List<FaultType> types;
-  private final List<FaultType> missing;
+  private final List<FaultType> untested;
   private Seed seed;
 
-  DenseFaults(List<FaultType> types, List<FaultType> missing, Seed seed) {
+  DenseFaults(List<FaultType> types, List<FaultType> untested, Seed seed) {
     this.types = new ArrayList<>(types);
-    this.missing = new ArrayList<>(missing);
+    this.untested = new ArrayList<>(untested);
     this.seed = seed;
   }
 
-  boolean has(Predicate<FaultType> wanted) {
-    return types.stream().anyMatch(wanted);
+  boolean has(Predicate<FaultType> filter) {
+    return types.stream().anyMatch(filter);
   }
 
-  boolean isMissing(Predicate<FaultType> wanted) {
-    return missing.stream().anyMatch(wanted);
+  boolean hasUntested(Predicate<FaultType> filter) {
+    return untested.stream().anyMatch(filter);
   }
 
   /**
-   * Draws one; empty if none is selected. Later partitions of the round have the same type, as
-   * overlapping ones must.
+   * Draws a matching type, if any. Later partitions in the round reuse the type, since overlapping
+   * partitions must match.
    */
-  Optional<FaultType> draw(Predicate<FaultType> wanted) {
-    List<FaultType> lots =
-        (isMissing(wanted) ? missing : types)
+  Optional<FaultType> draw(Predicate<FaultType> filter) {
+    List<FaultType> weighted =
+        (hasUntested(filter) ? untested : types)
             .stream()
-                .filter(wanted)
+                .filter(filter)
                 .flatMap(type -> Collections.nCopies(type.denseWeight(), type).stream())
                 .toList();
-    if (lots.isEmpty()) {
+    if (weighted.isEmpty()) {
       return Optional.empty();
     }
     seed = seed.next();
-    FaultType drawn = seed.pick(lots);
-    missing.removeIf(type -> type.family() == drawn.family());
-    if (drawn.isBetweenNodes()) {
-      types.replaceAll(type -> type.isBetweenNodes() ? drawn : type);
+    FaultType drawn = seed.pick(weighted);
+    untested.removeIf(type -> type.family() == drawn.family());
+    if (drawn.isNodePartition()) {
+      types.replaceAll(type -> type.isNodePartition() ? drawn : type);
     }
     return Optional.of(drawn);
   }

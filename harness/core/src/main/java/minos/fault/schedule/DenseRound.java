@@ -16,26 +16,26 @@ import minos.fault.schedule.RoundStep.Purpose;
 import minos.generate.Seed;
 
 /**
- * Draws the steps of one round. Most rounds are a walk of a few moves. Each move takes some nodes
- * away, may restart others, and only then brings back those of the move before, so that the store
- * never gets a quiet moment to repair itself.
+ * Draws the steps of one round. Most rounds are a random walk of a few moves. Each move isolates
+ * some nodes, may restart others, and only then heals the previous move, so that the store never
+ * has time to repair itself.
  *
- * <p>For example: cut off the leader; as soon as the next one has acknowledged a write, cut off
- * that one, restart the third node, and let the first one back. Now only the restarted node knows
- * the write, and the first one has entries that it must give up.
+ * <p>For example: isolate leader A; as soon as new leader B has acknowledged a write, isolate B,
+ * restart C, and reconnect A. Now only the restarted C can supply the write, and A has entries that
+ * it must discard.
  */
 final class DenseRound {
   private static final int MOVES_MIN = 2;
   private static final long BEFORE_BLACKOUT_NANOS = 500_000_000;
 
   /** Percentages. */
-  private static final int RARELY = 12;
+  private static final int LOW_PERCENT = 12;
 
-  private static final int MOSTLY = 65;
-  private static final int OTHER_ROLES = 35;
+  private static final int HIGH_PERCENT = 65;
+  private static final int OTHER_ROLE_PERCENT = 35;
 
-  /** Whom a move takes away. */
-  private enum Side {
+  /** The nodes that a move isolates. */
+  private enum MoveTarget {
     LEADER,
     DEAF_LEADER,
     FOLLOWERS,
@@ -44,20 +44,20 @@ final class DenseRound {
     NOBODY
   }
 
-  private static final List<Side> OTHER_SIDES =
+  private static final List<MoveTarget> OTHER_TARGETS =
       List.of(
-          Side.DEAF_LEADER,
-          Side.DEAF_LEADER,
-          Side.FOLLOWERS,
-          Side.FOLLOWERS,
-          Side.FOLLOWERS,
-          Side.FOLLOWERS,
-          Side.ANY,
-          Side.NOBODY);
+          MoveTarget.DEAF_LEADER,
+          MoveTarget.DEAF_LEADER,
+          MoveTarget.FOLLOWERS,
+          MoveTarget.FOLLOWERS,
+          MoveTarget.FOLLOWERS,
+          MoveTarget.FOLLOWERS,
+          MoveTarget.ANY,
+          MoveTarget.NOBODY);
 
-  private static final List<Family> BACKGROUNDS =
+  private static final List<Family> BACKGROUND_FAMILIES =
       Stream.of(BuiltInFaultType.values())
-          .filter(is(DenseUse.BACKGROUND))
+          .filter(usedAs(DenseUse.BACKGROUND))
           .map(FaultType::family)
           .distinct()
           .toList();
@@ -68,13 +68,13 @@ final class DenseRound {
   private final StoreView view;
   private final RoundBuilder steps;
 
-  /** What heals the faults of the latest move, and those that last until the end of the round. */
+  /** The healing steps for the latest move, and for faults that last the whole round. */
   private final List<RoundStep> moveHeals = new ArrayList<>();
 
   private final List<RoundStep> roundHeals = new ArrayList<>();
 
   /**
-   * @param targets whose view tells which kinds of events the store has
+   * @param targets its view lists the kinds of events that the store emits
    */
   DenseRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps, Seed seed) {
     this.faults = faults;
@@ -84,19 +84,16 @@ final class DenseRound {
     this.style = DenseStyle.draw(seed.child("style"));
   }
 
-  boolean canSeparate() {
-    return faults.has(is(DenseUse.SEPARATE));
+  boolean canIsolate() {
+    return faults.has(usedAs(DenseUse.SEPARATE));
   }
 
-  /**
-   * Takes the leader away for longer than a takeover may last: leases and sessions expire only
-   * then.
-   */
-  List<RoundStep> longSeparation() {
+  /** Isolates the leader for longer than the takeover time, so that leases and sessions expire. */
+  List<RoundStep> longIsolation() {
     FaultType type =
         faults
-            .draw(FaultType::isBetweenNodes)
-            .or(() -> faults.draw(is(DenseUse.SEPARATE)))
+            .draw(FaultType::isNodePartition)
+            .or(() -> faults.draw(usedAs(DenseUse.SEPARATE)))
             .orElseThrow();
     moveHeals.add(steps.inject(type, DenseTargets::leader));
     steps.awaitElection();
@@ -105,61 +102,66 @@ final class DenseRound {
   }
 
   /**
-   * Cuts the power of all nodes right after some acknowledged changes, which no replica can then
-   * bring back.
+   * Cuts the power of all nodes right after acknowledged writes, so that no replica can restore
+   * them.
    */
   List<RoundStep> blackout(FaultType type) {
     steps.add(new RoundStep.Sleep(BEFORE_BLACKOUT_NANOS));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
-    roundHeals.add(steps.inject(type, DenseTargets::all));
+    roundHeals.add(steps.inject(type, DenseTargets::allNodes));
     return finish();
   }
 
   List<RoundStep> singleFault() {
-    roundHeals.add(steps.inject(faults.draw(is(DenseUse.ALONE)).orElseThrow(), DenseTargets::any));
+    roundHeals.add(
+        steps.inject(faults.draw(usedAs(DenseUse.ALONE)).orElseThrow(), DenseTargets::anyTarget));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(new RoundStep.Work(2));
     return finish();
   }
 
-  List<RoundStep> walk() {
-    BACKGROUNDS.forEach(
-        family -> background(family, family == Family.PACKETS ? style.packets() : RARELY));
+  List<RoundStep> randomWalk() {
+    BACKGROUND_FAMILIES.forEach(family ->
+        addBackground(family, family == Family.PACKETS ? style.packetPercent() : LOW_PERCENT));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
-    int moves = MOVES_MIN + steps.draw().below(style.movesMax() - MOVES_MIN + 1);
+    int moves = MOVES_MIN + steps.nextSeed().below(style.movesMax() - MOVES_MIN + 1);
     for (int move = 0; move < moves; move++) {
-      if (canFreeze() && steps.chance(style.freezes())) {
-        freeze();
-      } else if (!move(side())) {
+      if (canFreeze() && steps.chance(style.freezePercent())) {
+        freezeLeader();
+      } else if (!addMove(drawTarget())) {
         break;
       }
     }
     return finish();
   }
 
-  private Side side() {
-    if (targets.roles().faultTargets().size() > 1 && steps.chance(OTHER_ROLES)) {
-      return Side.OTHER_ROLE;
+  private MoveTarget drawTarget() {
+    if (targets.roles().faultTargets().size() > 1 && steps.chance(OTHER_ROLE_PERCENT)) {
+      return MoveTarget.OTHER_ROLE;
     }
-    return steps.chance(style.leaderMoves()) ? Side.LEADER : steps.draw().pick(OTHER_SIDES);
+    return steps.chance(style.leaderPercent())
+        ? MoveTarget.LEADER
+        : steps.nextSeed().pick(OTHER_TARGETS);
   }
 
-  private void background(Family family, int percent) {
-    Predicate<FaultType> wanted = is(DenseUse.BACKGROUND).and(type -> type.family() == family);
-    if (!faults.isMissing(wanted) && canSeparate() && !steps.chance(percent)) {
+  private void addBackground(Family family, int percent) {
+    Predicate<FaultType> filter = usedAs(DenseUse.BACKGROUND).and(type -> type.family() == family);
+    if (!faults.hasUntested(filter) && canIsolate() && !steps.chance(percent)) {
       return;
     }
     faults
-        .draw(wanted)
+        .draw(filter)
         .ifPresent(type -> {
-          Seed own = steps.draw();
+          Seed faultSeed = steps.nextSeed();
           roundHeals.add(
               type == BuiltInFaultType.PACKETS_DELAY
                   ? steps.inject(
                       type,
                       new RoundStep.Inject(
-                          (now, election) -> targets.at(now, own).delayed(type, election), true))
-                  : steps.inject(type, DenseTargets::any));
+                          (latestView, election) ->
+                              targets.withView(latestView, faultSeed).delayPackets(type, election),
+                          true))
+                  : steps.inject(type, DenseTargets::anyTarget));
         });
   }
 
@@ -167,47 +169,48 @@ final class DenseRound {
    * Adds one move. Returns false if it damaged a file: that node may stay down, so the round must
    * end.
    */
-  private boolean move(Side side) {
+  private boolean addMove(MoveTarget target) {
     List<RoundStep> earlierHeals = List.copyOf(moveHeals);
     moveHeals.clear();
-    boolean losesLeader = separate(side);
-    boolean damages =
-        faults.has(is(DenseUse.DAMAGE))
-            && (!canSeparate()
+    boolean losesLeader = isolate(target);
+    boolean damagesFile =
+        faults.has(usedAs(DenseUse.DAMAGE))
+            && (!canIsolate()
                 || (losesLeader
                     && !earlierHeals.isEmpty()
-                    && (faults.isMissing(is(DenseUse.DAMAGE))
-                        || steps.chance(style.restarts() / 2))));
-    if (damages) {
+                    && (faults.hasUntested(usedAs(DenseUse.DAMAGE))
+                        || steps.chance(style.restartPercent() / 2))));
+    if (damagesFile) {
       roundHeals.addFirst(
-          steps.inject(faults.draw(is(DenseUse.DAMAGE)).orElseThrow(), DenseTargets::remaining));
-    } else if (side == Side.NOBODY || steps.chance(style.restarts())) {
-      restart(steps.chance(MOSTLY) ? DenseTargets::remaining : DenseTargets::any);
+          steps.inject(
+              faults.draw(usedAs(DenseUse.DAMAGE)).orElseThrow(), DenseTargets::remainingNodes));
+    } else if (target == MoveTarget.NOBODY || steps.chance(style.restartPercent())) {
+      restart(steps.chance(HIGH_PERCENT) ? DenseTargets::remainingNodes : DenseTargets::anyTarget);
     }
     steps.addAll(earlierHeals);
-    if (damages) {
+    if (damagesFile) {
       steps.awaitElection();
-      steps.work(1);
+      steps.addWorkTime(1);
     } else {
       awaitNextMove(losesLeader);
     }
-    return !damages;
+    return !damagesFile;
   }
 
   private boolean canFreeze() {
-    return faults.has(FaultType::isBetweenNodes) && faults.has(DenseRound::isPause);
+    return faults.has(FaultType::isNodePartition) && faults.has(DenseRound::isPause);
   }
 
   /**
-   * Pauses the leader, and lets it go on only when it is cut off and replaced. After a plain pause
-   * it finds the messages of its successor, and steps down before it can answer a client as if no
-   * time had passed.
+   * Pauses the leader, and resumes it only once it is partitioned and replaced. After a plain pause
+   * it would read its successor's messages, and step down before it could serve a stale answer.
    */
-  private void freeze() {
+  private void freezeLeader() {
     RoundStep resume =
         steps.inject(faults.draw(DenseRound::isPause).orElseThrow(), DenseTargets::leader);
     RoundStep heal =
-        steps.inject(faults.draw(FaultType::isBetweenNodes).orElseThrow(), DenseTargets::paused);
+        steps.inject(
+            faults.draw(FaultType::isNodePartition).orElseThrow(), DenseTargets::isolatePaused);
     steps.addAll(moveHeals);
     moveHeals.clear();
     moveHeals.add(heal);
@@ -218,64 +221,66 @@ final class DenseRound {
     steps.add(new RoundStep.Work(0.25));
   }
 
-  /** Returns whether the others have to elect a leader. */
-  private boolean separate(Side side) {
-    Optional<FaultType> type = side == Side.NOBODY ? Optional.empty() : separator();
+  /** Returns whether the remaining nodes must elect a leader. */
+  private boolean isolate(MoveTarget target) {
+    Optional<FaultType> type = target == MoveTarget.NOBODY ? Optional.empty() : drawIsolationType();
     type.ifPresent(it ->
         moveHeals.add(
             steps.inject(
                 it,
-                switch (side) {
+                switch (target) {
                   case LEADER -> DenseTargets::leader;
-                  case DEAF_LEADER -> DenseTargets::deafLeader;
+                  case DEAF_LEADER -> DenseTargets::oneWayLeader;
                   case FOLLOWERS -> DenseTargets::followers;
                   case OTHER_ROLE -> DenseTargets::otherRole;
-                  case ANY, NOBODY -> DenseTargets::any;
+                  case ANY, NOBODY -> DenseTargets::anyTarget;
                 })));
-    if (side == Side.OTHER_ROLE) {
-      steps.pause(3); // no event tells when that role has noticed
+    if (target == MoveTarget.OTHER_ROLE) {
+      steps.pause(3); // no event shows when that role has noticed the fault
     }
-    return type.isPresent() && (side == Side.LEADER || side == Side.DEAF_LEADER);
+    return type.isPresent() && (target == MoveTarget.LEADER || target == MoveTarget.DEAF_LEADER);
   }
 
-  private Optional<FaultType> separator() {
+  private Optional<FaultType> drawIsolationType() {
     boolean isPartition =
-        !faults.isMissing(is(DenseUse.SEPARATE).and(type -> !type.isBetweenNodes()))
-            && steps.chance(style.partitions());
+        !faults.hasUntested(usedAs(DenseUse.SEPARATE).and(type -> !type.isNodePartition()))
+            && steps.chance(style.partitionPercent());
     return faults
-        .draw(is(DenseUse.SEPARATE).and(type -> type.isBetweenNodes() == isPartition))
-        .or(() -> faults.draw(is(DenseUse.SEPARATE)));
+        .draw(usedAs(DenseUse.SEPARATE).and(type -> type.isNodePartition() == isPartition))
+        .or(() -> faults.draw(usedAs(DenseUse.SEPARATE)));
   }
 
-  /** Ends nodes and starts them again at once, if such a fault is selected. */
+  /** Kills and immediately restarts nodes, if a kill fault is selected. */
   private void restart(BiFunction<DenseTargets, FaultType, Fault> target) {
     Optional<FaultType> type =
-        faults.draw(is(DenseUse.SEPARATE).and(it -> it.family() == Family.KILL));
+        faults.draw(usedAs(DenseUse.SEPARATE).and(it -> it.family() == Family.KILL));
     type.ifPresent(it -> steps.add(steps.inject(it, target)));
   }
 
   private void awaitNextMove(boolean losesLeader) {
-    if (losesLeader && view.events().containsKey(Kind.VOTE) && steps.chance(style.restarts() / 2)) {
+    if (losesLeader
+        && view.events().containsKey(Kind.VOTE)
+        && steps.chance(style.restartPercent() / 2)) {
       restartAfter(Kind.VOTE);
     }
     if (losesLeader) {
       steps.awaitElection();
     }
-    if (view.events().containsKey(Kind.LOG_LINE) && steps.chance(style.restarts())) {
+    if (view.events().containsKey(Kind.LOG_LINE) && steps.chance(style.restartPercent())) {
       restartAfter(Kind.LOG_LINE);
     }
-    // Otherwise the next move follows the election, or the return of the nodes.
-    if (losesLeader ? steps.draw().flip() : !steps.chance(RARELY)) {
+    // Otherwise the next move directly follows the election or the healing.
+    if (losesLeader ? steps.nextSeed().flip() : !steps.chance(LOW_PERCENT)) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
     }
-    if (steps.chance(style.pauses())) {
-      steps.work(losesLeader ? 1 : 3);
+    if (steps.chance(style.quietPercent())) {
+      steps.addWorkTime(losesLeader ? 1 : 3);
     }
   }
 
   private void restartAfter(Kind event) {
     steps.await(event, Purpose.TRIGGER);
-    restart((now, type) -> now.nodeOf(event, type));
+    restart((chooser, type) -> chooser.eventNode(event, type));
   }
 
   private List<RoundStep> finish() {
@@ -284,7 +289,7 @@ final class DenseRound {
     return steps.finish();
   }
 
-  static Predicate<FaultType> is(DenseUse use) {
+  static Predicate<FaultType> usedAs(DenseUse use) {
     return type -> type.denseUse() == use;
   }
 

@@ -16,34 +16,33 @@ import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
- * Decides what kind of dense round comes next. Its steps have no times: they wait for events of the
- * store, or for a multiple of its election time. So a fast store gets many faults, and a slow one
- * few.
+ * Chooses the kind of the next dense round. Steps have no fixed times: they wait for store events,
+ * or for a multiple of the election time. So a faster store gets more faults.
  *
  * @param selected all faults that may be drawn
- * @param tries for each of their types, the number of rounds that have had it
- * @param absence that of followers in the latest round in which they had to catch up
+ * @param triesByType for each fault type, the number of rounds that used it
+ * @param lag how long followers were isolated in the latest catch-up round
  */
 record DenseRounds(
     List<Fault> selected,
     Roles roles,
     Seed seed,
-    Map<FaultType, Integer> tries,
+    Map<FaultType, Integer> triesByType,
     Counts counts,
-    Optional<Absence> absence)
+    Optional<FollowerLag> lag)
     implements Rounds {
-  /** Long rounds take about one part in this many of a run. */
+  /** Long rounds take about 1/this of the run time. */
   private static final int LONG_ONE_IN = 8;
 
   private static final int ALONE_ONE_IN = 6;
 
-  /** A kind of fault that has tested nothing in this many rounds is no longer preferred. */
+  /** A fault kind still untested after this many rounds is no longer preferred. */
   private static final int TRIES_MAX = 5;
 
-  /** A run begins with blackouts until one has tested durability, but with no more than these. */
+  /** A run begins with blackouts until one has tested durability, up to this many. */
   private static final int BLACKOUTS_MAX = 2;
 
-  /** From then on, the faults without which the run cannot pass come before all others. */
+  /** After this time, faults that the run needs in order to pass take priority. */
   private static final long OVERDUE_NANOS = 30_000_000_000L;
 
   private enum RoundKind {
@@ -72,18 +71,18 @@ record DenseRounds(
   }
 
   /**
-   * How long followers are kept away. Nobody knows when a store needs a snapshot, so that time
-   * grows from round to round until one is installed.
+   * How long followers are isolated. The lag that forces a snapshot is unknown, so the time grows
+   * each round until a snapshot is installed.
    *
    * @param roundNanos when its round began
    */
-  record Absence(int level, long roundNanos) {
+  record FollowerLag(int level, long roundNanos) {
     private static final List<Duration> LENGTHS =
         List.of(Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(8));
 
-    Absence next(StoreView view, long nanos) {
+    FollowerLag next(StoreView view, long nanos) {
       boolean wasEnough = view.hasSeen(StoreEvent.Kind.SNAPSHOT_INSTALL, roundNanos);
-      return new Absence(wasEnough ? level : level + 1, nanos);
+      return new FollowerLag(wasEnough ? level : level + 1, nanos);
     }
 
     long nanos() {
@@ -94,7 +93,7 @@ record DenseRounds(
   /**
    * Creates the dense schedule.
    *
-   * @param interval the mean time between two faults; empty to follow the store
+   * @param interval the mean time between faults; empty to adapt to the store
    */
   static FaultSchedule schedule(
       List<NamedFaults> kinds, Roles roles, Optional<Duration> interval, Seed seed) {
@@ -132,12 +131,14 @@ record DenseRounds(
                 .formatted(kind.faults().getFirst().type().label(), kind.name()));
   }
 
-  /** The types of the selected faults that still need a turn. */
-  private List<FaultType> missing(StoreView view) {
+  /** The selected fault types that are still untested. */
+  private List<FaultType> untestedTypes(StoreView view) {
     return types(
-        view.tested().missingKinds().stream()
+        view.tested().untestedKinds().stream()
             .filter(kind ->
-                types(List.of(kind)).stream().mapToInt(type -> tries.getOrDefault(type, 0)).sum()
+                types(List.of(kind)).stream()
+                        .mapToInt(type -> triesByType.getOrDefault(type, 0))
+                        .sum()
                     < TRIES_MAX)
             .toList());
   }
@@ -148,77 +149,77 @@ record DenseRounds(
   }
 
   @Override
-  public boolean hasFaultsToCome(StoreView view, RoundPosition position) {
-    return !missing(view).isEmpty();
+  public boolean hasPendingFaults(StoreView view, RoundPosition position) {
+    return !untestedTypes(view).isEmpty();
   }
 
   @Override
-  public Optional<Drawn> draw(StoreView view, RoundPosition position, long nanos) {
+  public Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos) {
     return Optional.of(drawRound(view, nanos));
   }
 
-  private Drawn drawRound(StoreView view, long nanos) {
-    List<FaultType> overdue = nanos < OVERDUE_NANOS ? List.of() : required(missing(view));
-    List<FaultType> missing = overdue.isEmpty() ? missing(view) : overdue;
+  private DrawnRound drawRound(StoreView view, long nanos) {
+    List<FaultType> overdue =
+        nanos < OVERDUE_NANOS ? List.of() : requiredTypes(untestedTypes(view));
+    List<FaultType> untested = overdue.isEmpty() ? untestedTypes(view) : overdue;
     List<FaultType> types = selected.stream().map(Fault::type).distinct().toList();
-    DenseFaults drawn = new DenseFaults(types, missing, seed.child("types"));
+    DenseFaults faults = new DenseFaults(types, untested, seed.child("types"));
     DenseTargets targets = new DenseTargets(roles, selected, view, seed);
     RoundBuilder steps = new RoundBuilder(targets, counts.faults(), seed);
-    DenseRound round = new DenseRound(drawn, targets, steps, seed);
+    DenseRound round = new DenseRound(faults, targets, steps, seed);
     Optional<FaultType> powerLoss = types.stream().filter(FaultType::losesPower).findFirst();
     if (powerLoss.isPresent()
         && !view.tested().durability()
         && counts.blackouts() < BLACKOUTS_MAX) {
-      return new Drawn(round.blackout(powerLoss.get()), afterBlackout());
+      return new DrawnRound(round.blackout(powerLoss.get()), afterBlackout());
     }
-    // Actions are short, and only one that has had its turn can be part of other rounds.
-    boolean lacksAction = missing.stream().anyMatch(type -> type.family() == Fault.Family.CUSTOM);
-    Optional<Drawn> aimed =
-        lacksAction || !overdue.isEmpty()
+    // Custom faults are short, and must be tested alone before other rounds use them.
+    boolean customUntested =
+        untested.stream().anyMatch(type -> type.family() == Fault.Family.CUSTOM);
+    Optional<DrawnRound> targeted =
+        customUntested || !overdue.isEmpty()
             ? Optional.empty()
-            : drawAimedRound(drawn, targets, steps, nanos);
-    if (aimed.isPresent()) {
-      return aimed.get();
+            : drawTargetedRound(faults, targets, steps, nanos);
+    if (targeted.isPresent()) {
+      return targeted.get();
     }
 
-    boolean isLong = round.canSeparate() && isLongRoundDue(view, nanos);
-    List<FaultType> alone =
+    boolean isLong = round.canIsolate() && isLongRoundDue(view, nanos);
+    List<FaultType> soloTypes =
         types.stream().filter(type -> type.denseUse() == DenseUse.ALONE).toList();
-    boolean isAlone =
-        !alone.isEmpty()
-            && (lacksAction
-                || !Collections.disjoint(alone, overdue)
+    boolean isSolo =
+        !soloTypes.isEmpty()
+            && (customUntested
+                || !Collections.disjoint(soloTypes, overdue)
                 || types.stream()
-                    .allMatch(type -> alone.contains(type) || type.denseUse() == DenseUse.AT_CALL)
+                    .allMatch(
+                        type -> soloTypes.contains(type) || type.denseUse() == DenseUse.AT_CALL)
                 || seed.child("alone")
-                        .below(Collections.disjoint(alone, missing) ? ALONE_ONE_IN : 2)
+                        .below(Collections.disjoint(soloTypes, untested) ? ALONE_ONE_IN : 2)
                     == 0);
-    return new Drawn(
-        isLong ? round.longSeparation() : isAlone ? round.singleFault() : round.walk(),
-        after(steps, isLong ? RoundKind.LONG : RoundKind.OTHER, absence));
+    return new DrawnRound(
+        isLong ? round.longIsolation() : isSolo ? round.singleFault() : round.randomWalk(),
+        afterRound(steps, isLong ? RoundKind.LONG : RoundKind.OTHER, lag));
   }
 
   private boolean isLongRoundDue(StoreView view, long nanos) {
     if (counts.longRounds() == 0 && !view.tested().longOutage()) {
       return true;
     }
-    return missing(view).isEmpty()
+    return untestedTypes(view).isEmpty()
         && (counts.longRounds() + 1) * view.takeoverNanos() * LONG_ONE_IN <= nanos;
   }
 
-  /** The missing types of families that a run must have, and of which no type has had its turn. */
-  private List<FaultType> required(List<FaultType> missing) {
+  /** The untested types of required families in which no type has been tested yet. */
+  private List<FaultType> requiredTypes(List<FaultType> untested) {
     List<Fault.Family> tested =
-        selected.stream().filter(it -> !missing.contains(it.type())).map(Fault::family).toList();
-    return missing.stream()
+        selected.stream().filter(it -> !untested.contains(it.type())).map(Fault::family).toList();
+    return untested.stream()
         .filter(type -> type.family().has(FamilyTrait.REQUIRED) && !tested.contains(type.family()))
         .toList();
   }
 
-  /**
-   * Successions are longer than other rounds, so they get a share of the faults and not of the
-   * rounds.
-   */
+  /** Successions are longer than other rounds, so their quota counts faults, not rounds. */
   private boolean isSuccessionDue(StoreView view) {
     int percent =
         (view.takeoverNanos() >= StoreView.SLOW_TAKEOVER_NANOS ? 55 : 20)
@@ -226,21 +227,20 @@ record DenseRounds(
     return 100 * counts.successionFaults() < percent * counts.faults() && !oneIn(4, "succession");
   }
 
-  private Drawn drawSuccession(
+  private DrawnRound drawSuccession(
       SuccessionRound round, RoundBuilder steps, StoreView view, long nanos) {
     SuccessionPlan plan =
         SuccessionPlan.draw(view.tested().situations(), view.hasBallast(), seed.child("plan"));
-    Absence away =
-        absence
-            .map(last -> last.next(view, nanos))
-            .orElseGet(() -> new Absence(seed.child("absence").below(2), nanos));
-    return new Drawn(
-        round.draw(plan, away.nanos()),
-        after(steps, RoundKind.SUCCESSION, plan.needsSnapshot() ? Optional.of(away) : absence));
+    FollowerLag nextLag =
+        lag.map(last -> last.next(view, nanos))
+            .orElseGet(() -> new FollowerLag(seed.child("absence").below(2), nanos));
+    return new DrawnRound(
+        round.draw(plan, nextLag.nanos()),
+        afterRound(steps, RoundKind.SUCCESSION, plan.needsSnapshot() ? Optional.of(nextLag) : lag));
   }
 
-  /** Draws a round that aims at a succession or at files; empty if another kind of round is due. */
-  private Optional<Drawn> drawAimedRound(
+  /** Draws a succession or maintenance round; empty if another kind of round is due. */
+  private Optional<DrawnRound> drawTargetedRound(
       DenseFaults types, DenseTargets targets, RoundBuilder steps, long nanos) {
     StoreView view = targets.view();
     boolean hasBallast = view.hasBallast();
@@ -251,21 +251,22 @@ record DenseRounds(
     }
     if (hasBallast && round.canInterrupt() && oneIn(2, "action")) {
       return Optional.of(
-          new Drawn(round.interruptedAction(), after(steps, RoundKind.OTHER, absence)));
+          new DrawnRound(round.interruptedAction(), afterRound(steps, RoundKind.OTHER, lag)));
     }
     boolean hasOthers =
         selected.stream().anyMatch(fault -> fault.type().denseUse() != DenseUse.AT_CALL);
-    // A single server has few bugs but those of its files.
-    boolean lacksOthers =
-        missing(view).stream().anyMatch(type -> type.denseUse() != DenseUse.AT_CALL);
-    boolean lacksOnlyCalls = !lacksOthers && !missing(view).isEmpty();
+    // Most bugs of a single server are in its file handling.
+    boolean othersUntested =
+        untestedTypes(view).stream().anyMatch(type -> type.denseUse() != DenseUse.AT_CALL);
+    boolean onlyCallsUntested = !othersUntested && !untestedTypes(view).isEmpty();
     boolean isDue =
         roles.nodeCount() == 1
-            ? oneIn(4, "calls") == lacksOthers
-            : lacksOnlyCalls || oneIn(hasBallast ? 2 : 8, "calls");
-    return round.canStrikeCalls() && (isDue || !hasOthers)
+            ? oneIn(4, "calls") == othersUntested
+            : onlyCallsUntested || oneIn(hasBallast ? 2 : 8, "calls");
+    return round.hasCallFaults() && (isDue || !hasOthers)
         ? Optional.of(
-            new Drawn(round.strikesAtCalls(succession), after(steps, RoundKind.OTHER, absence)))
+            new DrawnRound(
+                round.drawCallFaults(succession), afterRound(steps, RoundKind.OTHER, lag)))
         : Optional.empty();
   }
 
@@ -274,13 +275,18 @@ record DenseRounds(
   }
 
   private DenseRounds afterBlackout() {
-    return new DenseRounds(selected, roles, seed, tries, counts.plusBlackout(), absence);
+    return new DenseRounds(selected, roles, seed, triesByType, counts.plusBlackout(), lag);
   }
 
-  private DenseRounds after(RoundBuilder round, RoundKind kind, Optional<Absence> latest) {
-    Map<FaultType, Integer> tried = new HashMap<>(tries);
-    round.used().stream().distinct().forEach(type -> tried.merge(type, 1, Integer::sum));
+  private DenseRounds afterRound(RoundBuilder round, RoundKind kind, Optional<FollowerLag> latest) {
+    Map<FaultType, Integer> tried = new HashMap<>(triesByType);
+    round.injectedTypes().stream().distinct().forEach(type -> tried.merge(type, 1, Integer::sum));
     return new DenseRounds(
-        selected, roles, seed.next(), tried, counts.plus(kind, round.used().size()), latest);
+        selected,
+        roles,
+        seed.next(),
+        tried,
+        counts.plus(kind, round.injectedTypes().size()),
+        latest);
   }
 }

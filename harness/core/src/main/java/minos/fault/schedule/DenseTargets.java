@@ -25,16 +25,16 @@ import minos.fault.target.RolePartitions;
 import minos.generate.Seed;
 
 /**
- * Chooses the nodes of a fault in a {@link DenseRound}, by what they are doing when it begins.
- * Leader and followers are those of the main role.
+ * Chooses a fault's nodes in a {@link DenseRound}, by their state when the fault begins. "Leader"
+ * and "followers" refer to the main role.
  *
  * @param selected all faults that may be drawn
  */
 record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed) {
   private static final long DELAY_MAX_NANOS = 100_000_000;
 
-  DenseTargets at(StoreView now, Seed own) {
-    return new DenseTargets(roles, selected, now, own);
+  DenseTargets withView(StoreView newView, Seed newSeed) {
+    return new DenseTargets(roles, selected, newView, newSeed);
   }
 
   private List<String> nodes() {
@@ -45,9 +45,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
     return roles.areNamed() ? new Fault.InRole(fault, roles.main().name()) : fault;
   }
 
-  /**
-   * The leader; for a store that does not name it, the node that has acknowledged a change last.
-   */
+  /** The leader or, if the store reports none, the node that last acknowledged a write. */
   String leader() {
     return view.leader()
         .or(() -> view.nodeOf(StoreEvent.Kind.WRITE))
@@ -55,84 +53,82 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
         .orElseGet(() -> seed.pick(nodes()));
   }
 
-  /** The other nodes in random order, but those first that no fault keeps away. */
+  /** The non-leaders in random order, with isolated nodes last. */
   List<String> followers() {
-    Set<String> away = view.away();
+    Set<String> isolated = view.isolatedNodes();
     String leader = leader();
     return seed.shuffle(nodes()).stream()
         .filter(node -> !node.equals(leader))
-        .sorted(Comparator.comparing(away::contains))
+        .sorted(Comparator.comparing(isolated::contains))
         .toList();
   }
 
-  int minority() {
+  int minoritySize() {
     return Math.max(1, (nodes().size() - 1) / 2);
   }
 
-  /**
-   * Takes the leader away; in a partition, followers that have its latest changes may go with it.
-   */
+  /** Isolates the leader; a partition may put some up-to-date followers on its side. */
   Fault leader(FaultType type) {
-    if (!type.isBetweenNodes()) {
+    if (!type.isNodePartition()) {
       return view.leader().isPresent()
           ? inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.LEADER))
-          : Fault.on(type, List.of(leader()));
+          : Fault.onNodes(type, List.of(leader()));
     }
     List<String> side =
         Stream.concat(
                 Stream.of(leader()),
-                followers().stream().limit(seed.child("company").below(minority())))
+                followers().stream().limit(seed.child("company").below(minoritySize())))
             .toList();
-    return separated(type, NamedPartitionShape.LEADER, side);
+    return partitionOff(type, NamedPartitionShape.LEADER, side);
   }
 
   /** Cuts off the nodes that were paused last; the leader if no pause has taken effect. */
-  Fault paused(FaultType type) {
+  Fault isolatePaused(FaultType type) {
     return view.active().reversed().stream()
         .filter(fault -> fault.fault().family() == Fault.Family.PAUSE)
         .findFirst()
         .map(pause -> pause.nodes().stream().sorted().toList())
         .filter(side -> !side.isEmpty())
-        .map(side -> separated(type, new ExplicitTargetNodes(side), side))
+        .map(side -> partitionOff(type, new ExplicitTargetNodes(side), side))
         .orElseGet(() -> leader(type));
   }
 
-  /** Takes as many followers away as the leader can do without. */
+  /** Isolates as many followers as possible while keeping a majority. */
   Fault followers(FaultType type) {
-    List<String> side = followers().stream().limit(minority()).toList();
+    List<String> side = followers().stream().limit(minoritySize()).toList();
     if (side.isEmpty()) {
       return leader(type);
     }
-    return type.isBetweenNodes()
-        ? separated(type, NamedPartitionShape.FOLLOWERS, side)
-        : Fault.on(type, side);
+    return type.isNodePartition()
+        ? partitionOff(type, NamedPartitionShape.FOLLOWERS, side)
+        : Fault.onNodes(type, side);
   }
 
   /** Hits all nodes, of all roles that faults may hit. */
-  Fault all(FaultType type) {
+  Fault allNodes(FaultType type) {
     return roles.faultTargets().size() > 1
-        ? Fault.on(type, roles.nodes(NodeRole::isFaultTarget))
+        ? Fault.onNodes(type, roles.nodes(NodeRole::isFaultTarget))
         : inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.ALL));
   }
 
-  /** Takes these nodes away. */
-  Fault away(FaultType type, List<String> side) {
-    return type.isBetweenNodes()
-        ? separated(type, new ExplicitTargetNodes(side), side)
-        : Fault.on(type, side);
+  /** Isolates these nodes. */
+  Fault isolate(FaultType type, List<String> side) {
+    return type.isNodePartition()
+        ? partitionOff(type, new ExplicitTargetNodes(side), side)
+        : Fault.onNodes(type, side);
   }
 
   /**
    * Lets the leader's messages pass but not the replies, so that it does not know what its
    * followers have stored.
    */
-  Fault deafLeader(FaultType type) {
-    if (!type.isBetweenNodes()) {
+  Fault oneWayLeader(FaultType type) {
+    if (!type.isNodePartition()) {
       return leader(type);
     }
     List<String> others = roles.nodes(role -> role.isFaultTarget() && !role.equals(roles.main()));
     if (!others.isEmpty() && (followers().isEmpty() || seed.child("others").flip())) {
-      // It still reaches its followers, but not those that may choose another leader.
+      // The leader still reaches its followers, but not the roles that may replace it.
       return partition(
           type,
           new ExplicitTargetNodes(List.of(leader())),
@@ -145,21 +141,22 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
   /** Whether the type is selected for the main role. */
   boolean hitsMainRole(FaultType type) {
     return !roles.areNamed()
-        || among(type, fault -> fault.role().equals(Optional.of(roles.main().name()))).isPresent();
+        || drawMatching(type, fault -> fault.role().equals(Optional.of(roles.main().name())))
+            .isPresent();
   }
 
   /** Any of the usual targets of the type. */
-  Fault any(FaultType type) {
-    return among(type, fault -> true).orElseThrow();
+  Fault anyTarget(FaultType type) {
+    return drawMatching(type, fault -> true).orElseThrow();
   }
 
-  /** Any target outside the main role; within it if the type has none there. */
+  /** Any target outside the main role, falling back to the main role. */
   Fault otherRole(FaultType type) {
-    return among(type, fault -> !fault.role().equals(Optional.of(roles.main().name())))
-        .orElseGet(() -> any(type));
+    return drawMatching(type, fault -> !fault.role().equals(Optional.of(roles.main().name())))
+        .orElseGet(() -> anyTarget(type));
   }
 
-  private Optional<Fault> among(FaultType type, Predicate<Fault> wanted) {
+  private Optional<Fault> drawMatching(FaultType type, Predicate<Fault> wanted) {
     return Optional.of(
             selected.stream().filter(fault -> fault.type().equals(type)).filter(wanted).toList())
         .filter(faults -> !faults.isEmpty())
@@ -167,37 +164,33 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
   }
 
   /**
-   * Hits the nodes that no fault keeps away. When one separation replaces another, these are all
-   * that the old majority and the new one have in common, so only they can pass on what was
-   * acknowledged.
+   * Hits the nodes that are not isolated. When one isolation replaces another, they are the
+   * intersection of the old and new majorities, so only they can pass on acknowledged writes.
    */
-  Fault remaining(FaultType type) {
+  Fault remainingNodes(FaultType type) {
     if (!hitsMainRole(type)) {
-      return any(type);
+      return anyTarget(type);
     }
-    Set<String> away = view.away();
+    Set<String> isolated = view.isolatedNodes();
     List<String> remaining =
         seed.shuffle(nodes()).stream()
-            .filter(node -> !away.contains(node))
-            .limit(type.losesData() ? minority() : nodes().size())
+            .filter(node -> !isolated.contains(node))
+            .limit(type.losesData() ? minoritySize() : nodes().size())
             .toList();
     return remaining.isEmpty()
         ? inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.ONE))
-        : Fault.on(type, remaining);
+        : Fault.onNodes(type, remaining);
   }
 
-  Fault nodeOf(StoreEvent.Kind event, FaultType type) {
-    return Fault.on(
+  Fault eventNode(StoreEvent.Kind event, FaultType type) {
+    return Fault.onNodes(
         type, List.of(view.nodeOf(event).filter(nodes()::contains).orElseGet(this::leader)));
   }
 
-  /**
-   * Delays all packets, so that messages are under way for a good part of the time, but elections
-   * still succeed.
-   */
-  Fault delayed(FaultType type, long electionNanos) {
-    long most = Math.min(electionNanos / 8, DELAY_MAX_NANOS);
-    long millis = Math.max(1, seed.between(most / 4, most) / 1_000_000);
+  /** Delays all packets, so that messages are often in flight, but elections still succeed. */
+  Fault delayPackets(FaultType type, long electionNanos) {
+    long maxNanos = Math.min(electionNanos / 8, DELAY_MAX_NANOS);
+    long millis = Math.max(1, seed.between(maxNanos / 4, maxNanos) / 1_000_000);
     Map<String, Long> delays =
         roles.nodes(NodeRole::isFaultTarget).stream()
             .collect(Collectors.toMap(Function.identity(), node -> millis));
@@ -205,7 +198,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
         new Fault.OnNodes(type, AutomaticTargetNodes.ALL), new FaultValue.Amounts(delays));
   }
 
-  private Fault separated(FaultType type, PartitionShape shape, List<String> side) {
+  private Fault partitionOff(FaultType type, PartitionShape shape, List<String> side) {
     Grudge grudge =
         PartitionShape.separateGroups(
             side,

@@ -7,12 +7,12 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * How long a store takes to replace its leader: the unit of time of dense faults.
+ * How long a store takes to replace its leader: the dense schedule's time unit.
  *
- * @param fixed by the user, in nanoseconds; empty to measure it
+ * @param fixedNanos the user's value in nanoseconds; empty to measure it
  * @param samples the latest measurements, in nanoseconds
  */
-record ElectionTime(OptionalLong fixed, List<Long> samples) {
+record ElectionTime(OptionalLong fixedNanos, List<Long> samples) {
   /** Also the pace for stores without elections, whose clients hardly notice the loss of a node. */
   private static final long NANOS_MIN = 100_000_000;
 
@@ -23,19 +23,19 @@ record ElectionTime(OptionalLong fixed, List<Long> samples) {
   }
 
   /**
-   * One of the shorter times, since other faults get in the way of many elections. Before the first
-   * election, a third of the longest time that one may take.
+   * The 33rd percentile of the samples, since other faults delay many elections. Without samples, a
+   * third of the takeover time.
    */
   long nanos(long takeoverNanos) {
-    long usual =
+    long estimate =
         samples.isEmpty()
             ? takeoverNanos / 3
             : samples.stream().sorted().toList().get((samples.size() - 1) / 3);
-    return fixed.orElse(Math.max(NANOS_MIN, Math.min(usual, takeoverNanos)));
+    return fixedNanos.orElse(Math.max(NANOS_MIN, Math.min(estimate, takeoverNanos)));
   }
 
-  ElectionTime with(long sample) {
+  ElectionTime withSample(long sample) {
     return new ElectionTime(
-        fixed, Stream.concat(Stream.of(sample), samples.stream()).limit(SAMPLES_MAX).toList());
+        fixedNanos, Stream.concat(Stream.of(sample), samples.stream()).limit(SAMPLES_MAX).toList());
   }
 }

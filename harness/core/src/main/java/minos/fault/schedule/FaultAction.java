@@ -19,7 +19,7 @@ public sealed interface FaultAction {
   /**
    * Injects a fault.
    *
-   * @param trigger the event that it follows; empty if it goes by the clock
+   * @param trigger the triggering event; empty if scheduled by time
    */
   record Inject(Fault fault, Optional<FaultTrigger> trigger) implements FaultAction {
     public Inject(Fault fault) {
@@ -40,8 +40,8 @@ public sealed interface FaultAction {
   /**
    * Heals faults of one family.
    *
-   * @param number of the only fault to heal, from 1 in the order in which the run's faults are
-   *     injected; empty for all of the family
+   * @param number the single fault to heal, counted from 1 in injection order; empty for the whole
+   *     family
    */
   record Heal(Family family, OptionalLong number) implements FaultAction {
     /** Creates an action that heals all faults of a family. */

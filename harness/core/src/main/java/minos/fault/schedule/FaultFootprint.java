@@ -12,27 +12,27 @@ import minos.fault.Fault;
 import minos.fault.Fault.Family;
 
 /**
- * The nodes and links that are affected by injecting or healing a fault, as far as known in
- * advance. Changes whose footprints do not overlap can run at the same time.
+ * The nodes and links affected by injecting or healing a fault, as far as known in advance. Actions
+ * with disjoint footprints can run concurrently.
  *
- * @param parts names of nodes, {@link #LINKS}, {@link #MEMBERS}, {@link #CALLS} or {@link
- *     #ACTIONS}; empty for anything
+ * @param resources node names, {@link #LINKS}, {@link #MEMBERS}, {@link #CALLS} or {@link
+ *     #ACTIONS}; empty means everything
  */
-public record FaultFootprint(Set<String> parts) {
+public record FaultFootprint(Set<String> resources) {
   private static final String LINKS = "links";
   private static final String MEMBERS = "members";
   private static final String ACTIONS = "actions";
   private static final String CALLS = "calls";
 
   /** The footprint of a change that must run alone. */
-  private static final FaultFootprint ANYTHING = new FaultFootprint(Set.of());
+  private static final FaultFootprint EVERYTHING = new FaultFootprint(Set.of());
 
   /**
-   * The nodes and links that are affected by injecting a fault. Proving a partition needs all
-   * nodes, so none may go down meanwhile. A membership change overlaps with neither: old and new
-   * members can disagree only if a node or link fails in its middle.
+   * The footprint of injecting a fault. Proving a partition needs all nodes, so none may go down
+   * meanwhile. A membership change may run alongside node and link faults: old and new members can
+   * disagree only if a node or link fails mid-change.
    */
-  public static FaultFootprint ofBegin(Fault fault) {
+  public static FaultFootprint ofInjection(Fault fault) {
     Family family = fault.family();
     if (family.has(FamilyTrait.OF_LINKS)) {
       return new FaultFootprint(Set.of(LINKS));
@@ -46,7 +46,7 @@ public record FaultFootprint(Set<String> parts) {
     if (family == Family.CUSTOM && !nodes(fault).isEmpty()) {
       return new FaultFootprint(Set.of(ACTIONS)); // so that a kill can interrupt a compaction
     }
-    return family.has(FamilyTrait.OF_PROCESSES) ? of(nodes(fault), true) : ANYTHING;
+    return family.has(FamilyTrait.OF_PROCESSES) ? of(nodes(fault), true) : EVERYTHING;
   }
 
   /**
@@ -55,16 +55,16 @@ public record FaultFootprint(Set<String> parts) {
    *
    * @param ended the healed faults, all of that family
    */
-  public static FaultFootprint ofEnd(Family family, Collection<Fault> ended) {
+  public static FaultFootprint ofHealing(Family family, Collection<Fault> ended) {
     if (family.has(FamilyTrait.OF_LINKS)) {
       return new FaultFootprint(Set.of(LINKS));
     }
     return family.has(FamilyTrait.OF_PROCESSES)
         ? of(allNodes(ended), !family.has(FamilyTrait.TAKES_NODES_DOWN))
-        : ANYTHING;
+        : EVERYTHING;
   }
 
-  /** The nodes of all these faults; empty if those of any fault are unknown. */
+  /** The nodes of all these faults; empty if any fault's nodes are unknown. */
   private static Set<String> allNodes(Collection<Fault> faults) {
     List<Set<String>> nodes = faults.stream().map(FaultFootprint::nodes).toList();
     return nodes.contains(Set.<String>of())
@@ -73,27 +73,27 @@ public record FaultFootprint(Set<String> parts) {
   }
 
   private FaultFootprint and(String part) {
-    return parts.isEmpty()
+    return resources.isEmpty()
         ? this
         : new FaultFootprint(
-            Stream.concat(parts.stream(), Stream.of(part)).collect(Collectors.toSet()));
+            Stream.concat(resources.stream(), Stream.of(part)).collect(Collectors.toSet()));
   }
 
   public boolean overlaps(FaultFootprint other) {
-    return parts.isEmpty()
-        || other.parts.isEmpty()
-        || parts.stream().anyMatch(other.parts::contains);
+    return resources.isEmpty()
+        || other.resources.isEmpty()
+        || resources.stream().anyMatch(other.resources::contains);
   }
 
-  private static FaultFootprint of(Set<String> nodes, boolean links) {
+  private static FaultFootprint of(Set<String> nodes, boolean includesLinks) {
     if (nodes.isEmpty()) {
-      return ANYTHING;
+      return EVERYTHING;
     }
-    Set<String> parts = new TreeSet<>(nodes);
-    if (links) {
-      parts.add(LINKS);
+    Set<String> resources = new TreeSet<>(nodes);
+    if (includesLinks) {
+      resources.add(LINKS);
     }
-    return new FaultFootprint(parts);
+    return new FaultFootprint(resources);
   }
 
   /** The nodes that a fault hits, as far as is known before it begins; none for faults of links. */

@@ -19,20 +19,20 @@ public interface FaultSchedule {
   Next next(long nanos);
 
   /**
-   * Whether a selected fault has not had its turn yet. Faults can take longer than planned, for
-   * example on a busy machine, so a run goes on for a while if it would end before.
+   * Whether a selected fault is still to be injected. Faults can take longer than planned, for
+   * example on a busy machine; the run is then extended for a while.
    */
-  default boolean hasFaultsToCome() {
+  default boolean hasPendingFaults() {
     return false;
   }
 
-  /** Whether it reacts to the store, and so needs {@link #seeing} before each {@link #next}. */
+  /** Whether it reacts to the store, and so needs {@link #withView} before each {@link #next}. */
   default boolean isReactive() {
     return false;
   }
 
-  /** The same schedule with the latest knowledge of the store. */
-  default FaultSchedule seeing(StoreView view) {
+  /** A copy with the latest view of the store. */
+  default FaultSchedule withView(StoreView view) {
     return this;
   }
 
@@ -41,12 +41,12 @@ public interface FaultSchedule {
     /**
      * Begins an action now.
      *
-     * @param awaited whether the next action waits until this one has completed
-     * @param mayWait whether it may be put off until clients have seen what happened before; not in
-     *     the middle of a round, whose times are what it tests
-     * @param rest the schedule after it
+     * @param awaited whether the next action waits for its completion
+     * @param deferrable whether it may be deferred until clients have observed earlier faults;
+     *     false mid-round, where timing matters
+     * @param rest the remaining schedule
      */
-    record Begin(FaultAction action, boolean awaited, boolean mayWait, FaultSchedule rest)
+    record Begin(FaultAction action, boolean awaited, boolean deferrable, FaultSchedule rest)
         implements Next {}
 
     /** Waits until a time, and then asks the schedule {@code rest}. */
@@ -75,7 +75,7 @@ public interface FaultSchedule {
     }
   }
 
-  /** How much later than in its script the next step comes, since events came at other times. */
+  /** The next step's offset from its scripted time, caused by early or late events. */
   default long shiftNanos() {
     return 0;
   }

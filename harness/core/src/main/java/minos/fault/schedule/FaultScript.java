@@ -26,16 +26,16 @@ import minos.fault.target.ExplicitTargetNodes;
  * @param repeats whether the faults begin again after the last one, for as long as the load lasts
  */
 public record FaultScript(String source, List<Entry> entries, boolean repeats) {
-  /** The source of one that shrinking has made, which is in no file of its own. */
+  /** The source name of a shrunk script, which has no file. */
   public static final String SHRUNK = "shrunk";
 
   private static final String LEADER = "leader";
 
   /**
-   * A recorded fault that ends at most this long after the load does not make the repeated run
-   * longer: runs heal their last faults only when no operation is open.
+   * A recorded fault may end this long after the load without extending the replay: runs heal their
+   * last faults only once no operation is pending.
    */
-  private static final Duration HEALING = Duration.ofSeconds(10);
+  private static final Duration HEALING_GRACE = Duration.ofSeconds(10);
 
   public FaultScript {
     if (entries.isEmpty()) {
@@ -59,83 +59,85 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   /**
    * One fault; times are nanoseconds since the run began.
    *
-   * @param fault resolved already, or one whose targets are chosen when it begins, such as the
-   *     leader
-   * @param end when to heal it; empty for the end of the run
-   * @param trigger the event that it waits for; later faults keep their distances to it
-   * @param leader the node that leads when it begins; with it, the names of all nodes stand for
-   *     roles, see {@link NodeMapping}
+   * @param fault either resolved, or with targets chosen at injection, such as the leader
+   * @param endNanos when to heal it; empty for the end of the run
+   * @param trigger the event that it waits for; later faults shift with it
+   * @param leader the leader at injection; if present, node names denote roles, see {@link
+   *     NodeMapping}
    */
   public record Entry(
       Fault fault,
-      long begin,
-      OptionalLong end,
+      long startNanos,
+      OptionalLong endNanos,
       Optional<FaultTrigger> trigger,
       Optional<String> leader) {
-    public Entry(Fault fault, long begin, OptionalLong end, Optional<FaultTrigger> trigger) {
-      this(fault, begin, end, trigger, Optional.empty());
+    public Entry(
+        Fault fault, long startNanos, OptionalLong endNanos, Optional<FaultTrigger> trigger) {
+      this(fault, startNanos, endNanos, trigger, Optional.empty());
     }
 
-    public Entry(Fault fault, long begin, OptionalLong end) {
-      this(fault, begin, end, Optional.empty());
+    public Entry(Fault fault, long startNanos, OptionalLong endNanos) {
+      this(fault, startNanos, endNanos, Optional.empty());
     }
 
     public Entry {
-      if (begin < 0 || (end.isPresent() && end.getAsLong() < begin)) {
+      if (startNanos < 0 || (endNanos.isPresent() && endNanos.getAsLong() < startNanos)) {
         throw new IllegalArgumentException(
-            "a fault cannot begin at %d ns and end at %d ns".formatted(begin, end.orElse(begin)));
+            "a fault cannot begin at %d ns and end at %d ns"
+                .formatted(startNanos, endNanos.orElse(startNanos)));
       }
     }
 
     public Entry with(Fault other) {
-      return new Entry(other, begin, end, trigger, leader);
+      return new Entry(other, startNanos, endNanos, trigger, leader);
     }
 
-    public Entry ledBy(Optional<String> node) {
-      return new Entry(fault, begin, end, trigger, node);
+    public Entry withLeader(Optional<String> node) {
+      return new Entry(fault, startNanos, endNanos, trigger, node);
     }
 
     /** A copy with other names for its nodes; empty if none of its nodes has a new name. */
-    public Optional<Entry> renamed(Function<String, Optional<String>> name) {
-      Entry led = ledBy(leader.flatMap(name));
-      if (!(fault instanceof Fault.Resolved(Fault as, FaultValue was))) {
-        return Optional.of(led);
+    public Optional<Entry> renamed(Function<String, Optional<String>> newName) {
+      Entry copy = withLeader(leader.flatMap(newName));
+      if (!(fault instanceof Fault.Resolved(Fault original, FaultValue oldValue))) {
+        return Optional.of(copy);
       }
-      FaultValue value = was.renamed(name);
+      FaultValue value = oldValue.renamed(newName);
       List<String> listed =
-          as.scope() instanceof ExplicitTargetNodes(List<String> nodes) && as.role().isEmpty()
-              ? nodes.stream().flatMap(node -> name.apply(node).stream()).sorted().toList()
+          original.target() instanceof ExplicitTargetNodes(List<String> nodes)
+                  && original.role().isEmpty()
+              ? nodes.stream().flatMap(node -> newName.apply(node).stream()).sorted().toList()
               : List.of();
       Fault labelled =
           listed.isEmpty()
-              ? as
-              : Fault.fromRecordedLabel(as.type().label() + "-" + String.join("+", listed))
-                  .filter(it -> it.type().equals(as.type()))
-                  .orElse(as);
+              ? original
+              : Fault.fromRecordedLabel(original.type().label() + "-" + String.join("+", listed))
+                  .filter(it -> it.type().equals(original.type()))
+                  .orElse(original);
       return value.nodes().isEmpty()
           ? Optional.empty()
-          : Optional.of(led.with(new Fault.Resolved(labelled, value)));
+          : Optional.of(copy.with(new Fault.Resolved(labelled, value)));
     }
 
     /** A copy with other times. */
-    public Entry during(long from, OptionalLong to) {
+    public Entry withTimes(long from, OptionalLong to) {
       return new Entry(fault, from, to, trigger, leader);
     }
 
     /** A copy whose times are changed by a function. */
-    public Entry shifted(LongUnaryOperator time) {
-      return during(time.applyAsLong(begin), end.stream().map(time).findFirst());
+    public Entry mapTimes(LongUnaryOperator time) {
+      return withTimes(time.applyAsLong(startNanos), endNanos.stream().map(time).findFirst());
     }
 
     /**
      * If the fault was aimed at the leader, returns a copy that hits the node that is leader when
      * the fault begins.
      */
-    public Entry byRole() {
-      return fault instanceof Fault.Resolved(Fault as, FaultValue value)
+    public Entry retargetLeader() {
+      return fault instanceof Fault.Resolved(Fault original, FaultValue value)
               && leader.isEmpty()
-              && as.scope().label().equals(LEADER)
-          ? with(as)
+              && original.target().label().equals(LEADER)
+          ? with(original)
           : this;
     }
 
@@ -143,7 +145,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     public static Optional<Entry> of(FaultRecord fault) {
       FaultValue value = fault.value();
       Long healed = fault.healedNanos();
-      return fault.appliedNanos() == null || value == null || fault.hitNobody()
+      return fault.appliedNanos() == null || value == null || fault.hitNoNode()
           ? Optional.empty()
           : Optional.of(
               new Entry(
@@ -155,12 +157,12 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
 
     /** Such as {@code kill-leader at 2.5 s}. */
     public String labelWithTime() {
-      return String.format(Locale.ROOT, "%s at %.1f s", fault.label(), begin / 1e9);
+      return String.format(Locale.ROOT, "%s at %.1f s", fault.label(), startNanos / 1e9);
     }
 
     /** Whether the fault, which has begun, is still active at this time. */
-    boolean isOpenAt(long nanos) {
-      return end.orElse(Long.MAX_VALUE) > nanos;
+    boolean isActiveAt(long nanos) {
+      return endNanos.orElse(Long.MAX_VALUE) > nanos;
     }
   }
 
@@ -185,7 +187,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
 
   /** The faults, ordered by the time at which they begin. */
   public List<Entry> inOrder() {
-    return entries.stream().sorted(Comparator.comparingLong(Entry::begin)).toList();
+    return entries.stream().sorted(Comparator.comparingLong(Entry::startNanos)).toList();
   }
 
   /**
@@ -193,19 +195,21 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
    * there are none.
    */
   public Optional<String> conflict() {
-    return FaultScriptConflicts.first(inOrder());
+    return FaultScriptConflicts.findFirst(inOrder());
   }
 
   /**
-   * A copy without the faults that conflict with earlier ones. A recorded run has such faults if a
-   * server could not restart: its kill never ended, and the next one hit the same nodes.
+   * A copy without the faults that conflict with earlier faults. A recorded run has conflicts if a
+   * server could not restart: its kill was never healed, and a later fault hit the same nodes.
    */
   public FaultScript withoutConflicts() {
     List<Entry> kept = new ArrayList<>();
     for (Entry next : inOrder()) {
       kept.add(next);
-      if (FaultScriptConflicts.first(
-              kept.stream().filter(it -> it.equals(next) || it.isOpenAt(next.begin())).toList())
+      if (FaultScriptConflicts.findFirst(
+              kept.stream()
+                  .filter(it -> it.equals(next) || it.isActiveAt(next.startNanos()))
+                  .toList())
           .isPresent()) {
         kept.removeLast();
       }
@@ -213,30 +217,30 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     return new FaultScript(source, kept, repeats);
   }
 
-  /** How long a run with recorded faults lasts: the usual time, or more if they need more. */
-  public Duration time(Duration usual) {
-    return time(usual, HEALING);
+  /** The run time for recorded faults: the default, extended if they do not fit. */
+  public Duration runTime(Duration defaultTime) {
+    return runTime(defaultTime, HEALING_GRACE);
   }
 
-  /** The same for a script that a user wrote, whose faults must last as long as it says. */
-  public Duration timeAsWritten(Duration usual) {
-    return time(usual, Duration.ZERO);
+  /** The run time for a user-written script, whose faults must all end within it. */
+  public Duration strictRunTime(Duration defaultTime) {
+    return runTime(defaultTime, Duration.ZERO);
   }
 
-  private Duration time(Duration usual, Duration healing) {
+  private Duration runTime(Duration defaultTime, Duration grace) {
     boolean fits =
         repeats
             || entries.stream()
                 .allMatch(entry ->
-                    entry.begin() < usual.toNanos()
-                        && entry.end().orElse(0) <= usual.plus(healing).toNanos());
+                    entry.startNanos() < defaultTime.toNanos()
+                        && entry.endNanos().orElse(0) <= defaultTime.plus(grace).toNanos());
     long last =
         entries.stream()
-            .flatMapToLong(
-                entry -> LongStream.concat(LongStream.of(entry.begin()), entry.end().stream()))
+            .flatMapToLong(entry ->
+                LongStream.concat(LongStream.of(entry.startNanos()), entry.endNanos().stream()))
             .max()
             .orElse(0);
-    return fits ? usual : Duration.ofSeconds(Duration.ofNanos(last).toSeconds() + 1);
+    return fits ? defaultTime : Duration.ofSeconds(Duration.ofNanos(last).toSeconds() + 1);
   }
 
   /** Creates the schedule that injects these faults. */

@@ -19,53 +19,57 @@ final class FaultScriptConflicts {
   /**
    * Describes the first two faults that conflict, in one sentence.
    *
-   * @param ordered by their beginnings
+   * @param ordered sorted by start time
    */
-  static Optional<String> first(List<Entry> ordered) {
+  static Optional<String> findFirst(List<Entry> ordered) {
     for (int later = 1; later < ordered.size(); later++) {
-      for (Entry open : ordered.subList(0, later)) {
+      for (Entry active : ordered.subList(0, later)) {
         Entry next = ordered.get(later);
-        Optional<String> why = open.isOpenAt(next.begin()) ? between(open, next) : Optional.empty();
+        Optional<String> why =
+            active.isActiveAt(next.startNanos()) ? pairConflict(active, next) : Optional.empty();
         if (why.isPresent()) {
           return Optional.of(
               "%s cannot begin while %s is active: %s"
-                  .formatted(next.labelWithTime(), open.labelWithTime(), why.get()));
+                  .formatted(next.labelWithTime(), active.labelWithTime(), why.get()));
         }
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<String> between(Entry open, Entry next) {
+  private static Optional<String> pairConflict(Entry active, Entry next) {
     Family family = next.fault().family();
-    if (family == Family.PARTITION && open.fault().family() == family) {
-      return open.fault().type().manner() == next.fault().type().manner()
+    if (family == Family.PARTITION && active.fault().family() == family) {
+      return active.fault().type().manner() == next.fault().type().manner()
           ? Optional.empty()
           : Optional.of("simultaneous partitions must all drop, all reject or all flap");
     }
-    if (family == Family.PACKETS && open.fault().family() == family) {
-      return isSameTrouble(open.fault(), next.fault())
+    if (family == Family.PACKETS && active.fault().family() == family) {
+      return isSamePacketFault(active.fault(), next.fault())
           ? Optional.empty()
           : Optional.of("simultaneous packet faults must have the same type and amount");
     }
-    Set<String> both = new TreeSet<>(FaultFootprint.nodes(open.fault()));
-    both.retainAll(FaultFootprint.nodes(next.fault()));
-    return both.isEmpty() ? Optional.empty() : onOneNode(open, next, String.join(", ", both));
+    Set<String> sharedNodes = new TreeSet<>(FaultFootprint.nodes(active.fault()));
+    sharedNodes.retainAll(FaultFootprint.nodes(next.fault()));
+    return sharedNodes.isEmpty()
+        ? Optional.empty()
+        : nodeConflict(active, next, String.join(", ", sharedNodes));
   }
 
-  private static Optional<String> onOneNode(Entry open, Entry next, String nodes) {
-    if (open.fault().family().has(FamilyTrait.TAKES_NODES_DOWN)
+  private static Optional<String> nodeConflict(Entry active, Entry next, String nodes) {
+    if (active.fault().family().has(FamilyTrait.TAKES_NODES_DOWN)
         && next.fault().type().requiredState() != TargetChooser.RequiredState.ANY) {
       return Optional.of(nodes + " is down at that time");
     }
-    return open.fault().family() == next.fault().family() && open.fault().family() != Family.MEMBERS
+    return active.fault().family() == next.fault().family()
+            && active.fault().family() != Family.MEMBERS
         ? Optional.of(nodes + " can have only one such fault at a time")
         : Optional.empty();
   }
 
-  private static boolean isSameTrouble(Fault open, Fault next) {
-    return open.type().equals(next.type())
-        && open instanceof Fault.Resolved(Fault as, FaultValue amounts)
+  private static boolean isSamePacketFault(Fault active, Fault next) {
+    return active.type().equals(next.type())
+        && active instanceof Fault.Resolved(Fault original, FaultValue amounts)
         && next instanceof Fault.Resolved(Fault other, FaultValue others)
         && Set.copyOf(amounts.amounts().values()).equals(Set.copyOf(others.amounts().values()));
   }

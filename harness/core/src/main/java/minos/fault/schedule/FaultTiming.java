@@ -10,8 +10,8 @@ import minos.generate.Seed;
 /**
  * When the faults of a run begin and end.
  *
- * @param interval mean time from the begin of one fault to the begin of the next; empty for the
- *     usual pace, or a faster one if the run is short
+ * @param interval mean time between fault starts; empty for the default pace, which is faster in
+ *     short runs
  */
 public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) {
   public static final FaultTiming DEFAULT =
@@ -29,7 +29,7 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
     return pattern.schedule(kinds, roles, pace, interval, seed);
   }
 
-  /** Whether faults follow the pace of the store, as the load then does. */
+  /** Whether faults and load adapt to the store's speed. */
   public boolean isDense() {
     return pattern == SchedulePattern.DENSE;
   }

@@ -11,47 +11,48 @@ import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /**
- * Rounds of faults in orders that published bugs needed, and that random choice rarely gives. Each
- * round takes the next of the possible sequences.
+ * Fault sequences that triggered published bugs, and that random choice rarely produces. Each round
+ * runs the next sequence.
  *
- * @param sequences at least one
- * @param needed how many of them come to every selected fault that any of them has
+ * @param sequences not empty
+ * @param roundsNeeded how many leading sequences cover all selected faults that occur in any
+ *     sequence
  */
-public record KnownSequences(List<Sequence> sequences, int needed, Pace pace) {
+public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pace) {
   private static final String PARTITION = BuiltInFaultType.PARTITION.label();
 
-  /** Two majorities of fewer nodes are the same nodes. */
+  /** With fewer nodes, all majorities are identical. */
   private static final int NODES_MIN = 3;
 
   private static final List<Sequence> ALL =
       List.of(
-          // A lease lasts longer than the others wait before they elect another leader.
+          // A lease outlasts the followers' election timeout.
           overlapping("clock-slow-leader", "partition-leader"),
           overlapping("clock-jump-leader", "partition-leader"),
           overlapping("clock-slow-leader", "packets-delay-leader", "members-transfer-follower"),
-          // A leader hears late that it has been replaced, or not at all.
+          // A leader learns late, or never, that it has been replaced.
           overlapping("packets-late-leader", "members-transfer-follower"),
           overlapping("pause-leader", "partition-bridge"),
           // Votes are forgotten between two elections.
           overlapping("partition-leader", "power-loss-all"),
-          // Old and new members do not have a majority in common.
+          // The old and new configurations have disjoint majorities.
           overlapping("partition-leader", "members-demote-minority"),
-          shift("members-demote-minority", "kill-one"),
-          shift("members-demote-minority"),
+          majorityShift("members-demote-minority", "kill-one"),
+          majorityShift("members-demote-minority"),
           new Sequence(MembershipSplit.FAULTS, MembershipSplit::round),
           // What only one node has acknowledged is lost.
-          shift("disk-slow-one", "power-loss-one"),
-          shift("power-loss-one"),
-          shift("disk-flip-log-one"),
-          shift("wipe-restart-one"),
-          shift("kill-one"));
+          majorityShift("disk-slow-one", "power-loss-one"),
+          majorityShift("power-loss-one"),
+          majorityShift("disk-flip-log-one"),
+          majorityShift("wipe-restart-one"),
+          majorityShift("kill-one"));
 
   /**
-   * @param faults their names
+   * @param faults the fault names
    */
-  private record Sequence(List<String> faults, Draw draw) {}
+  private record Sequence(List<String> faults, RoundSource source) {}
 
-  private interface Draw {
+  private interface RoundSource {
     Round round(List<String> nodes, Pace pace, Seed seed);
   }
 
@@ -63,15 +64,16 @@ public record KnownSequences(List<Sequence> sequences, int needed, Pace pace) {
         List.of(faults), (nodes, pace, seed) -> SchedulePattern.overlapping(kinds, pace, seed));
   }
 
-  private static Sequence shift(String atChange) {
+  private static Sequence majorityShift(String switchFault) {
     return new Sequence(
-        List.of(PARTITION, atChange), new MajorityShift(Optional.empty(), fault(atChange))::round);
+        List.of(PARTITION, switchFault),
+        new MajorityShift(Optional.empty(), fault(switchFault))::round);
   }
 
-  private static Sequence shift(String during, String atChange) {
+  private static Sequence majorityShift(String background, String switchFault) {
     return new Sequence(
-        List.of(PARTITION, during, atChange),
-        new MajorityShift(Optional.of(fault(during)), fault(atChange))::round);
+        List.of(PARTITION, background, switchFault),
+        new MajorityShift(Optional.of(fault(background)), fault(switchFault))::round);
   }
 
   private static Fault fault(String name) {
@@ -84,24 +86,21 @@ public record KnownSequences(List<Sequence> sequences, int needed, Pace pace) {
     return ALL.stream().map(Sequence::faults).toList();
   }
 
-  /**
-   * The sequences of the selected faults, in random order, except that the first ones come to every
-   * fault.
-   */
+  /** The possible sequences in random order, starting with a subset that covers every fault. */
   static KnownSequences of(List<NamedFaults> selected, int nodes, Pace pace, Seed seed) {
-    List<Sequence> first = new ArrayList<>();
+    List<Sequence> covering = new ArrayList<>();
     List<Sequence> others = new ArrayList<>();
-    List<NamedFaults> missing = new ArrayList<>(used(selected, nodes));
-    for (Sequence sequence : seed.shuffle(possible(selected, nodes))) {
-      (missing.removeIf(kind -> hasAnyOf(sequence, kind)) ? first : others).add(sequence);
+    List<NamedFaults> uncovered = new ArrayList<>(coveredKinds(selected, nodes));
+    for (Sequence sequence : seed.shuffle(possibleSequences(selected, nodes))) {
+      (uncovered.removeIf(kind -> hasAnyOf(sequence, kind)) ? covering : others).add(sequence);
     }
     return new KnownSequences(
-        Stream.concat(first.stream(), others.stream()).toList(), first.size(), pace);
+        Stream.concat(covering.stream(), others.stream()).toList(), covering.size(), pace);
   }
 
-  /** The selected faults that any sequence has; empty if each sequence needs others, too. */
-  static List<NamedFaults> used(List<NamedFaults> selected, int nodes) {
-    List<Sequence> possible = possible(selected, nodes);
+  /** The selected faults that occur in a possible sequence; empty if none is possible. */
+  static List<NamedFaults> coveredKinds(List<NamedFaults> selected, int nodes) {
+    List<Sequence> possible = possibleSequences(selected, nodes);
     return selected.stream()
         .filter(kind -> possible.stream().anyMatch(sequence -> hasAnyOf(sequence, kind)))
         .toList();
@@ -109,11 +108,11 @@ public record KnownSequences(List<Sequence> sequences, int needed, Pace pace) {
 
   /** Why no sequence consists of the selected faults, in one line; empty if one does. */
   static Optional<String> conflict(List<NamedFaults> selected, int nodes) {
-    if (selected.isEmpty() || !used(selected, nodes).isEmpty()) {
+    if (selected.isEmpty() || !coveredKinds(selected, nodes).isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        used(selected, NODES_MIN).isEmpty()
+        coveredKinds(selected, NODES_MIN).isEmpty()
             ? "no known sequence needs only these faults; try partition,kill,pause, or all"
             : "the known sequences of these faults need at least " + NODES_MIN + " nodes");
   }
@@ -122,32 +121,32 @@ public record KnownSequences(List<Sequence> sequences, int needed, Pace pace) {
     return sequence.faults().stream().anyMatch(name -> selects(kind, name));
   }
 
-  private static List<Sequence> possible(List<NamedFaults> selected, int nodes) {
+  private static List<Sequence> possibleSequences(List<NamedFaults> selected, int nodes) {
     return ALL.stream()
-        .filter(sequence -> sequence.faults().stream().allMatch(name -> affects(name, nodes)))
+        .filter(sequence -> sequence.faults().stream().allMatch(name -> appliesToSize(name, nodes)))
         .filter(sequence ->
             sequence.faults().stream()
                 .allMatch(name -> selected.stream().anyMatch(kind -> selects(kind, name))))
         .toList();
   }
 
-  private static boolean affects(String name, int nodes) {
-    return name.equals(PARTITION) ? nodes >= NODES_MIN : fault(name).affects(nodes);
+  private static boolean appliesToSize(String name, int nodes) {
+    return name.equals(PARTITION) ? nodes >= NODES_MIN : fault(name).appliesToSize(nodes);
   }
 
-  /** Whether the user selected this fault, by its own name or by that of its type or family. */
+  /** Whether the user selected this fault by name, type or family. */
   private static boolean selects(NamedFaults kind, String name) {
     if (name.equals(PARTITION)) {
       return kind.name().equals(name);
     }
     Fault fault = fault(name);
-    boolean isWhole =
+    boolean selectsGroup =
         List.of(fault.type().label(), fault.family().label()).contains(kind.name())
             && kind.faults().stream().anyMatch(each -> each.type().equals(fault.type()));
-    return kind.name().equals(name) || isWhole;
+    return kind.name().equals(name) || selectsGroup;
   }
 
   Round round(int number, List<String> nodes, Seed seed) {
-    return sequences.get(number % sequences.size()).draw().round(nodes, pace, seed);
+    return sequences.get(number % sequences.size()).source().round(nodes, pace, seed);
   }
 }

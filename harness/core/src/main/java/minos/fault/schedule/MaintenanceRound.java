@@ -13,39 +13,39 @@ import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
 
 /**
- * Draws the steps of a round that is aimed at what a store does with its files: at the actions of a
- * description, such as a compaction, and at single system calls.
+ * Draws a round that targets a store's file handling: its actions (custom faults such as a
+ * compaction), and individual system calls.
  */
 final class MaintenanceRound {
   private static final int HALF = 50;
 
   /** A single server has no elections to spend its time on. */
-  private static final int STRIKES_IF_ALONE = 16;
+  private static final int SINGLE_NODE_FAULTS = 16;
 
-  private static final int STRIKES = 3;
+  private static final int FAULT_COUNT = 3;
 
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final RoundBuilder steps;
 
-  private final Predicate<FaultType> kills;
-  private final Predicate<FaultType> atCall;
+  private final Predicate<FaultType> isKill;
+  private final Predicate<FaultType> isCallFault;
   private final Predicate<FaultType> isAction;
 
   MaintenanceRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
     this.faults = faults;
     this.targets = targets;
     this.steps = steps;
-    this.kills =
-        DenseRound.is(DenseUse.SEPARATE)
+    this.isKill =
+        DenseRound.usedAs(DenseUse.SEPARATE)
             .and(type -> type.family() == Family.KILL)
             .and(targets::hitsMainRole);
-    this.atCall = DenseRound.is(DenseUse.AT_CALL).and(targets::hitsMainRole);
-    // Each must have had a quiet turn, which shows that its command works.
+    this.isCallFault = DenseRound.usedAs(DenseUse.AT_CALL).and(targets::hitsMainRole);
+    // An action must first have run alone, to show that its command works.
     this.isAction =
         type ->
             type.family() == Family.CUSTOM
-                && !faults.isMissing(type::equals)
+                && !faults.hasUntested(type::equals)
                 && targets.hitsMainRole(type);
   }
 
@@ -54,22 +54,22 @@ final class MaintenanceRound {
   }
 
   boolean canInterrupt() {
-    return hasAction() && faults.has(kills.or(atCall));
+    return hasAction() && faults.has(isKill.or(isCallFault));
   }
 
-  boolean canStrikeCalls() {
-    return faults.has(atCall);
+  boolean hasCallFaults() {
+    return faults.has(isCallFault);
   }
 
-  /** Strikes one node at several system calls; then it may have to lead with what it has left. */
-  List<RoundStep> strikesAtCalls(SuccessionRound succession) {
+  /** Injects several system call faults into one node, and may then make it leader. */
+  List<RoundStep> drawCallFaults(SuccessionRound succession) {
     List<String> followers = targets.followers();
     boolean hitsLeader = followers.isEmpty() || steps.chance(HALF);
     String node = hitsLeader ? targets.leader() : followers.getFirst();
-    for (int left = followers.isEmpty() ? STRIKES_IF_ALONE : STRIKES; left > 0; left--) {
-      // A plain power loss also takes what was overwritten, and a kill leaves unsynced data behind.
-      boolean isPlain = followers.isEmpty() && faults.has(kills) && steps.chance(25);
-      hit(isPlain ? kills : atCall, node);
+    for (int left = followers.isEmpty() ? SINGLE_NODE_FAULTS : FAULT_COUNT; left > 0; left--) {
+      // A plain power loss also discards overwrites, and a kill leaves unsynced data behind.
+      boolean isPlain = followers.isEmpty() && faults.has(isKill) && steps.chance(25);
+      injectAndHeal(isPlain ? isKill : isCallFault, node);
       steps.await(Kind.WRITE, Purpose.RECOVERY);
       steps.sleepBriefly(300);
     }
@@ -82,18 +82,18 @@ final class MaintenanceRound {
   /**
    * Injects a fault into a node and heals it; a node whose thread is held may be cut off meanwhile.
    */
-  private void hit(Predicate<FaultType> wanted, String node) {
-    FaultType type = faults.draw(wanted).orElseThrow();
-    RoundStep heal = steps.inject(type, (now, any) -> Fault.on(type, List.of(node)));
+  private void injectAndHeal(Predicate<FaultType> filter, String node) {
+    FaultType type = faults.draw(filter).orElseThrow();
+    RoundStep heal = steps.inject(type, (latest, any) -> Fault.onNodes(type, List.of(node)));
     if (type == BuiltInFaultType.STALL_AT_CALL) {
-      Optional<RoundStep> back =
+      Optional<RoundStep> reconnect =
           faults
-              .draw(FaultType::isBetweenNodes)
+              .draw(FaultType::isNodePartition)
               .filter(any -> steps.chance(HALF))
-              .map(cut -> steps.inject(cut, (now, any) -> now.away(cut, List.of(node))));
+              .map(cut -> steps.inject(cut, (latest, any) -> latest.isolate(cut, List.of(node))));
       steps.sleepBriefly(3_000);
       steps.add(heal);
-      back.ifPresent(steps::add);
+      reconnect.ifPresent(steps::add);
     } else {
       steps.add(heal);
     }
@@ -103,29 +103,29 @@ final class MaintenanceRound {
   List<RoundStep> interruptedAction() {
     List<String> nodes = new ArrayList<>(targets.followers());
     nodes.add(targets.leader());
-    act(steps.draw().pick(nodes), true);
+    addAction(steps.nextSeed().pick(nodes), true);
     return steps.finish();
   }
 
   /** Adds an action at a node, and optionally a crash during it or just after it. */
-  void act(String node, boolean isInterrupted) {
+  void addAction(String node, boolean isInterrupted) {
     FaultType action = faults.draw(isAction).orElseThrow();
-    RoundStep end =
+    RoundStep endAction =
         steps.inject(
             action,
             new RoundStep.Inject(
-                (now, election) -> Fault.on(action, List.of(node)), !isInterrupted));
+                (latest, election) -> Fault.onNodes(action, List.of(node)), !isInterrupted));
     if (!isInterrupted) {
-      steps.add(end);
+      steps.add(endAction);
       return;
     }
-    boolean isAtCall = canStrikeCalls() && (!faults.has(kills) || steps.chance(75));
+    boolean isAtCall = hasCallFaults() && (!faults.has(isKill) || steps.chance(75));
     steps.sleepBriefly(isAtCall ? 50 : 300);
-    RoundStep back =
+    RoundStep restart =
         steps.inject(
-            faults.draw(isAtCall ? atCall : kills).orElseThrow(),
-            (now, type) -> Fault.on(type, List.of(node)));
-    steps.add(end);
-    steps.add(back);
+            faults.draw(isAtCall ? isCallFault : isKill).orElseThrow(),
+            (latest, type) -> Fault.onNodes(type, List.of(node)));
+    steps.add(endAction);
+    steps.add(restart);
   }
 }

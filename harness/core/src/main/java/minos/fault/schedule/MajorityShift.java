@@ -13,46 +13,47 @@ import minos.fault.target.ExplicitTargetNodes;
 import minos.generate.Seed;
 
 /**
- * One majority of the nodes works without the others, and then another majority, which has as few
- * nodes of the first one as possible. Only these common nodes know what the first majority has
- * acknowledged, so another fault hits them at the change.
+ * Partitions off a minority, then switches to a second majority that overlaps the first as little
+ * as possible. Only the common nodes know what the first majority acknowledged, so another fault
+ * hits them at the switch.
  *
- * @param during a fault that lasts from before the first partition to the end of the second
- * @param atChange the fault at the change
+ * @param background a fault that spans both partitions
+ * @param switchFault the fault at the switch
  */
-record MajorityShift(Optional<Fault> during, Fault atChange) {
+record MajorityShift(Optional<Fault> background, Fault switchFault) {
   Round round(List<String> nodes, Pace pace, Seed seed) {
     List<String> order = seed.child("order").shuffle(nodes);
     int majority = nodes.size() / 2 + 1;
-    int others = nodes.size() - majority;
-    List<String> common = order.subList(others, majority);
-    Fault hit = on(common, atChange);
-    long first =
-        during.isEmpty()
+    int minority = nodes.size() - majority;
+    List<String> common = order.subList(minority, majority);
+    Fault commonFault = retarget(common, switchFault);
+    long startAt =
+        background.isEmpty()
             ? 0
-            : seed.child("begin").between(pace.lastsMin() / 8, pace.lastsMin() / 2);
-    long change = first + seed.child("first").between(pace.lastsMin(), pace.lastsMax());
-    long end = change + seed.child("second").between(pace.lastsMin(), pace.lastsMax());
-    long hitAt = change + seed.child("hit").between(0, SchedulePattern.TOGETHER_NANOS);
+            : seed.child("begin").between(pace.durationMin() / 8, pace.durationMin() / 2);
+    long switchAt = startAt + seed.child("first").between(pace.durationMin(), pace.durationMax());
+    long end = switchAt + seed.child("second").between(pace.durationMin(), pace.durationMax());
+    long hitAt = switchAt + seed.child("hit").between(0, SchedulePattern.TOGETHER_NANOS);
     List<Step> steps = new ArrayList<>();
-    during.ifPresent(fault -> steps.add(Step.inject(0, on(common, fault))));
-    steps.add(Step.inject(first, isolation(order.subList(majority, nodes.size()))));
-    steps.add(Step.heal(change, Fault.Family.PARTITION));
-    steps.add(Step.inject(change, isolation(order.subList(0, others))));
-    steps.add(Step.inject(hitAt, hit));
+    background.ifPresent(fault -> steps.add(Step.inject(0, retarget(common, fault))));
+    steps.add(Step.inject(startAt, isolation(order.subList(majority, nodes.size()))));
+    steps.add(Step.heal(switchAt, Fault.Family.PARTITION));
+    steps.add(Step.inject(switchAt, isolation(order.subList(0, minority))));
+    steps.add(Step.inject(hitAt, commonFault));
     steps.add(Step.heal(end, Fault.Family.PARTITION));
     // Only a majority that knows a node can add it again.
-    boolean isRemoved = hit.family() == Fault.Family.WIPE || hit.family() == Fault.Family.MEMBERS;
-    long lasts = seed.child("lasts").between(0, (end - change) / 4);
-    steps.add(Step.heal(isRemoved ? end : hitAt + lasts, hit.family()));
-    during.ifPresent(fault -> steps.add(Step.heal(end, fault.family())));
-    steps.sort(Comparator.comparingLong(Step::nanos)); // stable: heals before it isolates others
+    boolean isRemoved =
+        commonFault.family() == Fault.Family.WIPE || commonFault.family() == Fault.Family.MEMBERS;
+    long duration = seed.child("lasts").between(0, (end - switchAt) / 4);
+    steps.add(Step.heal(isRemoved ? end : hitAt + duration, commonFault.family()));
+    background.ifPresent(fault -> steps.add(Step.heal(end, fault.family())));
+    steps.sort(Comparator.comparingLong(Step::nanos)); // stable: heals before isolating
     return new Round(steps, end + seed.child("quiet").between(pace.quietMin(), pace.quietMax()));
   }
 
-  /** The fault on these nodes, if it would hit any one node otherwise. */
-  private static Fault on(List<String> nodes, Fault fault) {
-    return fault.scope() == AutomaticTargetNodes.ONE ? Fault.on(fault.type(), nodes) : fault;
+  /** Retargets a single-node fault at these nodes; others are unchanged. */
+  private static Fault retarget(List<String> nodes, Fault fault) {
+    return fault.target() == AutomaticTargetNodes.ONE ? Fault.onNodes(fault.type(), nodes) : fault;
   }
 
   static Fault isolation(List<String> nodes) {

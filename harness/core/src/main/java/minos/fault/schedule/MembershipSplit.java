@@ -12,13 +12,13 @@ import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /**
- * A minority of the nodes loses its vote, and in the middle of that change a partition separates
- * the leader and a majority of the new voters from a majority of the old ones. Both sides can have
- * a leader, unless both majorities decide together. With three nodes or an even number, the second
- * side misses that majority by one node, so the partition only disturbs the change.
+ * Demotes a minority and, mid-change, partitions the leader and a majority of the new voters from a
+ * majority of the old voters. Without joint consensus, both sides can have a leader. With three
+ * nodes or an even number, the second side is one node short of a majority, so the partition only
+ * disturbs the change.
  *
- * <p>Messages of the second side are delayed: it knows the change, but not yet its end, for as long
- * as one message takes.
+ * <p>The second side's messages are delayed, so for one message delay it knows of the change but
+ * not of its completion.
  */
 final class MembershipSplit {
   /** The names of its faults, as users select them. */
@@ -27,39 +27,41 @@ final class MembershipSplit {
           "packets-delay-one", "members-transfer-follower", "members-demote-minority", "partition");
 
   private static final long MILLISECOND = 1_000_000;
-  private static final int DELAY_MIN = 20;
-  private static final int DELAY_MAX = 100;
+  private static final int DELAY_MIN_MILLIS = 20;
+  private static final int DELAY_MAX_MILLIS = 100;
 
   private MembershipSplit() {}
 
   static Round round(List<String> nodes, Pace pace, Seed seed) {
     List<String> order = seed.child("order").shuffle(nodes);
-    int voters = nodes.size() / 2 + 1;
-    int first = voters / 2 + 1;
-    long delay = seed.child("delay").between(DELAY_MIN, DELAY_MAX);
+    int voterCount = nodes.size() / 2 + 1;
+    int leaderSideSize = voterCount / 2 + 1;
+    long delay = seed.child("delay").between(DELAY_MIN_MILLIS, DELAY_MAX_MILLIS);
     Map<String, Long> delays =
-        order.subList(first, nodes.size()).stream()
+        order.subList(leaderSideSize, nodes.size()).stream()
             .collect(Collectors.toMap(Function.identity(), node -> delay));
 
-    long transfer = pace.lastsMin() / 8;
-    long change = 2 * transfer;
-    // The change takes a message to the second side, its answer, and another message.
-    long split = change + seed.child("split").between(delay, 4 * delay) * MILLISECOND;
-    long end = split + seed.child("lasts").between(pace.lastsMin(), pace.lastsMax());
+    long transferAt = pace.durationMin() / 8;
+    long changeAt = 2 * transferAt;
+    // The change takes a round trip to the second side, plus one more message.
+    long splitAt = changeAt + seed.child("split").between(delay, 4 * delay) * MILLISECOND;
+    long end = splitAt + seed.child("lasts").between(pace.durationMin(), pace.durationMax());
     List<Step> steps =
         List.of(
             Step.inject(
                 0,
                 new Fault.Resolved(
-                    Fault.on(BuiltInFaultType.PACKETS_DELAY, order),
+                    Fault.onNodes(BuiltInFaultType.PACKETS_DELAY, order),
                     new FaultValue.Amounts(delays))),
-            Step.inject(transfer, Fault.on(BuiltInFaultType.MEMBERS_TRANSFER, order.subList(0, 1))),
+            Step.inject(
+                transferAt, Fault.onNodes(BuiltInFaultType.MEMBERS_TRANSFER, order.subList(0, 1))),
             new Step(
-                change,
+                changeAt,
                 new FaultAction.Inject(
-                    Fault.on(BuiltInFaultType.MEMBERS_DEMOTE, order.subList(voters, nodes.size()))),
+                    Fault.onNodes(
+                        BuiltInFaultType.MEMBERS_DEMOTE, order.subList(voterCount, nodes.size()))),
                 false),
-            Step.inject(split, MajorityShift.isolation(order.subList(0, first))),
+            Step.inject(splitAt, MajorityShift.isolation(order.subList(0, leaderSideSize))),
             Step.heal(end, Fault.Family.PARTITION),
             Step.heal(end, Fault.Family.PACKETS),
             Step.heal(end, Fault.Family.MEMBERS));

@@ -6,31 +6,34 @@ import java.util.Map;
 import minos.fault.FaultRecord;
 
 /**
- * Says which node plays the part of each node of a script. A script that was recorded while n1 led,
- * and that kills n2 and n3, kills n1 and n2 of a cluster that n3 leads.
+ * Maps a script's node names to actual nodes. A script recorded with leader n1 that kills n2 and n3
+ * kills n1 and n2 when n3 is leader.
  *
- * @param actual by the name in the script; a node that is missing plays itself
+ * @param actual the actual node by scripted name; a missing name maps to itself
  */
 record NodeMapping(Map<String, String> actual) {
-  static final NodeMapping SAME = new NodeMapping(Map.of());
+  static final NodeMapping IDENTITY = new NodeMapping(Map.of());
 
-  String of(String scripted) {
+  String resolve(String scripted) {
     return actual.getOrDefault(scripted, scripted);
   }
 
   /**
-   * A copy in which the leader plays the script's leader. Two nodes change parts only if all active
-   * faults treat them alike: a leader that is cut off must stay "the one that is cut off", even if
-   * nobody has succeeded it yet.
+   * A copy that maps the scripted leader to the actual leader. Two nodes swap only if all active
+   * faults treat them alike: a partitioned leader must stay "the partitioned node", even if it has
+   * no successor yet.
    */
-  NodeMapping following(String scriptedLeader, String leader, List<FaultRecord> active) {
-    String former = of(scriptedLeader);
+  NodeMapping withLeader(String scriptedLeader, String leader, List<FaultRecord> active) {
+    String former = resolve(scriptedLeader);
     List<String> both = List.of(former, leader);
     if (former.equals(leader) || active.stream().anyMatch(fault -> fault.sides(both).size() > 1)) {
       return this;
     }
     String other =
-        actual.keySet().stream().filter(name -> of(name).equals(leader)).findFirst().orElse(leader);
+        actual.keySet().stream()
+            .filter(name -> resolve(name).equals(leader))
+            .findFirst()
+            .orElse(leader);
     Map<String, String> changed = new HashMap<>(actual);
     changed.put(scriptedLeader, leader);
     changed.put(other, former);

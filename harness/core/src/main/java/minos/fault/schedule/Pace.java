@@ -5,11 +5,16 @@ import java.time.Duration;
 /**
  * How long faults and the pauses between them last, in nanoseconds.
  *
- * @param first when the first fault begins, nanoseconds since the run began
- * @param last no fault begins later, since the run would end before clients notice it
+ * @param firstStart the first fault's start, since the run began
+ * @param lastStart the latest start; the run would end before clients noticed a later fault
  */
 public record Pace(
-    long first, long last, long lastsMin, long lastsMax, long quietMin, long quietMax) {
+    long firstStart,
+    long lastStart,
+    long durationMin,
+    long durationMax,
+    long quietMin,
+    long quietMax) {
   private static final long SECOND = 1_000_000_000L;
 
   /**
@@ -20,28 +25,29 @@ public record Pace(
       new Pace(2 * SECOND, Long.MAX_VALUE, 3 * SECOND, 6 * SECOND, 2 * SECOND, 4 * SECOND);
 
   /**
-   * When a new cluster usually has its first leader. A fault before that could keep it from serving
-   * clients until the fault ends, and would show nothing else.
+   * When a new cluster usually has its first leader. An earlier fault might just keep the cluster
+   * unavailable until it is healed, which tests nothing.
    */
-  private static final long FIRST_LEADER = SECOND / 2;
+  private static final long FIRST_LEADER_NANOS = SECOND / 2;
 
   /** The pace for one fault per interval on average; each lasts about half of the interval. */
   public static Pace every(Duration interval, Duration time) {
     long half = interval.toNanos() / 2;
-    long least = half * 4 / 5;
-    long most = half * 6 / 5;
-    return new Pace(half, time.toNanos() - least, least, most, least, most);
+    long min = half * 4 / 5;
+    long max = half * 6 / 5;
+    return new Pace(half, time.toNanos() - min, min, max, min, max);
   }
 
   /** The default pace, or a faster one if the run is too short for all selected faults. */
-  public static Pace within(Duration time, int kinds) {
-    long needed = DEFAULT.first + kinds * (DEFAULT.lastsMax + DEFAULT.quietMax);
+  public static Pace within(Duration time, int kindCount) {
+    long needed = DEFAULT.firstStart + kindCount * (DEFAULT.durationMax + DEFAULT.quietMax);
     double scale = Math.min(1.0, (double) time.toNanos() / needed);
     return new Pace(
-        Math.max((long) (DEFAULT.first * scale), Math.min(FIRST_LEADER, time.toNanos() / 4)),
-        time.toNanos() - (long) (DEFAULT.lastsMin * scale),
-        (long) (DEFAULT.lastsMin * scale),
-        (long) (DEFAULT.lastsMax * scale),
+        Math.max(
+            (long) (DEFAULT.firstStart * scale), Math.min(FIRST_LEADER_NANOS, time.toNanos() / 4)),
+        time.toNanos() - (long) (DEFAULT.durationMin * scale),
+        (long) (DEFAULT.durationMin * scale),
+        (long) (DEFAULT.durationMax * scale),
         (long) (DEFAULT.quietMin * scale),
         (long) (DEFAULT.quietMax * scale));
   }

@@ -20,7 +20,7 @@ final class RoundBuilder {
   private final DenseTargets targets;
   private final int faultsBefore;
   private final List<RoundStep> steps = new ArrayList<>();
-  private final List<FaultType> used = new ArrayList<>();
+  private final List<FaultType> injectedTypes = new ArrayList<>();
   private Seed seed;
 
   /**
@@ -33,8 +33,8 @@ final class RoundBuilder {
   }
 
   /** The type of each fault so far. */
-  List<FaultType> used() {
-    return used;
+  List<FaultType> injectedTypes() {
+    return injectedTypes;
   }
 
   void add(RoundStep step) {
@@ -47,35 +47,37 @@ final class RoundBuilder {
 
   /** Adds a fault, and returns the step that heals it. */
   RoundStep inject(FaultType type, BiFunction<DenseTargets, FaultType, Fault> target) {
-    Seed own = draw();
+    Seed faultSeed = nextSeed();
     return inject(
         type,
-        new RoundStep.Inject((now, election) -> target.apply(targets.at(now, own), type), true));
+        new RoundStep.Inject(
+            (view, election) -> target.apply(targets.withView(view, faultSeed), type), true));
   }
 
   RoundStep inject(FaultType type, RoundStep.Inject step) {
     if (!steps.isEmpty() && steps.getLast() instanceof RoundStep.Perform heal) {
-      await(heals(heal, Family.KILL) ? Kind.RESTART : Kind.HEAL, Purpose.TRIGGER);
+      await(healsFamily(heal, Family.KILL) ? Kind.RESTART : Kind.HEAL, Purpose.TRIGGER);
     }
     steps.add(step);
-    used.add(type);
+    injectedTypes.add(type);
     return new RoundStep.Perform(
-        new FaultAction.Heal(type.family(), OptionalLong.of(faultsBefore + (long) used.size())),
+        new FaultAction.Heal(
+            type.family(), OptionalLong.of(faultsBefore + (long) injectedTypes.size())),
         true,
         false);
   }
 
   /** Adds a fault at a system call of a node, and returns the step that heals it. */
-  RoundStep injectAtCall(FaultType type, String node, CallPoint.When when) {
-    CallPoint point = ((NodeChange.AtCall) type.drawChange(draw())).point().with(when);
+  RoundStep injectAtCall(FaultType type, String node, CallPoint.Timing when) {
+    CallPoint point = ((NodeChange.AtCall) type.drawChange(nextSeed())).point().with(when);
     Fault fault =
         new Fault.Resolved(
-            Fault.on(type, List.of(node)),
+            Fault.onNodes(type, List.of(node)),
             new FaultValue.Changes(Map.of(node, new NodeChange.AtCall(point))));
-    return inject(type, new RoundStep.Inject((now, election) -> fault, !fault.isArmed()));
+    return inject(type, new RoundStep.Inject((view, election) -> fault, !fault.isArmed()));
   }
 
-  static boolean heals(RoundStep heal, Family family) {
+  static boolean healsFamily(RoundStep heal, Family family) {
     return heal instanceof RoundStep.Perform step && step.action().family() == family;
   }
 
@@ -88,33 +90,31 @@ final class RoundBuilder {
   }
 
   void pause(double electionsMax) {
-    steps.add(new RoundStep.Pause(draw().uniform() * electionsMax, 0));
+    steps.add(new RoundStep.Pause(nextSeed().uniform() * electionsMax, 0));
   }
 
-  void work(double electionsMax) {
-    steps.add(new RoundStep.Work(draw().uniform() * electionsMax));
+  void addWorkTime(double electionsMax) {
+    steps.add(new RoundStep.Work(nextSeed().uniform() * electionsMax));
   }
 
-  /**
-   * Nobody knows how long the store needs, so each order of magnitude from 5 ms on is as likely.
-   */
+  /** Log-uniform from 5 ms, since the time that the store needs is unknown. */
   void sleepBriefly(int millisMax) {
-    double millis = 5 * Math.pow(millisMax / 5.0, draw().uniform());
+    double millis = 5 * Math.pow(millisMax / 5.0, nextSeed().uniform());
     steps.add(new RoundStep.Sleep((long) (millis * 1e6)));
   }
 
-  /** Gives clients the time to read what has become of their changes, once all is healed. */
+  /** Gives clients time to read back their writes once all faults are healed. */
   List<RoundStep> finish() {
     await(Kind.WRITE, Purpose.RECOVERY);
-    work(1);
+    addWorkTime(1);
     return List.copyOf(steps);
   }
 
   boolean chance(int percent) {
-    return draw().below(100) < percent;
+    return nextSeed().below(100) < percent;
   }
 
-  Seed draw() {
+  Seed nextSeed() {
     seed = seed.child("next");
     return seed;
   }

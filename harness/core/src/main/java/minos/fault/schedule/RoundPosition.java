@@ -7,34 +7,35 @@ import java.util.stream.Stream;
 import minos.fault.FaultTrigger;
 
 /**
- * How far a {@link RoundSchedule} has come in its current round.
+ * The progress of a {@link RoundSchedule} in its current round.
  *
  * @param steps the remaining steps
- * @param reachedNanos when the first of them was reached; empty while the previous step is running
- * @param actedNanos when the latest injection or healing began
- * @param isActing whether the schedule is waiting for that action to complete
- * @param actionNanos the total time that it has waited for actions
+ * @param reachedNanos when the current step was reached; empty while the previous step runs
+ * @param lastActionNanos when the latest injection or healing began
+ * @param awaitsAction whether the schedule is waiting for that action
+ * @param totalWaitNanos the total time spent waiting for actions
  * @param trigger the event that ended the previous step
  */
 record RoundPosition(
     List<RoundStep> steps,
     OptionalLong reachedNanos,
-    long actedNanos,
-    boolean isActing,
-    long actionNanos,
+    long lastActionNanos,
+    boolean awaitsAction,
+    long totalWaitNanos,
     Optional<FaultTrigger> trigger) {
-  static RoundPosition before(List<RoundStep> steps) {
+  static RoundPosition atStartOf(List<RoundStep> steps) {
     return new RoundPosition(steps, OptionalLong.empty(), 0, false, 0, Optional.empty());
   }
 
   RoundPosition reachedAt(long nanos) {
-    long waited = isActing ? nanos - actedNanos : 0;
+    long waited = awaitsAction ? nanos - lastActionNanos : 0;
     return new RoundPosition(
-        steps, OptionalLong.of(nanos), actedNanos, false, actionNanos + waited, trigger);
+        steps, OptionalLong.of(nanos), lastActionNanos, false, totalWaitNanos + waited, trigger);
   }
 
-  RoundPosition withSteps(List<RoundStep> others) {
-    return new RoundPosition(others, OptionalLong.empty(), actedNanos, false, actionNanos, trigger);
+  RoundPosition withSteps(List<RoundStep> newSteps) {
+    return new RoundPosition(
+        newSteps, OptionalLong.empty(), lastActionNanos, false, totalWaitNanos, trigger);
   }
 
   RoundPosition replacingStep(RoundStep step) {
@@ -43,12 +44,12 @@ record RoundPosition(
 
   RoundPosition afterWait(Optional<FaultTrigger> event) {
     return new RoundPosition(
-        laterSteps(), OptionalLong.empty(), actedNanos, false, actionNanos, event);
+        laterSteps(), OptionalLong.empty(), lastActionNanos, false, totalWaitNanos, event);
   }
 
   RoundPosition afterAction(long nanos, boolean isAwaited) {
     return new RoundPosition(
-        laterSteps(), OptionalLong.empty(), nanos, isAwaited, actionNanos, Optional.empty());
+        laterSteps(), OptionalLong.empty(), nanos, isAwaited, totalWaitNanos, Optional.empty());
   }
 
   private List<RoundStep> laterSteps() {

@@ -7,20 +7,22 @@ import minos.fault.FaultTrigger;
 import minos.model.Next;
 
 /**
- * Performs one round of faults after the other, and draws each when the previous one is over. It
- * runs every {@link SchedulePattern}.
+ * Runs rounds of faults in sequence, drawing each when the previous round ends. Every {@link
+ * SchedulePattern} uses it.
  */
-record RoundSchedule(Rounds rounds, ElectionTime election, RoundPosition position, StoreView view)
+record RoundSchedule(
+    Rounds rounds, ElectionTime electionTime, RoundPosition position, StoreView view)
     implements FaultSchedule {
   private static final long POLL_NANOS = 50_000_000;
 
-  /** Creates a schedule whose rounds go by the clock. */
+  /** Creates a schedule with purely time-based rounds. */
   static FaultSchedule of(Rounds rounds) {
     return of(rounds, ElectionTime.of(Optional.empty()), List.of());
   }
 
   static FaultSchedule of(Rounds rounds, ElectionTime election, List<RoundStep> firstSteps) {
-    return new RoundSchedule(rounds, election, RoundPosition.before(firstSteps), StoreView.NOTHING);
+    return new RoundSchedule(
+        rounds, election, RoundPosition.atStartOf(firstSteps), StoreView.EMPTY);
   }
 
   @Override
@@ -29,43 +31,44 @@ record RoundSchedule(Rounds rounds, ElectionTime election, RoundPosition positio
   }
 
   @Override
-  public FaultSchedule seeing(StoreView latest) {
-    return new RoundSchedule(rounds, election, position, latest);
+  public FaultSchedule withView(StoreView latest) {
+    return new RoundSchedule(rounds, electionTime, position, latest);
   }
 
   @Override
-  public boolean hasFaultsToCome() {
-    return rounds.hasFaultsToCome(view, position);
+  public boolean hasPendingFaults() {
+    return rounds.hasPendingFaults(view, position);
   }
 
   @Override
   public Next next(long nanos) {
     if (position.reachedNanos().isEmpty()) {
-      return at(position.reachedAt(nanos)).next(nanos);
+      return withPosition(position.reachedAt(nanos)).next(nanos);
     }
     if (position.steps().isEmpty()) {
       return rounds
           .draw(view, position, nanos)
           .map(round ->
-              new RoundSchedule(round.rest(), election, position.withSteps(round.steps()), view)
+              new RoundSchedule(round.rest(), electionTime, position.withSteps(round.steps()), view)
                   .next(nanos))
           .orElseGet(Next.Done::new);
     }
     long reached = position.reachedNanos().getAsLong();
-    long electionNanos = election.nanos(view.takeoverNanos());
-    StoreWaits waits = new StoreWaits(view, election, reached);
+    long electionNanos = electionTime.nanos(view.takeoverNanos());
+    StoreWaits waits = new StoreWaits(view, electionTime, reached);
     return switch (position.steps().getFirst()) {
       case RoundStep.Await await -> await(await, waits, nanos);
       case RoundStep.AwaitArmedFault() ->
           waitUntil(Math.min(waits.armedFaultDeadline(), nanos + POLL_NANOS), nanos);
       case RoundStep.Pause(double elections, long age) ->
           waitUntil(
-              Math.max(reached + (long) (elections * electionNanos), position.actedNanos() + age),
+              Math.max(
+                  reached + (long) (elections * electionNanos), position.lastActionNanos() + age),
               nanos);
       case RoundStep.Work(double elections) ->
           waitUntil(reached + (long) (elections * waits.workNanos()), nanos);
       case RoundStep.Sleep(long length) -> waitUntil(reached + length, nanos);
-      case RoundStep.Until(long time) -> waitUntil(time + position.actionNanos(), nanos);
+      case RoundStep.Until(long time) -> waitUntil(time + position.totalWaitNanos(), nanos);
       case RoundStep.Inject(var fault, boolean awaited) ->
           begin(
               new RoundStep.Perform(
@@ -80,31 +83,31 @@ record RoundSchedule(Rounds rounds, ElectionTime election, RoundPosition positio
   private Next waitUntil(long end, long nanos) {
     return nanos < end
         ? new Next.Wait(end, this)
-        : at(position.afterWait(Optional.empty())).next(nanos);
+        : withPosition(position.afterWait(Optional.empty())).next(nanos);
   }
 
   private Next await(RoundStep.Await await, StoreWaits waits, long nanos) {
     boolean isWrite = await.event() == StoreEvent.Kind.WRITE;
-    // Other events may come while a fault is still being injected; writes from before do not count.
-    long from = isWrite ? waits.startNanos() : position.actedNanos();
-    boolean hasCome =
+    // Events during a fault's injection count, except writes, which count only from this step on.
+    long from = isWrite ? waits.startNanos() : position.lastActionNanos();
+    boolean occurred =
         isWrite && await.purpose() != RoundStep.Purpose.TRIGGER
-            ? view.hasServed(from)
+            ? view.hasWriteSince(from)
             : view.hasSeen(await.event(), from);
     long deadline = waits.deadline(await);
-    if (!hasCome && nanos < deadline) {
+    if (!occurred && nanos < deadline) {
       return new Next.Await(await.event(), deadline, this);
     }
-    if (hasCome && waits.isSlowRecovery(await, nanos)) {
-      return at(position.replacingStep(new RoundStep.Sleep(nanos - waits.startNanos())))
+    if (occurred && waits.isSlowRecovery(await, nanos)) {
+      return withPosition(position.replacingStep(new RoundStep.Sleep(nanos - waits.startNanos())))
           .next(nanos);
     }
     Optional<FaultTrigger> trigger =
-        hasCome ? Optional.of(new FaultTrigger(await.event(), nanos - from)) : Optional.empty();
+        occurred ? Optional.of(new FaultTrigger(await.event(), nanos - from)) : Optional.empty();
     ElectionTime measured =
         await.purpose() == RoundStep.Purpose.ELECTION && view.hasMajority()
-            ? election.with(nanos - position.actedNanos())
-            : election;
+            ? electionTime.withSample(nanos - position.lastActionNanos())
+            : electionTime;
     return new RoundSchedule(rounds, measured, position.afterWait(trigger), view).next(nanos);
   }
 
@@ -112,11 +115,11 @@ record RoundSchedule(Rounds rounds, ElectionTime election, RoundPosition positio
     return new Next.Begin(
         step.action(),
         step.awaited(),
-        step.mayWait(),
-        at(position.afterAction(nanos, step.awaited())));
+        step.deferrable(),
+        withPosition(position.afterAction(nanos, step.awaited())));
   }
 
-  private RoundSchedule at(RoundPosition other) {
-    return new RoundSchedule(rounds, election, other, view);
+  private RoundSchedule withPosition(RoundPosition other) {
+    return new RoundSchedule(rounds, electionTime, other, view);
   }
 }

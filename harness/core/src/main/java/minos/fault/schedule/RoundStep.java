@@ -8,26 +8,22 @@ import minos.fault.Fault;
 sealed interface RoundStep {
   /** What a wait is for, which decides its timeout. */
   enum Purpose {
-    /** The first change in a new cluster. */
+    /** The first write in a new cluster. */
     START,
     /** The moment for the next fault. */
     TRIGGER,
-    /**
-     * The moment for the next fault after the leader was taken away, so that the wait measures an
-     * election.
-     */
+    /** Like TRIGGER, but after isolating the leader, so the wait measures an election. */
     ELECTION,
-    /** The store has a majority, while other nodes are still away. */
+    /** The store has a majority, while other nodes are still isolated. */
     MAJORITY,
-    /** The store has all its nodes back, and gets the time that it may need. */
+    /** All nodes are back, and the store gets time to recover. */
     RECOVERY
   }
 
   record Await(StoreEvent.Kind event, Purpose purpose) implements RoundStep {}
 
   /**
-   * Waits until the armed fault has struck, or until the election or catch-up that it aims at is
-   * probably over.
+   * Waits until the armed fault has fired, or the targeted election or catch-up is probably over.
    */
   record AwaitArmedFault() implements RoundStep {}
 
@@ -37,28 +33,25 @@ sealed interface RoundStep {
    */
   record Pause(double elections, long ageNanos) implements RoundStep {}
 
-  /**
-   * Like a {@link Pause}, but only lets clients and nodes work, for which a store with slow
-   * elections needs no more time.
-   */
+  /** Like a {@link Pause}, but only to let the load run, so slow elections do not lengthen it. */
   record Work(double elections) implements RoundStep {}
 
   record Sleep(long nanos) implements RoundStep {}
 
   /**
-   * Waits for a time of the run. The time that actions take does not count, so the steps keep their
-   * distances.
+   * Waits until a time in the run. Time spent in actions is excluded, so the gaps between steps are
+   * preserved.
    */
   record Until(long nanos) implements RoundStep {}
 
   /**
    * Injects a fault whose nodes are chosen when the step is reached.
    *
-   * @param fault also gets the election time in nanoseconds
-   * @param awaited whether the next step waits until the fault has taken effect
+   * @param fault built from the view and the election time in nanoseconds
+   * @param awaited whether the next step waits until the fault takes effect
    */
   record Inject(BiFunction<StoreView, Long, Fault> fault, boolean awaited) implements RoundStep {}
 
   /** Performs an action that is known in advance; see {@link FaultSchedule.Next.Begin}. */
-  record Perform(FaultAction action, boolean awaited, boolean mayWait) implements RoundStep {}
+  record Perform(FaultAction action, boolean awaited, boolean deferrable) implements RoundStep {}
 }

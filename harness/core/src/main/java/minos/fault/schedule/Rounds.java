@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 interface Rounds {
   /** The steps of one round, and the source of the later rounds. */
-  record Drawn(List<RoundStep> steps, Rounds rest) {}
+  record DrawnRound(List<RoundStep> steps, Rounds rest) {}
 
   /**
    * Draws the next round; empty if the schedule has ended.
@@ -17,10 +17,10 @@ interface Rounds {
    * @param position the end of the previous round
    * @param nanos the time since the run began
    */
-  Optional<Drawn> draw(StoreView view, RoundPosition position, long nanos);
+  Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos);
 
-  /** See {@link FaultSchedule#hasFaultsToCome}. */
-  boolean hasFaultsToCome(StoreView view, RoundPosition position);
+  /** See {@link FaultSchedule#hasPendingFaults}. */
+  boolean hasPendingFaults(StoreView view, RoundPosition position);
 
   /** See {@link FaultSchedule#isReactive}. */
   default boolean isReactive() {

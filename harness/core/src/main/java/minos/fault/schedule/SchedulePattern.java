@@ -52,10 +52,10 @@ public enum SchedulePattern {
       "like turns, but begins with the power losses, right after the first changes; the default for"
           + " raft-kv");
 
-  private static final int CRASHES = 4;
+  private static final int CRASH_LOOP_KILLS = 4;
   private static final int STAGGERED_MAX = 3;
 
-  /** Faults that begin together do so within this time, while the first one is still unnoticed. */
+  /** "Simultaneous" faults begin within this time, before the store notices the first. */
   static final long TOGETHER_NANOS = 100_000_000;
 
   private final String summary;
@@ -87,18 +87,18 @@ public enum SchedulePattern {
   }
 
   /**
-   * The selected faults that the pattern comes to, if a run is long enough.
+   * The selected faults that the pattern injects, if the run is long enough.
    *
-   * @param nodes how many the cluster has
+   * @param nodes the cluster size
    */
-  public List<NamedFaults> used(List<NamedFaults> kinds, int nodes) {
-    return this == KNOWN_SEQUENCES ? KnownSequences.used(kinds, nodes) : kinds;
+  public List<NamedFaults> coveredKinds(List<NamedFaults> kinds, int nodes) {
+    return this == KNOWN_SEQUENCES ? KnownSequences.coveredKinds(kinds, nodes) : kinds;
   }
 
   /**
    * Why this pattern cannot combine these faults, in one line; empty if it can.
    *
-   * @param nodes how many the cluster has
+   * @param nodes the cluster size
    */
   public Optional<String> conflict(List<NamedFaults> kinds, int nodes) {
     if (this == KNOWN_SEQUENCES) {
@@ -122,7 +122,7 @@ public enum SchedulePattern {
   /**
    * The schedule of a run; empty if no fault is selected.
    *
-   * @param kinds the user's, or those of {@link #faults()}
+   * @param kinds the user's selection, or {@link #faults()}
    */
   FaultSchedule schedule(
       List<NamedFaults> kinds, Roles roles, Pace pace, Optional<Duration> interval, Seed seed) {
@@ -130,39 +130,42 @@ public enum SchedulePattern {
       return FaultSchedule.NONE;
     }
     List<String> nodes = roles.main().nodes();
-    List<String> all = roles.nodes(NodeRole::isFaultTarget);
+    List<String> allNodes = roles.nodes(NodeRole::isFaultTarget);
     return switch (this) {
       case TURNS -> TurnRounds.schedule(kinds, pace, seed);
       case POWER_LOSS_FIRST -> TurnRounds.withPowerLossFirst(kinds, pace, seed);
       case ROTATION -> {
         List<List<NamedFaults>> families = families(kinds);
-        List<List<NamedFaults>> deal = deal(families);
+        List<List<NamedFaults>> kindsByRound = distribute(families);
         yield TimedRounds.schedule(
-            (n, draw) ->
-                n < deal.size()
-                    ? together(deal.get(n), pace, draw)
-                    : selection(n, families, pace, draw),
+            (n, subSeed) ->
+                n < kindsByRound.size()
+                    ? combinedRound(kindsByRound.get(n), pace, subSeed)
+                    : randomRound(n, families, pace, subSeed),
             pace,
             seed);
       }
       case DENSE -> DenseRounds.schedule(kinds, roles, interval, seed);
-      case BURSTS -> TimedRounds.schedule((n, draw) -> burst(kinds, pace, draw), pace, seed);
+      case BURSTS -> TimedRounds.schedule((n, subSeed) -> burst(kinds, pace, subSeed), pace, seed);
       case STAGGERED ->
           TimedRounds.schedule(
-              (n, draw) -> staggered(n, kinds, pace, draw), pace, seed, kinds.size());
+              (n, subSeed) -> staggered(n, kinds, pace, subSeed), pace, seed, kinds.size());
       case KNOWN_SEQUENCES -> {
         KnownSequences known =
             KnownSequences.of(kinds, nodes.size(), pace, seed.child("sequences"));
         yield TimedRounds.schedule(
-            (n, draw) -> known.round(n, nodes, draw), pace, seed, known.needed());
+            (n, subSeed) -> known.round(n, nodes, subSeed), pace, seed, known.roundsNeeded());
       }
       case IN_ORDER, PAUSE_THEN_KILL, PARTITION_THEN_KILL, PARTITION_THEN_MEMBERS ->
-          TimedRounds.schedule((n, draw) -> overlapping(kinds, pace, draw), pace, seed);
-      case ROLLING_RESTART -> TimedRounds.schedule((n, draw) -> restarts(all, pace), pace, seed);
+          TimedRounds.schedule((n, subSeed) -> overlapping(kinds, pace, subSeed), pace, seed);
+      case ROLLING_RESTART ->
+          TimedRounds.schedule((n, subSeed) -> restartRound(allNodes, pace), pace, seed);
       case STAGGERED_KILLS ->
-          TimedRounds.schedule((n, draw) -> StaggeredKills.round(n, nodes, pace, draw), pace, seed);
+          TimedRounds.schedule(
+              (n, subSeed) -> StaggeredKills.round(n, nodes, pace, subSeed), pace, seed);
       case CRASH_LOOP ->
-          TimedRounds.schedule((n, draw) -> restarts(sameAgain(all, draw), pace), pace, seed);
+          TimedRounds.schedule(
+              (n, subSeed) -> restartRound(repeatOneNode(allNodes, subSeed), pace), pace, seed);
     };
   }
 
@@ -176,34 +179,33 @@ public enum SchedulePattern {
   /**
    * Distributes the kinds evenly over the rounds, with at most one kind of each family per round.
    */
-  private static List<List<NamedFaults>> deal(List<List<NamedFaults>> families) {
+  private static List<List<NamedFaults>> distribute(List<List<NamedFaults>> families) {
     int rounds = families.stream().mapToInt(List::size).max().orElse(0);
-    List<List<NamedFaults>> deal = new ArrayList<>();
-    IntStream.range(0, rounds).forEach(round -> deal.add(new ArrayList<>()));
-    int place = 0;
+    List<List<NamedFaults>> kindsByRound = new ArrayList<>();
+    IntStream.range(0, rounds).forEach(round -> kindsByRound.add(new ArrayList<>()));
+    int index = 0;
     for (List<NamedFaults> family : families) {
       for (NamedFaults kind : family) {
-        deal.get(place++ % rounds).add(kind);
+        kindsByRound.get(index++ % rounds).add(kind);
       }
     }
-    return deal;
+    return kindsByRound;
   }
 
   /**
-   * Combines all these faults in one round; kills come last, since a dead process cannot be paused.
-   * Faults that a node injects into itself come first, since it reaches them only while it serves
-   * requests.
+   * Combines these faults in one round. Kills come last, since a dead process cannot be paused.
+   * In-process faults come first, since they fire only while the node serves requests.
    */
-  private static Round together(List<NamedFaults> kinds, Pace pace, Seed seed) {
+  private static Round combinedRound(List<NamedFaults> kinds, Pace pace, Seed seed) {
     List<NamedFaults> chosen = new ArrayList<>(seed.shuffle(kinds));
     chosen.sort(
         Comparator.comparing((NamedFaults kind) -> kind.family() == Fault.Family.KILL)
-            .thenComparing(kind -> !needsWork(kind.family())));
+            .thenComparing(kind -> !needsService(kind.family())));
     return overlapping(chosen, pace, seed);
   }
 
   /** Draws a round from a random selection of families, with the next kind of fault from each. */
-  private static Round selection(
+  private static Round randomRound(
       int number, List<List<NamedFaults>> families, Pace pace, Seed seed) {
     List<NamedFaults> all =
         families.stream().map(family -> family.get(number % family.size())).toList();
@@ -213,39 +215,36 @@ public enum SchedulePattern {
     return overlapping(chosen, pace, seed);
   }
 
-  private static boolean needsWork(Fault.Family family) {
+  private static boolean needsService(Fault.Family family) {
     return family.has(FamilyTrait.INSIDE_PROCESS) || family == Fault.Family.MEMBERS;
   }
 
-  /**
-   * Starts one fault after the other, so that all are active for a while; each is of another
-   * family.
-   */
+  /** Starts the faults in sequence, so that all overlap for a while; their families must differ. */
   static Round overlapping(List<NamedFaults> kinds, Pace pace, Seed seed) {
-    long lasts = seed.child("lasts").between(pace.lastsMin(), pace.lastsMax());
-    long apart = lasts / (2L * kinds.size());
+    long duration = seed.child("lasts").between(pace.durationMin(), pace.durationMax());
+    long gap = duration / (2L * kinds.size());
     List<Step> steps = new ArrayList<>();
-    Seed draw = seed.child("faults");
+    Seed subSeed = seed.child("faults");
     for (int i = 0; i < kinds.size(); i++) {
-      Fault fault = kinds.get(i).draw(draw);
-      draw = draw.next();
-      steps.add(Step.inject(i * apart, fault));
-      steps.add(Step.heal(lasts + i * apart, fault.family()));
+      Fault fault = kinds.get(i).draw(subSeed);
+      subSeed = subSeed.next();
+      steps.add(Step.inject(i * gap, fault));
+      steps.add(Step.heal(duration + i * gap, fault.family()));
     }
     return Round.withPause(steps, pace, seed);
   }
 
   private static Round burst(List<NamedFaults> kinds, Pace pace, Seed seed) {
     List<Step> steps = new ArrayList<>();
-    Seed draw = seed.child("faults");
+    Seed subSeed = seed.child("faults");
     long now = 0;
     for (NamedFaults kind : seed.shuffle(kinds)) {
-      Fault fault = kind.draw(draw);
-      long lasts = draw.child("lasts").between(pace.lastsMin() / 2, pace.lastsMin());
+      Fault fault = kind.draw(subSeed);
+      long duration = subSeed.child("lasts").between(pace.durationMin() / 2, pace.durationMin());
       steps.add(Step.inject(now, fault));
-      steps.add(Step.heal(now + lasts, fault.family()));
-      now += lasts + draw.child("quiet").between(0, pace.quietMin() / 4);
-      draw = draw.next();
+      steps.add(Step.heal(now + duration, fault.family()));
+      now += duration + subSeed.child("quiet").between(0, pace.quietMin() / 4);
+      subSeed = subSeed.next();
     }
     return new Round(steps, now + 2 * pace.quietMax());
   }
@@ -262,40 +261,40 @@ public enum SchedulePattern {
             .filter(kind -> families.add(kind.family()))
             .limit(size)
             .toList();
-    long lasts = seed.child("lasts").between(pace.lastsMin(), pace.lastsMax());
+    long duration = seed.child("lasts").between(pace.durationMin(), pace.durationMax());
     List<Step> steps = new ArrayList<>();
-    Seed draw = seed.child("faults");
+    Seed subSeed = seed.child("faults");
     long end = 0;
     for (NamedFaults kind : chosen) {
-      Fault fault = kind.draw(draw);
+      Fault fault = kind.draw(subSeed);
       long begin =
           steps.isEmpty()
               ? 0
-              : switch (draw.child("when").below(4)) {
-                case 0 -> draw.child("begin").between(0, TOGETHER_NANOS);
-                case 1 -> draw.child("begin").between(0, lasts);
+              : switch (subSeed.child("when").below(4)) {
+                case 0 -> subSeed.child("begin").between(0, TOGETHER_NANOS);
+                case 1 -> subSeed.child("begin").between(0, duration);
                 default -> end;
               };
-      end = begin + draw.child("own").between(lasts / 2, lasts * 3 / 2);
+      end = begin + subSeed.child("own").between(duration / 2, duration * 3 / 2);
       steps.add(Step.inject(begin, fault));
       steps.add(Step.heal(end, fault.family()));
-      draw = draw.next();
+      subSeed = subSeed.next();
     }
     return Round.withPause(steps, pace, seed);
   }
 
-  private static List<String> sameAgain(List<String> nodes, Seed seed) {
-    return Collections.nCopies(CRASHES, seed.child("node").pick(nodes));
+  private static List<String> repeatOneNode(List<String> nodes, Seed seed) {
+    return Collections.nCopies(CRASH_LOOP_KILLS, seed.child("node").pick(nodes));
   }
 
-  private static Round restarts(List<String> nodes, Pace pace) {
+  private static Round restartRound(List<String> nodes, Pace pace) {
     List<Step> steps = new ArrayList<>();
     long now = 0;
     for (String node : nodes) {
-      Fault kill = Fault.on(BuiltInFaultType.KILL, List.of(node));
+      Fault kill = Fault.onNodes(BuiltInFaultType.KILL, List.of(node));
       steps.add(Step.inject(now, kill));
-      steps.add(Step.heal(now + pace.lastsMin() / 4, kill.family()));
-      now += pace.lastsMin() / 2;
+      steps.add(Step.heal(now + pace.durationMin() / 4, kill.family()));
+      now += pace.durationMin() / 2;
     }
     return new Round(steps, now + pace.quietMax());
   }

@@ -11,23 +11,23 @@ import minos.fault.Fault;
 import minos.fault.FaultTrigger;
 
 /**
- * Performs the steps of a script in their order; one that is late begins at once. A fault with a
- * trigger waits for its event, and all later steps move with it.
+ * Runs a script's steps in order; an overdue step begins at once. A fault with a trigger waits for
+ * its event, and all later steps shift with it.
  *
- * @param done how many steps have begun, in all rounds of a script that repeats
+ * @param stepsStarted how many steps have begun, across all repetitions
  */
 record ScriptSchedule(
     FaultScript script,
     List<Step> steps,
-    int done,
+    int stepsStarted,
     long shiftNanos,
-    NodeMapping nodes,
+    NodeMapping mapping,
     StoreView view)
     implements FaultSchedule {
-  /** How much later than in the script an event may come; then the fault begins without it. */
-  private static final long PATIENCE_NANOS = 3_000_000_000L;
+  /** How long an event may be overdue before the fault begins without it. */
+  private static final long EVENT_GRACE_NANOS = 3_000_000_000L;
 
-  /** The begin or the end of a fault. */
+  /** A fault's injection or healing. */
   record Step(long nanos, FaultScript.Entry entry, FaultAction action) {}
 
   static FaultSchedule of(FaultScript script) {
@@ -36,27 +36,28 @@ record ScriptSchedule(
     for (int number = 0; number < entries.size(); number++) {
       FaultScript.Entry entry = entries.get(number);
       steps.add(
-          new Step(entry.begin(), entry, new FaultAction.Inject(entry.fault(), entry.trigger())));
-      if (entry.end().isPresent()) {
-        steps.add(new Step(entry.end().getAsLong(), entry, healing(entries, number)));
+          new Step(
+              entry.startNanos(), entry, new FaultAction.Inject(entry.fault(), entry.trigger())));
+      if (entry.endNanos().isPresent()) {
+        steps.add(new Step(entry.endNanos().getAsLong(), entry, healing(entries, number)));
       }
     }
-    steps.sort(Comparator.comparingLong(Step::nanos)); // stable: begins before it ends
+    steps.sort(Comparator.comparingLong(Step::nanos)); // stable: injects before healing
 
     ScriptSchedule first =
-        new ScriptSchedule(script, steps, 0, 0, NodeMapping.SAME, StoreView.NOTHING);
-    return script.repeats() ? new Recovery(first, OptionalLong.empty()) : first;
+        new ScriptSchedule(script, steps, 0, 0, NodeMapping.IDENTITY, StoreView.EMPTY);
+    return script.repeats() ? new RecoveryWait(first, OptionalLong.empty()) : first;
   }
 
-  /** Names a fault by its number only if another one of its family stays active. */
+  /** Heals by fault number only if another fault of the family stays active. */
   private static FaultAction healing(List<FaultScript.Entry> entries, int number) {
     Fault.Family family = entries.get(number).fault().family();
-    long end = entries.get(number).end().orElseThrow();
+    long end = entries.get(number).endNanos().orElseThrow();
     boolean isAlone =
         IntStream.range(0, entries.size())
-            .filter(other -> other < number || entries.get(other).begin() < end)
+            .filter(other -> other < number || entries.get(other).startNanos() < end)
             .mapToObj(entries::get)
-            .noneMatch(other -> other.fault().family() == family && other.isOpenAt(end));
+            .noneMatch(other -> other.fault().family() == family && other.isActiveAt(end));
     return new FaultAction.Heal(
         family, isAlone ? OptionalLong.empty() : OptionalLong.of(number + 1L));
   }
@@ -67,21 +68,21 @@ record ScriptSchedule(
   }
 
   @Override
-  public ScriptSchedule seeing(StoreView latest) {
-    return new ScriptSchedule(script, steps, done, shiftNanos, nodes, latest);
+  public ScriptSchedule withView(StoreView latest) {
+    return new ScriptSchedule(script, steps, stepsStarted, shiftNanos, mapping, latest);
   }
 
   @Override
-  public boolean hasFaultsToCome() {
-    return isReactive() && done < steps.size();
+  public boolean hasPendingFaults() {
+    return isReactive() && stepsStarted < steps.size();
   }
 
   @Override
   public Next next(long nanos) {
-    if (done == steps.size() && !script.repeats()) {
+    if (stepsStarted == steps.size() && !script.repeats()) {
       return new Next.Done();
     }
-    Step step = steps.get(done % steps.size());
+    Step step = steps.get(stepsStarted % steps.size());
     long due = step.nanos() + shiftNanos;
     Optional<FaultTrigger> trigger =
         step.action() instanceof FaultAction.Inject inject ? inject.trigger() : Optional.empty();
@@ -93,79 +94,78 @@ record ScriptSchedule(
     if (nanos < from) {
       return new Next.Wait(from, this);
     }
-    boolean hasCome = view.hasSeen(event, from);
-    long limit = due + trigger.get().waitedNanos() + PATIENCE_NANOS;
-    if (!hasCome && nanos < limit) {
-      return new Next.Await(event, limit, this);
+    boolean occurred = view.hasSeen(event, from);
+    long deadline = due + trigger.get().waitedNanos() + EVENT_GRACE_NANOS;
+    if (!occurred && nanos < deadline) {
+      return new Next.Await(event, deadline, this);
     }
     return begin(
         step,
-        Optional.of(new FaultTrigger(event, nanos - from)).filter(any -> hasCome),
+        Optional.of(new FaultTrigger(event, nanos - from)).filter(any -> occurred),
         nanos - step.nanos());
   }
 
-  private Next begin(Step step, Optional<FaultTrigger> followed, long shift) {
+  private Next begin(Step step, Optional<FaultTrigger> trigger, long shift) {
     if (step.action() instanceof FaultAction.Heal(Fault.Family family, OptionalLong number)) {
-      long earlier = (long) (done / steps.size()) * script.entries().size();
+      long earlierFaults = (long) (stepsStarted / steps.size()) * script.entries().size();
       return begin(
-          new FaultAction.Heal(family, number.stream().map(it -> it + earlier).findFirst()),
+          new FaultAction.Heal(family, number.stream().map(it -> it + earlierFaults).findFirst()),
           shift,
-          nodes);
+          mapping);
     }
     NodeMapping mapped =
         step.entry()
             .leader()
             .flatMap(scripted ->
-                view.leader().map(leader -> nodes.following(scripted, leader, view.active())))
-            .orElse(nodes);
+                view.leader().map(leader -> mapping.withLeader(scripted, leader, view.active())))
+            .orElse(mapping);
     FaultScript.Entry entry =
-        step.entry().renamed(name -> Optional.of(mapped.of(name))).orElse(step.entry());
+        step.entry().renamed(name -> Optional.of(mapped.resolve(name))).orElse(step.entry());
     return begin(
         new FaultAction.Inject(
-            mapped.equals(NodeMapping.SAME) ? step.entry().fault() : entry.fault(), followed),
+            mapped.equals(NodeMapping.IDENTITY) ? step.entry().fault() : entry.fault(), trigger),
         shift,
         mapped);
   }
 
   private Next begin(FaultAction action, long shift, NodeMapping mapped) {
-    ScriptSchedule rest = new ScriptSchedule(script, steps, done + 1, shift, mapped, view);
-    boolean endsRound = script.repeats() && rest.done % steps.size() == 0;
+    ScriptSchedule rest = new ScriptSchedule(script, steps, stepsStarted + 1, shift, mapped, view);
+    boolean endsRound = script.repeats() && rest.stepsStarted % steps.size() == 0;
     return new Next.Begin(
-        action, endsRound, false, endsRound ? new Recovery(rest, OptionalLong.empty()) : rest);
+        action, endsRound, false, endsRound ? new RecoveryWait(rest, OptionalLong.empty()) : rest);
   }
 
   /**
-   * Waits before a round until the store has acknowledged a new write, so that each round finds it
-   * as the first one did.
+   * Waits for a newly acknowledged write, so that every round starts with a serving store.
    *
-   * @param since empty until it is first asked
+   * @param since when the wait began; empty before the first call
    */
-  private record Recovery(ScriptSchedule round, OptionalLong since) implements FaultSchedule {
+  private record RecoveryWait(ScriptSchedule round, OptionalLong since) implements FaultSchedule {
     @Override
     public boolean isReactive() {
       return true;
     }
 
     @Override
-    public boolean hasFaultsToCome() {
-      return round.hasFaultsToCome();
+    public boolean hasPendingFaults() {
+      return round.hasPendingFaults();
     }
 
     @Override
-    public FaultSchedule seeing(StoreView latest) {
-      return new Recovery(round.seeing(latest), since);
+    public FaultSchedule withView(StoreView latest) {
+      return new RecoveryWait(round.withView(latest), since);
     }
 
     @Override
     public Next next(long nanos) {
       long from = since.orElse(nanos);
-      long limit = from + round.view.takeoverNanos() + PATIENCE_NANOS;
-      if (!round.view.hasServed(from) && nanos < limit) {
+      long deadline = from + round.view.takeoverNanos() + EVENT_GRACE_NANOS;
+      if (!round.view.hasWriteSince(from) && nanos < deadline) {
         return new Next.Await(
-            StoreEvent.Kind.WRITE, limit, new Recovery(round, OptionalLong.of(from)));
+            StoreEvent.Kind.WRITE, deadline, new RecoveryWait(round, OptionalLong.of(from)));
       }
       return new ScriptSchedule(
-              round.script, round.steps, round.done, nanos, round.nodes, round.view)
+              round.script, round.steps, round.stepsStarted, nanos, round.mapping, round.view)
           .next(nanos);
     }
   }

@@ -18,7 +18,7 @@ import minos.fault.FaultValue;
 import minos.fault.NodeChange;
 import minos.time.Durations;
 
-/** Tells a fault script in words, with the nodes by their roles. */
+/** Describes a fault script in words, naming each node's role. */
 public final class ScriptText {
   private ScriptText() {}
 
@@ -28,19 +28,24 @@ public final class ScriptText {
    */
   public static List<String> of(FaultScript script) {
     List<String> lines = new ArrayList<>();
-    long before = 0;
+    long previousStart = 0;
     for (FaultScript.Entry entry : script.inOrder()) {
       lines.add(
           "%s%s: %s%s"
               .formatted(
-                  lines.isEmpty() ? "first" : Durations.readable(entry.begin() - before) + " later",
-                  entry.trigger().map(trigger -> ", " + after(trigger.event())).orElse(""),
-                  action(entry),
-                  entry.end().stream()
-                      .mapToObj(end -> ", for " + Durations.readable(end - entry.begin()))
+                  lines.isEmpty()
+                      ? "first"
+                      : Durations.readable(entry.startNanos() - previousStart) + " later",
+                  entry
+                      .trigger()
+                      .map(trigger -> ", " + describeTrigger(trigger.event()))
+                      .orElse(""),
+                  describeFault(entry),
+                  entry.endNanos().stream()
+                      .mapToObj(end -> ", for " + Durations.readable(end - entry.startNanos()))
                       .findFirst()
                       .orElse(", until the end")));
-      before = entry.begin();
+      previousStart = entry.startNanos();
     }
     if (script.repeats()) {
       lines.add("when the store serves again, the same again");
@@ -48,7 +53,7 @@ public final class ScriptText {
     return lines;
   }
 
-  private static String after(StoreEvent.Kind event) {
+  private static String describeTrigger(StoreEvent.Kind event) {
     return "right after "
         + switch (event) {
           case LEADER -> "an election";
@@ -59,30 +64,31 @@ public final class ScriptText {
         };
   }
 
-  private static String action(FaultScript.Entry entry) {
+  private static String describeFault(FaultScript.Entry entry) {
     if (!(entry.fault() instanceof Fault.Resolved chosen)) {
       return entry.fault().label();
     }
     String type = chosen.type().label();
     FaultValue value = chosen.value();
     return switch (value) {
-      case FaultValue.CutLinks(Grudge grudge) -> type + " " + links(grudge, entry.leader());
+      case FaultValue.CutLinks(Grudge grudge) -> type + " " + describeLinks(grudge, entry.leader());
       case FaultValue.Changes(Map<String, NodeChange> changes) ->
           "%s at %s (%s)"
               .formatted(
                   type,
-                  nodes(value.nodes(), entry.leader()),
+                  describeNodes(value.nodes(), entry.leader()),
                   changes.values().stream()
                       .map(NodeChange::label)
                       .distinct()
                       .collect(Collectors.joining("; ")));
-      case FaultValue.Amounts amounts -> type + " at " + nodes(value.nodes(), entry.leader());
-      case FaultValue.Nodes names -> type + " " + nodes(value.nodes(), entry.leader());
+      case FaultValue.Amounts amounts ->
+          type + " at " + describeNodes(value.nodes(), entry.leader());
+      case FaultValue.Nodes names -> type + " " + describeNodes(value.nodes(), entry.leader());
     };
   }
 
-  /** Begins with the node that has lost most links, which is the one that people call cut off. */
-  private static String links(Grudge grudge, Optional<String> leader) {
+  /** Starts with the node that lost the most links, which readers regard as the isolated node. */
+  private static String describeLinks(Grudge grudge, Optional<String> leader) {
     Map<Set<String>, Set<String>> byDropped = new LinkedHashMap<>();
     new TreeMap<>(grudge.drops())
         .entrySet().stream()
@@ -93,20 +99,20 @@ public final class ScriptText {
                     .computeIfAbsent(drops.getValue(), any -> new TreeSet<>())
                     .add(drops.getKey()));
     List<String> parts = new ArrayList<>();
-    Set<Set<String>> told = new HashSet<>();
-    byDropped.forEach((dropped, deaf) -> {
-      boolean isMutual = dropped.equals(byDropped.get(deaf));
-      if (!isMutual || !told.contains(dropped)) {
+    Set<Set<String>> described = new HashSet<>();
+    byDropped.forEach((dropped, receivers) -> {
+      boolean isMutual = dropped.equals(byDropped.get(receivers));
+      if (!isMutual || !described.contains(dropped)) {
         parts.add(
             (isMutual ? "%s from %s" : "so that %s cannot hear %s")
-                .formatted(nodes(deaf, leader), nodes(dropped, leader)));
+                .formatted(describeNodes(receivers, leader), describeNodes(dropped, leader)));
       }
-      told.add(deaf);
+      described.add(receivers);
     });
     return String.join("; ", parts);
   }
 
-  private static String nodes(Set<String> names, Optional<String> leader) {
+  private static String describeNodes(Set<String> names, Optional<String> leader) {
     return names.stream()
         .sorted()
         .map(name ->

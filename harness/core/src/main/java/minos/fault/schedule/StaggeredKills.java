@@ -10,53 +10,56 @@ import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /**
- * Rounds in which a majority of the nodes is killed, one node after the other. In half of the
- * rounds all of them are down for a moment, and come back in another order. In the others each node
- * is killed when the previous one is back, which may not have caught up yet.
+ * Rounds that kill a majority, one node at a time. In half of the rounds, all victims are briefly
+ * down together, and restart in another order. Otherwise each victim is killed as soon as the
+ * previous victim has restarted, possibly before it has caught up.
  */
 final class StaggeredKills {
   private StaggeredKills() {}
 
   /**
-   * @param number of the round, from 0; the faults of earlier rounds count in {@link
+   * @param number the round, from 0; faults of earlier rounds count towards {@link
    *     FaultAction.Heal#number}
    */
   static Round round(int number, List<String> nodes, Pace pace, Seed seed) {
     List<String> victims = seed.child("victims").shuffle(nodes).subList(0, nodes.size() / 2 + 1);
-    long first = (long) number * victims.size() + 1;
+    long firstNumber = (long) number * victims.size() + 1;
     List<Step> steps =
         seed.child("together").flip()
-            ? together(victims, first, pace, seed)
-            : inTurn(victims, first, pace, seed);
+            ? overlappingKills(victims, firstNumber, pace, seed)
+            : sequentialKills(victims, firstNumber, pace, seed);
     return Round.withPause(steps, pace, seed);
   }
 
-  private static List<Step> together(List<String> victims, long first, Pace pace, Seed seed) {
-    long apart = pace.lastsMin() / (2L * victims.size());
+  private static List<Step> overlappingKills(
+      List<String> victims, long firstNumber, Pace pace, Seed seed) {
+    long gap = pace.durationMin() / (2L * victims.size());
     List<Step> steps = new ArrayList<>();
-    Seed draw = seed.child("steps");
+    Seed stepSeed = seed.child("steps");
     for (int i = 0; i < victims.size(); i++) {
-      steps.add(Step.inject(i * apart + draw.between(0, apart / 2), kill(victims.get(i))));
-      long restart = pace.lastsMin() / 2 + draw.child("restart").between(0, pace.lastsMin() / 2);
-      steps.add(restart(restart, first + i));
-      draw = draw.next();
+      steps.add(Step.inject(i * gap + stepSeed.between(0, gap / 2), kill(victims.get(i))));
+      long restart =
+          pace.durationMin() / 2 + stepSeed.child("restart").between(0, pace.durationMin() / 2);
+      steps.add(restart(restart, firstNumber + i));
+      stepSeed = stepSeed.next();
     }
 
     return steps;
   }
 
-  private static List<Step> inTurn(List<String> victims, long first, Pace pace, Seed seed) {
-    long lasts = seed.child("lasts").between(pace.lastsMin() / 4, pace.lastsMin() / 2);
+  private static List<Step> sequentialKills(
+      List<String> victims, long firstNumber, Pace pace, Seed seed) {
+    long duration = seed.child("lasts").between(pace.durationMin() / 4, pace.durationMin() / 2);
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < victims.size(); i++) {
-      steps.add(Step.inject(i * lasts, kill(victims.get(i))));
-      steps.add(restart((i + 1) * lasts, first + i));
+      steps.add(Step.inject(i * duration, kill(victims.get(i))));
+      steps.add(restart((i + 1) * duration, firstNumber + i));
     }
     return steps;
   }
 
   private static Fault kill(String node) {
-    return Fault.on(BuiltInFaultType.KILL, List.of(node));
+    return Fault.onNodes(BuiltInFaultType.KILL, List.of(node));
   }
 
   private static Step restart(long nanos, long number) {

@@ -12,84 +12,84 @@ import minos.fault.NamedFaults;
 import minos.fault.Situation;
 
 /**
- * What a run has seen of its store, for schedules that react to it.
+ * A run's observations of its store, for reactive schedules.
  *
- * @param leader the node that leads, or that led last; empty if the store has never named one
- * @param events the latest of each kind
- * @param active the faults that are not healed yet
+ * @param leader the current or last leader; empty if none was ever reported
+ * @param events the latest event of each kind
+ * @param active the unhealed faults
  * @param takeoverNanos see {@link minos.cluster.capability.LeaderSource#takeover()}
  */
 public record StoreView(
     Roles roles,
     Optional<String> leader,
-    Map<StoreEvent.Kind, Seen> events,
+    Map<StoreEvent.Kind, SeenEvent> events,
     List<FaultRecord> active,
     long takeoverNanos,
     Tested tested) {
   /** A store that may need this long for a takeover gets only a few rounds in each run. */
   public static final long SLOW_TAKEOVER_NANOS = 5_000_000_000L;
 
-  static final StoreView NOTHING =
+  static final StoreView EMPTY =
       new StoreView(
-          Roles.singleRole(List.of()), Optional.empty(), Map.of(), List.of(), 0, Tested.NOTHING);
+          Roles.singleRole(List.of()), Optional.empty(), Map.of(), List.of(), 0, Tested.EMPTY);
 
   /**
    * What this run and the other runs of its suite have tested so far.
    *
-   * @param missingKinds the selected kinds of faults of which none has been effective and observed
+   * @param untestedKinds the selected kinds without an effective, observed fault yet
    * @param durability whether all nodes of this run have lost power at once, right after an
-   *     acknowledged change
-   * @param longOutage whether a node has been away for longer than a takeover
-   * @param situations how often each was reached, also in earlier nights
+   *     acknowledged write
+   * @param longOutage whether a node was isolated beyond the takeover time
+   * @param situations how often each was reached, including earlier nightly runs
    */
   public record Tested(
-      List<NamedFaults> missingKinds,
+      List<NamedFaults> untestedKinds,
       boolean durability,
       boolean longOutage,
       Map<Situation, Integer> situations) {
-    static final Tested NOTHING = new Tested(List.of(), false, false, Map.of());
+    static final Tested EMPTY = new Tested(List.of(), false, false, Map.of());
   }
 
   /**
-   * Times are by the clock of the schedule.
+   * Times use the schedule's clock.
    *
-   * @param beganNanos for writes, the latest time at which a client began one; otherwise the same
+   * @param beganNanos for writes, the latest invocation time; otherwise equals {@code nanos}
    */
-  public record Seen(String node, long nanos, long beganNanos) {}
+  public record SeenEvent(String node, long nanos, long beganNanos) {}
 
   boolean hasSeen(StoreEvent.Kind event, long sinceNanos) {
-    Seen latest = events.get(event);
+    SeenEvent latest = events.get(event);
     return latest != null && latest.nanos() >= sinceNanos;
   }
 
-  /**
-   * Whether a write has succeeded that began at this time or later, so that the store serves again.
-   */
-  boolean hasServed(long sinceNanos) {
-    Seen latest = events.get(StoreEvent.Kind.WRITE);
+  /** Whether a write invoked at or after this time has succeeded, so the store is serving again. */
+  boolean hasWriteSince(long sinceNanos) {
+    SeenEvent latest = events.get(StoreEvent.Kind.WRITE);
     return latest != null && latest.beganNanos() >= sinceNanos;
   }
 
   /** The node of the latest event of a kind; empty if that is unknown. */
   Optional<String> nodeOf(StoreEvent.Kind event) {
-    return Optional.ofNullable(events.get(event)).map(Seen::node).filter(node -> !node.isEmpty());
+    return Optional.ofNullable(events.get(event))
+        .map(SeenEvent::node)
+        .filter(node -> !node.isEmpty());
   }
 
-  /** The nodes that active faults keep away from the others. */
-  Set<String> away() {
+  /** The nodes that active faults isolate. */
+  Set<String> isolatedNodes() {
     return active.stream()
-        .flatMap(fault -> fault.nodesTakenAway(roles.main().nodes()).stream())
+        .flatMap(fault -> fault.unavailableNodes(roles.main().nodes()).stream())
         .collect(Collectors.toSet());
   }
 
   /**
-   * Whether most nodes of the main role are not away. With fewer than three, a store may need no
-   * majority.
+   * Whether a majority of the main role is not isolated. With fewer than three nodes, one may be
+   * enough.
    */
   boolean hasMajority() {
     List<String> nodes = roles.main().nodes();
-    long awayCount = nodes.stream().filter(away()::contains).count();
-    return nodes.size() < 3 ? awayCount < nodes.size() : 2 * awayCount < nodes.size();
+    long isolatedCount = nodes.stream().filter(isolatedNodes()::contains).count();
+    return nodes.size() < 3 ? isolatedCount < nodes.size() : 2 * isolatedCount < nodes.size();
   }
 
   boolean hasBallast() {

@@ -3,8 +3,8 @@ package minos.fault.schedule;
 import minos.cluster.StoreEvent;
 
 /**
- * Decides how long a step waits for the store. Waits for events that cannot come would take most of
- * the time of a store with slow elections.
+ * Decides how long a step waits for the store. With slow elections, waiting for impossible events
+ * would waste most of the run.
  *
  * @param startNanos when the step began
  */
@@ -12,23 +12,23 @@ record StoreWaits(StoreView view, ElectionTime election, long startNanos) {
   /** An event that has not come after this many election times probably cannot come. */
   private static final int ELECTIONS_TO_WAIT = 4;
 
-  /** A new cluster may need much longer for its first change than for a takeover. */
-  private static final long START_NANOS = 20_000_000_000L;
+  /** A new cluster may need much longer for its first write than for a takeover. */
+  private static final long STARTUP_NANOS = 20_000_000_000L;
 
-  /** While a single server is away, no event comes. */
+  /** No event occurs while the only server is down. */
   private static final long SINGLE_SERVER_NANOS = 200_000_000;
 
   private static final long WORK_NANOS_MAX = 400_000_000;
 
   /** The unit of {@link RoundStep.Work}. */
   long workNanos() {
-    return election.fixed().orElse(Math.min(electionNanos(), WORK_NANOS_MAX));
+    return election.fixedNanos().orElse(Math.min(electionNanos(), WORK_NANOS_MAX));
   }
 
   long deadline(RoundStep.Await await) {
     return startNanos
         + switch (await.purpose()) {
-          case START -> Math.max(2 * view.takeoverNanos(), START_NANOS);
+          case START -> Math.max(2 * view.takeoverNanos(), STARTUP_NANOS);
           case MAJORITY -> view.takeoverNanos();
           case RECOVERY -> 2 * view.takeoverNanos();
           case TRIGGER, ELECTION -> eventTimeout(await.event());
@@ -41,7 +41,7 @@ record StoreWaits(StoreView view, ElectionTime election, long startNanos) {
     }
     // A store that still acknowledges writes has a leader, and needs no election.
     boolean isLikely =
-        view.hasMajority() && (event == StoreEvent.Kind.WRITE || !view.hasServed(startNanos));
+        view.hasMajority() && (event == StoreEvent.Kind.WRITE || !view.hasWriteSince(startNanos));
     return Math.min(
         ELECTIONS_TO_WAIT * (isLikely ? electionNanos() : workNanos()),
         view.takeoverNanos() * 3 / 2);
@@ -55,12 +55,12 @@ record StoreWaits(StoreView view, ElectionTime election, long startNanos) {
       return startNanos;
     }
     return startNanos
-        + (view.hasServed(startNanos) ? 2 * workNanos() : eventTimeout(StoreEvent.Kind.WRITE));
+        + (view.hasWriteSince(startNanos) ? 2 * workNanos() : eventTimeout(StoreEvent.Kind.WRITE));
   }
 
   /**
-   * A single server that is slow to recover may then serve for as long. Otherwise it would be down
-   * nearly all the time, and have only a few writes to lose.
+   * After a slow recovery, a single server gets equally long to serve. Otherwise it would be down
+   * nearly all the time, and have few writes to lose.
    */
   boolean isSlowRecovery(RoundStep.Await await, long nanos) {
     return await.purpose() == RoundStep.Purpose.RECOVERY

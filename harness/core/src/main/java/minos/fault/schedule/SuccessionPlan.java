@@ -10,47 +10,47 @@ import minos.generate.Seed;
 /**
  * The choices of one {@link SuccessionRound}.
  *
- * @param heirLag how far the next leader falls behind
+ * @param successorLag how far the successor (the next leader) falls behind
  * @param voterLag how far the nodes that elect it fall behind
- * @param isHeirNeeded whether the voters leave before the heir returns, so that its catch-up
- *     restores the majority
- * @param strikes what hits a node at each moment; no entry for an undisturbed moment
- * @param strikesRecovery whether the heir is restarted after its catch-up, and struck while it
- *     recovers
+ * @param isSuccessorNeeded whether the voters leave before the successor returns, so that its
+ *     catch-up restores the majority
+ * @param strikes the extra fault at each moment, if any
+ * @param crashesInRecovery whether the successor is restarted after its catch-up, and crashed
+ *     during recovery
  */
 record SuccessionPlan(
-    Lag heirLag,
+    Lag successorLag,
     Lag voterLag,
-    boolean isHeirNeeded,
+    boolean isSuccessorNeeded,
     Map<Moment, Strike> strikes,
-    boolean strikesRecovery) {
+    boolean crashesInRecovery) {
   /** What a node needs to catch up. */
   enum Lag {
     DIFF,
     SNAPSHOT
   }
 
-  /** When nodes return. */
+  /** The moments at which nodes rejoin. */
   enum Moment {
-    /** The heir catches up. */
+    /** The successor catches up. */
     CATCH_UP,
-    /** The voters elect the heir, and catch up from it. */
+    /** The voters elect the successor, and catch up from it. */
     ELECTION,
-    /** The former leader gives up its last entries, and catches up. */
+    /** The former leader discards its last entries, and catches up. */
     LEADER_RETURN
   }
 
-  /** What hits the returning node. */
+  /** An extra fault as a node rejoins. */
   enum Strike {
     /** A crash or a failing write that is armed before the return. */
     AT_CALL,
-    /** It is killed, stopped or cut off again, soon after its return. */
+    /** The node is killed, stopped or partitioned again soon after rejoining. */
     INTERRUPT,
-    /** The same happens to the node that it catches up from. */
+    /** Like INTERRUPT, but hits the leader that serves the catch-up. */
     INTERRUPT_LEADER,
-    /** All nodes of the majority are ended at once, as soon as they serve clients. */
+    /** The whole majority is killed as soon as it serves clients. */
     RESTART_MAJORITY,
-    /** An action of the description, such as a compaction. */
+    /** A custom fault, such as a compaction. */
     ACTION
   }
 
@@ -71,47 +71,48 @@ record SuccessionPlan(
   private static final int STRIKE_PERCENT = 70;
 
   /**
-   * Draws a plan. Every second plan aims at the rarest situation; not all, since a store may never
-   * get there.
+   * Draws a plan. Only half of the plans aim for the rarest situation, since a store may never
+   * reach it.
    *
    * @param hasBallast whether the load is enough to make a node need a snapshot
    */
-  static SuccessionPlan draw(Map<Situation, Integer> reached, boolean hasBallast, Seed seed) {
+  static SuccessionPlan draw(Map<Situation, Integer> timesReached, boolean hasBallast, Seed seed) {
     Map<Moment, Strike> strikes = new EnumMap<>(Moment.class);
     for (Moment moment : Moment.values()) {
-      Seed lot = seed.child(moment.name());
-      if (lot.below(100) < STRIKE_PERCENT) {
-        strikes.put(moment, lot.child("strike").pick(STRIKES));
+      Seed momentSeed = seed.child(moment.name());
+      if (momentSeed.below(100) < STRIKE_PERCENT) {
+        strikes.put(moment, momentSeed.child("strike").pick(STRIKES));
       }
     }
-    boolean heirNeedsSnapshot = seed.child("heir").flip();
-    boolean strikesRecovery = seed.child("recovery").below(8) == 0;
+    boolean successorNeedsSnapshot = seed.child("successor").flip();
+    boolean crashesInRecovery = seed.child("recovery").below(8) == 0;
     if (seed.child("aims").flip()) {
-      switch (rarest(reached, hasBallast, seed)) {
-        case LED_AFTER_DIFF -> heirNeedsSnapshot = false;
-        case LED_AFTER_SNAPSHOT -> heirNeedsSnapshot = true;
+      switch (rarest(timesReached, hasBallast, seed)) {
+        case LED_AFTER_DIFF -> successorNeedsSnapshot = false;
+        case LED_AFTER_SNAPSHOT -> successorNeedsSnapshot = true;
         case SERVED_LAGGING_NODE -> strikes.remove(Moment.ELECTION);
         case STRUCK_IN_CATCH_UP -> strikes.put(Moment.CATCH_UP, Strike.AT_CALL);
         case STRUCK_IN_ELECTION -> strikes.put(Moment.ELECTION, Strike.AT_CALL);
-        case STRUCK_IN_RECOVERY -> strikesRecovery = true;
+        case STRUCK_IN_RECOVERY -> crashesInRecovery = true;
       }
     }
     return new SuccessionPlan(
-        hasBallast && heirNeedsSnapshot ? Lag.SNAPSHOT : Lag.DIFF,
+        hasBallast && successorNeedsSnapshot ? Lag.SNAPSHOT : Lag.DIFF,
         hasBallast && seed.child("voters").below(4) == 0 ? Lag.SNAPSHOT : Lag.DIFF,
         seed.child("needed").flip(),
         strikes,
-        strikesRecovery);
+        crashesInRecovery);
   }
 
-  private static Situation rarest(Map<Situation, Integer> reached, boolean hasBallast, Seed seed) {
+  private static Situation rarest(
+      Map<Situation, Integer> timesReached, boolean hasBallast, Seed seed) {
     return seed.shuffle(List.of(Situation.values())).stream()
         .filter(it -> hasBallast || it != Situation.LED_AFTER_SNAPSHOT)
-        .min(Comparator.comparingInt(it -> reached.getOrDefault(it, 0)))
+        .min(Comparator.comparingInt(it -> timesReached.getOrDefault(it, 0)))
         .orElseThrow();
   }
 
   boolean needsSnapshot() {
-    return heirLag == Lag.SNAPSHOT || voterLag == Lag.SNAPSHOT;
+    return successorLag == Lag.SNAPSHOT || voterLag == Lag.SNAPSHOT;
   }
 }

@@ -19,23 +19,23 @@ import minos.fault.schedule.SuccessionPlan.Strike;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws the steps of a round that decides who leads next. One follower, the heir, lags and catches
- * up. Then the old leader leaves, and the heir forms a majority with nodes that lag, the voters.
- * Only the heir can win that election, so whatever its catch-up got wrong becomes the state of the
- * store.
+ * Draws the steps of a round that decides who leads next. One follower, the successor, lags and
+ * catches up. Then the old leader leaves, and the successor forms a majority with nodes that lag,
+ * the voters. Only the successor can win that election, so whatever its catch-up got wrong becomes
+ * the state of the store.
  *
  * <p>With five nodes, where {@code -} is away and {@code *} is a moment for a strike:
  *
  * <pre>
  * leader    ==================--------*===
  * follower  ==================--------====
- * heir      =====----*=========*==========
+ * successor =====----*=========*==========
  * voter     ==-----------------*==========
  * voter     =============------*==========
  * </pre>
  */
 final class SuccessionRound {
-  /** Time for a fault to be armed, which the schedule does not wait for. */
+  /** Time allowed for arming a fault, since the schedule does not await it. */
   private static final long ARMING_NANOS = 10_000_000;
 
   private static final int DAMAGE_PERCENT = 20;
@@ -45,10 +45,10 @@ final class SuccessionRound {
   private final RoundBuilder steps;
   private final MaintenanceRound maintenance;
   private final List<String> followers;
-  private final Predicate<FaultType> separates;
+  private final Predicate<FaultType> isolatesNodes;
   private final Predicate<FaultType> causesLag;
-  private final Predicate<FaultType> kills;
-  private final Predicate<FaultType> strikesAtCall;
+  private final Predicate<FaultType> isKill;
+  private final Predicate<FaultType> isCallFault;
   private final Predicate<FaultType> damagesSnapshot;
 
   SuccessionRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
@@ -57,17 +57,17 @@ final class SuccessionRound {
     this.steps = steps;
     this.maintenance = new MaintenanceRound(faults, targets, steps);
     this.followers = targets.followers();
-    this.separates = DenseRound.is(DenseUse.SEPARATE).and(targets::hitsMainRole);
-    // A paused node finds all that it has missed in its sockets.
-    this.causesLag = separates.and(type -> type.family() != Family.PAUSE);
-    this.kills = separates.and(type -> type.family() == Family.KILL);
+    this.isolatesNodes = DenseRound.usedAs(DenseUse.SEPARATE).and(targets::hitsMainRole);
+    // A paused node does not lag: missed messages wait in its sockets.
+    this.causesLag = isolatesNodes.and(type -> type.family() != Family.PAUSE);
+    this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
     this.damagesSnapshot =
         type ->
             BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type) && targets.hitsMainRole(type);
-    this.strikesAtCall = DenseRound.is(DenseUse.AT_CALL).and(targets::hitsMainRole);
+    this.isCallFault = DenseRound.usedAs(DenseUse.AT_CALL).and(targets::hitsMainRole);
   }
 
-  /** The others must be a majority without the followers that fall behind. */
+  /** A majority must remain without the lagging followers. */
   boolean isPossible() {
     return faults.has(causesLag) && followers.size() > 1;
   }
@@ -81,51 +81,53 @@ final class SuccessionRound {
     List<RoundStep> voterReturns = new ArrayList<>();
     List<String> lastVoter = voters().subList(0, 1);
     if (voters().size() > 1) {
-      voterReturns.add(takeAway(voters().subList(1, voters().size())));
-      lag(Lag.DIFF, 0);
+      voterReturns.add(isolate(voters().subList(1, voters().size())));
+      buildUpLag(Lag.DIFF, 0);
     }
-    RoundStep heirReturn = takeAway(List.of(heir()));
-    lag(plan.heirLag(), snapshotLagNanos);
-    if (plan.isHeirNeeded()) {
-      voterReturns.add(takeAway(lastVoter));
+    RoundStep successorReturn = isolate(List.of(successor()));
+    buildUpLag(plan.successorLag(), snapshotLagNanos);
+    if (plan.isSuccessorNeeded()) {
+      voterReturns.add(isolate(lastVoter));
     }
-    bringBack(List.of(heirReturn), heir(), plan.strikes().get(Moment.CATCH_UP));
-    if (plan.strikesRecovery()) {
-      strikeRecovery();
+    rejoin(List.of(successorReturn), successor(), plan.strikes().get(Moment.CATCH_UP));
+    if (plan.crashesInRecovery()) {
+      crashInRecovery();
     }
-    if (!plan.isHeirNeeded()) {
-      steps.work(1);
-      voterReturns.add(takeAway(lastVoter));
+    if (!plan.isSuccessorNeeded()) {
+      steps.addWorkTime(1);
+      voterReturns.add(isolate(lastVoter));
     }
-    lag(plan.voterLag(), snapshotLagNanos);
+    buildUpLag(plan.voterLag(), snapshotLagNanos);
     replaceLeader(voterReturns, plan.strikes());
     return steps.finish();
   }
 
   /** Adds the steps that make the first of {@link DenseTargets#followers()} the leader. */
   void promoteFirstFollower() {
-    RoundStep voterReturn = takeAway(voters());
+    RoundStep voterReturn = isolate(voters());
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     replaceLeader(List.of(voterReturn), Map.of());
   }
 
   private void replaceLeader(List<RoundStep> voterReturns, Map<Moment, Strike> strikes) {
     List<String> leaving =
-        new ArrayList<>(followers.subList(1 + targets.minority(), 2 * targets.minority()));
+        new ArrayList<>(followers.subList(1 + targets.minoritySize(), 2 * targets.minoritySize()));
     leaving.add(targets.leader());
-    RoundStep leaderReturn = takeAway(leaving, separates);
-    if (faults.has(damagesSnapshot)
-        && targets.view().events().containsKey(Kind.SNAPSHOT)
-        && steps.chance(DAMAGE_PERCENT)) {
+    // Right after a snapshot, the log that decides the election may be empty.
+    if (hasSnapshots() && steps.nextSeed().flip()) {
+      steps.await(Kind.SNAPSHOT, Purpose.TRIGGER);
+    }
+    RoundStep leaderReturn = isolate(leaving, isolatesNodes);
+    if (faults.has(damagesSnapshot) && hasSnapshots() && steps.chance(DAMAGE_PERCENT)) {
       electWithDamagedSnapshot(voterReturns);
       steps.add(leaderReturn);
       return;
     }
-    String struck = steps.draw().flip() ? heir() : steps.draw().pick(voters());
-    bringBack(voterReturns, struck, strikes.get(Moment.ELECTION));
+    String victim = steps.nextSeed().flip() ? successor() : steps.nextSeed().pick(voters());
+    rejoin(voterReturns, victim, strikes.get(Moment.ELECTION));
     steps.await(Kind.WRITE, Purpose.MAJORITY);
-    steps.work(1);
-    bringBack(List.of(leaderReturn), targets.leader(), strikes.get(Moment.LEADER_RETURN));
+    steps.addWorkTime(1);
+    rejoin(List.of(leaderReturn), targets.leader(), strikes.get(Moment.LEADER_RETURN));
   }
 
   /**
@@ -135,90 +137,97 @@ final class SuccessionRound {
     RoundStep restore =
         steps.inject(
             faults.draw(damagesSnapshot).orElseThrow(),
-            (now, type) -> Fault.on(type, List.of(heir())));
+            (chooser, type) -> Fault.onNodes(type, List.of(successor())));
     steps.addAll(voterReturns);
     steps.awaitElection();
-    steps.work(1);
+    steps.addWorkTime(1);
     steps.add(restore);
   }
 
-  private void lag(Lag lag, long snapshotLagNanos) {
+  private void buildUpLag(Lag lag, long snapshotLagNanos) {
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     if (lag == Lag.DIFF) {
       steps.sleepBriefly(300);
       return;
     }
     steps.add(new RoundStep.Sleep(snapshotLagNanos));
-    if (maintenance.hasAction() && steps.draw().flip()) {
-      maintenance.act(targets.leader(), false); // it may drop the log that the node would need
+    if (maintenance.hasAction() && steps.nextSeed().flip()) {
+      maintenance.addAction(
+          targets.leader(), false); // it may drop the log that the node would need
     }
   }
 
   /**
-   * Heals some faults, and strikes a node in what follows. A strike whose faults are not selected
-   * becomes an interruption.
+   * Heals faults, and injects the extra fault while the node rejoins. Falls back to an interruption
+   * if that fault's types are not selected.
    */
-  private void bringBack(List<RoundStep> heals, String node, @Nullable Strike strike) {
-    if (strike == Strike.AT_CALL && faults.has(strikesAtCall)) {
-      bringBackArmed(heals, node);
+  private void rejoin(List<RoundStep> heals, String node, @Nullable Strike strike) {
+    if (strike == Strike.AT_CALL && faults.has(isCallFault)) {
+      rejoinArmed(heals, node);
       return;
     }
     steps.addAll(heals);
-    if (strike == Strike.RESTART_MAJORITY && faults.has(kills)) {
+    if (strike == Strike.RESTART_MAJORITY && faults.has(isKill)) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
-      steps.add(steps.inject(faults.draw(kills).orElseThrow(), DenseTargets::remaining));
+      steps.add(steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::remainingNodes));
     } else if (strike == Strike.ACTION && maintenance.hasAction()) {
       steps.sleepBriefly(500);
-      maintenance.act(node, maintenance.canInterrupt() && steps.draw().flip());
+      maintenance.addAction(node, maintenance.canInterrupt() && steps.nextSeed().flip());
     } else if (strike != null) {
       steps.sleepBriefly(1_000);
       RoundStep heal =
           strike == Strike.INTERRUPT_LEADER
               ? steps.inject(faults.draw(causesLag).orElseThrow(), DenseTargets::leader)
-              : takeAway(List.of(node));
+              : isolate(List.of(node));
       steps.sleepBriefly(500);
       steps.add(heal);
     }
   }
 
-  /**
-   * Only a running node can be armed, so restarts and resumptions come before the arming, and
-   * healed links after it.
-   */
-  private void bringBackArmed(List<RoundStep> heals, String node) {
-    heals.stream().filter(heal -> !RoundBuilder.heals(heal, Family.PARTITION)).forEach(steps::add);
+  /** Only a running node can be armed, so the order is: restart or resume, arm, heal partitions. */
+  private void rejoinArmed(List<RoundStep> heals, String node) {
+    heals.stream()
+        .filter(heal -> !RoundBuilder.healsFamily(heal, Family.PARTITION))
+        .forEach(steps::add);
     RoundStep restart =
-        steps.injectAtCall(faults.draw(strikesAtCall).orElseThrow(), node, CallPoint.When.ARMED);
+        steps.injectAtCall(faults.draw(isCallFault).orElseThrow(), node, CallPoint.Timing.ARMED);
     steps.add(new RoundStep.Sleep(ARMING_NANOS));
-    heals.stream().filter(heal -> RoundBuilder.heals(heal, Family.PARTITION)).forEach(steps::add);
+    heals.stream()
+        .filter(heal -> RoundBuilder.healsFamily(heal, Family.PARTITION))
+        .forEach(steps::add);
     steps.add(new RoundStep.AwaitArmedFault());
-    steps.work(1);
+    steps.addWorkTime(1);
     steps.add(restart);
   }
 
-  private void strikeRecovery() {
+  private void crashInRecovery() {
     faults
         .draw(
-            strikesAtCall.and(type ->
+            isCallFault.and(type ->
                 type == BuiltInFaultType.CRASH_AT_CALL
                     || type == BuiltInFaultType.POWER_LOSS_AT_CALL))
-        .ifPresent(
-            type -> steps.add(steps.injectAtCall(type, heir(), CallPoint.When.AFTER_RESTART)));
+        .ifPresent(type ->
+            steps.add(steps.injectAtCall(type, successor(), CallPoint.Timing.AFTER_RESTART)));
   }
 
-  private RoundStep takeAway(List<String> nodes) {
-    return takeAway(nodes, causesLag);
+  private RoundStep isolate(List<String> nodes) {
+    return isolate(nodes, causesLag);
   }
 
-  private RoundStep takeAway(List<String> nodes, Predicate<FaultType> wanted) {
-    return steps.inject(faults.draw(wanted).orElseThrow(), (now, type) -> now.away(type, nodes));
+  private RoundStep isolate(List<String> nodes, Predicate<FaultType> filter) {
+    return steps.inject(
+        faults.draw(filter).orElseThrow(), (chooser, type) -> chooser.isolate(type, nodes));
   }
 
-  private String heir() {
+  private boolean hasSnapshots() {
+    return targets.view().events().containsKey(Kind.SNAPSHOT);
+  }
+
+  private String successor() {
     return followers.getFirst();
   }
 
   private List<String> voters() {
-    return followers.subList(1, 1 + targets.minority());
+    return followers.subList(1, 1 + targets.minoritySize());
   }
 }

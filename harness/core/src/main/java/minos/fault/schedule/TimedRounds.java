@@ -10,14 +10,15 @@ import minos.generate.Seed;
 /**
  * Rounds whose steps have fixed times; several faults of a round may be active at once.
  *
- * @param needed the number of rounds after which each selected fault has been injected
- * @param number the number of the next round, from 0
+ * @param roundsNeeded the number of rounds after which each selected fault has been injected
+ * @param nextRound the number of the next round, from 0
  * @param startNanos when the next round begins, as in {@link RoundStep.Until}
  */
-record TimedRounds(Draw source, Pace pace, Seed seed, int needed, int number, long startNanos)
+record TimedRounds(
+    RoundSource source, Pace pace, Seed seed, int roundsNeeded, int nextRound, long startNanos)
     implements Rounds {
   /** Draws the faults of a round. */
-  interface Draw {
+  interface RoundSource {
     Round round(int number, Seed seed);
   }
 
@@ -28,7 +29,7 @@ record TimedRounds(Draw source, Pace pace, Seed seed, int needed, int number, lo
    * @param nanos the length of the round
    */
   record Round(List<Step> steps, long nanos) {
-    /** These steps by their times, and then a pause. Steps of the same time keep their order. */
+    /** These steps, stably sorted by time, followed by a pause. */
     static Round withPause(List<Step> steps, Pace pace, Seed seed) {
       List<Step> sorted = steps.stream().sorted(Comparator.comparingLong(Step::nanos)).toList();
       long quiet = seed.child("quiet").between(pace.quietMin(), pace.quietMax());
@@ -36,25 +37,26 @@ record TimedRounds(Draw source, Pace pace, Seed seed, int needed, int number, lo
     }
   }
 
-  static FaultSchedule schedule(Draw source, Pace pace, Seed seed) {
+  static FaultSchedule schedule(RoundSource source, Pace pace, Seed seed) {
     return schedule(source, pace, seed, 0);
   }
 
-  static FaultSchedule schedule(Draw source, Pace pace, Seed seed, int needed) {
-    return RoundSchedule.of(new TimedRounds(source, pace, seed, needed, 0, pace.first()));
+  static FaultSchedule schedule(RoundSource source, Pace pace, Seed seed, int roundsNeeded) {
+    return RoundSchedule.of(
+        new TimedRounds(source, pace, seed, roundsNeeded, 0, pace.firstStart()));
   }
 
   @Override
-  public boolean hasFaultsToCome(StoreView view, RoundPosition position) {
-    return number < needed || (number == needed && !position.steps().isEmpty());
+  public boolean hasPendingFaults(StoreView view, RoundPosition position) {
+    return nextRound < roundsNeeded || (nextRound == roundsNeeded && !position.steps().isEmpty());
   }
 
   @Override
-  public Optional<Drawn> draw(StoreView view, RoundPosition position, long nanos) {
-    if (startNanos + position.actionNanos() > pace.last() && number >= needed) {
+  public Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos) {
+    if (startNanos + position.totalWaitNanos() > pace.lastStart() && nextRound >= roundsNeeded) {
       return Optional.empty();
     }
-    Round round = source.round(number, seed);
+    Round round = source.round(nextRound, seed);
     List<RoundStep> steps = new ArrayList<>();
     for (Step step : round.steps()) {
       boolean isFirst = steps.isEmpty();
@@ -62,9 +64,14 @@ record TimedRounds(Draw source, Pace pace, Seed seed, int needed, int number, lo
       steps.add(new RoundStep.Perform(step.action(), step.awaited(), isFirst));
     }
     return Optional.of(
-        new Drawn(
+        new DrawnRound(
             steps,
             new TimedRounds(
-                source, pace, seed.next(), needed, number + 1, startNanos + round.nanos())));
+                source,
+                pace,
+                seed.next(),
+                roundsNeeded,
+                nextRound + 1,
+                startNanos + round.nanos())));
   }
 }

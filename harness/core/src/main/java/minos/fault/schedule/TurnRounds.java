@@ -9,12 +9,12 @@ import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
- * Rounds of a pause and one fault. Each cycle of rounds has every selected fault once, in a random
- * order, so that none is missing for long.
+ * Rounds of a pause and one fault. Each cycle injects every selected fault once, in random order,
+ * so that none is starved.
  *
- * @param cycle the faults that are left in the current cycle
- * @param isFirstCycle if so, its faults are injected even if that shortens the pauses, because
- *     earlier faults took longer than planned
+ * @param cycle the faults left in the current cycle
+ * @param isFirstCycle if true, all faults are injected, with shorter pauses if earlier faults
+ *     overran
  * @param startNanos when the next fault begins; empty to draw the pause before it
  */
 record TurnRounds(
@@ -26,8 +26,8 @@ record TurnRounds(
     OptionalLong startNanos)
     implements Rounds {
   /**
-   * A power loss counts only within a second after a change. The first fault waits for the first
-   * change, so a fault that is due this early counts however slow the load is.
+   * A power loss counts only within a second of a write. The first fault waits for the first write,
+   * so a fault due this early counts even under a slow load.
    */
   private static final long EARLY_NANOS = 900_000_000;
 
@@ -36,11 +36,12 @@ record TurnRounds(
     return kinds.isEmpty()
         ? FaultSchedule.NONE
         : RoundSchedule.of(
-            new TurnRounds(kinds, pace, seed, cycle, true, OptionalLong.of(pace.first())));
+            new TurnRounds(kinds, pace, seed, cycle, true, OptionalLong.of(pace.firstStart())));
   }
 
   /**
-   * Like {@link #schedule}, for at least one fault; no other fault delays the test of durability.
+   * Like {@link #schedule}, but power losses come first, to test durability early. Needs at least
+   * one fault.
    */
   static FaultSchedule withPowerLossFirst(List<NamedFaults> kinds, Pace pace, Seed seed) {
     List<NamedFaults> cycle =
@@ -49,47 +50,53 @@ record TurnRounds(
             .toList();
     return RoundSchedule.of(
         new TurnRounds(
-            kinds, pace, seed, cycle, true, OptionalLong.of(Math.min(pace.first(), EARLY_NANOS))));
+            kinds,
+            pace,
+            seed,
+            cycle,
+            true,
+            OptionalLong.of(Math.min(pace.firstStart(), EARLY_NANOS))));
   }
 
   @Override
-  public Optional<Drawn> draw(StoreView view, RoundPosition position, long nanos) {
+  public Optional<DrawnRound> draw(StoreView view, RoundPosition position, long nanos) {
     if (cycle.isEmpty()) {
       return new TurnRounds(kinds, pace, seed.next(), seed.shuffle(kinds), false, startNanos)
           .draw(view, position, nanos);
     }
     long planned =
         startNanos.orElseGet(() -> nanos + seed.between(pace.quietMin(), pace.quietMax()));
-    if (!isFirstCycle && planned > pace.last()) {
+    if (!isFirstCycle && planned > pace.lastStart()) {
       return Optional.empty();
     }
     Fault fault = cycle.getFirst().draw(seed.next());
-    Seed later = seed.next().next();
+    Seed nextSeed = seed.next().next();
     List<RoundStep> steps =
         List.of(
-            new RoundStep.Sleep(Math.min(planned, pace.last()) - nanos),
+            new RoundStep.Sleep(Math.min(planned, pace.lastStart()) - nanos),
             new RoundStep.Perform(new FaultAction.Inject(fault), true, true),
-            new RoundStep.Sleep(later.child("lasts").between(pace.lastsMin(), pace.lastsMax())),
+            new RoundStep.Sleep(
+                nextSeed.child("lasts").between(pace.durationMin(), pace.durationMax())),
             new RoundStep.Perform(new FaultAction.Heal(fault.family()), true, true));
     return Optional.of(
-        new Drawn(
+        new DrawnRound(
             steps,
             new TurnRounds(
                 kinds,
                 pace,
-                later,
+                nextSeed,
                 cycle.subList(1, cycle.size()),
                 isFirstCycle,
                 OptionalLong.empty())));
   }
 
   @Override
-  public boolean hasFaultsToCome(StoreView view, RoundPosition position) {
+  public boolean hasPendingFaults(StoreView view, RoundPosition position) {
     if (position.steps().stream().anyMatch(TurnRounds::isInjection)) {
       return isFirstCycle;
     }
     // The run would end before clients notice a fault that began so late.
-    boolean isLate = !position.steps().isEmpty() && position.actedNanos() > pace.last();
+    boolean isLate = !position.steps().isEmpty() && position.lastActionNanos() > pace.lastStart();
     return isLate || (isFirstCycle && !cycle.isEmpty());
   }
 

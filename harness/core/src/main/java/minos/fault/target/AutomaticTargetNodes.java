@@ -8,9 +8,9 @@ import minos.generate.Seed;
 /** Nodes chosen by their number or role when the fault begins. */
 public enum AutomaticTargetNodes implements TargetNodes {
   ONE(1, "one node"),
-  /** The largest number of nodes that leaves a majority of others. */
+  /** The largest minority. */
   MINORITY(1, "the largest minority"),
-  /** The smallest number of nodes that is a majority. */
+  /** The smallest majority. */
   MAJORITY(1, "the smallest majority"),
   /** The leader when the fault begins. */
   LEADER(3, "the current leader"),
@@ -44,7 +44,7 @@ public enum AutomaticTargetNodes implements TargetNodes {
   }
 
   @Override
-  public boolean affects(int nodes) {
+  public boolean appliesToSize(int nodes) {
     return size(nodes) > 0;
   }
 

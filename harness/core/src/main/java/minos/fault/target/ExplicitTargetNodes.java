@@ -41,18 +41,18 @@ public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, Pa
   }
 
   @Override
-  public boolean affects(int count) {
-    return nodes.stream().allMatch(node -> Integer.parseInt(node.substring(1)) <= count);
+  public boolean appliesToSize(int nodeCount) {
+    return nodes.stream().allMatch(node -> Integer.parseInt(node.substring(1)) <= nodeCount);
   }
 
   @Override
-  public int sizeMax(int count) {
+  public int sizeMax(int nodeCount) {
     return nodes.size();
   }
 
   @Override
-  public boolean canPartition(int count) {
-    return affects(count) && nodes.size() < count;
+  public boolean canPartition(int nodeCount) {
+    return appliesToSize(nodeCount) && nodes.size() < nodeCount;
   }
 
   @Override
@@ -66,13 +66,13 @@ public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, Pa
   }
 
   @Override
-  public Choice choose(List<String> all, List<String> primaries, Seed seed) {
-    return new Choice(all.stream().filter(nodes::contains).toList(), List.of());
+  public Choice choose(List<String> allNodes, List<String> primaries, Seed seed) {
+    return new Choice(allNodes.stream().filter(nodes::contains).toList(), List.of());
   }
 
   @Override
-  public Grudge grudge(List<String> all, List<String> primaries, Seed seed) {
+  public Grudge grudge(List<String> allNodes, List<String> primaries, Seed seed) {
     return PartitionShape.separateGroups(
-        nodes, all.stream().filter(node -> !nodes.contains(node)).toList());
+        nodes, allNodes.stream().filter(node -> !nodes.contains(node)).toList());
   }
 }

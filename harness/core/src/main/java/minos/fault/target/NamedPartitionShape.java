@@ -112,18 +112,18 @@ public enum NamedPartitionShape implements PartitionShape {
       case ALL -> isolate(nodes, nodes);
       case FOLLOWERS -> split(leaderFirst, half + 1);
       case MINORITY_THIRD -> split(shuffled, (nodes.size() - 1) / 3);
-      case RING_BY_CHANCE -> linkedAtRandom(nodes, seed);
+      case RING_BY_CHANCE -> randomMajorities(nodes, seed);
       case NEIGHBOURS -> ring(shuffled, 1);
       case PRIMARIES -> isolate(primaries.isEmpty() ? shuffled.subList(0, 1) : primaries, nodes);
     };
   }
 
   /**
-   * Repeatedly links two of the nodes with the fewest links, until each node reaches a majority.
-   * Symmetric; unlike in {@link #RING}, two nodes may reach the same ones, and some may reach more
-   * than needed.
+   * Repeatedly links two of the least-connected nodes, until each node reaches a majority.
+   * Symmetric; unlike in {@link #RING}, two nodes may reach the same majority, and some may reach
+   * more nodes than needed.
    */
-  private static Grudge linkedAtRandom(List<String> nodes, Seed seed) {
+  private static Grudge randomMajorities(List<String> nodes, Seed seed) {
     Set<List<String>> links = new HashSet<>();
     BiPredicate<String, String> reaches =
         (node, other) -> node.equals(other) || links.contains(List.of(node, other));

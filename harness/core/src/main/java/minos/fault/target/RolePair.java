@@ -7,7 +7,7 @@ import minos.cluster.Grudge;
 import minos.cluster.Roles;
 
 /** Two roles whose nodes a partition separates. */
-public record RolePair(String one, String other) implements FaultTarget {
+public record RolePair(String first, String second) implements FaultTarget {
   private static final Pattern LABEL =
       Pattern.compile("between@([a-z][a-z0-9-]*)\\+([a-z][a-z0-9-]*)");
 
@@ -20,7 +20,7 @@ public record RolePair(String one, String other) implements FaultTarget {
 
   @Override
   public String label() {
-    return "between@" + one + "+" + other;
+    return "between@" + first + "+" + second;
   }
 
   @Override
@@ -40,7 +40,7 @@ public record RolePair(String one, String other) implements FaultTarget {
 
   public Grudge grudge(Roles roles) {
     return PartitionShape.separateGroups(
-        roles.nodes(role -> role.name().equals(one)),
-        roles.nodes(role -> role.name().equals(other)));
+        roles.nodes(role -> role.name().equals(first)),
+        roles.nodes(role -> role.name().equals(second)));
   }
 }

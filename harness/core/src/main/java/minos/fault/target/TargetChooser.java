@@ -65,16 +65,16 @@ public record TargetChooser(
                 replacements.isEmpty()
                     ? "no other node was chosen"
                     : String.join(", ", replacements) + " instead"));
-    List<String> hit =
+    List<String> finalNodes =
         candidateNames().stream()
             .filter(name ->
                 replacements.contains(name)
                     || (chosen.nodes().contains(name) && !ineligible.contains(name)))
             .toList();
-    return new TargetNodes.Choice(hit, notes);
+    return new TargetNodes.Choice(finalNodes, notes);
   }
 
-  /** The state that a node must be in to have a fault. */
+  /** The state that a node must be in to be a target. */
   public enum RequiredState {
     /** The node is running and responds. */
     RUNNING,

@@ -7,15 +7,15 @@ import minos.generate.Seed;
 public sealed interface TargetNodes extends FaultTarget
     permits AutomaticTargetNodes, ExplicitTargetNodes {
   /**
-   * The nodes that were chosen.
+   * The chosen nodes.
    *
-   * @param nodes in the order of the cluster
-   * @param notes remarks on the choice, for the evidence of the fault
+   * @param nodes in cluster order
+   * @param notes remarks on the choice, for the fault's evidence
    */
   record Choice(List<String> nodes, List<String> notes) {}
 
   /** Whether the rule selects any node in a cluster of this size. */
-  boolean affects(int nodes);
+  boolean appliesToSize(int nodes);
 
   /** The largest number of nodes that the rule selects. */
   int sizeMax(int nodes);

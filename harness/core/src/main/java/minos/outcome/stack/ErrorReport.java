@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import minos.text.CrashReasonFinder;
 
 /**
- * What a crashed server or a sanitizer has printed.
+ * The output of a crashed server or a sanitizer.
  *
- * @param text its first lines, for people
+ * @param text its first lines, for display
  */
 public record ErrorReport(Signature signature, String text) {
   /** With more frames, one bug would get a different signature for each caller that reaches it. */
@@ -23,8 +23,8 @@ public record ErrorReport(Signature signature, String text) {
   private static final int LINE_LENGTH_MAX = 500;
 
   /**
-   * The first line of a report of Go's race detector or of a sanitizer, with the kind of error in a
-   * group.
+   * Matches the first line of a Go race detector or sanitizer report; a group captures the error
+   * kind.
    */
   public static final Pattern SANITIZER_START =
       Pattern.compile(
@@ -37,13 +37,13 @@ public record ErrorReport(Signature signature, String text) {
 
   /** Parses a report, which must contain a line that matches {@link #SANITIZER_START}. */
   public static ErrorReport ofSanitizer(String text) {
-    MatchResult first = SANITIZER_START.matcher(text).results().findFirst().orElseThrow();
+    MatchResult header = SANITIZER_START.matcher(text).results().findFirst().orElseThrow();
     String kind =
-        Stream.of(first.group(1), first.group(2), first.group(3))
+        Stream.of(header.group(1), header.group(2), header.group(3))
             .filter(Objects::nonNull)
             .findFirst()
             .orElseThrow();
-    List<String> stacks = StackFrames.stacks(text);
+    List<String> stacks = StackFrames.splitStacks(text);
     if (!kind.toLowerCase(Locale.ROOT).contains("data race")) {
       return new ErrorReport(Signature.of(kind, topFrames(stacks)), excerpt(text));
     }
@@ -51,7 +51,7 @@ public record ErrorReport(Signature signature, String text) {
     List<String> accesses =
         stacks.stream()
             .limit(2)
-            .flatMap(stack -> StackFrames.top(stack, 1).stream())
+            .flatMap(stack -> StackFrames.topFunctions(stack, 1).stream())
             .sorted()
             .distinct()
             .toList();
@@ -65,7 +65,7 @@ public record ErrorReport(Signature signature, String text) {
    * @param coreStack the stack of the crashed thread, from gdb; may be empty
    */
   public static ErrorReport ofCrash(String status, String output, String coreStack) {
-    Optional<CrashReasonFinder.Crash> crash = CrashReasonFinder.atEnd(output);
+    Optional<CrashReasonFinder.Crash> crash = CrashReasonFinder.finalCrash(output);
     if (crash.isPresent() && SANITIZER_START.matcher(crash.get().report()).find()) {
       return ofSanitizer(crash.get().report());
     }
@@ -75,7 +75,7 @@ public record ErrorReport(Signature signature, String text) {
         crash.filter(it -> it.reason().matches("(?s).*: Assertion `.*")).isPresent();
     List<String> frames =
         Stream.of(rootCause(report), report, isAssertion ? "" : coreStack)
-            .map(text -> topFrames(StackFrames.stacks(text)))
+            .map(text -> topFrames(StackFrames.splitStacks(text)))
             .filter(found -> !found.isEmpty())
             .findFirst()
             .orElse(List.of());
@@ -114,7 +114,7 @@ public record ErrorReport(Signature signature, String text) {
   private static List<String> topFrames(List<String> stacks) {
     return stacks.stream()
         .limit(2)
-        .map(stack -> StackFrames.top(stack, SIGNATURE_FRAMES))
+        .map(stack -> StackFrames.topFunctions(stack, SIGNATURE_FRAMES))
         .filter(found -> !found.isEmpty())
         .findFirst()
         .orElse(List.of());

@@ -63,8 +63,8 @@ final class StackFrames {
       return frame
           .matcher(trace)
           .results()
-          .filter(found -> !runtimeFrame.matcher(found.group()).find())
-          .map(found -> COMPILER_SUFFIX.matcher(found.group(1).strip()).replaceAll(""))
+          .filter(match -> !runtimeFrame.matcher(match.group()).find())
+          .map(match -> COMPILER_SUFFIX.matcher(match.group(1).strip()).replaceAll(""))
           .filter(name -> !FAILURE_REPORTER.matcher(name).find())
           .toList();
     }
@@ -72,8 +72,8 @@ final class StackFrames {
 
   private StackFrames() {}
 
-  /** The innermost functions; a recursive one counts once. */
-  static List<String> top(String trace, int count) {
+  /** The innermost functions; recursive calls count once. */
+  static List<String> topFunctions(String trace, int count) {
     List<String> all =
         FORMATS.stream()
             .map(format -> format.applicationFunctions(trace))
@@ -85,10 +85,9 @@ final class StackFrames {
   }
 
   /** Splits output at empty lines, which separate the stacks of threads in all these languages. */
-  static List<String> stacks(String text) {
+  static List<String> splitStacks(String text) {
     if (text.startsWith("Traceback")) {
-      return List.of(
-          text); // Python prints it in pieces, and a line of another thread may leave an empty one
+      return List.of(text); // other threads may interleave empty lines
     }
     return Pattern.compile("\\n[ \\t]*\\n")
         .splitAsStream(text)

@@ -60,14 +60,14 @@ public final class ThreadDump {
   }
 
   /** Groups similar stacks of each node, the smallest group first. */
-  private static List<Group> groups(SortedMap<String, String> dumps, Predicate<String> wanted) {
+  private static List<Group> groups(SortedMap<String, String> dumps, Predicate<String> filter) {
     List<Group> groups = new ArrayList<>();
     dumps.forEach((node, dump) ->
-        StackFrames.stacks(dump).stream()
-            .filter(wanted)
+        StackFrames.splitStacks(dump).stream()
+            .filter(filter)
             .collect(
                 Collectors.groupingBy(
-                    stack -> StackFrames.top(stack, COMPARED_FRAMES),
+                    stack -> StackFrames.topFunctions(stack, COMPARED_FRAMES),
                     LinkedHashMap::new,
                     Collectors.toList()))
             .forEach((frames, stacks) -> groups.add(new Group(node, frames, stacks))));

@@ -1,6 +1,6 @@
 /**
- * Reads the stack traces of crashes, sanitizers and hangs, and makes a {@link
- * minos.outcome.stack.Signature} of them.
+ * Parses the stack traces of crashes, sanitizers and hangs into a {@link
+ * minos.outcome.stack.Signature}.
  */
 @NullMarked
 package minos.outcome.stack;

@@ -8,16 +8,13 @@ import java.util.TreeMap;
 import minos.history.History;
 
 /**
- * How far the nodes' clocks were ahead during a run, as measured inside the nodes while a fault
- * changed them. Outside these times the clocks were right.
+ * The nodes' clock offsets, measured inside the nodes during clock faults. At other times the
+ * clocks were accurate.
  */
 public final class ClockOffsetCorrection {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /**
-   * The longest time between two measurements of a clock: one is made every second, but slow nodes
-   * answer later.
-   */
+  /** The longest gap between clock measurements: nominally a second, but slow nodes answer late. */
   private static final long MEASUREMENT_GAP_MAX_NANOS = 2_000_000_000L;
 
   /** Answers of a busy node may be this late, which looks like an offset. */
@@ -29,21 +26,21 @@ public final class ClockOffsetCorrection {
   private ClockOffsetCorrection() {}
 
   public static ClockOffsetCorrection of(History history) {
-    ClockOffsetCorrection clocks = new ClockOffsetCorrection();
+    ClockOffsetCorrection correction = new ClockOffsetCorrection();
     for (ClockOffsets measured : ClockOffsets.of(history)) {
       NavigableMap<Long, Long> largeOffsets = new TreeMap<>();
       measured.readings().stream()
           .filter(reading -> Math.abs(reading.millis() * NANOS_PER_MILLI) > TOLERANCE_NANOS)
           .forEach(it -> largeOffsets.put(it.nanos(), Math.round(it.millis() * NANOS_PER_MILLI)));
-      clocks.offsets.put(measured.node(), largeOffsets);
+      correction.offsets.put(measured.node(), largeOffsets);
     }
-    return clocks;
+    return correction;
   }
 
   /** Whether a node's clock was right at a time, given in nanoseconds since the run began. */
   boolean wasAccurate(String node, long nanos) {
-    Long measured = offsetsOf(node).ceilingKey(nanos - MEASUREMENT_GAP_MAX_NANOS);
-    return measured == null || measured > nanos + MEASUREMENT_GAP_MAX_NANOS;
+    Long skewedAt = offsetsOf(node).ceilingKey(nanos - MEASUREMENT_GAP_MAX_NANOS);
+    return skewedAt == null || skewedAt > nanos + MEASUREMENT_GAP_MAX_NANOS;
   }
 
   private NavigableMap<Long, Long> offsetsOf(String node) {

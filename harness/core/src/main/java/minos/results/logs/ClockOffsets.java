@@ -38,7 +38,7 @@ public record ClockOffsets(String node, List<Reading> readings) {
       }
     }
     return byNode.entrySet().stream()
-        .map(line -> new ClockOffsets(line.getKey(), List.copyOf(line.getValue())))
+        .map(entry -> new ClockOffsets(entry.getKey(), List.copyOf(entry.getValue())))
         .toList();
   }
 }

@@ -115,9 +115,9 @@ public final class LeadershipReader {
   private static List<Traced> fromLogs(NodeLogs logs) throws FileAccessException {
     List<String> nodes = logs.info().test().nodeNames();
     List<Traced> events = new ArrayList<>();
-    NodeLogs.Selection wanted =
-        new NodeLogs.Selection(PREFILTER, line -> isAboutItself(line, nodes));
-    for (NodeLogs.Line line : logs.lines(wanted)) {
+    NodeLogs.Selection selection =
+        new NodeLogs.Selection(PREFILTER, line -> isOwnRoleChange(line, nodes));
+    for (NodeLogs.Line line : logs.lines(selection)) {
       Matcher term = TERM.matcher(line.text());
       events.add(
           event(
@@ -133,7 +133,7 @@ public final class LeadershipReader {
    * Whether a log line is about the leadership of its own node; lines about other leaders contain
    * their names.
    */
-  private static boolean isAboutItself(NodeLogs.Line line, List<String> nodes) {
+  private static boolean isOwnRoleChange(NodeLogs.Line line, List<String> nodes) {
     String text = line.text();
     return (BECAME_LEADER.matcher(text).find() || STEPPED_DOWN.matcher(text).find())
         && nodes.stream()

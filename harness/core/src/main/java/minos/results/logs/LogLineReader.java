@@ -37,9 +37,9 @@ final class LogLineReader implements AutoCloseable {
     if (start == end) {
       return null;
     }
-    boolean hasReturn = length > 0 && buffer[start + length - 1] == '\r';
+    boolean endsWithCr = length > 0 && buffer[start + length - 1] == '\r';
     String line =
-        new String(buffer, start, hasReturn ? length - 1 : length, StandardCharsets.UTF_8);
+        new String(buffer, start, endsWithCr ? length - 1 : length, StandardCharsets.UTF_8);
     int consumed = Math.min(length + 1, end - start);
     start += consumed;
     position += consumed;

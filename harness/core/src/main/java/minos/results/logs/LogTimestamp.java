@@ -51,7 +51,7 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
    * @param runStart when the run began
    */
   static Optional<LogTimestamp> of(String line, Instant runStart) {
-    // Searching the whole of each line with the pattern would take most of the time of a long log.
+    // An unanchored regex search would dominate the time to read a long log.
     for (int at = 0; at <= START_COLUMN_MAX && at + FIRST_COLON < line.length(); at++) {
       if (line.charAt(at + FIRST_COLON) == ':') {
         Matcher time = TIME_OF_DAY.matcher(line).region(at, line.length());
@@ -69,13 +69,13 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
     try {
       Instant timestamp =
           LocalDateTime.of(
-                  number(line, at, 4),
-                  number(line, at + 5, 2),
-                  number(line, at + 8, 2),
-                  number(line, at + 11, 2),
-                  number(line, at + 14, 2),
-                  number(line, at + 17, 2),
-                  number(fraction + "000000000", 0, NANO_DIGITS))
+                  parseDigits(line, at, 4),
+                  parseDigits(line, at + 5, 2),
+                  parseDigits(line, at + 8, 2),
+                  parseDigits(line, at + 11, 2),
+                  parseDigits(line, at + 14, 2),
+                  parseDigits(line, at + 17, 2),
+                  parseDigits(fraction + "000000000", 0, NANO_DIGITS))
               .toInstant(ZoneOffset.UTC);
       return Optional.of(
           new LogTimestamp(
@@ -87,7 +87,7 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
     }
   }
 
-  private static int number(String text, int from, int digits) {
+  private static int parseDigits(String text, int from, int digits) {
     return Integer.parseInt(text, from, from + digits, 10);
   }
 }

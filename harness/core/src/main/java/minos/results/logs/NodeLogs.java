@@ -30,9 +30,9 @@ import minos.results.RunInfo;
  * clock was wrong: then it gets its arrival time, if known. A line without either gets the time of
  * the previous line.
  *
- * @param clocks corrects for the node clocks that faults changed
+ * @param correction corrects for the node clocks that faults changed
  */
-public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clocks) {
+public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection correction) {
   private static final int LINE_LENGTH_MAX = 300;
 
   /** The maximum number of lines from each log, since nobody reads more. */
@@ -46,7 +46,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
 
   private static final long CLOCK_TOLERANCE_NANOS = 50_000_000;
 
-  /** The time before the first line. */
+  /** A sentinel time that precedes every line. */
   private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
   /**
@@ -59,48 +59,45 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
   /**
    * Selects log lines.
    *
-   * @param candidates a quick test of the raw line. Times are computed only for logs in which a
-   *     line passes it
-   * @param lines the final test; called once for each candidate, in log order
+   * @param prefilter a quick test of the raw line. Times are computed only for logs in which a line
+   *     passes it
+   * @param filter the final test; called once for each candidate, in log order
    */
-  public record Selection(Predicate<String> candidates, Predicate<Line> lines) {}
+  public record Selection(Predicate<String> prefilter, Predicate<Line> filter) {}
 
-  /** The logs of a run whose history has the measurements of its clocks. */
+  /** The logs of a run; the history supplies the clock measurements. */
   public static NodeLogs of(RunFolder folder, RunInfo info, History history) {
     return new NodeLogs(folder, info, ClockOffsetCorrection.of(history));
   }
 
   /** All lines in a period, given in nanoseconds since the run began, ordered by time. */
-  public List<Line> between(long from, long to) throws FileAccessException {
+  public List<Line> linesBetween(long from, long to) throws FileAccessException {
     return lines(new Selection(text -> true, line -> line.nanos() >= from && line.nanos() <= to));
   }
 
-  /** All lines that are wanted, ordered by time. */
-  List<Line> lines(Selection wanted) throws FileAccessException {
-    return read(wanted, false).stream()
+  /** The selected lines, ordered by time. */
+  List<Line> lines(Selection selection) throws FileAccessException {
+    return read(selection, false).stream()
         .flatMap(List::stream)
         .sorted(Comparator.comparingLong(Line::nanos)) // stable
         .toList();
   }
 
-  /**
-   * The wanted lines of each log as the node wrote them, in full length, with their timestamps and
-   * in their order.
-   */
-  public List<List<Line>> verbatimLogs(Selection wanted) throws FileAccessException {
-    return read(wanted, true);
+  /** The selected lines of each log, untruncated, with their timestamps and in file order. */
+  public List<List<Line>> verbatimLogs(Selection selection) throws FileAccessException {
+    return read(selection, true);
   }
 
   /**
    * Passes the candidate lines to a receiver one by one, log after log, without keeping them in
    * memory.
    */
-  public void scan(Predicate<String> candidates, Consumer<Line> receiver)
+  public void scan(Predicate<String> prefilter, Consumer<Line> receiver)
       throws FileAccessException {
     List<List<Line>> unused =
         verbatimLogs(
             new Selection(
-                candidates,
+                prefilter,
                 line -> {
                   receiver.accept(line);
                   return false;
@@ -118,7 +115,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
       throws FileAccessException {
     List<Traced> events = new ArrayList<>();
     for (String node : nodes()) {
-      Path file = folder.nodes().resolve(node).resolve("events.jsonl");
+      Path file = folder.nodesFolder().resolve(node).resolve("events.jsonl");
       if (!Files.exists(file)) {
         continue;
       }
@@ -131,7 +128,8 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
           if (event.isPresent()) {
             Instant timestamp = Instant.ofEpochMilli(event.get().path("time").asLong());
             lastNanos =
-                clocks.toRunTime(node, Duration.between(runStart, timestamp).toNanos(), lastNanos);
+                correction.toRunTime(
+                    node, Duration.between(runStart, timestamp).toNanos(), lastNanos);
             Optional.of(new Traced.Noted(lastNanos, node, line))
                 .filter(eventFilter)
                 .ifPresent(events::add);
@@ -148,23 +146,22 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
     return info.loadStartTime().isPresent() ? info.test().nodeNames() : List.of();
   }
 
-  /**
-   * The start of the run by the clock of a node's machine, which may be ahead of the one that ran
-   * Minos.
-   */
+  /** The run's start by the clock of a node's machine, which may be ahead of Minos's machine. */
   private Instant runStartOn(String node) {
-    String millis = info.cluster().getOrDefault(NodeClock.OFFSET_FIELD + node, "");
+    String millis = info.clusterInfo().getOrDefault(NodeClock.OFFSET_FIELD + node, "");
     return info.loadStartTime()
         .orElseThrow()
         .plusMillis(millis.matches("-?\\d{1,15}") ? Long.parseLong(millis) : 0);
   }
 
-  private List<List<Line>> read(Selection wanted, boolean isVerbatim) throws FileAccessException {
+  private List<List<Line>> read(Selection selection, boolean isVerbatim)
+      throws FileAccessException {
     List<List<Line>> logs = new ArrayList<>();
     for (String node : nodes()) {
-      for (Path file : files(folder.nodes().resolve(node))) {
+      for (Path file : files(folder.nodesFolder().resolve(node))) {
         try {
-          logs.add(hasCandidate(file, wanted) ? read(file, node, wanted, isVerbatim) : List.of());
+          logs.add(
+              hasCandidate(file, selection) ? read(file, node, selection, isVerbatim) : List.of());
         } catch (IOException e) {
           throw FileAccessException.reading(file, e);
         }
@@ -173,28 +170,28 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
     return logs;
   }
 
-  private static List<Path> files(Path node) throws FileAccessException {
-    if (!Files.isDirectory(node)) {
+  private static List<Path> files(Path nodeFolder) throws FileAccessException {
+    if (!Files.isDirectory(nodeFolder)) {
       return List.of();
     }
-    return FileAccessException.readOrThrow(node, Folders::files).stream()
+    return FileAccessException.readOrThrow(nodeFolder, Folders::files).stream()
         .filter(file -> !NON_LOG_FILES.matcher(file.getFileName().toString()).matches())
         .toList();
   }
 
-  private static boolean hasCandidate(Path file, Selection wanted) throws IOException {
+  private static boolean hasCandidate(Path file, Selection selection) throws IOException {
     try (LogLineReader in = new LogLineReader(file)) {
       String line = in.next();
-      while (line != null && !wanted.candidates().test(line)) {
+      while (line != null && !selection.prefilter().test(line)) {
         line = in.next();
       }
       return line != null;
     }
   }
 
-  private List<Line> read(Path file, String node, Selection wanted, boolean isVerbatim)
+  private List<Line> read(Path file, String node, Selection selection, boolean isVerbatim)
       throws IOException {
-    List<Line> found = new ArrayList<>();
+    List<Line> selected = new ArrayList<>();
     Instant runStart = runStartOn(node);
     long localStartNanos =
         Duration.between(Instant.EPOCH, info.loadStartTime().orElseThrow()).toNanos();
@@ -203,7 +200,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
     OptionalLong lastArrival = OptionalLong.empty();
     try (LogLineReader in = new LogLineReader(file)) {
       for (String line = in.next();
-          line != null && (isVerbatim || found.size() < LINES_PER_LOG_MAX);
+          line != null && (isVerbatim || selected.size() < LINES_PER_LOG_MAX);
           line = in.next()) {
         Optional<LogTimestamp> timestamp =
             info.test().isSimulated()
@@ -216,7 +213,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
                 : OptionalLong.of(micros.getAsLong() * 1_000 - localStartNanos);
         String text = line;
         if (timestamp.isPresent() && isTimestampReliable(node, timestamp.get(), arrival)) {
-          lastNanos = clocks.toRunTime(node, timestamp.get().nanos(), lastNanos);
+          lastNanos = correction.toRunTime(node, timestamp.get().nanos(), lastNanos);
           text = isVerbatim ? line : timestamp.get().text();
         } else {
           // Lines that arrive together, such as a stack trace, keep the time of the first line,
@@ -224,18 +221,18 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
           lastNanos = arrival.equals(lastArrival) ? lastNanos : arrival.orElse(lastNanos);
         }
         lastArrival = arrival;
-        if (wanted.candidates().test(line)) {
+        if (selection.prefilter().test(line)) {
           String shown =
               !isVerbatim && text.length() > LINE_LENGTH_MAX
                   ? text.substring(0, LINE_LENGTH_MAX) + "…"
                   : text;
           Optional.of(new Line(lastNanos, node, shown))
-              .filter(wanted.lines())
-              .ifPresent(found::add);
+              .filter(selection.filter())
+              .ifPresent(selected::add);
         }
       }
     }
-    return found;
+    return selected;
   }
 
   /**
@@ -247,7 +244,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection clo
     }
     long delayNanos = arrival.getAsLong() - timestamp.nanos();
     return timestamp.hasMillis()
-        && clocks.wasAccurate(node, arrival.getAsLong())
+        && correction.wasAccurate(node, arrival.getAsLong())
         && delayNanos > -CLOCK_TOLERANCE_NANOS
         && delayNanos < BUFFER_DELAY_MAX_NANOS;
   }

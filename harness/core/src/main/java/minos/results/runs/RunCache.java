@@ -15,8 +15,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches run summaries in a tab-separated file. Reading ten thousand takes a tenth of a second, as
- * long as a JSON mapper needs just to start.
+ * Caches run summaries in a TSV file. Reading 10,000 takes 0.1 s, as long as just starting a JSON
+ * mapper.
  */
 final class RunCache {
   /** The first line of the file; its number must change whenever the fields change. */

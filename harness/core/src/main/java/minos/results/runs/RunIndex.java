@@ -31,7 +31,7 @@ public final class RunIndex {
   }
 
   /** A folder that may hold a run. */
-  private record CandidateFolder(String path, long modified) {}
+  private record CandidateFolder(String path, long modifiedMillis) {}
 
   /**
    * All current runs, the newest first.
@@ -44,21 +44,21 @@ public final class RunIndex {
         isCacheLoaded
             ? CompletableFuture.completedFuture(cachedByPath)
             : CompletableFuture.supplyAsync(() -> RunCache.read(results));
-    List<CandidateFolder> found = scanFolders();
+    List<CandidateFolder> candidates = scanFolders();
     cachedByPath = cacheLoad.join();
     isCacheLoaded = true;
     Map<String, RunSummary> current = new HashMap<>();
     List<CandidateFolder> uncached = new ArrayList<>();
-    for (CandidateFolder each : found) {
+    for (CandidateFolder each : candidates) {
       RunSummary cached = cachedByPath.get(each.path());
-      if (cached != null && cached.modified() == each.modified()) {
+      if (cached != null && cached.modified() == each.modifiedMillis()) {
         current.put(each.path(), cached);
       } else {
         uncached.add(each);
       }
     }
     uncached.parallelStream()
-        .map(each -> RunSummaryReader.of(results, each.path(), each.modified()))
+        .map(each -> RunSummaryReader.of(results, each.path(), each.modifiedMillis()))
         .flatMap(Optional::stream)
         .toList()
         .forEach(summary -> current.put(summary.path(), summary));
@@ -78,37 +78,38 @@ public final class RunIndex {
    * the results folder that contain a run.json.
    */
   private List<CandidateFolder> scanFolders() throws FileAccessException {
-    List<CandidateFolder> found = new ArrayList<>();
+    List<CandidateFolder> candidates = new ArrayList<>();
     try {
-      for (Path test : RunFolder.foldersIn(results)) {
-        if (Files.exists(test.resolve("run.json"))) {
-          add("", test, found);
+      for (Path testFolder : RunFolder.foldersIn(results)) {
+        if (Files.exists(testFolder.resolve("run.json"))) {
+          add("", testFolder, candidates);
         } else {
-          addAll(test, found);
+          addAll(testFolder, candidates);
         }
       }
     } catch (IOException e) {
       throw FileAccessException.reading(results, e);
     }
-    return found;
+    return candidates;
   }
 
-  private void addAll(Path test, List<CandidateFolder> found) throws IOException {
-    String parent = test.getFileName() + "/";
-    try (DirectoryStream<Path> runs = Files.newDirectoryStream(test)) {
+  private void addAll(Path testFolder, List<CandidateFolder> candidates) throws IOException {
+    String parent = testFolder.getFileName() + "/";
+    try (DirectoryStream<Path> runs = Files.newDirectoryStream(testFolder)) {
       for (Path run : runs) {
-        if (RunFolder.isRun(run)) {
-          add(parent, run, found);
+        if (RunFolder.hasRunName(run)) {
+          add(parent, run, candidates);
         }
       }
     }
   }
 
-  private static void add(String parent, Path run, List<CandidateFolder> found) throws IOException {
+  private static void add(String parent, Path run, List<CandidateFolder> candidates)
+      throws IOException {
     BasicFileAttributes attributes =
         Files.readAttributes(run, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     if (attributes.isDirectory()) {
-      found.add(
+      candidates.add(
           new CandidateFolder(
               parent + run.getFileName(), attributes.lastModifiedTime().toMillis()));
     }
@@ -122,13 +123,13 @@ public final class RunIndex {
   public static List<RunSummary> runsBefore(RunFolder run, int maxCount)
       throws FileAccessException {
     Path folder = run.path().toAbsolutePath();
-    Path test = Optional.ofNullable(folder.getParent()).orElse(folder);
+    Path testFolder = Optional.ofNullable(folder.getParent()).orElse(folder);
     String runName = folder.getFileName().toString();
-    return RunFolder.foldersIn(test).reversed().stream()
+    return RunFolder.foldersIn(testFolder).reversed().stream()
         .filter(other ->
-            RunFolder.isRun(other) && other.getFileName().toString().compareTo(runName) < 0)
+            RunFolder.hasRunName(other) && other.getFileName().toString().compareTo(runName) < 0)
         .limit(maxCount)
-        .map(other -> RunSummaryReader.of(test, other.getFileName().toString(), 0))
+        .map(other -> RunSummaryReader.of(testFolder, other.getFileName().toString(), 0))
         .flatMap(Optional::stream)
         .toList();
   }

@@ -53,20 +53,20 @@ public record RunPruner(Path results, Instant now) {
   public List<Removal> choose(List<RunSummary> all, List<RunSummary> candidates, Limits limits)
       throws FileAccessException {
     boolean countsBytes = limits.bytes() < Long.MAX_VALUE;
-    long runs = all.size();
-    long bytes = 0;
+    long runCount = all.size();
+    long totalBytes = 0;
     if (countsBytes) {
       for (RunSummary run : all) {
-        bytes += size(run);
+        totalBytes += size(run);
       }
     }
     List<Removal> removals = new ArrayList<>();
     for (RunSummary run : inRemovalOrder(candidates, limits)) {
-      if (isTooOld(run, limits) || runs > limits.runs() || bytes > limits.bytes()) {
+      if (isTooOld(run, limits) || runCount > limits.runs() || totalBytes > limits.bytes()) {
         long size = size(run);
         removals.add(new Removal(run, size));
-        runs--;
-        bytes -= countsBytes ? size : 0;
+        runCount--;
+        totalBytes -= countsBytes ? size : 0;
       }
     }
     return removals;
@@ -79,7 +79,7 @@ public record RunPruner(Path results, Instant now) {
   /** Runs that are too old come first: they are removed anyway. */
   private List<RunSummary> inRemovalOrder(List<RunSummary> candidates, Limits limits) {
     return candidates.stream()
-        .filter(run -> RunFolder.isRun(results.resolve(run.path())))
+        .filter(run -> RunFolder.hasRunName(results.resolve(run.path())))
         .filter(run -> !mayBeActive(run))
         .sorted(
             Comparator.comparing((RunSummary run) -> !isTooOld(run, limits))
@@ -94,8 +94,8 @@ public record RunPruner(Path results, Instant now) {
     }
     Path history = results.resolve(run.path()).resolve("history.jsonl");
     try {
-      Path written = Files.exists(history) ? history : results.resolve(run.path());
-      return Files.getLastModifiedTime(written).toInstant().plus(ACTIVE_WINDOW).isAfter(now);
+      Path lastWritten = Files.exists(history) ? history : results.resolve(run.path());
+      return Files.getLastModifiedTime(lastWritten).toInstant().plus(ACTIVE_WINDOW).isAfter(now);
     } catch (IOException e) {
       return true;
     }
@@ -127,15 +127,15 @@ public record RunPruner(Path results, Instant now) {
     removals.stream()
         .map(each -> results.resolve(each.run().path()).resolveSibling(""))
         .distinct()
-        .filter(test -> !test.equals(results))
+        .filter(testFolder -> !testFolder.equals(results))
         .forEach(RunPruner::removeIfEmpty);
     deleteDanglingLink(results.resolve(RunFolder.LATEST));
   }
 
-  private static void removeIfEmpty(Path test) {
-    deleteDanglingLink(test.resolve(RunFolder.LATEST));
+  private static void removeIfEmpty(Path testFolder) {
+    deleteDanglingLink(testFolder.resolve(RunFolder.LATEST));
     try {
-      Files.delete(test);
+      Files.delete(testFolder);
     } catch (IOException e) {
       // It holds other runs.
     }
@@ -151,7 +151,7 @@ public record RunPruner(Path results, Instant now) {
         Files.delete(link);
       }
     } catch (IOException e) {
-      // A broken link does no harm: its readers look at the names, too.
+      // Harmless: readers fall back to the folder names.
     }
   }
 }

@@ -101,21 +101,21 @@ public record RunQuery(List<String> terms, String sort, boolean descending) {
    * last.
    */
   public List<RunSummary> select(List<RunSummary> runs) {
-    Predicate<RunSummary> all =
+    Predicate<RunSummary> matchesAll =
         terms.stream().map(RunQuery::predicate).reduce(run -> true, Predicate::and);
     Sort<?> field = SORTS.stream().filter(it -> it.name().equals(sort)).findFirst().orElseThrow();
-    return runs.stream().filter(all).sorted(field.comparator(descending)).toList();
+    return runs.stream().filter(matchesAll).sorted(field.comparator(descending)).toList();
   }
 
   private static Predicate<RunSummary> predicate(String term) {
-    int equals = term.indexOf('=');
-    if (equals <= 0) {
-      String wanted = term.toLowerCase(Locale.ROOT);
-      return run -> searchableText(run).contains(wanted);
+    int equalsIndex = term.indexOf('=');
+    if (equalsIndex <= 0) {
+      String keyword = term.toLowerCase(Locale.ROOT);
+      return run -> searchableText(run).contains(keyword);
     }
-    boolean isNegated = term.charAt(equals - 1) == '!';
-    String field = term.substring(0, equals - (isNegated ? 1 : 0));
-    String value = term.substring(equals + 1);
+    boolean isNegated = term.charAt(equalsIndex - 1) == '!';
+    String field = term.substring(0, equalsIndex - (isNegated ? 1 : 0));
+    String value = term.substring(equalsIndex + 1);
     Predicate<RunSummary> fieldMatches = fieldMatches(field, value);
     return isNegated ? fieldMatches.negate() : fieldMatches;
   }

@@ -67,7 +67,7 @@ public record RunSummary(
    * @param availability a fraction, see {@code figures.json}
    * @param recoveryNanos longest recovery from a fault; also null if the store never recovered from
    *     some fault
-   * @param seenNanos when the contradiction was complete, since the run began
+   * @param seenNanos when the contradiction became detectable, since the run began
    */
   public record Figures(
       long ops,
@@ -88,15 +88,15 @@ public record RunSummary(
     return new RunSummary(
         path,
         modified,
-        startOf(name),
+        startTimeOf(name),
         new Tested(test, "", "", 0, "", "", 0, ""),
         new Outcome(UNREADABLE, why, ""),
         new Figures(0, null, null, null, null, 0));
   }
 
   /** When a run or a suite began, from the name of its folder: {@code 2026-12-22T00:18:33.916Z}. */
-  public static String startOf(String folder) {
-    return RunFolder.isRun(Path.of(folder))
+  public static String startTimeOf(String folder) {
+    return RunFolder.hasRunName(Path.of(folder))
         ? folder.replaceFirst("(....)(..)(..T..)(..)(..\\....)", "$1-$2-$3:$4:$5Z")
         : "";
   }

@@ -37,7 +37,7 @@ final class RunSummaryReader {
       return Optional.of(
           summary(path, modified, run, verdict, read(StoredJsonFormat.FIGURES, folder)));
     } catch (UnreadableJsonException e) {
-      return Optional.of(RunSummary.unreadable(path, modified, why(e)));
+      return Optional.of(RunSummary.unreadable(path, modified, errorMessage(e)));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -45,13 +45,13 @@ final class RunSummaryReader {
 
   /** Returns Jackson's missing node if the file does not exist. */
   private static JsonNode read(StoredJsonFormat format, Path folder) throws IOException {
-    Path file = folder.resolve(format.file());
+    Path file = folder.resolve(format.fileName());
     return Files.exists(file)
-        ? format.read(format.file(), new String(Files.readAllBytes(file), UTF_8))
+        ? format.read(format.fileName(), new String(Files.readAllBytes(file), UTF_8))
         : JSON.missingNode();
   }
 
-  private static String why(UnreadableJsonException e) {
+  private static String errorMessage(UnreadableJsonException e) {
     return e.isVersionUnknown()
         ? "written by a newer version of Minos"
         : String.valueOf(e.getMessage());

@@ -30,7 +30,7 @@ record BallastCall(
     return new BallastCall(node, startNanos, endNanos, outcome, Optional.empty());
   }
 
-  Operation operation(long index, int process, Invocation request, @Nullable Object result) {
+  Operation toOperation(long index, int process, Invocation request, @Nullable Object result) {
     Map<String, Object> extra = new HashMap<>(Map.of("node", node));
     exchange.ifPresent(it -> extra.put(Op.EXCHANGE, it));
     return new Operation(

@@ -7,16 +7,15 @@ import minos.generate.Seed;
 import minos.run.BallastLimits;
 
 /**
- * Draws the changes of ballast. Keys with an even number are written once, so that no later write
- * hides their loss; the others are overwritten and deleted, which gives a store something to
- * compact.
+ * Draws ballast writes and deletes. Even keys are written once, so that no later write hides their
+ * loss; odd keys are overwritten and deleted, to give the store something to compact.
  */
 final class BallastChanges {
   /**
-   * The number of keys grows with the square root of the number of changes (1,400 keys after 10,000
-   * changes), since all keys must be read at the end.
+   * The key count grows as sqrt(changes), to 1,400 after 10,000 changes, since all keys must be
+   * read at the end.
    */
-  private static final int KEYS_BEFORE_SLOWING = 100;
+  private static final int KEY_GROWTH_SCALE = 100;
 
   private static final int SMALL_BYTES = 200;
   private static final int MEDIUM_BYTES = 4 << 10;
@@ -62,19 +61,19 @@ final class BallastChanges {
       return write(ledger.addKey(), bytesMax, bytesMax);
     }
     boolean isLarge = bytesMax > MEDIUM_BYTES && totalBytes < TOTAL_BYTES_MAX / 2 && oneIn(40);
-    Optional<BallastLedger.Key> old =
-        oneIn(Math.max(4, keys.size() / KEYS_BEFORE_SLOWING))
+    Optional<BallastLedger.Key> existingKey =
+        oneIn(Math.max(4, keys.size() / KEY_GROWTH_SCALE))
             ? Optional.empty()
             : pickKeyToOverwrite(isLarge);
-    if (old.isEmpty()) {
+    if (existingKey.isEmpty()) {
       return write(ledger.addKey(), 1, oneIn(8) ? MEDIUM_BYTES : SMALL_BYTES);
     }
-    BallastLedger.Key key = old.get();
+    BallastLedger.Key key = existingKey.get();
     if (isLarge) {
       return write(key, oneIn(10) ? bytesMax : MEDIUM_BYTES, bytesMax);
     }
     return supportsDeletes && oneIn(6)
-        ? ledger.delete(key)
+        ? ledger.beginDelete(key)
         : write(key, 1, oneIn(8) ? MEDIUM_BYTES : SMALL_BYTES);
   }
 
@@ -95,7 +94,7 @@ final class BallastChanges {
             ? 0
             : nextSeed().below(isLarge ? Math.min(rewritable, LARGE_KEYS) : rewritable);
     return IntStream.range(first, rewritable)
-        .mapToObj(place -> keys.get(1 + 2 * place))
+        .mapToObj(index -> keys.get(1 + 2 * index))
         .filter(BallastLedger.Key::mayChange)
         .findFirst();
   }
@@ -105,7 +104,7 @@ final class BallastChanges {
     double size = minSize * Math.pow((double) maxSize / minSize, nextSeed().uniform());
     int bytes = (int) Math.min(bytesMax, Math.round(size));
     totalBytes += bytes;
-    return ledger.write(key, bytes);
+    return ledger.beginWrite(key, bytes);
   }
 
   private boolean oneIn(int draws) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * again after an unknown outcome, so it has at most two possible states. Pure.
  */
 final class BallastLedger {
-  /** Far above the keys of workloads, and within the range that a run has in an attached store. */
+  /** Far above workload keys, but within a run's key range in an attached store. */
   static final long FIRST_KEY = 4_000_000;
 
   private static final BallastCall IN_FLIGHT =
@@ -41,14 +41,16 @@ final class BallastLedger {
     }
 
     Invocation request() {
-      return value.map(BallastValue::write).orElseGet(() -> BallastValue.delete(key.number));
+      return value
+          .map(BallastValue::writeRequest)
+          .orElseGet(() -> BallastValue.deleteRequest(key.number));
     }
 
     BallastCall call() {
       return call;
     }
 
-    void end(BallastCall ended) {
+    void complete(BallastCall ended) {
       call = ended;
       if (ended.outcome() == Op.Type.OK) {
         if (key.acknowledged != null && !key.hadWrongRead) {
@@ -62,11 +64,11 @@ final class BallastLedger {
       }
     }
 
-    private boolean explains(@Nullable Object readValue) {
+    private boolean matchesRead(@Nullable Object readValue) {
       return value.map(it -> it.matches(readValue)).orElse(readValue == null);
     }
 
-    private Depth.Answer answer() {
+    private Depth.Answer toAnswer() {
       return new Depth.Answer(
           call.endNanos(), request().f() + " of ballast at " + call.node() + ": ok");
     }
@@ -85,7 +87,7 @@ final class BallastLedger {
     /** The change that is in flight, or whose outcome is unknown. */
     private @Nullable Change pending;
 
-    private int readers;
+    private int pendingReads;
     private boolean hadWrongRead;
 
     private Key(long number) {
@@ -97,7 +99,7 @@ final class BallastLedger {
     }
 
     boolean mayChange() {
-      return pending == null && readers == 0;
+      return pending == null && pendingReads == 0;
     }
 
     boolean mayBeRead() {
@@ -106,12 +108,12 @@ final class BallastLedger {
 
     /** Returns a read request, and blocks changes to this key until {@link #endRead}. */
     Invocation beginRead() {
-      readers++;
-      return BallastValue.read(number);
+      pendingReads++;
+      return BallastValue.readRequest(number);
     }
 
     void endRead() {
-      readers--;
+      pendingReads--;
     }
   }
 
@@ -129,14 +131,14 @@ final class BallastLedger {
    *
    * @param bytes the size of the value; see {@link BallastValue}
    */
-  Change write(Key key, int bytes) {
+  Change beginWrite(Key key, int bytes) {
     key.pending =
         new Change(key, Optional.of(new BallastValue(key.number, writes.size() + 1, bytes)));
     writes.add(key.pending);
     return key.pending;
   }
 
-  Change delete(Key key) {
+  Change beginDelete(Key key) {
     key.pending = new Change(key, Optional.empty());
     return key.pending;
   }
@@ -144,8 +146,8 @@ final class BallastLedger {
   /** Compares the result of a read with what the key may hold; empty if it is right. */
   Optional<WrongBallast> check(Key key, @Nullable Object readValue, BallastCall read) {
     Change lastAcknowledged = key.acknowledged;
-    if ((lastAcknowledged == null ? readValue == null : lastAcknowledged.explains(readValue))
-        || (key.pending != null && key.pending.explains(readValue))) {
+    if ((lastAcknowledged == null ? readValue == null : lastAcknowledged.matchesRead(readValue))
+        || (key.pending != null && key.pending.matchesRead(readValue))) {
       return Optional.empty();
     }
     key.hadWrongRead = true;
@@ -171,7 +173,7 @@ final class BallastLedger {
                     + " had acknowledged "
                     + lastAcknowledged.describe());
     List<Depth.Answer> answers = new ArrayList<>();
-    Optional.ofNullable(lastAcknowledged).ifPresent(it -> answers.add(it.answer()));
+    Optional.ofNullable(lastAcknowledged).ifPresent(it -> answers.add(it.toAnswer()));
     answers.add(
         new Depth.Answer(
             read.endNanos(),
@@ -198,6 +200,6 @@ final class BallastLedger {
     return version < 1 || version > writes.size()
         ? Optional.empty()
         : Optional.of(writes.get(version - 1))
-            .filter(write -> write.key.number == key.number && write.explains(readValue));
+            .filter(write -> write.key.number == key.number && write.matchesRead(readValue));
   }
 }

@@ -49,7 +49,7 @@ public final class BallastLoad implements AutoCloseable {
   private Seed seed;
   private String writeNode;
   private long bestLatencyNanos = Long.MAX_VALUE;
-  private long acknowledged;
+  private long ackedChanges;
   private long deletes;
   private int largestBytes;
   private int pendingChanges;
@@ -141,7 +141,7 @@ public final class BallastLoad implements AutoCloseable {
         node,
         completion -> {
           pendingChanges--;
-          change.end(BallastCall.of(node, startNanos, nanos(), completion));
+          change.complete(BallastCall.of(node, startNanos, nanos(), completion));
           long pause = RETRY_NANOS;
           if (completion.type() == Op.Type.OK) {
             recordAcknowledged(request.value());
@@ -157,7 +157,7 @@ public final class BallastLoad implements AutoCloseable {
   private void recordAcknowledged(@Nullable Object value) {
     deletes += value == null ? 1 : 0;
     largestBytes = Math.max(largestBytes, value instanceof String text ? text.length() : 0);
-    if (acknowledged++ == 0) {
+    if (ackedChanges++ == 0) {
       onFirstChange.run();
     }
   }
@@ -166,17 +166,17 @@ public final class BallastLoad implements AutoCloseable {
    * A latency far above the best one indicates queueing, in the store or on the machine. Ballast
    * then backs off, so that it starves neither the workload nor other runs.
    */
-  private long pauseAfter(long tookNanos) {
-    bestLatencyNanos = Math.min(bestLatencyNanos, tookNanos);
+  private long pauseAfter(long latencyNanos) {
+    bestLatencyNanos = Math.min(bestLatencyNanos, latencyNanos);
     return Math.clamp(
-        3 * (tookNanos - 3 * bestLatencyNanos - LATENCY_SLACK_NANOS), 0, PAUSE_MAX_NANOS);
+        3 * (latencyNanos - 3 * bestLatencyNanos - LATENCY_SLACK_NANOS), 0, PAUSE_MAX_NANOS);
   }
 
   /** Reads random keys at one node. */
   private final class Reader {
     private final String node;
     private final SideClient client = openClient();
-    private Time.@Nullable Timer pause;
+    private Time.@Nullable Timer pauseTimer;
     private int burstReadsLeft;
 
     Reader(String node) {
@@ -185,20 +185,20 @@ public final class BallastLoad implements AutoCloseable {
 
     void startBurst() {
       burstReadsLeft = BURST_KEYS;
-      if (pause != null) {
-        pause.cancel();
+      if (pauseTimer != null) {
+        pauseTimer.cancel();
         read();
       }
     }
 
     void read() {
-      pause = null;
+      pauseTimer = null;
       if (isStopped) {
         return;
       }
       Optional<BallastLedger.Key> drawn = drawKey();
       if (drawn.isEmpty()) {
-        pause = context.time().after(MILLISECOND, this::read);
+        pauseTimer = context.time().after(MILLISECOND, this::read);
         return;
       }
       BallastLedger.Key key = drawn.get();
@@ -219,7 +219,7 @@ public final class BallastLoad implements AutoCloseable {
                   .ifPresent(violations::add);
               burstReadsLeft--;
             }
-            pause =
+            pauseTimer =
                 context.time().after(isOk && burstReadsLeft > 0 ? 0 : 2 * RETRY_NANOS, this::read);
           });
     }
@@ -229,8 +229,8 @@ public final class BallastLoad implements AutoCloseable {
   private Optional<BallastLedger.Key> drawKey() {
     List<BallastLedger.Key> keys = ledger.keys();
     seed = seed.next();
-    int latest = seed.child("latest").flip() ? Math.min(keys.size(), BURST_KEYS) : keys.size();
-    return Optional.of(keys.get(keys.size() - 1 - seed.below(latest)))
+    int windowSize = seed.child("latest").flip() ? Math.min(keys.size(), BURST_KEYS) : keys.size();
+    return Optional.of(keys.get(keys.size() - 1 - seed.below(windowSize)))
         .filter(BallastLedger.Key::mayBeRead);
   }
 
@@ -268,16 +268,16 @@ public final class BallastLoad implements AutoCloseable {
 
   /** The verdict on the first wrong read; empty if all reads were correct. */
   public Optional<Verdict> verdict() {
-    String count =
+    String remark =
         violations.size() > 1
             ? String.format(Locale.ROOT, "%,d reads of ballast were wrong.", violations.size())
             : "One read of ballast was wrong.";
-    return violations.stream().findFirst().map(first -> first.withRemark(count).verdict());
+    return violations.stream().findFirst().map(first -> first.withRemark(remark).verdict());
   }
 
   public Depth.Ballast summary() {
     return new Depth.Ballast(
-        acknowledged,
+        ackedChanges,
         deletes,
         largestBytes,
         ledger.keys().size(),

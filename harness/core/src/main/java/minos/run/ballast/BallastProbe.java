@@ -19,12 +19,12 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which ballast a store accepts, before any fault: an integer, ever larger strings, a
- * delete. A rejected request marks a limit of the store. A value that the store acknowledges and
- * then damages does not: the run writes such values again, and checks them like all ballast.
+ * Probes which ballast a store accepts, before any fault: an integer, growing strings, a delete. A
+ * rejected request sets a limit. A value that is acknowledged and then damaged does not: the run
+ * writes such values again, and checks them like all ballast.
  */
 public final class BallastProbe {
-  /** More than a probe ever sends. */
+  /** An upper bound on the probe's operations. */
   public static final long OPERATIONS_MAX = 1_000_000;
 
   private static final List<Integer> SIZES = List.of(32, 1 << 10, 16 << 10, 128 << 10, 1 << 20);
@@ -56,8 +56,8 @@ public final class BallastProbe {
   /**
    * The result of a probe.
    *
-   * @param mayHaveHarmed whether the store may have kept something that it cannot handle, such as a
-   *     string in a log from which it reads integers
+   * @param mayHaveHarmed whether the store may have persisted a value that it cannot handle, such
+   *     as a string in a log of integers
    */
   public record Result(BallastLimits limits, boolean mayHaveHarmed) {}
 
@@ -74,20 +74,21 @@ public final class BallastProbe {
    * accepts.
    */
   public static Result run(Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
-    try (SideClient client = new SideClient.Source(cluster, time, plan.timeouts().op()).open()) {
+    try (SideClient client =
+        new SideClient.Source(cluster, time, plan.timeouts().opTimeout()).open()) {
       return new BallastProbe(cluster, time, client, isStopped)
           .findLimits(plan.background().ballast());
     }
   }
 
-  private Result findLimits(BallastLimits wanted) {
+  private Result findLimits(BallastLimits requested) {
     long deadline =
         time.nanos() + Math.min(FIRST_WRITE_TIMEOUT.toNanos(), 4 * cluster.takeover().toNanos());
     Optional<String> failure = roundTrip(0);
     while (failure.isPresent()
         && time.nanos() < deadline
         && !cluster.isExtinct()
-        && !awaitStopOrRetry()) {
+        && !awaitRetryDelay()) {
       failure = roundTrip(0);
     }
     if (failure.isPresent()) {
@@ -96,10 +97,10 @@ public final class BallastProbe {
               "a write of key %d failed at the start (%s)".formatted(key, failure.get())),
           !cluster.deaths().isEmpty());
     }
-    boolean deletes =
-        wanted.supportsDeletes()
-            && changeAndVerify(BallastValue.delete(key), Objects::isNull).isEmpty();
-    int wantedBytes = wanted.valueBytes().orElseThrow();
+    boolean canDelete =
+        requested.supportsDeletes()
+            && changeAndVerify(BallastValue.deleteRequest(key), Objects::isNull).isEmpty();
+    int wantedBytes = requested.valueBytes().orElseThrow();
     int acceptedBytes = 0;
     for (int size : SIZES.stream().map(it -> Math.min(it, wantedBytes)).distinct().toList()) {
       mayHaveStored = false;
@@ -111,24 +112,24 @@ public final class BallastProbe {
             "a string of %s was not read back at the start"
                 .formatted(BallastLimits.formatSize(size));
         return new Result(
-            new BallastLimits(OptionalInt.of(size), deletes, Optional.of(reason), true), true);
+            new BallastLimits(OptionalInt.of(size), canDelete, Optional.of(reason), true), true);
       }
       if (failure.isPresent()) {
         String reason =
             "a string of %s failed at the start (%s)"
                 .formatted(BallastLimits.formatSize(size), failure.get());
         return new Result(
-            new BallastLimits(OptionalInt.of(acceptedBytes), deletes, Optional.of(reason)),
+            new BallastLimits(OptionalInt.of(acceptedBytes), canDelete, Optional.of(reason)),
             mayHaveStored || !cluster.deaths().isEmpty());
       }
       acceptedBytes = size;
     }
-    if (deletes) {
+    if (canDelete) {
       // Otherwise the largest value would be in every snapshot.
-      Completion unused = client.sendAndWait(BallastValue.delete(key), nodes.get(nodeIndex));
+      Completion unused = client.sendAndWait(BallastValue.deleteRequest(key), nodes.get(nodeIndex));
     }
     return new Result(
-        new BallastLimits(OptionalInt.of(acceptedBytes), deletes, Optional.empty()), false);
+        new BallastLimits(OptionalInt.of(acceptedBytes), canDelete, Optional.empty()), false);
   }
 
   /**
@@ -147,13 +148,12 @@ public final class BallastProbe {
   /** Writes a value to a new key, and reads it; returns what went wrong. */
   private Optional<String> roundTrip(int bytes) {
     BallastValue value = new BallastValue(--key, 1, bytes);
-    return changeAndVerify(value.write(), value::matches);
+    return changeAndVerify(value.writeRequest(), value::matches);
   }
 
   private Optional<String> changeAndVerify(
       Invocation request, Predicate<@Nullable Object> isExpected) {
-    // The first error is reported: that node has answered before, so its error is not just a
-    // follower's refusal.
+    // Report the first error: its node has answered before, so it is not just a follower's refusal.
     List<String> errors = new ArrayList<>();
     while (errors.size() < ATTEMPTS_PER_NODE * nodes.size()) {
       Completion completion = client.sendAndWait(request, nodes.get(nodeIndex));
@@ -161,7 +161,7 @@ public final class BallastProbe {
       if (completion.type() == Op.Type.OK) {
         return readUntil(isExpected);
       }
-      errors.add("%.100s".formatted(SideClient.error(completion)));
+      errors.add("%.100s".formatted(SideClient.errorOf(completion)));
       nodeIndex = (nodeIndex + 1) % nodes.size();
       if (isStopped.getAsBoolean() || cluster.isExtinct()) {
         break;
@@ -173,23 +173,23 @@ public final class BallastProbe {
   private Optional<String> readUntil(Predicate<@Nullable Object> isExpected) {
     long deadline = time.nanos() + VISIBILITY_TIMEOUT.toNanos();
     while (true) {
-      Completion read = client.sendAndWait(BallastValue.read(key), nodes.get(nodeIndex));
+      Completion read = client.sendAndWait(BallastValue.readRequest(key), nodes.get(nodeIndex));
       boolean isOk = read.type() == Op.Type.OK;
       if (isOk && isExpected.test(read.value())) {
         return Optional.empty();
       }
-      if (time.nanos() >= deadline || awaitStopOrRetry()) {
+      if (time.nanos() >= deadline || awaitRetryDelay()) {
         wrongRead = isOk ? Optional.of(read) : Optional.empty();
         return Optional.of(
             isOk
                 ? "a read returned " + BallastValue.describe(read.value())
-                : "it could not be read: %.100s".formatted(SideClient.error(read)));
+                : "it could not be read: %.100s".formatted(SideClient.errorOf(read)));
       }
     }
   }
 
   /** Waits before a retry; returns whether the run was stopped meanwhile. */
-  private boolean awaitStopOrRetry() {
+  private boolean awaitRetryDelay() {
     return time.await(RETRY_DELAY, isStopped);
   }
 }

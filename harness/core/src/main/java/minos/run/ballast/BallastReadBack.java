@@ -20,7 +20,7 @@ import minos.run.readback.SideReaders;
 /** Reads every key of ballast at each node, after all faults are healed. Begins at once. */
 final class BallastReadBack implements AutoCloseable {
 
-  /** A node that has refused the workload's final reads is probably a follower that always does. */
+  /** A node that refused the final reads is probably a follower that never serves reads. */
   private static final long FOLLOWER_TIMEOUT_NANOS = 300_000_000;
 
   private final BallastLoad.LoadContext context;
@@ -88,29 +88,31 @@ final class BallastReadBack implements AutoCloseable {
       BallastCall read =
           BallastCall.of(
               name, Objects.requireNonNull(startTimes.remove(request)), nanos(), completion);
-      Optional<WrongBallast> wrong =
+      Optional<WrongBallast> violation =
           isOk ? ledger.check(key, completion.value(), read) : Optional.empty();
       boolean mayBeStale =
           !context.plan().forbidsStaleReads()
-              && wrong.filter(WrongBallast::isStaleValue).isPresent();
+              && violation.filter(WrongBallast::isStaleValue).isPresent();
       if (isOk && !mayBeStale) {
-        wrong.ifPresent(violations::add);
+        violation.ifPresent(violations::add);
         readKeys.add(key);
         unread.remove(request);
         progressNanos = nanos();
         lastProgressNanos = progressNanos;
         return ReadBackLoop.Decision.CONTINUE;
       }
-      if (isWorthWaiting(isOk)) {
+      if (shouldRetry(isOk)) {
         return ReadBackLoop.Decision.RETRY;
       }
-      wrong.ifPresent(
+      violation.ifPresent(
           it -> violations.add(it.withRemark("It did not catch up after the healing.")));
       return ReadBackLoop.Decision.GIVE_UP;
     }
 
-    /** While some keys are unread, any node may become the only one that answers. */
-    private boolean isWorthWaiting(boolean hasAnsweredNow) {
+    /**
+     * While keys remain unread, keep trying every node: any of them may become the only responder.
+     */
+    private boolean shouldRetry(boolean hasAnsweredNow) {
       if (!hasAnsweredNow && readKeys.size() < ledger.keys().size()) {
         return nanos() - lastProgressNanos < timeoutNanos;
       }

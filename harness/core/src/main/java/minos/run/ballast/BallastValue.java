@@ -45,7 +45,7 @@ record BallastValue(long key, int version, int bytes) {
     return readValue != null && readValue.toString().equals(content().toString());
   }
 
-  /** The version that a value claims to be; empty if it does not even begin like ballast. */
+  /** Parses the version from a value; empty if it lacks a ballast prefix. */
   static OptionalInt versionOf(Object readValue) {
     Matcher start = VERSION.matcher(readValue.toString());
     return start.lookingAt()
@@ -53,15 +53,15 @@ record BallastValue(long key, int version, int bytes) {
         : OptionalInt.empty();
   }
 
-  Invocation write() {
+  Invocation writeRequest() {
     return request("write", key, content());
   }
 
-  static Invocation read(long key) {
+  static Invocation readRequest(long key) {
     return request("read", key, null);
   }
 
-  static Invocation delete(long key) {
+  static Invocation deleteRequest(long key) {
     return request("delete", key, null);
   }
 
@@ -80,9 +80,7 @@ record BallastValue(long key, int version, int bytes) {
         : String.format(Locale.ROOT, "'%.24s...' (%,d characters)", text, text.length());
   }
 
-  /**
-   * Shortens a long string for tables; the hash tells apart strings that differ only further on.
-   */
+  /** Shortens a long string for tables; the hash distinguishes strings with the same prefix. */
   static @Nullable Object abbreviate(@Nullable Object value) {
     return value instanceof String text && text.length() > 40
         ? String.format(

@@ -72,14 +72,14 @@ record WrongBallast(
       core.add(
           change
               .call()
-              .operation(
+              .toOperation(
                   FIRST_INDEX + 2L * core.size(),
                   WRITER_PROCESS,
                   abbreviated,
                   abbreviated.value()));
     }
     core.add(
-        read.operation(
+        read.toOperation(
             FIRST_INDEX + 2L * core.size(),
             READER_PROCESS,
             new Invocation("read", key, null),

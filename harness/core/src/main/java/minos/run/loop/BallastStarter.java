@@ -23,15 +23,15 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
   }
 
   /**
-   * With several nodes, ballast runs only in the second half of the load. In the first half,
-   * lagging nodes then catch up from the log instead of a snapshot, a path with bugs of its own. A
-   * repeating scenario has ballast all the time, or not at all.
+   * With several nodes, ballast runs only in the second half of the load, so that the first half
+   * tests catch-up from the log rather than from a snapshot. A repeating scenario has ballast
+   * throughout, or not at all.
    */
   void start(BallastLoad load, LeaderRecorder leaders) {
     StoreEvents events = recorder.observer().events();
     events.listen(event -> {
       if (event == StoreEvent.Kind.LEADER) {
-        leaders.last().ifPresent(load::onLeaderElected);
+        leaders.lastLeader().ifPresent(load::onLeaderElected);
       } else if (event == StoreEvent.Kind.HEAL || event == StoreEvent.Kind.RESTART) {
         load.onHealed();
       }
@@ -42,7 +42,7 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
         cluster.nodes().size() == 1
                 || plan.faults().script().filter(FaultScript::repeats).isPresent()
             ? 0
-            : plan.time().toNanos() / 2,
+            : plan.loadDuration().toNanos() / 2,
         () -> load.start(onFirstChange));
   }
 }

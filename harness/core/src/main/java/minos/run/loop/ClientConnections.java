@@ -15,27 +15,27 @@ import minos.run.RunPlan;
 import minos.time.Time;
 
 /**
- * Opens the clients of processes. With pipelining, several processes share a client, which sends
- * the requests of all of them on one connection without waiting for earlier responses.
+ * Opens the clients of processes. With pipelining, several processes share one client and
+ * connection, and send without waiting for earlier responses.
  *
- * <p>After an operation of unknown outcome, a process gets a new connection, which the others join
- * when they leave the old one.
+ * <p>After an unknown outcome, a process gets a new connection; the other processes join it at
+ * their next reconnect.
  */
 final class ClientConnections {
   private static final Duration PREPARATION_TIMEOUT = Duration.ofSeconds(30);
 
   private final ClientSource cluster;
-  private final int pipeline;
+  private final int pipelineDepth;
   private final Map<Integer, Connection> currentConnections = new HashMap<>();
 
   /**
    * Creates the connection pool of a run.
    *
-   * @param pipeline number of processes that share a connection; 1 for none
+   * @param pipelineDepth number of processes that share a connection; 1 for none
    */
-  ClientConnections(ClientSource cluster, int pipeline) {
+  ClientConnections(ClientSource cluster, int pipelineDepth) {
     this.cluster = cluster;
-    this.pipeline = pipeline;
+    this.pipelineDepth = pipelineDepth;
   }
 
   /**
@@ -62,28 +62,28 @@ final class ClientConnections {
   /**
    * Opens the client of a process.
    *
-   * @param position the position of the process among the clients; neighbours share connections
+   * @param slot the process's slot; adjacent slots share a connection
    */
-  Client open(int position, int process) {
-    if (pipeline == 1) {
+  Client open(int slot, int process) {
+    if (pipelineDepth == 1) {
       return cluster.open(process);
     }
-    Connection existing = currentConnections.get(connectionNumber(position));
+    Connection existing = currentConnections.get(connectionNumber(slot));
     Connection connection =
         existing == null || existing.isAbandoned ? new Connection(cluster.open(process)) : existing;
-    currentConnections.put(connectionNumber(position), connection);
+    currentConnections.put(connectionNumber(slot), connection);
     return connection.join();
   }
 
-  /** The number of the connection that the process at this position uses, from 0. */
-  int connectionNumber(int position) {
-    return position / pipeline;
+  /** The index of the connection that this slot uses, from 0. */
+  int connectionNumber(int slot) {
+    return slot / pipelineDepth;
   }
 
   /** A client that several processes use. */
   private static final class Connection {
     private final Client client;
-    private int users;
+    private int refCount;
 
     /** Whether a process has left this connection, so that no other process may join it. */
     private boolean isAbandoned;
@@ -93,7 +93,7 @@ final class ClientConnections {
     }
 
     Client join() {
-      users++;
+      refCount++;
       return new Client() {
         private boolean isClosed;
 
@@ -119,8 +119,8 @@ final class ClientConnections {
 
     private void leave() {
       isAbandoned = true;
-      users--;
-      if (users == 0) {
+      refCount--;
+      if (refCount == 0) {
         client.close();
       }
     }

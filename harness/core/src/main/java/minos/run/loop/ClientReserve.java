@@ -14,7 +14,7 @@ import minos.history.Op;
 final class ClientReserve {
   private static final int RESERVED_ONE_IN = 3;
 
-  private final int clients;
+  private final int clientCount;
   private final long timeoutNanos;
   private final MedianLatency latency = new MedianLatency();
 
@@ -24,8 +24,8 @@ final class ClientReserve {
   /** The index of the latest operation; once it completes, the next operation need not wait. */
   private long latestIndex = -1;
 
-  ClientReserve(int clients, long timeoutNanos) {
-    this.clients = clients;
+  ClientReserve(int clientCount, long timeoutNanos) {
+    this.clientCount = clientCount;
     this.timeoutNanos = timeoutNanos;
   }
 
@@ -51,19 +51,21 @@ final class ClientReserve {
    * completes.
    */
   long dueNanos(long nanos) {
-    int free = clients - pendingStartTimes.size();
+    int idleClients = clientCount - pendingStartTimes.size();
     Long latestStart = pendingStartTimes.get(latestIndex);
-    if (latestStart == null || free > clients / RESERVED_ONE_IN || !areHalfOverdue(nanos)) {
+    if (latestStart == null
+        || idleClients > clientCount / RESERVED_ONE_IN
+        || !areHalfOverdue(nanos)) {
       return nanos;
     }
     long firstTimeout = pendingStartTimes.firstEntry().getValue() + timeoutNanos;
-    return latestStart + (firstTimeout - latestStart) / (free + 1);
+    return latestStart + (firstTimeout - latestStart) / (idleClients + 1);
   }
 
-  /** A healthy store under full load has all clients busy, too, but few of them for long. */
+  /** A healthy store under full load also keeps all clients busy, but only briefly. */
   private boolean areHalfOverdue(long nanos) {
     return pendingStartTimes.values().stream()
-        .skip(clients / 2)
+        .skip(clientCount / 2)
         .findFirst()
         .filter(startNanos -> latency.isOverdue(nanos - startNanos))
         .isPresent();

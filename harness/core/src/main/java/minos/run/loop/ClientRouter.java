@@ -46,18 +46,18 @@ final class ClientRouter {
    */
   private static final int CONDITIONAL_FAILURES_MAX = 5;
 
-  /** Operations between two probes of a responsive node, per node of the cluster. */
-  private static final int PAUSE_OPS_AFTER_OK = 2;
+  /** A responsive node is probed every (this * node count) operations. */
+  private static final int PROBE_GAP_AFTER_OK = 2;
 
-  private static final int PAUSE_OPS_AFTER_FAIL = 6;
+  private static final int PROBE_GAP_AFTER_FAIL = 6;
 
   /** Long, since each change of unknown outcome can hide a violation. */
-  private static final int PAUSE_OPS_AFTER_INFO = 20;
+  private static final int PROBE_GAP_AFTER_INFO = 20;
 
   private final List<String> nodes;
   private final LongSupplier clock;
   private final Optional<AdaptiveRate> rate;
-  private final int clients;
+  private final int clientCount;
   private final Traffic reads;
   private final Traffic changes;
   private final Map<Integer, Integer> homeNodeByClient = new HashMap<>();
@@ -68,13 +68,13 @@ final class ClientRouter {
   /**
    * Creates a router.
    *
-   * @param rate provides the usual latency, if faults come too fast to wait for the fixed hang
-   *     threshold
-   * @param clients the number of clients in the run
+   * @param rate provides the median latency, for faults too short for the fixed hang threshold
+   * @param clientCount the number of clients
    */
-  ClientRouter(List<String> nodes, LongSupplier clock, Optional<AdaptiveRate> rate, int clients) {
+  ClientRouter(
+      List<String> nodes, LongSupplier clock, Optional<AdaptiveRate> rate, int clientCount) {
     this.rate = rate;
-    this.clients = clients;
+    this.clientCount = clientCount;
     this.nodes = nodes;
     this.clock = clock;
     this.reads = new Traffic();
@@ -110,21 +110,21 @@ final class ClientRouter {
   }
 
   private int choose(int client, Traffic traffic) {
-    Target home = traffic.targets.get(home(client));
+    Target home = traffic.targets.get(homeNode(client));
     if (lockHolders.contains(client)) {
       return home.node;
     }
     Optional<Target> probeTarget = isSticky(client) ? Optional.empty() : traffic.dueForProbe();
-    return probeTarget.orElseGet(() -> home.isResponsive() ? home : traffic.mostPromising()).node;
+    return probeTarget.orElseGet(() -> home.isResponsive() ? home : traffic.bestTarget()).node;
   }
 
-  /** The sticky clients are the read-only clients, in workloads that have such clients. */
+  /** If the workload has read-only clients, they are the sticky clients. */
   private boolean isSticky(int client) {
     return client % 3 == 0 && homeNodeByClient.size() > 1;
   }
 
   /** Sticky clients start at different nodes, even in a cluster of three. */
-  private int home(int client) {
+  private int homeNode(int client) {
     return homeNodeByClient.computeIfAbsent(
         client, any -> (client % 3 == 0 ? client / 3 : client) % nodes.size());
   }
@@ -166,7 +166,7 @@ final class ClientRouter {
       boolean keepsHome =
           isSticky(client)
               && !f.equals("acquire")
-              && reads.targets.get(home(client)).isResponsive();
+              && reads.targets.get(homeNode(client)).isResponsive();
       if (outcome == Op.Type.OK && !keepsHome) {
         homeNodeByClient.put(client, target.node);
       }
@@ -181,36 +181,36 @@ final class ClientRouter {
 
     Target begin(int node) {
       Target target = targets.get(node);
-      target.lastBegun = ++startedOps;
-      target.nextProbeAt = startedOps + (long) PAUSE_OPS_AFTER_OK * nodes.size();
+      target.lastStartedOp = ++startedOps;
+      target.nextProbeAt = startedOps + (long) PROBE_GAP_AFTER_OK * nodes.size();
       return target;
     }
 
     Optional<Target> dueForProbe() {
       return targets.stream()
           .filter(target -> target.pending.isEmpty() && target.nextProbeAt <= startedOps)
-          .min(Comparator.comparingLong(target -> target.lastBegun));
+          .min(Comparator.comparingLong(target -> target.lastStartedOp));
     }
 
     /** The responsive node with the latest success; if no node responds, each node in turn. */
-    Target mostPromising() {
+    Target bestTarget() {
       return targets.stream()
           .filter(Target::isResponsive)
-          .max(Comparator.comparingLong(target -> target.lastSuccess))
+          .max(Comparator.comparingLong(target -> target.lastSuccessOp))
           .orElseGet(() ->
               Collections.min(
                   targets,
                   Comparator.<Target>comparingInt(target -> target.pending.size())
-                      .thenComparingLong(target -> target.lastBegun)));
+                      .thenComparingLong(target -> target.lastStartedOp)));
     }
   }
 
-  /** How one node has answered reads, or changes; points in time are numbers of operations. */
+  /** One node's record for reads or for changes; time is measured in operations. */
   private final class Target {
     private final int node;
     private final SequencedSet<RoutedOperation> pending = new LinkedHashSet<>();
-    private long lastBegun;
-    private long lastSuccess;
+    private long lastStartedOp;
+    private long lastSuccessOp;
     private long nextProbeAt;
     private int failures;
 
@@ -236,22 +236,22 @@ final class ClientRouter {
                   * (pending.getFirst().effect.changes()
                       ? CLIENTS_PER_OPEN_CHANGE
                       : CLIENTS_PER_OPEN_READ)
-              >= clients;
+              >= clientCount;
     }
 
     void recordOutcome(Op.Type outcome, OperationEffect effect) {
       if (outcome == Op.Type.OK) {
         failures = 0;
-        lastSuccess = lastBegun;
+        lastSuccessOp = lastStartedOp;
         return;
       }
       boolean isConditional = outcome == Op.Type.FAIL && effect.reads() && effect.changes();
       failures = isConditional ? failures + 1 : CONDITIONAL_FAILURES_MAX;
       if (nextProbeAt > 0 && failures >= CONDITIONAL_FAILURES_MAX) {
         nextProbeAt =
-            lastBegun
+            lastStartedOp
                 + (long) nodes.size()
-                    * (outcome == Op.Type.INFO ? PAUSE_OPS_AFTER_INFO : PAUSE_OPS_AFTER_FAIL);
+                    * (outcome == Op.Type.INFO ? PROBE_GAP_AFTER_INFO : PROBE_GAP_AFTER_FAIL);
       }
     }
   }

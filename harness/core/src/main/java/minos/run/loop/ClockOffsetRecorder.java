@@ -44,7 +44,7 @@ final class ClockOffsetRecorder {
     }
     isReading = true;
     time.offload(
-        this::offsets,
+        this::readOffsets,
         attempt -> {
           isReading = false;
           if (attempt instanceof Attempt.Succeeded<Map<String, Object>>(var offsets)) {
@@ -56,7 +56,7 @@ final class ClockOffsetRecorder {
   }
 
   /** Offsets in milliseconds by node, without nodes that do not respond. */
-  private Map<String, Object> offsets() {
+  private Map<String, Object> readOffsets() {
     Map<String, Object> offsets = new TreeMap<>();
     for (Node node : cluster.nodes()) {
       try {

@@ -26,7 +26,7 @@ import minos.run.OperationEffect;
  * it. Used on the run's event loop.
  */
 final class FaultObserver {
-  /** The precision with which attempts are remembered: one bit per node for each such period. */
+  /** The time resolution of request tracking: one bit per node and slot. */
   private static final long SLOT_NANOS = 10_000_000;
 
   /** A request that begins within this time before a healing proves nothing about the fault. */
@@ -34,16 +34,16 @@ final class FaultObserver {
 
   private static final long PERIOD_NANOS = 100_000_000;
 
-  /** Many stores that sync late do so once a second. */
+  /** Many stores with delayed fsync sync once a second. */
   private static final long RECENT_CHANGE_NANOS = 1_000_000_000;
 
   private static final long NEVER = Long.MIN_VALUE;
 
   private final Cluster cluster;
   private final List<String> nodes;
-  private final OverwriteGuard guard;
+  private final OverwriteGuard overwriteGuard;
   private final StoreEvents events = new StoreEvents();
-  private final Map<String, Attempts> attempts = new HashMap<>();
+  private final Map<String, RequestTimes> requestsByNode = new HashMap<>();
   private final Set<Object> changedObjects = new HashSet<>();
 
   /** How many operations began in each period. */
@@ -63,18 +63,18 @@ final class FaultObserver {
 
   private long downSinceNanos;
 
-  /** For each fault by its position, a node that acknowledged a change although it was down. */
+  /** By fault index, a node that acknowledged a change while supposedly down. */
   private final Map<Integer, String> disprovingNodeByFault = new HashMap<>();
 
   /** When a node had pending client requests. */
-  private static final class Attempts {
+  private static final class RequestTimes {
     private final BitSet slots = new BitSet();
     private int pending;
   }
 
   FaultObserver(Cluster cluster) {
     this.cluster = cluster;
-    this.guard = new OverwriteGuard(2 * cluster.takeover().toNanos());
+    this.overwriteGuard = new OverwriteGuard(2 * cluster.takeover().toNanos());
     this.nodes = cluster.roles().clientNodes();
   }
 
@@ -84,25 +84,25 @@ final class FaultObserver {
    * @param node the node to which the operation is sent; empty if the client chooses
    */
   void recordInvocation(String node) {
-    attempts.computeIfAbsent(node, any -> new Attempts()).pending++;
+    requestsByNode.computeIfAbsent(node, any -> new RequestTimes()).pending++;
   }
 
   void recordCompletion(Op invocation, String node, Op.Type outcome, long nanos) {
-    Attempts nodeAttempts = attempts.computeIfAbsent(node, any -> new Attempts());
-    nodeAttempts.pending--;
+    RequestTimes requests = requestsByNode.computeIfAbsent(node, any -> new RequestTimes());
+    requests.pending--;
     startsByPeriod.merge(invocation.time() / PERIOD_NANOS, 1, Integer::sum);
-    nodeAttempts.slots.set(slot(invocation.time()), slot(nanos) + 1);
+    requests.slots.set(slot(invocation.time()), slot(nanos) + 1);
     if (outcome != Op.Type.OK) {
       return;
     }
-    guard.onSuccess(invocation);
+    overwriteGuard.onSuccess(invocation);
     OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
     if (effect.reads()
-        && OperationEffect.objects(invocation, true).stream().anyMatch(this::isChanged)) {
+        && OperationEffect.accessedKeys(invocation, true).stream().anyMatch(this::isChanged)) {
       lastReadBegan = Math.max(lastReadBegan, invocation.time());
     }
     if (effect.changes()) {
-      changedObjects.addAll(OperationEffect.objects(invocation, false));
+      changedObjects.addAll(OperationEffect.accessedKeys(invocation, false));
       acknowledgedSlots.set(slot(nanos));
       firstChangeEnded = Math.min(firstChangeEnded, nanos);
       lastChangeBegan = Math.max(lastChangeBegan, invocation.time());
@@ -114,15 +114,15 @@ final class FaultObserver {
     }
   }
 
-  /** A read without a key, such as a watch, is about all objects. */
+  /** A read without a key, such as a watch, covers all objects. */
   private boolean isChanged(Object object) {
     return object.equals(OperationEffect.NO_KEY)
         ? !changedObjects.isEmpty()
         : changedObjects.contains(object);
   }
 
-  OverwriteGuard guard() {
-    return guard;
+  OverwriteGuard overwriteGuard() {
+    return overwriteGuard;
   }
 
   StoreEvents events() {
@@ -139,10 +139,10 @@ final class FaultObserver {
 
   /** Whether a fault has cut the power of all nodes right after an acknowledged change. */
   boolean isBlackoutAfterChange(FaultRecord fault) {
-    Long applied = fault.appliedNanos();
-    return applied != null
+    Long appliedNanos = fault.appliedNanos();
+    return appliedNanos != null
         && fault.isBlackout(cluster.roles())
-        && acknowledgedSlots.previousSetBit(slot(applied))
+        && acknowledgedSlots.previousSetBit(slot(appliedNanos))
             >= slot(Math.max(0, fault.requestedNanos() - RECENT_CHANGE_NANOS));
   }
 
@@ -172,16 +172,16 @@ final class FaultObserver {
    * Whether clients have made a change and read a changed object since the last fault was healed.
    */
   boolean isReadyForFault(List<FaultRecord> earlier) {
-    OptionalLong healed =
+    OptionalLong healedNanos =
         earlier.stream()
             .filter(FaultRecord::proven)
             .map(FaultRecord::healedNanos)
             .filter(Objects::nonNull)
             .mapToLong(Long::longValue)
             .max();
-    return healed.isEmpty()
+    return healedNanos.isEmpty()
         ? hasSeenChange()
-        : Math.min(lastChangeBegan, lastReadBegan) >= healed.getAsLong();
+        : Math.min(lastChangeBegan, lastReadBegan) >= healedNanos.getAsLong();
   }
 
   /**
@@ -189,19 +189,18 @@ final class FaultObserver {
    * no such side.
    */
   Optional<List<String>> sideWithoutRequests(FaultRecord fault) {
-    Long applied = fault.appliedNanos();
-    if (applied == null || !fault.proven()) {
+    Long appliedNanos = fault.appliedNanos();
+    if (appliedNanos == null || !fault.proven()) {
       return Optional.empty();
     }
     long end = Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE);
     Predicate<String> gotRequest =
         node -> {
-          Attempts nodeAttempts = attempts.get(node);
-          int next = nodeAttempts == null ? -1 : nodeAttempts.slots.nextSetBit(slot(applied));
-          return (next >= 0 && next <= slot(end))
-              || (nodeAttempts != null && nodeAttempts.pending > 0);
+          RequestTimes requests = requestsByNode.get(node);
+          int next = requests == null ? -1 : requests.slots.nextSetBit(slot(appliedNanos));
+          return (next >= 0 && next <= slot(end)) || (requests != null && requests.pending > 0);
         };
-    // Clients that choose their nodes themselves may have been anywhere.
+    // Self-routing clients may have reached any node.
     return gotRequest.test("")
         ? Optional.empty()
         : fault.sides(nodes).stream()
@@ -211,16 +210,16 @@ final class FaultObserver {
 
   /** Adds to the record of a fault how many operations the store should have served during it. */
   FaultRecord withOperationsAfterTakeover(FaultRecord fault) {
-    long applied = Objects.requireNonNullElse(fault.appliedNanos(), 0L);
-    long from = Math.ceilDiv(applied + cluster.takeover().toNanos(), PERIOD_NANOS);
-    long to = (applied + fault.activeNanos() - RESPONSE_MARGIN_NANOS) / PERIOD_NANOS;
+    long appliedNanos = Objects.requireNonNullElse(fault.appliedNanos(), 0L);
+    long from = Math.ceilDiv(appliedNanos + cluster.takeover().toNanos(), PERIOD_NANOS);
+    long to = (appliedNanos + fault.activeNanos() - RESPONSE_MARGIN_NANOS) / PERIOD_NANOS;
     return fault.withOperationsAfterTakeover(
         startsByPeriod.subMap(from, Math.max(from, to)).values().stream()
             .mapToLong(it -> it)
             .sum());
   }
 
-  /** Adds to the records of all faults what clients saw of them. */
+  /** Adds the clients' observations to each fault record. */
   List<FaultRecord> withObservations(List<FaultRecord> faults) {
     return IntStream.range(0, faults.size())
         .mapToObj(at -> withObservations(at, faults.get(at)))
@@ -236,12 +235,12 @@ final class FaultObserver {
   }
 
   private Optional<String> whyUnobserved(FaultRecord fault) {
-    Long applied = fault.appliedNanos();
-    Long healed = fault.healedNanos();
-    if (applied == null || healed == null || !fault.proven()) {
+    Long appliedNanos = fault.appliedNanos();
+    Long healedNanos = fault.healedNanos();
+    if (appliedNanos == null || healedNanos == null || !fault.proven()) {
       return Optional.empty();
     }
-    if (firstChangeEnded > applied) {
+    if (firstChangeEnded > appliedNanos) {
       return Optional.of("no change had been acknowledged before it");
     }
     if (fault.isBlackout(cluster.roles()) && !isBlackoutAfterChange(fault)) {
@@ -253,7 +252,7 @@ final class FaultObserver {
     return sideWithoutRequests(fault)
         .map(side -> "no client asked " + String.join(" or ", side) + " during it")
         .or(() ->
-            lastReadBegan < healed
+            lastReadBegan < healedNanos
                 ? Optional.of("no changed object was read after it")
                 : Optional.empty());
   }

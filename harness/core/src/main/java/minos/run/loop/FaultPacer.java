@@ -91,13 +91,14 @@ final class FaultPacer {
    */
   Next next(long nanos) {
     if (schedule.isReactive()
-        && leaders.last().isEmpty()
+        && leaders.lastLeader().isEmpty()
         && nanos < takeoverNanos
         && leaders.pollLeaderMissing()) {
       return new Next.Wait(nanos + POLL_NANOS, schedule); // its first fault would hit a random node
     }
     Next next =
-        (schedule.isReactive() ? schedule.seeing(view(nanos)) : schedule).next(nanos - delayNanos);
+        (schedule.isReactive() ? schedule.withView(view(nanos)) : schedule)
+            .next(nanos - delayNanos);
     if ((next instanceof Next.Done || beginsRound(next)) && mustRepeat()) {
       Round again = round.orElseThrow();
       round = Optional.empty();
@@ -127,20 +128,20 @@ final class FaultPacer {
     List<FaultRecord> active = nemesis.records().stream().filter(fault -> !fault.healed()).toList();
     untestedKinds.removeIf(kind ->
         nemesis.records().stream()
-            .anyMatch(fault -> kind.covers(fault.fault()) && hasTested(fault)));
+            .anyMatch(fault -> kind.covers(fault.fault()) && countsAsTested(fault)));
     // A fast store has time for every kind in every run.
-    if (takeoverNanos >= StoreView.SLOW_TAKEOVER_NANOS || nanos >= plan.time().toNanos()) {
-      Set<FaultType> testedByOthers = plan.faults().testedByOthers();
+    if (takeoverNanos >= StoreView.SLOW_TAKEOVER_NANOS || nanos >= plan.loadDuration().toNanos()) {
+      Set<FaultType> testedByOthers = plan.faults().skippableTypes();
       untestedKinds.removeIf(
           kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOthers::contains));
     }
     boolean hasTestedDurability =
         nemesis.records().stream()
-            .anyMatch(fault -> observer.isBlackoutAfterChange(fault) && hasTested(fault));
+            .anyMatch(fault -> observer.isBlackoutAfterChange(fault) && countsAsTested(fault));
     StoreMemory memory = plan.faults().memory();
     return new StoreView(
         roles,
-        leaders.last(),
+        leaders.lastLeader(),
         observer.events().latest(delayNanos),
         active,
         takeoverNanos,
@@ -151,7 +152,7 @@ final class FaultPacer {
             memory.situations()));
   }
 
-  private boolean hasTested(FaultRecord fault) {
+  private boolean countsAsTested(FaultRecord fault) {
     return fault.effective()
         && fault.service().operations() > 0
         && observer.sideWithoutRequests(fault).isEmpty();
@@ -178,8 +179,8 @@ final class FaultPacer {
    *
    * @param plannedNanos when the load should end
    */
-  boolean hasFaultsToCome(long plannedNanos) {
-    return schedule.hasFaultsToCome()
+  boolean hasPendingFaults(long plannedNanos) {
+    return schedule.hasPendingFaults()
         || mustRepeat()
         || (plan.faults().script().isEmpty() && hasLateFault(plannedNanos + delayNanos));
   }
@@ -194,11 +195,11 @@ final class FaultPacer {
         && untestedKinds.stream().anyMatch(kind -> kind.family().has(FamilyTrait.REQUIRED));
   }
 
-  /** Whether the only fault of a kind took so long to inject that the load would end with it. */
+  /** Whether the only fault of some kind takes effect too close to the end of the load. */
   private boolean hasLateFault(long endNanos) {
-    List<FaultRecord> all = nemesis.records();
+    List<FaultRecord> faults = nemesis.records();
     return plan.faults().kinds().stream()
-        .map(kind -> all.stream().filter(fault -> kind.covers(fault.fault())).toList())
+        .map(kind -> faults.stream().filter(fault -> kind.covers(fault.fault())).toList())
         .filter(ofKind -> ofKind.size() == 1 && !ofKind.getFirst().healed())
         .map(ofKind -> Objects.requireNonNullElse(ofKind.getFirst().appliedNanos(), Long.MAX_VALUE))
         .anyMatch(applied -> applied > endNanos - Math.min(LATE_FAULT_NANOS, endNanos / 10));
@@ -209,25 +210,25 @@ final class FaultPacer {
     return schedule.shiftNanos();
   }
 
-  /** By how much the schedule has been held back. */
+  /** The schedule's total delay so far. */
   long delayNanos() {
     return delayNanos;
   }
 
   private static boolean beginsRound(Next next) {
     return next instanceof Next.Begin begin
-        && begin.mayWait()
+        && begin.deferrable()
         && begin.action() instanceof FaultAction.Inject;
   }
 
   private Next.Begin retargetIfNeeded(Next.Begin begin) {
-    return !plan.faults().canAimAtLeader()
+    return !plan.faults().canTargetLeader()
             && begin.action()
                 instanceof FaultAction.Inject(Fault fault, Optional<FaultTrigger> trigger)
         ? new Next.Begin(
             new FaultAction.Inject(fault.withoutLeader(), trigger),
             begin.awaited(),
-            begin.mayWait(),
+            begin.deferrable(),
             begin.rest())
         : begin;
   }
@@ -235,8 +236,8 @@ final class FaultPacer {
   private Next delayIfNeeded(Next.Begin begin, long nanos) {
     boolean mustWait =
         begin.action() instanceof FaultAction.Inject inject
-            ? waitedNanos < injectWaitNanos() && isTooEarly(inject.fault(), begin.mayWait())
-            : waitedNanos < HEAL_WAIT_NANOS && begin.mayWait() && hasUnaskedSide();
+            ? waitedNanos < injectWaitNanos() && isTooEarly(inject.fault(), begin.deferrable())
+            : waitedNanos < HEAL_WAIT_NANOS && begin.deferrable() && hasIdleSide();
     if (!mustWait) {
       return begin;
     }
@@ -251,13 +252,13 @@ final class FaultPacer {
   }
 
   /** While other faults are active, neither a success nor a leader can be expected. */
-  private boolean isTooEarly(Fault fault, boolean mayWait) {
+  private boolean isTooEarly(Fault fault, boolean deferrable) {
     return nemesis.unhealedLabels().isEmpty()
-        && ((mayWait && !observer.isReadyForFault(nemesis.records()))
+        && ((deferrable && !observer.isReadyForFault(nemesis.records()))
             || (fault.needsLeader() && leaders.pollLeaderMissing()));
   }
 
-  private boolean hasUnaskedSide() {
+  private boolean hasIdleSide() {
     return nemesis.records().stream()
         .anyMatch(fault -> !fault.healed() && observer.sideWithoutRequests(fault).isPresent());
   }
@@ -266,16 +267,16 @@ final class FaultPacer {
    * Whether a fault of the latest round missed the leader, and no fault of its kind was effective.
    */
   private boolean mustRepeat() {
-    if (round.isEmpty() || repeats == REPEATS_MAX || !leaders.areExpected()) {
+    if (round.isEmpty() || repeats == REPEATS_MAX || !leaders.reportsLeaders()) {
       return false;
     }
-    List<FaultRecord> all = nemesis.records();
-    return all.subList(round.get().faultsBefore(), all.size()).stream()
+    List<FaultRecord> faults = nemesis.records();
+    return faults.subList(round.get().faultsBefore(), faults.size()).stream()
         .filter(fault -> fault.exposure().missedLeader())
         .flatMap(fault ->
             plan.faults().kinds().stream()
                 .filter(kind -> kind.targetDependsOnLeader() && kind.covers(fault.fault())))
         .anyMatch(kind ->
-            all.stream().noneMatch(fault -> kind.covers(fault.fault()) && fault.effective()));
+            faults.stream().noneMatch(fault -> kind.covers(fault.fault()) && fault.effective()));
   }
 }

@@ -34,7 +34,7 @@ import minos.run.trust.ClientRecoveryCheck;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the final reads: first those of the workload, then those of all other changed objects. */
+/** Performs the final reads: first the workload's, then reads of all other changed objects. */
 final class FinalReadRunner implements ReadBackLoop.Check {
   private static final long RETRY_NANOS = 200_000_000;
 
@@ -54,12 +54,12 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   }
 
   private final RunPlan plan;
-  private final UnaryOperator<Invocation> marker;
+  private final UnaryOperator<Invocation> readDecorator;
   private final HistoryRecorder recorder;
   private final ReadBackLoop loop;
   private final List<Invocation> missingReads = new ArrayList<>();
   private final ObjectReads objectReads = new ObjectReads();
-  private final Set<String> askedNodes = new TreeSet<>();
+  private final Set<String> queriedNodes = new TreeSet<>();
   private final Set<String> answeringNodes = new HashSet<>();
   private final long startNanos;
   private final long takeoverNanos;
@@ -79,17 +79,17 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   /**
    * Creates the runner and starts its time limit.
    *
-   * @param marker may add fields to each read
+   * @param readDecorator may add fields to each read
    */
   FinalReadRunner(
-      UnaryOperator<Invocation> marker,
+      UnaryOperator<Invocation> readDecorator,
       RunPlan plan,
       LogicalProcesses processes,
       Time time,
       HistoryRecorder recorder,
       Duration takeover) {
     this.plan = plan;
-    this.marker = marker;
+    this.readDecorator = readDecorator;
     this.recorder = recorder;
     this.loop = new ReadBackLoop(this, processes, time, recorder::nanos, RETRY_NANOS);
     this.startNanos = recorder.nanos();
@@ -102,9 +102,9 @@ final class FinalReadRunner implements ReadBackLoop.Check {
    * Returns the workload's final reads, followed by the final reads that its load generator added.
    */
   static Generator workloadReads(RunPlan plan, List<String> nodes, Generator readsFromLoad) {
-    Generator last =
+    Generator extraReads =
         plan.clients().areRouted() ? NodeSwitches.atEachNode(nodes, readsFromLoad) : readsFromLoad;
-    return Generators.sequence(plan.operations().finalReads(), last);
+    return Generators.sequence(plan.operations().finalReads(), extraReads);
   }
 
   void start(Generator workloadReads) {
@@ -115,7 +115,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
 
   @Override
   public Invocation beforeSend(Invocation read) {
-    return marker.apply(read);
+    return readDecorator.apply(read);
   }
 
   /**
@@ -125,7 +125,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   private void allowForPause(long nanos) {
     boolean isRetry = nanos <= RETRY_NANOS;
     boolean hasOnlyFailed = hasFailed && successfulReads == 0;
-    if (!isRetry && !hasOnlyFailed && !isCutShort && !isLate()) {
+    if (!isRetry && !hasOnlyFailed && !isCutShort && !isPastDeadline()) {
       deadlineNanos += nanos;
     }
   }
@@ -139,8 +139,8 @@ final class FinalReadRunner implements ReadBackLoop.Check {
 
   /** Starts the reads that are due; after the time limit, records the missing ones. */
   void advance() {
-    if (isLate()) {
-      loop.giveUp().forEach(this::addMissing);
+    if (isPastDeadline()) {
+      loop.dropRemaining().forEach(this::addMissing);
     }
     loop.advance();
   }
@@ -156,59 +156,60 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     // shrinking.
     if (!missingReads.isEmpty()
         || plan.operations().script().isPresent()
-        || (isCutShort && isLate())) {
+        || (isCutShort && isPastDeadline())) {
       return Optional.empty();
     }
     if (stage == Stage.WORKLOAD) {
-      enter(Stage.EACH_NODE);
+      enterStage(Stage.EACH_NODE);
       rounds =
           Optional.of(
               new ReadBackRounds(
-                  askedNodes,
+                  queriedNodes,
                   answeringNodes,
-                  node -> objectReads.readsFor(changed.unreadAt(node)).filter(ObjectReads::isPure),
+                  node ->
+                      objectReads.readsFor(changed.unreadAt(node)).filter(ObjectReads::isReadOnly),
                   recorder.nanos(),
                   takeoverNanos));
     }
     if (stage == Stage.EACH_NODE) {
       boolean isRetry = !rounds.orElseThrow().isProgressing();
-      List<Invocation> next = rounds.orElseThrow().next(recorder.nanos());
+      List<Invocation> next = rounds.orElseThrow().takeNextRound(recorder.nanos());
       if (!next.isEmpty()) {
         return Optional.of(new Round(Generators.each(next), isRetry));
       }
-      enter(Stage.REST);
+      enterStage(Stage.REST);
     }
     List<Invocation> rest = objectReads.readsFor(changed.unread()).toList();
     return rest.isEmpty() ? Optional.empty() : Optional.of(new Round(Generators.each(rest), false));
   }
 
-  private void enter(Stage next) {
+  private void enterStage(Stage next) {
     stage = next;
     extendDeadline();
   }
 
-  /** Reading many objects may take longer than a recovery; only a store that stalls is late. */
+  /** Reading many objects may outlast the recovery limit, so only a stall counts as late. */
   private void extendDeadline() {
     if (!isCutShort) {
       deadlineNanos = recorder.nanos() + limitNanos;
     }
   }
 
-  /** The nodes at which objects were to be read; empty if clients choose their nodes. */
-  Set<String> askedNodes() {
-    return Collections.unmodifiableSet(askedNodes);
+  /** The nodes that final reads were sent to; empty if clients choose their nodes. */
+  Set<String> queriedNodes() {
+    return Collections.unmodifiableSet(queriedNodes);
   }
 
   Set<String> answeringNodes() {
     return Collections.unmodifiableSet(answeringNodes);
   }
 
-  /** How long to wait for the final reads, in all. */
+  /** The total time limit of the final reads. */
   long limitNanos() {
     return limitNanos;
   }
 
-  boolean hasMissing() {
+  boolean hasMissingReads() {
     return !missingReads.isEmpty();
   }
 
@@ -219,7 +220,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   RunResult.Reads result(List<Node> nodes) {
     String defaultStatus = lastAnswers.isEmpty() ? "running" : "no answer";
     Map<String, String> byNode = new LinkedHashMap<>();
-    for (Node node : hasMissing() ? nodes : List.<Node>of()) {
+    for (Node node : hasMissingReads() ? nodes : List.<Node>of()) {
       byNode.put(
           node.name(),
           unavailableReason(node).orElse(lastAnswers.getOrDefault(node.name(), defaultStatus)));
@@ -231,7 +232,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
 
   @Override
   public Decision onAnswer(Invocation invocation, Completion actual) {
-    Completion completion = isFirstAndLate(actual) ? tooLate(actual) : actual;
+    Completion completion = isLateFirstRead(actual) ? asLateFailure(actual) : actual;
     Object error = completion.extra().get("error");
     Object node = completion.extra().get("node");
     if (node != null) {
@@ -253,7 +254,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     }
     if (stage == Stage.EACH_NODE) {
       rounds.orElseThrow().onCompletion(invocation, completion.type(), recorder.nanos());
-    } else if (!isOk && isLate()) {
+    } else if (!isOk && isPastDeadline()) {
       addMissing(Generators.once(invocation));
     } else if (!isOk) {
       return Decision.RETRY;
@@ -262,13 +263,13 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   }
 
   /** A store that promises to recover in 1 s breaks that promise if it blocks all reads for 3 s. */
-  private boolean isFirstAndLate(Completion completion) {
+  private boolean isLateFirstRead(Completion completion) {
     boolean isFirst =
         completion.type() == Op.Type.OK && successfulReads == 0 && stage == Stage.WORKLOAD;
-    return isFirst && plan.timeouts().promisesRecovery() && isLate() && !isCutShort;
+    return isFirst && plan.timeouts().promisesRecovery() && isPastDeadline() && !isCutShort;
   }
 
-  private static Completion tooLate(Completion answer) {
+  private static Completion asLateFailure(Completion answer) {
     Map<String, Object> extra = new HashMap<>(answer.extra());
     extra.put("error", "answered too late");
     return new Completion(Op.Type.FAIL, null, extra);
@@ -277,7 +278,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   private void recordWorkloadRead(Invocation read, boolean isOk) {
     objectReads.addTemplate(read);
     if (read.extra().get(Client.CONTINUE_AT) instanceof String node) {
-      askedNodes.add(node);
+      queriedNodes.add(node);
       if (isOk) {
         answeringNodes.add(node);
       }
@@ -293,12 +294,12 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     return plan.clients().areRouted()
             && recorder.nanos() - startNanos < SAME_NODE_NANOS
             && failed.extra().get(Client.CONTINUE_AT) instanceof String node
-            && recorder.successes().containsKey(node)
+            && recorder.successesByNode().containsKey(node)
         ? NodeSwitches.routeTo(node, next)
         : next;
   }
 
-  private boolean isLate() {
+  private boolean isPastDeadline() {
     return recorder.nanos() >= deadlineNanos;
   }
 

@@ -27,10 +27,7 @@ import minos.time.Time;
 record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
   private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
-  /**
-   * The number of steps of a workload's generator in which each of its operations occurs at least
-   * once.
-   */
+  /** Enough generator steps for each of a workload's operations to occur. */
   private static final int STEPS_MAX = 1_000;
 
   /** A process number that no client of the run has. */
@@ -43,13 +40,13 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
       Set.of("write", "put", "add", "append", "enqueue");
 
   /**
-   * Returns the result with the operations that were not answered. Only operations that succeeded
-   * during the run are tried, and only if all final reads have succeeded.
+   * Adds the unanswered operations to the result. Tries only operations that succeeded during the
+   * run, and only if all final reads succeeded.
    *
-   * @param unusedLoad the operations that the load would have continued with. Each attempt takes a
-   *     new operation from it, since a store may refuse to add the same element twice
+   * @param remainingLoad the rest of the load generator. Each attempt takes a fresh operation,
+   *     since a store may refuse to add an element twice
    */
-  RunResult complete(RunResult result, Generator unusedLoad) {
+  RunResult addUnanswered(RunResult result, Generator remainingLoad) {
     RunResult.Recovery recovery = result.recovery();
     boolean readsSucceeded =
         recovery.reads().succeeded() > 0 && recovery.reads().missing().isEmpty();
@@ -58,8 +55,8 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     }
     Map<String, String> unanswered = new TreeMap<>();
     // Stores may deduplicate requests by index, so the index must differ from all earlier ones.
-    long index = 2 * result.total().begun() + UNUSED_PROCESS;
-    for (List<Invocation> requests : requests(result, unusedLoad).values()) {
+    long index = 2 * result.totalCounts().begun() + UNUSED_PROCESS;
+    for (List<Invocation> requests : requests(result, remainingLoad).values()) {
       String error = sendUntilAnswered(requests, index, recovery.limitNanos());
       if (!error.isEmpty()) {
         unanswered.put(requests.getFirst().f(), error);
@@ -69,11 +66,11 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     return isStopped.getAsBoolean() ? result : result.withUnanswered(unanswered);
   }
 
-  /** Returns requests of each operation that succeeded during the run and is not a final read. */
-  private Map<String, List<Invocation>> requests(RunResult result, Generator unusedLoad) {
+  /** Sample requests by f, for each f that succeeded during the run and is not a final read. */
+  private Map<String, List<Invocation>> requests(RunResult result, Generator remainingLoad) {
     List<String> finalReadNames =
         sample(plan.operations().finalReads()).stream().map(Invocation::f).distinct().toList();
-    return sample(unusedLoad).stream()
+    return sample(remainingLoad).stream()
         .filter(request ->
             result.operations().hasSucceeded(request.f()) && !finalReadNames.contains(request.f()))
         .collect(Collectors.groupingBy(Invocation::f, TreeMap::new, Collectors.toList()));
@@ -89,20 +86,20 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
 
   /** Sends requests until a server answers one; returns the last error if none does. */
   private String sendUntilAnswered(List<Invocation> requests, long index, long limitNanos) {
-    long end = time.nanos() + limitNanos;
+    long deadline = time.nanos() + limitNanos;
     String error = "";
     for (int process = UNUSED_PROCESS; !isStopped.getAsBoolean(); process++) {
       int attempt = (process - UNUSED_PROCESS) % requests.size();
       Invocation request = requests.get(attempt);
       Optional<Completion> completion = send(request, index + attempt, process);
-      if (completion.filter(ended -> isAnswer(request, ended)).isPresent()) {
+      if (completion.filter(reply -> isAnswer(request, reply)).isPresent()) {
         return "";
       }
       error =
           completion
-              .map(ended -> String.valueOf(ended.extra().getOrDefault("error", "unknown outcome")))
+              .map(reply -> String.valueOf(reply.extra().getOrDefault("error", "unknown outcome")))
               .orElse("no answer");
-      if (time.nanos() >= end || time.await(RETRY_DELAY, isStopped)) {
+      if (time.nanos() >= deadline || time.await(RETRY_DELAY, isStopped)) {
         return error;
       }
     }
@@ -118,12 +115,13 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   }
 
   private Optional<Completion> send(Invocation request, long index, int process) {
-    Completion[] ended = new Completion[1];
+    Completion[] reply = new Completion[1];
     try (Client client = cluster.open(process)) {
-      client.invoke(request.op(index, 0, process), completion -> ended[0] = completion);
+      client.invoke(request.op(index, 0, process), completion -> reply[0] = completion);
       boolean unused =
-          time.await(plan.timeouts().op(), () -> ended[0] != null || isStopped.getAsBoolean());
+          time.await(
+              plan.timeouts().opTimeout(), () -> reply[0] != null || isStopped.getAsBoolean());
     }
-    return Optional.ofNullable(ended[0]);
+    return Optional.ofNullable(reply[0]);
   }
 }

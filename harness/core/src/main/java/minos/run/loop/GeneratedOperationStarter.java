@@ -31,7 +31,7 @@ final class GeneratedOperationStarter implements OperationStarter {
     this.processes = processes;
     this.recorder = recorder;
     this.queue = new GeneratorQueue(processes, time, recorder::nanos, this::beginGenerated);
-    queue.delayBy(this::delayNanos);
+    queue.setDelay(this::delayNanos);
   }
 
   /** Passes each generated operation through the given function, and starts the result instead. */
@@ -67,7 +67,7 @@ final class GeneratedOperationStarter implements OperationStarter {
   }
 
   @Override
-  public Generator unused() {
+  public Generator remainingLoad() {
     return Generators.sequence(queue.remaining().toArray(Generator[]::new));
   }
 
@@ -78,15 +78,15 @@ final class GeneratedOperationStarter implements OperationStarter {
 
   @Override
   public Generator stop() {
-    Generator last =
+    Generator finalReads =
         Generators.sequence(
             queue.remaining().stream().map(Generator::last).toArray(Generator[]::new));
     queue.clear();
-    return last;
+    return finalReads;
   }
 
   @Override
-  public boolean isEmpty() {
+  public boolean isExhausted() {
     return queue.isEmpty();
   }
 
@@ -105,11 +105,11 @@ final class GeneratedOperationStarter implements OperationStarter {
 
   private void begin(Invocation invocation) {
     long now = recorder.nanos();
-    processes.begin(invocation, completion -> end(invocation, completion, now));
+    processes.begin(invocation, completion -> onCompletion(invocation, completion, now));
   }
 
-  private void end(Invocation invocation, Completion completion, long beganNanos) {
-    // The process of this operation is free now.
+  private void onCompletion(Invocation invocation, Completion completion, long beganNanos) {
+    // This operation's process is idle now.
     rereads
         .flatMap(it -> it.followUp(invocation, completion.type(), beganNanos, recorder.nanos()))
         .filter(any -> !queue.isEmpty())
@@ -117,6 +117,6 @@ final class GeneratedOperationStarter implements OperationStarter {
     if (completion.type() == Op.Type.OK) {
       rate.ifPresent(it -> it.latency().add(recorder.nanos() - beganNanos));
     }
-    queue.followUp(invocation, completion, (next, answer) -> {});
+    queue.startFollowUps(invocation, completion, (next, answer) -> {});
   }
 }

@@ -32,9 +32,9 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   private final Map<String, Tally> tallies = new TreeMap<>();
   private final Tally total = new Tally();
   private final FaultObserver observer;
-  private final Map<String, Coverage.Successes> successes = new HashMap<>();
+  private final Map<String, Coverage.Successes> successesByNode = new HashMap<>();
   private final ChangedObjects changedObjects = new ChangedObjects();
-  private long index;
+  private long nextIndex;
   private @Nullable RuntimeException failure;
 
   /** Creates a recorder, and starts the clock of the run. */
@@ -82,7 +82,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
     observer.recordInvocation(node);
     total.begun++;
     tally(invocation.f()).begun++;
-    Op op = record(invocation.op(index, nanos(), process));
+    Op op = record(invocation.op(nextIndex, nanos(), process));
     changedObjects.onInvocation(op);
     return op;
   }
@@ -101,7 +101,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
       boolean changes = OperationEffect.of(invocation.f(), invocation.value()).changes();
       String answeringNode = String.valueOf(completion.extra().getOrDefault("node", node));
       changedObjects.onSuccess(invocation, completion.value(), answeringNode);
-      successes.merge(
+      successesByNode.merge(
           answeringNode,
           new Coverage.Successes(changes ? 0 : 1, changes ? 1 : 0),
           Coverage.Successes::plus);
@@ -122,11 +122,11 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
    * Successful operations by the node that answered; the key is the empty string if the node is
    * unknown.
    */
-  Map<String, Coverage.Successes> successes() {
-    return Map.copyOf(successes);
+  Map<String, Coverage.Successes> successesByNode() {
+    return Map.copyOf(successesByNode);
   }
 
-  RunResult.Operations operations(Coverage coverage) {
+  RunResult.Operations operationStats(Coverage coverage) {
     var all = new RunResult.Operations(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), coverage);
     tallies.forEach((f, tally) -> {
       all.counts().put(f, tally.counts());
@@ -141,7 +141,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
    *
    * @return the exception, to be thrown
    */
-  <E extends RuntimeException> E fail(E exception) {
+  <E extends RuntimeException> E markFailed(E exception) {
     if (failure == null) {
       failure = exception;
     }
@@ -151,7 +151,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   /**
    * Throws the exception that made the run fail, if there is one.
    *
-   * @throws RuntimeException the first exception passed to {@link #fail}
+   * @throws RuntimeException the first exception passed to {@link #markFailed}
    */
   void throwIfFailed() {
     if (failure != null) {
@@ -162,7 +162,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
   private Op record(int process, String f, @Nullable Object key, Completion completion) {
     return record(
         new Op(
-            index,
+            nextIndex,
             nanos(),
             process,
             completion.type(),
@@ -174,11 +174,11 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
 
   private Op record(Op op) {
     throwIfFailed();
-    index++;
+    nextIndex++;
     try {
       sink.accept(op);
     } catch (RuntimeException e) {
-      throw fail(e);
+      throw markFailed(e);
     }
     return op;
   }

@@ -22,7 +22,7 @@ final class LeaderRecorder {
    * The pause after a poll, as a multiple of the poll's duration, so that polling does not slow the
    * nodes down.
    */
-  private static final long PAUSE_PER_ANSWER_TIME = 5;
+  private static final long POLL_PAUSE_FACTOR = 5;
 
   private final Cluster cluster;
   private final Time time;
@@ -32,14 +32,12 @@ final class LeaderRecorder {
   /** Whether the leaders have changed since the pending poll began. */
   private boolean isOutdated;
 
-  /**
-   * Whether the latest answer named a leader; in virtual time it is known before it is recorded.
-   */
+  /** Whether the latest poll found a leader; in virtual time, set before the result is recorded. */
   private volatile boolean hasLeader;
 
   private Optional<String> lastLeader = Optional.empty();
   private Optional<String> formerLeader = Optional.empty();
-  private int changes;
+  private int changeCount;
 
   private long nextPollNanos;
   private List<String> leaders = List.of();
@@ -57,12 +55,12 @@ final class LeaderRecorder {
   }
 
   /** The current or most recent leader; empty if there never was one. */
-  Optional<String> last() {
+  Optional<String> lastLeader() {
     return lastLeader;
   }
 
-  /** The leader before {@link #last}; empty if there is none. */
-  Optional<String> former() {
+  /** The leader before {@link #lastLeader}; empty if there is none. */
+  Optional<String> formerLeader() {
     return formerLeader;
   }
 
@@ -86,23 +84,23 @@ final class LeaderRecorder {
   }
 
   /** How often another node has become leader; empty if no leader was ever known. */
-  OptionalInt changes() {
-    return lastLeader.isPresent() ? OptionalInt.of(changes) : OptionalInt.empty();
+  OptionalInt changeCount() {
+    return lastLeader.isPresent() ? OptionalInt.of(changeCount) : OptionalInt.empty();
   }
 
   /** Whether the store has leaders and reports them. */
-  boolean areExpected() {
+  boolean reportsLeaders() {
     return cluster.answersWhoLeads() || lastLeader.isPresent();
   }
 
   /** Starts a poll, and returns whether the store has leaders but none is known now. */
   boolean pollLeaderMissing() {
     poll();
-    return areExpected() && !hasLeader;
+    return reportsLeaders() && !hasLeader;
   }
 
   /** Whether the last poll has completed. */
-  boolean isAnswered() {
+  boolean isPollDone() {
     return !isPolling;
   }
 
@@ -115,7 +113,7 @@ final class LeaderRecorder {
 
   /** Polls the nodes for the leader, unless a poll is still pending. */
   void poll() {
-    if (!isAnswered()) {
+    if (!isPollDone()) {
       return;
     }
     isPolling = true;
@@ -129,7 +127,7 @@ final class LeaderRecorder {
         attempt -> {
           isPolling = false;
           long endNanos = recorder.nanos();
-          nextPollNanos = endNanos + PAUSE_PER_ANSWER_TIME * (endNanos - startNanos);
+          nextPollNanos = endNanos + POLL_PAUSE_FACTOR * (endNanos - startNanos);
           recordLeaders(
               attempt instanceof Attempt.Succeeded<List<String>>(var reportedLeaders)
                   ? reportedLeaders
@@ -149,13 +147,12 @@ final class LeaderRecorder {
     if (!reportedLeaders.equals(leaders)) {
       lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), reportedLeaders));
     }
-    // It is not an election if a deposed leader still claims to lead after its successor has
-    // stopped.
+    // Not an election: a deposed leader still claiming to lead after its successor has stopped.
     boolean isElected = !reportedLeaders.isEmpty() && !leaders.contains(reportedLeaders.getFirst());
     leaders = reportedLeaders;
     if (!reportedLeaders.isEmpty()) {
       if (lastLeader.isPresent() && !lastLeader.equals(current())) {
-        changes++;
+        changeCount++;
         formerLeader = lastLeader;
       }
       lastLeader = current();
@@ -174,8 +171,8 @@ final class LeaderRecorder {
     StoreEvents events = recorder.observer().events();
     events.listen(event -> {
       // A store that reports no leader may have elected one whenever nodes come back.
-      boolean isBack = event == StoreEvent.Kind.HEAL || event == StoreEvent.Kind.RESTART;
-      if (event == StoreEvent.Kind.LEADER || (isBack && !areExpected())) {
+      boolean nodesRejoined = event == StoreEvent.Kind.HEAL || event == StoreEvent.Kind.RESTART;
+      if (event == StoreEvent.Kind.LEADER || (nodesRejoined && !reportsLeaders())) {
         onElection.run();
       }
     });

@@ -5,23 +5,23 @@ import minos.run.Coverage;
 import minos.run.RunPlan;
 
 /**
- * Decides when the load ends: at the planned time, or later if a slow store has not had its faults
- * or its changes by then.
+ * Decides when the load ends: at the planned time, or later if a slow store still lacks faults or
+ * acknowledged changes.
  */
 record LoadLength(
     RunPlan plan, Duration takeover, NemesisProcess faults, HistoryRecorder recorder) {
   private static final long OVERTIME_NANOS = 60_000_000_000L;
 
-  /** A store with slow elections gets this many takeovers, if that is longer. */
+  /** With slow elections, overtime may last this many takeover times. */
   private static final int OVERTIME_TAKEOVERS = 15;
 
-  /** A user who asks for a shorter run wants a quick answer. */
-  private static final Duration FULL_RUN = Duration.ofSeconds(30);
+  /** Shorter runs should be quick, so they never wait for more changes. */
+  private static final Duration FULL_RUN_MIN = Duration.ofSeconds(30);
 
   boolean isReached() {
-    long planned = plan.time().toNanos();
+    long planned = plan.loadDuration().toNanos();
     long overtime = recorder.nanos() - planned;
-    // Later rounds would only wait for a majority that needs the server.
+    // Later rounds would wait in vain for a majority that needs the failed server.
     if (plan.faults().isDense() && faults.hasFailedRestart()) {
       return true;
     }
@@ -39,9 +39,9 @@ record LoadLength(
   /** A store that has acknowledged nothing at all would not do better later. */
   private boolean lacksChanges() {
     long changes =
-        recorder.successes().values().stream().mapToLong(Coverage.Successes::changes).sum();
+        recorder.successesByNode().values().stream().mapToLong(Coverage.Successes::changes).sum();
     return plan.faults().isDense()
-        && plan.time().compareTo(FULL_RUN) >= 0
+        && plan.loadDuration().compareTo(FULL_RUN_MIN) >= 0
         && changes > 0
         && changes < Coverage.ENOUGH_CHANGES;
   }

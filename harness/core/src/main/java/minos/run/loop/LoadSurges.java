@@ -15,9 +15,7 @@ final class LoadSurges {
   /** How long the load stays high after a fault has begun or ended. */
   static final long AFTER_NANOS = 100_000_000;
 
-  /**
-   * Limits a surge during a slow change: restarting a slow server, for example, takes many seconds.
-   */
+  /** Caps a surge during a slow nemesis action, such as a restart that takes many seconds. */
   private static final long DURING_NANOS_MAX = 500_000_000;
 
   private final OperationStarter load;
@@ -41,7 +39,7 @@ final class LoadSurges {
    * Schedules a surge around the next start or end of a fault, replacing any surge scheduled
    * before.
    */
-  void expectChangeIn(long nanos) {
+  void expectActionIn(long nanos) {
     if (factor == 1) {
       return;
     }
@@ -52,12 +50,12 @@ final class LoadSurges {
         time.after(Math.max(0, nanos - BEFORE_NANOS), () -> surgeFor(BEFORE_NANOS + AFTER_NANOS));
   }
 
-  /** Keeps the load high, since the change takes effect at some moment before it is complete. */
-  void changeBegan() {
+  /** Keeps the load high, since a nemesis action takes effect at some point before it completes. */
+  void onActionStart() {
     surgeFor(DURING_NANOS_MAX);
   }
 
-  void changeCompleted() {
+  void onActionEnd() {
     surgeFor(AFTER_NANOS);
   }
 

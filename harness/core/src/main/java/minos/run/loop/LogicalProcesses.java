@@ -23,9 +23,7 @@ import org.jspecify.annotations.Nullable;
  * of unknown outcome, a new process with a new client replaces the old one.
  */
 final class LogicalProcesses implements ClientPool, AutoCloseable {
-  /**
-   * The name of the operation that changes nothing, so that it counts as failed after a timeout.
-   */
+  /** Reads have no effect, so a timed-out read counts as failed. */
   private static final String READ = "read";
 
   private final ClientConnections connections;
@@ -35,8 +33,8 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
   private final long timeoutNanos;
   private final ClientReserve reserve;
   private final List<Slot> slots = new ArrayList<>();
-  private final ArrayDeque<Slot> freeSlots = new ArrayDeque<>();
-  private Runnable onFree = () -> {};
+  private final ArrayDeque<Slot> idleSlots = new ArrayDeque<>();
+  private Runnable onIdle = () -> {};
   private boolean closed;
 
   /**
@@ -62,18 +60,18 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
     for (int process = 0; process < clients.size(); process++) {
       Slot slot = new Slot(process, clients.get(process));
       slots.add(slot);
-      freeSlots.add(slot);
+      idleSlots.add(slot);
     }
   }
 
   @Override
-  public void onFree(Runnable task) {
-    onFree = task;
+  public void onIdle(Runnable task) {
+    onIdle = task;
   }
 
   @Override
-  public @Nullable Integer nextFree() {
-    Slot slot = freeSlots.peek();
+  public @Nullable Integer nextIdleProcess() {
+    Slot slot = idleSlots.peek();
     return slot == null ? null : slot.process;
   }
 
@@ -85,27 +83,27 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
     return slots.size();
   }
 
-  boolean isFree(int slot) {
-    return freeSlots.contains(slots.get(slot));
+  boolean isIdle(int slot) {
+    return idleSlots.contains(slots.get(slot));
   }
 
   @Override
   public int pendingCount() {
-    return slots.size() - freeSlots.size();
+    return slots.size() - idleSlots.size();
   }
 
   @Override
   public void begin(Invocation invocation, Consumer<Completion> onCompletion) {
-    freeSlots.remove().begin(invocation, onCompletion);
+    idleSlots.remove().begin(invocation, onCompletion);
   }
 
-  /** Starts an operation on the process in the given slot, which must be free. */
+  /** Starts an operation on the process in the given slot, which must be idle. */
   void begin(int slot, Invocation invocation, Consumer<Completion> onCompletion) {
-    Slot taken = slots.get(slot);
-    if (!freeSlots.remove(taken)) {
+    Slot chosenSlot = slots.get(slot);
+    if (!idleSlots.remove(chosenSlot)) {
       throw new IllegalStateException("place " + slot + " is not free");
     }
-    taken.begin(invocation, onCompletion);
+    chosenSlot.begin(invocation, onCompletion);
   }
 
   /** Closes all clients, even if some throw; later completions are ignored. */
@@ -131,7 +129,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
   }
 
   private IllegalStateException failOnClientBug(Op op, String problem) {
-    return recorder.fail(
+    return recorder.markFailed(
         new IllegalStateException(
             "the client of process "
                 + op.process()
@@ -148,14 +146,15 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
   private static final class Pending {
     private final Op op;
     private final Consumer<Completion> onCompletion;
-    private final Optional<ClientRouter.RoutedOperation> trip;
+    private final Optional<ClientRouter.RoutedOperation> routedOp;
     private boolean answered;
-    private boolean givenUp;
+    private boolean isAbandoned;
 
-    Pending(Op op, Consumer<Completion> onCompletion, Optional<ClientRouter.RoutedOperation> trip) {
+    Pending(
+        Op op, Consumer<Completion> onCompletion, Optional<ClientRouter.RoutedOperation> routedOp) {
       this.op = op;
       this.onCompletion = onCompletion;
-      this.trip = trip;
+      this.routedOp = routedOp;
     }
   }
 
@@ -176,11 +175,11 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
 
     void begin(Invocation invocation, Consumer<Completion> onCompletion) {
       int connection = connections.connectionNumber(process % slots.size());
-      Optional<ClientRouter.RoutedOperation> trip =
+      Optional<ClientRouter.RoutedOperation> routedOp =
           router.map(it -> it.begin(connection, invocation));
-      Invocation sent = trip.map(it -> moveTo(it.node(), invocation)).orElse(invocation);
+      Invocation sent = routedOp.map(it -> switchNode(it.node(), invocation)).orElse(invocation);
       Pending operation =
-          new Pending(recorder.recordInvocation(process, sent, node), onCompletion, trip);
+          new Pending(recorder.recordInvocation(process, sent, node), onCompletion, routedOp);
       pending = operation;
       reserve.recordStart(operation.op);
       scheduleTimeoutCheck(timeoutNanos);
@@ -192,15 +191,15 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
           throw e;
         }
         if (e instanceof ClientContractViolationException violation) {
-          throw recorder.fail(violation);
+          throw recorder.markFailed(violation);
         }
         if (e instanceof IllegalArgumentException) {
-          throw recorder.fail(
+          throw recorder.markFailed(
               new IllegalArgumentException(
                   "the client does not support this operation of the workload: " + e.getMessage(),
                   e));
         }
-        giveUp(operation, "the client threw " + e);
+        abandon(operation, "the client threw " + e);
       }
     }
 
@@ -208,7 +207,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
      * A transaction at another node gets a new process: stores guarantee session order only within
      * one connection, and the checker treats each process as a session.
      */
-    private Invocation moveTo(String next, Invocation invocation) {
+    private Invocation switchNode(String next, Invocation invocation) {
       if (invocation.f().equals("txn") && !node.isEmpty() && !node.equals(next)) {
         process += slots.size();
       }
@@ -227,37 +226,37 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
       if (completion.type() == Op.Type.INVOKE) {
         throw failOnClientBug(operation.op, "completed an operation with invoke");
       }
-      if (!operation.givenUp) {
+      if (!operation.isAbandoned) {
         end(operation, completion, completion.type() == Op.Type.INFO);
       }
     }
 
-    private void giveUp(Pending operation, String why) {
-      operation.givenUp = true;
+    private void abandon(Pending operation, String why) {
+      operation.isAbandoned = true;
       Op.Type type = operation.op.f().equals(READ) ? Op.Type.FAIL : Op.Type.INFO;
       Map<String, Object> extra = new TreeMap<>(Map.of("error", why));
-      operation.trip.ifPresent(trip -> extra.put("node", trip.node()));
+      operation.routedOp.ifPresent(routedOp -> extra.put("node", routedOp.node()));
       end(operation, new Completion(type, operation.op.value(), extra), true);
     }
 
-    private void end(Pending operation, Completion completion, boolean inDoubt) {
+    private void end(Pending operation, Completion completion, boolean needsNewProcess) {
       recorder.recordCompletion(operation.op, completion, node);
       reserve.recordCompletion(operation.op, completion.type(), recorder.nanos());
-      operation.trip.ifPresent(trip -> trip.end(completion.type()));
+      operation.routedOp.ifPresent(routedOp -> routedOp.end(completion.type()));
       pending = null;
-      if (inDoubt) {
+      if (needsNewProcess) {
         client.close();
         process += slots.size();
         client = connections.open(process % slots.size(), process);
       }
-      freeSlots.add(this);
+      idleSlots.add(this);
       operation.onCompletion.accept(completion);
-      onFree.run();
+      onIdle.run();
     }
 
     /**
-     * Uses one timer at a time, which checks again when it expires: a timer for each operation
-     * would fill the queue of a busy run.
+     * Uses one timer per slot, re-armed on expiry: a timer per operation would flood a busy run's
+     * queue.
      */
     private void scheduleTimeoutCheck(long nanos) {
       if (!isTimerSet) {
@@ -273,7 +272,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
         if (remainingNanos > 0) {
           scheduleTimeoutCheck(remainingNanos);
         } else {
-          giveUp(pending, "no answer within " + timeoutNanos / 1_000_000 + " ms");
+          abandon(pending, "no answer within " + timeoutNanos / 1_000_000 + " ms");
         }
       }
     }

@@ -5,7 +5,7 @@ package minos.run.loop;
  * that a fault delays.
  */
 final class MedianLatency {
-  /** Each operation moves the estimate by its current value divided by this number. */
+  /** Each sample moves the estimate by estimate / this. */
   private static final int STEP_DIVISOR = 16;
 
   /** An operation that takes this multiple of the median probably hangs. */
@@ -13,8 +13,8 @@ final class MedianLatency {
 
   private long nanos = 20_000_000;
 
-  void add(long tookNanos) {
-    nanos += (tookNanos > nanos ? 1 : -1) * (1 + nanos / STEP_DIVISOR);
+  void add(long latencyNanos) {
+    nanos += (latencyNanos > nanos ? 1 : -1) * (1 + nanos / STEP_DIVISOR);
   }
 
   long nanos() {

@@ -33,14 +33,14 @@ final class NemesisProcess {
   private final long callLimitNanos;
   private final FaultPacer pacer;
   private final FaultObserver observer;
-  private final Runnable onChange;
+  private final Runnable onFaultChange;
   private Time.@Nullable Timer timer;
 
   /** Calls that have not completed, with their footprints. */
   private final Map<Call, FaultFootprint> runningCalls = new LinkedHashMap<>();
 
-  /** The time that injecting and healing has taken, without the calls that are under way. */
-  private long callNanos;
+  /** Total time of the completed injections and healings. */
+  private long totalCallNanos;
 
   /** The event that the schedule is waiting for. */
   private Optional<StoreEvent.Kind> awaitedEvent = Optional.empty();
@@ -48,19 +48,19 @@ final class NemesisProcess {
   /** Whether the schedule waits for the call that began last. */
   private boolean isAwaitingCall;
 
-  private boolean healing;
+  private boolean isHealing;
   private boolean hasFailedRestart;
   private boolean stopped;
 
   /**
    * Creates the process and subscribes it to the store's events.
    *
-   * @param onChange runs whenever a fault has begun or ended
+   * @param onFaultChange runs whenever a fault has begun or ended
    */
   NemesisProcess(
       Nemesis nemesis,
       FaultPacer pacer,
-      Runnable onChange,
+      Runnable onFaultChange,
       Time time,
       HistoryRecorder recorder,
       LoadSurges surges,
@@ -68,7 +68,7 @@ final class NemesisProcess {
     this.nemesis = nemesis;
     this.pacer = pacer;
     this.observer = recorder.observer();
-    this.onChange = onChange;
+    this.onFaultChange = onFaultChange;
     this.time = time;
     this.recorder = recorder;
     this.surges = surges;
@@ -110,7 +110,7 @@ final class NemesisProcess {
       case Next.Begin(
               FaultAction action,
               boolean isAwaited,
-              boolean mayWait,
+              boolean deferrable,
               FaultSchedule rest) -> {
         List<Call> blocking = blockingCalls(action);
         if (blocking.stream().anyMatch(Call::isArmed)) {
@@ -125,11 +125,12 @@ final class NemesisProcess {
           Time.Timer ignored = time.after(1, this::advanceConcurrently);
         }
         isAwaitingCall = isAwaited;
-        call(action, isArmed(action) && !isAwaited ? this::advanceUnlessAwaiting : this::advance);
+        startCall(
+            action, isArmed(action) && !isAwaited ? this::advanceUnlessAwaiting : this::advance);
       }
       case Next.Wait(long until, FaultSchedule rest) -> {
         pacer.consume(next, now);
-        surges.expectChangeIn(until - now);
+        surges.expectActionIn(until - now);
         advanceIn(Math.max(1, until - now));
       }
       case Next.Await(StoreEvent.Kind event, long until, FaultSchedule rest) -> {
@@ -148,10 +149,7 @@ final class NemesisProcess {
     }
   }
 
-  /**
-   * An armed fault may strike in the middle of another call, which the next step still has to wait
-   * for.
-   */
+  /** An armed fault may fire during another call; the next step must still wait for that call. */
   private void advanceUnlessAwaiting() {
     if (!isAwaitingCall || runningCalls.isEmpty()) {
       advance();
@@ -196,11 +194,11 @@ final class NemesisProcess {
     long overdue = overtimeNanos - pacer.delayNanos();
     return overdue < 0
         || (!stopped
-            && pacer.hasFaultsToCome(plannedNanos)
+            && pacer.hasPendingFaults(plannedNanos)
             && (pacer.lacksRequiredKind()
                 || overdue
                     < plannedNanos / 2
-                        + callNanos
+                        + totalCallNanos
                         + runningCalls.keySet().stream().mapToLong(Call::elapsedNanos).sum()));
   }
 
@@ -210,7 +208,7 @@ final class NemesisProcess {
   }
 
   boolean isBusy() {
-    return healing || !runningCalls.isEmpty();
+    return isHealing || !runningCalls.isEmpty();
   }
 
   /** Heals all active faults, with a few retries. */
@@ -219,34 +217,34 @@ final class NemesisProcess {
   }
 
   private void healRound(int round) {
-    healing = true;
+    isHealing = true;
     nemesis.abandonActions();
     healNext(nemesis.healingActions(), round);
   }
 
   private void healNext(List<FaultAction> healingActions, int round) {
     if (!healingActions.isEmpty()) {
-      call(
+      startCall(
           healingActions.getFirst(),
           () -> healNext(healingActions.subList(1, healingActions.size()), round));
     } else if (nemesis.healingActions().isEmpty() || round == HEAL_ROUNDS_MAX) {
-      healing = false;
+      isHealing = false;
     } else {
       time.after(HEAL_RETRY_NANOS, () -> healRound(round + 1));
     }
   }
 
-  private void call(FaultAction action, Runnable then) {
+  private void startCall(FaultAction action, Runnable onDone) {
     Invocation invocation = action.operation();
-    surges.changeBegan();
+    surges.onActionStart();
     observer.onNemesisAction();
     if (action instanceof FaultAction.Heal) {
-      observer.guard().healingBegan();
+      observer.overwriteGuard().healingBegan();
     }
     recorder.recordNemesis(
         invocation, new Completion(Op.Type.INFO, invocation.value(), invocation.extra()));
     long limitNanos = callLimitNanos * nemesis.sequentialSteps(action);
-    Call call = new Call(action, limitNanos, then);
+    Call call = new Call(action, limitNanos, onDone);
     runningCalls.put(call, nemesis.footprint(action));
     call.watchdog = time.after(limitNanos, call::giveUp);
     nemesis.perform(action, call::end);
@@ -257,16 +255,16 @@ final class NemesisProcess {
     private final FaultAction action;
     private final Invocation invocation;
     private final long limitNanos;
-    private final Runnable then;
+    private final Runnable onDone;
     private final long startNanos = recorder.nanos();
     private Time.@Nullable Timer watchdog;
     private boolean hasEnded;
 
-    Call(FaultAction action, long limitNanos, Runnable then) {
+    Call(FaultAction action, long limitNanos, Runnable onDone) {
       this.action = action;
       this.invocation = action.operation();
       this.limitNanos = limitNanos;
-      this.then = then;
+      this.onDone = onDone;
     }
 
     long elapsedNanos() {
@@ -292,12 +290,12 @@ final class NemesisProcess {
       }
       recorder.recordNemesis(invocation, completion);
       runningCalls.remove(this);
-      callNanos += elapsedNanos();
+      totalCallNanos += elapsedNanos();
       if (runningCalls.isEmpty() && action instanceof FaultAction.Inject && !isArmed()) {
         observer.onFaultInjected(nemesis.records(), recorder.nanos());
       }
       if (action instanceof FaultAction.Heal) {
-        observer.guard().healingEnded(recorder.nanos());
+        observer.overwriteGuard().healingEnded(recorder.nanos());
         hasFailedRestart |=
             action.family().has(FamilyTrait.TAKES_NODES_DOWN)
                 && completion.extra().containsKey("error");
@@ -305,9 +303,9 @@ final class NemesisProcess {
             action.family() == Fault.Family.KILL ? StoreEvent.Kind.RESTART : StoreEvent.Kind.HEAL;
         observer.events().add(new StoreEvent(event, ""), recorder.nanos());
       }
-      onChange.run();
-      surges.changeCompleted();
-      then.run();
+      onFaultChange.run();
+      surges.onActionEnd();
+      onDone.run();
     }
   }
 }

@@ -17,17 +17,17 @@ interface OperationStarter {
   /**
    * Starts no more operations.
    *
-   * @return final reads in addition to those of the workload
+   * @return extra final reads, beyond the workload's
    */
   Generator stop();
 
   /** The operations that would come next; none if they have fixed times. */
-  default Generator unused() {
+  default Generator remainingLoad() {
     return Generators.nothing();
   }
 
   /** Whether all operations have started. */
-  boolean isEmpty();
+  boolean isExhausted();
 
   /**
    * Shifts the remaining operations of a script in time, so that they stay aligned with their

@@ -21,7 +21,7 @@ final class OverwriteGuard {
   private static final Set<String> OVERWRITES = Set.of("write", "put", "delete");
 
   private final long limitNanos;
-  private final Map<Object, Invocation> reads = new HashMap<>();
+  private final Map<Object, Invocation> readByKey = new HashMap<>();
   private @Nullable Object lastChangedKey;
   private @Nullable Object guardedKey;
 
@@ -55,7 +55,7 @@ final class OverwriteGuard {
     if (effect.changes()) {
       lastChangedKey = key;
     } else {
-      reads.computeIfAbsent(
+      readByKey.computeIfAbsent(
           key, any -> NodeSwitches.routeAnywhere(OpScript.invocation(invocation)));
     }
     if (effect.reads() && key.equals(guardedKey) && invocation.time() >= healedNanos) {
@@ -71,7 +71,7 @@ final class OverwriteGuard {
       return next;
     }
     return key != null && key.equals(next.key()) && OVERWRITES.contains(next.f())
-        ? reads.getOrDefault(key, next)
+        ? readByKey.getOrDefault(key, next)
         : next;
   }
 }

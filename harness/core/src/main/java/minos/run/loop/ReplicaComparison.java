@@ -26,17 +26,21 @@ final class ReplicaComparison implements AutoCloseable {
   private final RunPlan plan;
   private final Cluster cluster;
   private final Time time;
-  private final ChangedObjects changed;
+  private final ChangedObjects changedObjects;
   private final SideClient.Source clients;
   private Optional<ReplicaAgreement> settling = Optional.empty();
   private Optional<ReplicaAgreement> stateComparison = Optional.empty();
 
   ReplicaComparison(
-      RunPlan plan, Cluster cluster, Time time, ChangedObjects changed, SideClient.Source clients) {
+      RunPlan plan,
+      Cluster cluster,
+      Time time,
+      ChangedObjects changedObjects,
+      SideClient.Source clients) {
     this.plan = plan;
     this.cluster = cluster;
     this.time = time;
-    this.changed = changed;
+    this.changedObjects = changedObjects;
     this.clients = clients;
   }
 
@@ -45,14 +49,15 @@ final class ReplicaComparison implements AutoCloseable {
    */
   void startSettling(Generator finalReads) {
     if (plan.background().awaitsConvergence()) {
-      settling = Optional.of(agreement(settlingReads(finalReads)).settlingFor(cluster.takeover()));
+      settling =
+          Optional.of(startAgreement(settlingReads(finalReads)).withSettleTime(cluster.takeover()));
     }
   }
 
   /** Starts comparing the states of the replicas, if the store exposes them. */
   void startComparing(Stream<Long> ballastKeys) {
-    if (plan.background().state() != StateRequest.NONE) {
-      stateComparison = Optional.of(agreement(stateRequests(ballastKeys)));
+    if (plan.background().stateRequest() != StateRequest.NONE) {
+      stateComparison = Optional.of(startAgreement(stateRequests(ballastKeys)));
     }
   }
 
@@ -60,14 +65,14 @@ final class ReplicaComparison implements AutoCloseable {
     return stateComparison.or(() -> settling).map(ReplicaAgreement::isDone).orElse(true);
   }
 
-  /** Marks a final read as not allowed to be stale, if its node has had time to catch up. */
+  /** Marks a final read as must-be-fresh, if its node has had time to catch up. */
   Invocation markIfSettled(Invocation read) {
     Object node = read.extra().getOrDefault(Client.CONTINUE_AT, "");
     if (settling.filter(it -> it.isDone() && it.nodes().contains(node.toString())).isEmpty()) {
       return read;
     }
     Map<String, Object> extra = new HashMap<>(read.extra());
-    extra.put(StaleReads.FINAL, true);
+    extra.put(StaleReads.FINAL_FIELD, true);
     return new Invocation(read.f(), read.key(), read.value(), extra);
   }
 
@@ -76,22 +81,22 @@ final class ReplicaComparison implements AutoCloseable {
         FinalRequestCheck.sample(finalReads).stream().map(NodeSwitches::routeAnywhere).toList();
     ObjectReads reads = new ObjectReads();
     workloadReads.forEach(reads::addTemplate);
-    return Stream.concat(workloadReads.stream(), reads.readsFor(changed.all()))
-        .filter(ObjectReads::isPure)
+    return Stream.concat(workloadReads.stream(), reads.readsFor(changedObjects.all()))
+        .filter(ObjectReads::isReadOnly)
         .distinct()
         .toList();
   }
 
   private List<Invocation> stateRequests(Stream<Long> ballastKeys) {
-    if (plan.background().state() == StateRequest.WHOLE) {
+    if (plan.background().stateRequest() == StateRequest.WHOLE) {
       return List.of(new Invocation(Client.STATE, null, null));
     }
-    return Stream.concat(changed.all().map(ChangedObjects.ChangedObject::key), ballastKeys)
+    return Stream.concat(changedObjects.all().map(ChangedObjects.ChangedObject::key), ballastKeys)
         .map(key -> new Invocation(Client.STATE, key, null))
         .toList();
   }
 
-  private ReplicaAgreement agreement(List<Invocation> requests) {
+  private ReplicaAgreement startAgreement(List<Invocation> requests) {
     return new ReplicaAgreement(
         requests, runningNodes(), clients, time, plan.timeouts().recovery(cluster.takeover()));
   }
@@ -115,7 +120,7 @@ final class ReplicaComparison implements AutoCloseable {
         .orElse(List.of());
   }
 
-  /** Nodes that have not settled have no verdict here: the final reads show the contradiction. */
+  /** A failure to settle gives no verdict here: the final reads expose it. */
   Optional<Verdict> verdict() {
     return stateComparison.flatMap(ReplicaAgreement::verdict);
   }

@@ -23,7 +23,7 @@ final class Rereads {
   private static final int PENDING_READS_MAX = 4;
 
   /** A write that was rejected this quickly never reached the store's log. */
-  private static final long REFUSAL_NANOS = 50_000_000;
+  private static final long FAST_REJECT_NANOS = 50_000_000;
 
   private final SequencedSet<Object> recentlyChanged = new LinkedHashSet<>();
   private final SequencedSet<Object> suspects = new LinkedHashSet<>();
@@ -36,7 +36,7 @@ final class Rereads {
   private Optional<Invocation> readTemplate = Optional.empty();
   private long electionNanos;
   private int changesSinceFault;
-  private long reads;
+  private long readCount;
 
   /** Called when a fault has begun or ended. */
   void afterFault() {
@@ -46,9 +46,9 @@ final class Rereads {
   }
 
   /**
-   * Called when another node may answer from now on.
+   * Called when the leader may have changed.
    *
-   * @param former the node that led before; empty if that is unknown
+   * @param former the previous leader; empty if unknown
    */
   void afterElection(long nanos, Optional<String> former) {
     formerLeader = former;
@@ -59,17 +59,17 @@ final class Rereads {
   }
 
   /**
-   * Returns the operation to start in place of the given one. While suspects remain unread, every
-   * second read is redirected to one of the newest.
+   * Returns the operation to start instead. While suspects are unread, every second read goes to
+   * one of the newest suspects.
    */
   Invocation replace(Invocation next) {
-    if (!isRead(next) || unread.isEmpty() || reads++ % 2 == 0) {
+    if (!isRead(next) || unread.isEmpty() || readCount++ % 2 == 0) {
       return next;
     }
     return withKey(
         next,
         unread.stream()
-            .skip(reads / 2 % Math.min(unread.size(), CHANGES_AROUND_FAULT))
+            .skip(readCount / 2 % Math.min(unread.size(), CHANGES_AROUND_FAULT))
             .findFirst()
             .orElseThrow());
   }
@@ -115,13 +115,13 @@ final class Rereads {
         former -> readTemplate.map(read -> NodeSwitches.routeTo(former, withKey(read, key))));
   }
 
-  private void recordChange(Object key, Op.Type outcome, long tookNanos) {
+  private void recordChange(Object key, Op.Type outcome, long latencyNanos) {
     if (outcome == Op.Type.OK) {
       addBounded(recentlyChanged, key, CHANGES_AROUND_FAULT);
     }
     if (outcome == Op.Type.OK
         ? changesSinceFault++ < CHANGES_AROUND_FAULT
-        : tookNanos > REFUSAL_NANOS) {
+        : latencyNanos > FAST_REJECT_NANOS) {
       addSuspect(key);
     }
   }

@@ -25,7 +25,7 @@ final class RunSteps {
       return new Step(Phase.DONE, work, () -> true);
     }
 
-    /** The same step, but neither started nor awaited once a condition holds. */
+    /** The same step, but skipped or cut short once a condition holds. */
     Step unless(BooleanSupplier isSkipped) {
       return new Step(
           phase,
@@ -72,8 +72,8 @@ final class RunSteps {
   }
 
   private void enter(Phase next) {
-    long began = spans.isEmpty() ? 0 : spans.getLast().endNanos();
-    spans.add(new RunResult.Span(phase, began, clock.getAsLong()));
+    long startNanos = spans.isEmpty() ? 0 : spans.getLast().endNanos();
+    spans.add(new RunResult.Span(phase, startNanos, clock.getAsLong()));
     phase = next;
     onNewPhase.run();
   }

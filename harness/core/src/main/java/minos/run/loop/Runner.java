@@ -51,8 +51,8 @@ public final class Runner {
   private final Nemesis nemesis;
   private final LogicalProcesses processes;
   private final OperationStarter load;
-  private final NemesisProcess faults;
-  private final ClockOffsetRecorder clocks;
+  private final NemesisProcess nemesisProcess;
+  private final ClockOffsetRecorder clockRecorder;
   private final LeaderRecorder leaders;
   private final BallastStarter ballastStarter;
   private final Optional<BallastLoad> ballast;
@@ -62,7 +62,7 @@ public final class Runner {
   private final StoreReactions reactions;
   private final LoadLength loadLength;
   private Generator workloadFinalReads = Generators.nothing();
-  private Generator unusedLoad = Generators.nothing();
+  private Generator remainingLoad = Generators.nothing();
   private Optional<FinalReadRunner> finalReads = Optional.empty();
   private Optional<RunResult> result = Optional.empty();
   private long endNanos;
@@ -96,7 +96,7 @@ public final class Runner {
     this.time = time;
     this.cluster = cluster;
     this.listener = listener;
-    ClientConnections connections = new ClientConnections(cluster, plan.clients().pipeline());
+    ClientConnections connections = new ClientConnections(cluster, plan.clients().pipelineDepth());
     List<Client> clients = connections.openPrepared(plan, time);
     this.nodes = cluster.roles().clientNodes();
     this.recorder = new HistoryRecorder(time, sink, new FaultObserver(cluster));
@@ -110,23 +110,24 @@ public final class Runner {
             : Optional.empty();
     this.nemesis = new Nemesis(cluster, time, recorder, journal, plan.faults().seed());
     this.processes =
-        new LogicalProcesses(connections, clients, router, time, recorder, plan.timeouts().op());
+        new LogicalProcesses(
+            connections, clients, router, time, recorder, plan.timeouts().opTimeout());
     this.load =
         plan.operations()
             .script()
             .<OperationStarter>map(
                 script -> new ScriptedOperationStarter(script.load(), processes, time, recorder))
             .orElseGet(() -> generatedLoad().withRate(rate).withRereads(rereads));
-    this.clocks = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
+    this.clockRecorder = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
     var sideClients =
-        new SideClient.Source(cluster, time, plan.timeouts().op())
+        new SideClient.Source(cluster, time, plan.timeouts().opTimeout())
             .skipIndices(BallastProbe.OPERATIONS_MAX);
     this.ballastStarter = new BallastStarter(plan, cluster, time, recorder);
     this.ballast = ballastStarter.create(sideClients);
     this.replicas =
         new ReplicaComparison(plan, cluster, time, recorder.changedObjects(), sideClients);
-    LoadSurges surges = new LoadSurges(load, plan.clients().surge(), time);
+    LoadSurges surges = new LoadSurges(load, plan.clients().surgeFactor(), time);
     FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
     this.reactions = new StoreReactions(plan.faults(), cluster, recorder, leaders, router, rereads);
     Runnable onChange =
@@ -134,10 +135,10 @@ public final class Runner {
           reactions.onFaults(nemesis.records());
           load.shift(pacer.shiftNanos());
         };
-    this.faults =
+    this.nemesisProcess =
         new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.timeouts());
     this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
-    this.loadLength = new LoadLength(plan, cluster.takeover(), faults, recorder);
+    this.loadLength = new LoadLength(plan, cluster.takeover(), nemesisProcess, recorder);
     reactions.watch(processes.reserve(), ballast.isPresent());
   }
 
@@ -147,7 +148,8 @@ public final class Runner {
     return plan.clients().areRouted()
         ? generated
             .withReserve(processes.reserve())
-            .withReplacement(next -> recorder.observer().guard().replace(next, recorder.nanos()))
+            .withReplacement(
+                next -> recorder.observer().overwriteGuard().replace(next, recorder.nanos()))
         : generated;
   }
 
@@ -172,7 +174,8 @@ public final class Runner {
   public RunObservations run(RunnableTest test, FinalCheck check) {
     ClientPlan clients = test.test().clients();
     var recovery =
-        new ClusterRecoveryCheck(cluster, test.workload(), clients.options(test.test().seed()));
+        new ClusterRecoveryCheck(
+            cluster, test.workload(), clients.workloadOptions(test.test().seed()));
     RunResult runResult = perform(listSteps(check, Optional.of(recovery)));
     return new RunObservations(
         runResult,
@@ -198,9 +201,9 @@ public final class Runner {
     }
   }
 
-  /** The operations that the load would have continued with; no client has used their values. */
-  Generator unusedLoad() {
-    return unusedLoad;
+  /** The rest of the load generator; no client has used its values. */
+  Generator remainingLoad() {
+    return remainingLoad;
   }
 
   /** Whether a read of ballast has returned a wrong value so far. */
@@ -227,14 +230,14 @@ public final class Runner {
   }
 
   private List<Step> listSteps(FinalCheck check, Optional<ClusterRecoveryCheck> recovery) {
-    BooleanSupplier isCutShort = () -> stopRequested || finalReads.orElseThrow().hasMissing();
+    BooleanSupplier isCutShort = () -> stopRequested || finalReads.orElseThrow().hasMissingReads();
     BooleanSupplier isReadBack = () -> ballast.map(BallastLoad::isReadBackDone).orElse(true);
     Runnable settle = () -> replicas.startSettling(workloadFinalReads);
     Runnable compare = () -> replicas.startComparing(ballast.stream().flatMap(BallastLoad::keys));
     return List.of(
         new Step(Phase.LOAD, this::startLoad, () -> stopRequested || isLoadOver()),
         new Step(Phase.DRAIN, this::stopLoad, this::isDrained),
-        new Step(Phase.HEAL, this::heal, () -> !faults.isBusy()),
+        new Step(Phase.HEAL, this::heal, () -> !nemesisProcess.isBusy()),
         new Step(Phase.HEAL, settle, replicas::isDone).unless(() -> stopRequested),
         new Step(Phase.FINAL_READS, this::beginFinalReads, () -> finalReads.orElseThrow().isDone()),
         new Step(Phase.FINAL_READS, this::readBallastBack, isReadBack).unless(isCutShort),
@@ -255,33 +258,33 @@ public final class Runner {
   private void startLoad() {
     load.start();
     ballast.ifPresent(it -> ballastStarter.start(it, leaders));
-    faults.advance();
+    nemesisProcess.advance();
     tick();
   }
 
   private void stopLoad() {
-    unusedLoad = load.unused();
+    remainingLoad = load.remainingLoad();
     workloadFinalReads = FinalReadRunner.workloadReads(plan, nodes, load.stop());
-    faults.stop();
+    nemesisProcess.stop();
     ballast.ifPresent(BallastLoad::stop);
   }
 
   private boolean isDrained() {
     return ballast.map(BallastLoad::isIdle).orElse(true)
         && processes.pendingCount() == 0
-        && !faults.isBusy();
+        && !nemesisProcess.isBusy();
   }
 
   private void heal() {
     cluster.clearUp();
-    faults.heal();
+    nemesisProcess.heal();
   }
 
   private boolean isLoadOver() {
     boolean scripted = plan.operations().script().isPresent() || plan.faults().script().isPresent();
-    boolean faultsPending = scripted && !faults.isOver();
+    boolean faultsPending = scripted && !nemesisProcess.isOver();
     return loadLength.isReached()
-        || (load.isEmpty() && processes.pendingCount() == 0 && !faultsPending);
+        || (load.isExhausted() && processes.pendingCount() == 0 && !faultsPending);
   }
 
   private void beginFinalReads() {
@@ -312,7 +315,7 @@ public final class Runner {
 
   private void sendFinalRequests() {
     var requests = new FinalRequestCheck(cluster, time, plan, () -> stopRequested);
-    result = result.map(it -> requests.complete(it, unusedLoad));
+    result = result.map(it -> requests.addUnanswered(it, remainingLoad));
   }
 
   /** Runs every 100 ms, so that a phase ends even if no other task wakes the loop. */
@@ -328,7 +331,7 @@ public final class Runner {
       completedBeforeLastSecond = recorder.completedOps();
       reportStatus();
       leaders.poll();
-      clocks.recordOffsets();
+      clockRecorder.recordOffsets();
     } else {
       leaders.pollIfDue();
     }
@@ -348,25 +351,25 @@ public final class Runner {
 
   private RunResult collectResult() {
     FinalReadRunner reads = finalReads.orElseThrow();
-    List<String> askedNodes = nodes.stream().filter(reads.askedNodes()::contains).toList();
-    Coverage.ReadBack readBack = recorder.changedObjects().count(askedNodes);
+    List<String> queriedNodes = nodes.stream().filter(reads.queriedNodes()::contains).toList();
+    Coverage.ReadBack readBack = recorder.changedObjects().count(queriedNodes);
     Coverage coverage =
-        Coverage.of(nodes, recorder.successes(), leaders.changes(), readBack, depth());
+        Coverage.of(nodes, recorder.successesByNode(), leaders.changeCount(), readBack, depth());
     List<FaultRecord> records =
         plan.operations().script().isPresent()
             ? nemesis.records()
             : recorder.observer().withObservations(nemesis.records());
     return new RunResult(
-        recorder.operations(coverage),
+        recorder.operationStats(coverage),
         plan.faults(),
         records.stream().map(recorder.observer()::withOperationsAfterTakeover).toList(),
         new RunResult.Servers(
             cluster.exits().stream()
                 .map(exit -> exit.relativeTo(RealTime.systemNanos() - recorder.nanos()))
                 .toList(),
-            ticks.overload(cluster),
+            ticks.overloadEvidence(cluster),
             cluster.takeover().toNanos(),
-            leaders.areExpected()),
+            leaders.reportsLeaders()),
         steps.spans(),
         new RunResult.Recovery(
             reads.result(cluster.nodes()),

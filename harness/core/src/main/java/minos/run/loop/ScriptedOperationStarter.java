@@ -10,7 +10,7 @@ import minos.history.Op;
 import minos.run.OpScript;
 import minos.time.Time;
 
-/** Starts the operations of a script, each at its time, or as soon as its client is free. */
+/** Starts each scripted operation at its time, or as soon as its client is idle. */
 final class ScriptedOperationStarter implements OperationStarter {
   private final List<Op> script;
   private final LogicalProcesses processes;
@@ -39,7 +39,7 @@ final class ScriptedOperationStarter implements OperationStarter {
   @Override
   public void start() {
     unstartedCount = script.size();
-    processes.onFree(this::beginDue);
+    processes.onIdle(this::beginDue);
     setTimers();
   }
 
@@ -67,7 +67,7 @@ final class ScriptedOperationStarter implements OperationStarter {
   }
 
   @Override
-  public boolean isEmpty() {
+  public boolean isExhausted() {
     return unstartedCount == 0;
   }
 
@@ -79,7 +79,7 @@ final class ScriptedOperationStarter implements OperationStarter {
 
   private void beginDue() {
     for (int slot = 0; slot < dueBySlot.size() && unstartedCount > 0; slot++) {
-      if (!dueBySlot.get(slot).isEmpty() && processes.isFree(slot)) {
+      if (!dueBySlot.get(slot).isEmpty() && processes.isIdle(slot)) {
         unstartedCount--;
         Op op = dueBySlot.get(slot).remove();
         processes.begin(slot, OpScript.invocation(op), completion -> {});

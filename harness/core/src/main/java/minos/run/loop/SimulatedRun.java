@@ -52,7 +52,7 @@ public record SimulatedRun(List<Op> history, RunResult result) {
     }
   }
 
-  /** The faults of the run with their targets, without those that never took effect. */
+  /** The faults that took effect, with their targets. */
   public List<FaultScript.Entry> faults() {
     return result.faults().stream().flatMap(fault -> FaultScript.Entry.of(fault).stream()).toList();
   }

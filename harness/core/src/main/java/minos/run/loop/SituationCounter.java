@@ -17,33 +17,35 @@ import minos.fault.schedule.StoreView;
 import minos.run.StoreMemory;
 
 /**
- * Counts the {@link Situation}s that a run has reached, by what the store did and not by what the
- * schedule planned. Used on the run's event loop.
+ * Counts the {@link Situation}s that a run actually reached, regardless of the schedule's plan.
+ * Used on the run's event loop.
  */
 final class SituationCounter {
   private final List<String> nodes;
   private final StoreMemory memory;
   private final Map<Situation, Integer> counts = new EnumMap<>(Situation.class);
 
-  /** When each node that is away has left. */
-  private final Map<String, Long> awaySince = new HashMap<>();
+  /** When each isolated node was cut off. */
+  private final Map<String, Long> isolatedSince = new HashMap<>();
 
-  /** The nodes that are away, and have missed a change. */
+  /** The isolated nodes that have missed a write. */
   private final Set<String> lagging = new HashSet<>();
 
-  /** The nodes that have lagged since they last led, with what their election would count as. */
-  private final Map<String, Situation> heirs = new HashMap<>();
+  /**
+   * For each node that has lagged since it last led, the situation that its election would reach.
+   */
+  private final Map<String, Situation> laggedNodes = new HashMap<>();
 
-  /** The nodes that have returned from lagging since the latest change. */
-  private final Set<String> returned = new HashSet<>();
+  /** The lagging nodes that have rejoined since the latest write. */
+  private final Set<String> rejoined = new HashSet<>();
 
-  /** The positions of the faults at system calls that are counted already. */
+  /** The indices of the faults that are already counted. */
   private final BitSet countedFaults = new BitSet();
 
   private String leader = "";
   private boolean hasLeaderLagged;
 
-  /** Whether a majority has acknowledged no change since the leader left. */
+  /** Whether the leader is isolated, and no successor has acknowledged a write yet. */
   private boolean isElecting;
 
   SituationCounter(List<String> nodes, StoreMemory memory) {
@@ -51,19 +53,19 @@ final class SituationCounter {
     this.memory = memory;
   }
 
-  /** Gets all faults of the run whenever one has begun or ended. */
+  /** Called with all faults whenever a fault begins or ends. */
   void onFaults(List<FaultRecord> faults, long nanos) {
-    Set<String> away =
+    Set<String> isolated =
         faults.stream()
             .filter(fault -> !fault.healed())
-            .flatMap(fault -> fault.nodesTakenAway(nodes).stream())
+            .flatMap(fault -> fault.unavailableNodes(nodes).stream())
             .collect(Collectors.toSet());
-    awaySince.keySet().retainAll(away);
-    away.forEach(node -> awaySince.putIfAbsent(node, nanos));
-    returned.addAll(lagging);
-    returned.removeAll(away);
-    lagging.retainAll(away);
-    isElecting |= away.contains(leader);
+    isolatedSince.keySet().retainAll(isolated);
+    isolated.forEach(node -> isolatedSince.putIfAbsent(node, nanos));
+    rejoined.addAll(lagging);
+    rejoined.removeAll(isolated);
+    lagging.retainAll(isolated);
+    isElecting |= isolated.contains(leader);
     for (int position = 0; position < faults.size(); position++) {
       FaultRecord fault = faults.get(position);
       FaultValue value = fault.value();
@@ -71,34 +73,35 @@ final class SituationCounter {
         countedFaults.set(position);
         value
             .callPoints()
-            .filter(point -> point.then() != CallPoint.Then.GO_ON)
-            .forEach(point -> onStrike(point, fault.nodes()));
+            .filter(point -> point.action() != CallPoint.Action.GO_ON)
+            .forEach(point -> onCallFault(point, fault.nodes()));
       }
     }
   }
 
-  private void onStrike(CallPoint point, Set<String> struck) {
-    if (point.when() == CallPoint.When.AFTER_RESTART) {
+  private void onCallFault(CallPoint point, Set<String> hitNodes) {
+    if (point.timing() == CallPoint.Timing.AFTER_RESTART) {
       count(Situation.STRUCK_IN_RECOVERY);
     } else if (isElecting) {
       count(Situation.STRUCK_IN_ELECTION);
-    } else if (point.when() == CallPoint.When.ARMED && heirs.keySet().containsAll(struck)) {
+    } else if (point.timing() == CallPoint.Timing.ARMED
+        && laggedNodes.keySet().containsAll(hitNodes)) {
       count(Situation.STRUCK_IN_CATCH_UP);
     }
   }
 
-  void onEvent(StoreEvent.Kind kind, StoreView.Seen event) {
+  void onEvent(StoreEvent.Kind kind, StoreView.SeenEvent event) {
     if (kind == StoreEvent.Kind.WRITE) {
-      onChange(event.beganNanos());
+      onWrite(event.beganNanos());
     } else if (kind == StoreEvent.Kind.LEADER) {
       onElection(event.node());
     } else if (kind == StoreEvent.Kind.SNAPSHOT_INSTALL) {
-      heirs.replace(event.node(), Situation.LED_AFTER_SNAPSHOT);
+      laggedNodes.replace(event.node(), Situation.LED_AFTER_SNAPSHOT);
     }
   }
 
   private void onElection(String node) {
-    Situation reached = heirs.remove(node);
+    Situation reached = laggedNodes.remove(node);
     hasLeaderLagged = reached != null || (hasLeaderLagged && node.equals(leader));
     leader = node;
     if (reached != null) {
@@ -106,20 +109,20 @@ final class SituationCounter {
     }
   }
 
-  private void onChange(long beganNanos) {
-    awaySince.forEach((node, since) -> {
+  private void onWrite(long beganNanos) {
+    isolatedSince.forEach((node, since) -> {
       if (beganNanos > since && lagging.add(node)) {
-        heirs.put(node, Situation.LED_AFTER_DIFF);
+        laggedNodes.put(node, Situation.LED_AFTER_DIFF);
       }
     });
-    if (awaySince.containsKey(leader)) {
+    if (isolatedSince.containsKey(leader)) {
       return; // its successor is not known yet
     }
-    returned.remove(leader);
-    if (hasLeaderLagged && !returned.isEmpty()) {
+    rejoined.remove(leader);
+    if (hasLeaderLagged && !rejoined.isEmpty()) {
       count(Situation.SERVED_LAGGING_NODE);
     }
-    returned.clear();
+    rejoined.clear();
     isElecting = false;
   }
 

@@ -5,8 +5,8 @@ import minos.cluster.Cluster;
 import minos.fault.schedule.StoreView;
 
 /**
- * Tells the supervisor of the leader when its calls are routine: from an acknowledged change until
- * the next fault begins or ends. See {@link SystemCalls#setSteady}.
+ * Tells the leader's syscall supervisor when its calls are routine: from an acknowledged write
+ * until the next fault begins or ends. See {@link SystemCalls#setSteady}.
  */
 final class SteadyLeader {
   private final Cluster cluster;
@@ -19,23 +19,24 @@ final class SteadyLeader {
 
   void onFault(long nanos) {
     faultNanos = nanos;
-    select("");
+    markSteady("");
   }
 
-  /** A store that names no leader counts the node that has acknowledged the change. */
-  void onChange(StoreView.Seen change, Optional<String> leader) {
-    if (change.beganNanos() > faultNanos) {
-      select(leader.orElse(change.node()));
+  /** If the store reports no leader, uses the node that acknowledged the write. */
+  void onWrite(StoreView.SeenEvent write, Optional<String> leader) {
+    if (write.beganNanos() > faultNanos) {
+      markSteady(leader.orElse(write.node()));
     }
   }
 
-  private void select(String name) {
+  private void markSteady(String name) {
     if (!name.equals(steadyNode)) {
       steadyNode = name;
       cluster
           .nodes()
           .forEach(node ->
-              node.systemCalls().ifPresent(calls -> calls.setSteady(node.name().equals(name))));
+              node.systemCalls()
+                  .ifPresent(calls -> calls.setSteadyLeader(node.name().equals(name))));
     }
   }
 }

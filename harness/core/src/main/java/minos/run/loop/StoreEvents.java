@@ -11,7 +11,8 @@ import minos.fault.schedule.StoreView;
 
 /** Collects the events of a run's store, and passes them on. Used on the run's event loop. */
 final class StoreEvents {
-  private final Map<StoreEvent.Kind, StoreView.Seen> latest = new EnumMap<>(StoreEvent.Kind.class);
+  private final Map<StoreEvent.Kind, StoreView.SeenEvent> latest =
+      new EnumMap<>(StoreEvent.Kind.class);
   private final List<Consumer<StoreEvent.Kind>> listeners = new ArrayList<>();
 
   private final Map<StoreEvent.Kind, Long> maintenanceCounts = new EnumMap<>(StoreEvent.Kind.class);
@@ -21,8 +22,8 @@ final class StoreEvents {
     return new EnumMap<>(maintenanceCounts);
   }
 
-  /** The latest event of a kind that has occurred. */
-  StoreView.Seen latestOf(StoreEvent.Kind kind) {
+  /** The latest event of this kind, which must have occurred. */
+  StoreView.SeenEvent latestOf(StoreEvent.Kind kind) {
     return Objects.requireNonNull(latest.get(kind));
   }
 
@@ -34,28 +35,25 @@ final class StoreEvents {
     add(event, nanos, nanos);
   }
 
-  /** See {@link StoreView.Seen}. */
+  /** See {@link StoreView.SeenEvent}. */
   void add(StoreEvent event, long nanos, long beganNanos) {
     if (StoreEvent.Kind.MAINTENANCE.contains(event.kind())) {
       maintenanceCounts.merge(event.kind(), 1L, Long::sum);
     }
     latest.merge(
         event.kind(),
-        new StoreView.Seen(event.node(), nanos, beganNanos),
+        new StoreView.SeenEvent(event.node(), nanos, beganNanos),
         (old, next) ->
-            new StoreView.Seen(next.node(), nanos, Math.max(old.beganNanos(), beganNanos)));
+            new StoreView.SeenEvent(next.node(), nanos, Math.max(old.beganNanos(), beganNanos)));
     listeners.forEach(listener -> listener.accept(event.kind()));
   }
 
-  /**
-   * Returns the latest event of each kind, timed on a clock that lags the run's clock by the given
-   * amount.
-   */
-  Map<StoreEvent.Kind, StoreView.Seen> latest(long behindNanos) {
-    Map<StoreEvent.Kind, StoreView.Seen> shifted = new EnumMap<>(latest);
+  /** The latest event of each kind, with the given lag subtracted from its times. */
+  Map<StoreEvent.Kind, StoreView.SeenEvent> latest(long lagNanos) {
+    Map<StoreEvent.Kind, StoreView.SeenEvent> shifted = new EnumMap<>(latest);
     shifted.replaceAll((kind, seen) ->
-        new StoreView.Seen(
-            seen.node(), seen.nanos() - behindNanos, seen.beganNanos() - behindNanos));
+        new StoreView.SeenEvent(
+            seen.node(), seen.nanos() - lagNanos, seen.beganNanos() - lagNanos));
     return shifted;
   }
 }

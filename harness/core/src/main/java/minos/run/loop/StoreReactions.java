@@ -11,8 +11,8 @@ import minos.fault.schedule.StoreView;
 import minos.run.FaultPlan;
 
 /**
- * Passes faults and the events of the store on to the parts of a run that follow them. Used on the
- * run's event loop.
+ * Forwards faults and store events to the components that react to them. Used on the run's event
+ * loop.
  */
 final class StoreReactions {
   private final HistoryRecorder recorder;
@@ -49,7 +49,7 @@ final class StoreReactions {
     }
   }
 
-  /** Gets all faults of the run whenever one has begun or ended. */
+  /** Called with all faults whenever a fault begins or ends. */
   void onFaults(List<FaultRecord> faults) {
     router.ifPresent(ClientRouter::probeAllNodes);
     rereads.ifPresent(Rereads::afterFault);
@@ -60,17 +60,17 @@ final class StoreReactions {
   }
 
   private void onElection(ClientReserve reserve) {
-    router.ifPresent(it -> leaders.last().ifPresent(it::onLeaderElected));
+    router.ifPresent(it -> leaders.lastLeader().ifPresent(it::onLeaderElected));
     reserve.release();
     router.ifPresent(ClientRouter::probeAllNodes);
-    rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.former()));
+    rereads.ifPresent(it -> it.afterElection(recorder.nanos(), leaders.formerLeader()));
   }
 
   private void onEvent(StoreEvent.Kind kind) {
-    StoreView.Seen event = recorder.observer().events().latestOf(kind);
+    StoreView.SeenEvent event = recorder.observer().events().latestOf(kind);
     situations.onEvent(kind, event);
     if (kind == StoreEvent.Kind.WRITE) {
-      steadyLeader.onChange(event, leaders.last());
+      steadyLeader.onWrite(event, leaders.lastLeader());
     }
   }
 

@@ -32,7 +32,7 @@ final class Ticks {
    * The evidence that the machine was overloaded; empty if there is none. A high load alone is not
    * evidence: a store with many threads causes a high load even if all threads run on time.
    */
-  Optional<String> overload(ServerHealth servers) {
+  Optional<String> overloadEvidence(ServerHealth servers) {
     return longestDelayNanos < STALL_NANOS
         ? Optional.empty()
         : servers

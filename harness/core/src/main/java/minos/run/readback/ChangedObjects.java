@@ -23,7 +23,7 @@ public final class ChangedObjects {
   public static final String DEQUEUE = "dequeue";
 
   /** A wildcard for all nodes: a queue can be drained only once. */
-  private static final String EVERYWHERE = "*";
+  private static final String ALL_NODES = "*";
 
   private final Map<Object, State> objects = new LinkedHashMap<>();
 
@@ -59,7 +59,7 @@ public final class ChangedObjects {
 
   public void onInvocation(Op op) {
     if (!isLoadOver && OperationEffect.of(op.f(), op.value()).changes()) {
-      for (Object key : OperationEffect.objects(op, false)) {
+      for (Object key : OperationEffect.accessedKeys(op, false)) {
         State state = objects.computeIfAbsent(key, any -> new State(kind(op.f(), op.extra())));
         state.changes++;
         state.possibleChanges++;
@@ -69,12 +69,12 @@ public final class ChangedObjects {
 
   public void onFailure(Op invocation) {
     if (!isLoadOver && OperationEffect.of(invocation.f(), invocation.value()).changes()) {
-      OperationEffect.objects(invocation, false)
+      OperationEffect.accessedKeys(invocation, false)
           .forEach(key -> Objects.requireNonNull(objects.get(key)).possibleChanges--);
     }
   }
 
-  /** From now on reads count, and changes do not. */
+  /** From now on, tracks reads instead of changes. */
   public void beginFinalReads() {
     isLoadOver = true;
   }
@@ -88,15 +88,14 @@ public final class ChangedObjects {
     if (!isLoadOver || !OperationEffect.of(invocation.f(), invocation.value()).reads()) {
       return;
     }
-    for (Object key : OperationEffect.objects(invocation, true)) {
+    for (Object key : OperationEffect.accessedKeys(invocation, true)) {
       State state = objects.get(key);
       if (key.equals(OperationEffect.NO_KEY)) {
         fullyReadNodes.add(node);
       } else if (state != null && invocation.f().equals(DEQUEUE)) {
-        // A queue counts as read once it is empty, which it must be after as many dequeues as
-        // changes.
+        // A queue counts as read once it is empty, or dequeues exceed its changes.
         if (result == null || --state.changes < 0) {
-          state.readAtNodes = List.of(EVERYWHERE);
+          state.readAtNodes = List.of(ALL_NODES);
         }
       } else if (state != null && !state.readAtNodes.contains(node)) {
         state.readAtNodes = Stream.concat(state.readAtNodes.stream(), Stream.of(node)).toList();
@@ -125,7 +124,7 @@ public final class ChangedObjects {
   private boolean isUnreadAt(String node, State state) {
     return !fullyReadNodes.contains(node)
         && !state.readAtNodes.contains(node)
-        && !state.readAtNodes.contains(EVERYWHERE);
+        && !state.readAtNodes.contains(ALL_NODES);
   }
 
   private Stream<ChangedObject> select(Predicate<State> filter) {

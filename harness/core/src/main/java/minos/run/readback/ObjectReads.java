@@ -12,8 +12,8 @@ import minos.run.NodeSwitches;
 import minos.run.OperationEffect;
 
 /**
- * Builds a read for any object, using the workload's final reads as templates; those reads cover
- * only the workload's first objects. So no workload has to remember what it has changed.
+ * Builds a read for any object from the workload's final reads, which cover only its initial
+ * objects. So workloads need not track what they have changed.
  */
 public final class ObjectReads {
   /**
@@ -27,8 +27,8 @@ public final class ObjectReads {
     boolean isSingleKeyRead =
         read.key() instanceof Long
             && read.value() == null
-            && (isPure(read) || read.f().equals(ChangedObjects.DEQUEUE));
-    if (isSingleKeyRead || (read.f().equals("txn") && isPure(read))) {
+            && (isReadOnly(read) || read.f().equals(ChangedObjects.DEQUEUE));
+    if (isSingleKeyRead || (read.f().equals("txn") && isReadOnly(read))) {
       templates.merge(
           ChangedObjects.kind(read.f(), read.extra()),
           Optional.of(NodeSwitches.routeAnywhere(read)),
@@ -36,8 +36,8 @@ public final class ObjectReads {
     }
   }
 
-  /** Whether a read leaves its object as it is, so that it can be repeated at each node. */
-  public static boolean isPure(Invocation read) {
+  /** Whether a read has no side effect, so that it can be repeated at each node. */
+  public static boolean isReadOnly(Invocation read) {
     return !OperationEffect.of(read.f(), read.value()).changes();
   }
 

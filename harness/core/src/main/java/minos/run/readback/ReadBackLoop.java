@@ -102,12 +102,12 @@ public final class ReadBackLoop {
     clients.begin(
         read,
         answer -> {
-          queue.followUp(read, answer, this::decide);
-          decide(read, answer);
+          queue.startFollowUps(read, answer, this::handleAnswer);
+          handleAnswer(read, answer);
         });
   }
 
-  private void decide(Invocation read, Completion answer) {
+  private void handleAnswer(Invocation read, Completion answer) {
     switch (check.onAnswer(read, answer)) {
       case CONTINUE -> {}
       case RETRY -> add(new Round(Generators.once(check.nextAttempt(read)), true));
@@ -116,7 +116,7 @@ public final class ReadBackLoop {
   }
 
   /** Drops the reads of this round that have not begun, and returns them. */
-  public List<Generator> giveUp() {
+  public List<Generator> dropRemaining() {
     List<Generator> remaining = queue.remaining();
     queue.clear();
     return remaining;

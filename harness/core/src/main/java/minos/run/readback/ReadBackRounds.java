@@ -17,9 +17,9 @@ import minos.history.Op;
 import minos.run.NodeSwitches;
 
 /**
- * Reads every changed object at each node that answers, in rounds. A node that fails a whole round
- * gets only one read in the next round, and is dropped after a while: it may be a follower that
- * refuses all reads, and thousands of refusals would only fill the history.
+ * Reads every changed object at each responsive node, in rounds. A node that fails a whole round
+ * gets one read in the next, and is eventually dropped: it may be a follower that refuses all
+ * reads, which would only bloat the history.
  */
 public final class ReadBackRounds {
   /** Small enough that a node which begins to hang costs only a few timeouts. */
@@ -73,9 +73,9 @@ public final class ReadBackRounds {
    * Removes and returns the reads of the next round; empty if all reads are done or their nodes
    * were dropped.
    */
-  public List<Invocation> next(long nanos) {
-    boolean severalAnswer = nodes.values().stream().filter(node -> node.hasAnswered).count() > 1;
-    long timeoutNanos = severalAnswer ? takeoverNanos : SHORT_WAIT_NANOS;
+  public List<Invocation> takeNextRound(long nanos) {
+    boolean severalResponded = nodes.values().stream().filter(node -> node.hasAnswered).count() > 1;
+    long timeoutNanos = severalResponded ? takeoverNanos : SHORT_WAIT_NANOS;
     List<Invocation> round = new ArrayList<>();
     for (NodeReads node : nodes.values()) {
       if (!node.answeredLastRound && nanos - node.lastSuccessNanos > timeoutNanos) {

@@ -42,10 +42,10 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
   private final Map<String, Completion> roundAnswers = new TreeMap<>();
   private final Time time;
   private final long timeoutNanos;
-  private final long endNanos;
+  private final long deadlineNanos;
   private long settlingEndNanos;
   private boolean dropsFailingNodes;
-  private Map<String, Completion> answers = Map.of();
+  private Map<String, Completion> lastAnswers = Map.of();
   private long lastChangeNanos;
   private boolean hasSeenValue;
   private @Nullable Object lastKey;
@@ -61,7 +61,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     this.time = time;
     this.timeoutNanos = timeout.toNanos();
     this.lastChangeNanos = time.nanos();
-    this.endNanos = lastChangeNanos + CATCH_UP_FACTOR * timeoutNanos;
+    this.deadlineNanos = lastChangeNanos + CATCH_UP_FACTOR * timeoutNanos;
     this.pendingReads = new ArrayDeque<>(pendingReads);
     this.nodes = new ArrayList<>(nodes);
     this.readers = new SideReaders(nodes.size(), source, time, this);
@@ -73,7 +73,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
    * empty state until they have replayed their logs. Afterwards, drops nodes whose reads fail, such
    * as followers that refuse all reads.
    */
-  public ReplicaAgreement settlingFor(Duration wait) {
+  public ReplicaAgreement withSettleTime(Duration wait) {
     settlingEndNanos = time.nanos() + wait.toNanos();
     dropsFailingNodes = true;
     return this;
@@ -81,7 +81,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
 
   @Override
   public Decision onAnswer(Invocation read, Completion answer) {
-    roundAnswers.put(SideReaders.node(read), answer);
+    roundAnswers.put(SideReaders.targetNode(read), answer);
     return Decision.CONTINUE;
   }
 
@@ -109,15 +109,15 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
     }
     boolean agree =
         isPastSettling && failingNodes(round).isEmpty() && nodesByAnswer(round).size() == 1;
-    if (agree || !nodesByAnswer(round).equals(nodesByAnswer(answers))) {
+    if (agree || !nodesByAnswer(round).equals(nodesByAnswer(lastAnswers))) {
       lastChangeNanos = time.nanos();
     }
-    answers = round;
+    lastAnswers = round;
     if (agree) {
       pendingReads.removeFirst();
       return Decision.CONTINUE;
     }
-    return hasStalled() || time.nanos() >= endNanos ? Decision.GIVE_UP : Decision.RETRY;
+    return hasStalled() || time.nanos() >= deadlineNanos ? Decision.GIVE_UP : Decision.RETRY;
   }
 
   private boolean hasStalled() {
@@ -158,20 +158,20 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
    * Returns the verdict; empty if the nodes agreed, or if the run did not wait for the comparison.
    */
   public Optional<Verdict> verdict() {
-    if (pendingReads.isEmpty() && !answers.isEmpty() && !hasSeenValue) {
+    if (pendingReads.isEmpty() && !lastAnswers.isEmpty() && !hasSeenValue) {
       return Optional.of(
           Verdict.unknown(
               Depth.REPLICAS,
               "The request 'state' found nothing at any node, so no replicas were compared; correct"
                   + " it."));
     }
-    if (!isDone() || pendingReads.isEmpty() || answers.isEmpty()) {
+    if (!isDone() || pendingReads.isEmpty() || lastAnswers.isEmpty()) {
       return Optional.empty();
     }
     String state = lastKey == null ? "state" : "state of key " + lastKey;
     long seconds = timeoutNanos / 1_000_000_000;
-    if (nodesByAnswer(answers).size() < 2) {
-      String node = failingNodes(answers).getFirst();
+    if (nodesByAnswer(lastAnswers).size() < 2) {
+      String node = failingNodes(lastAnswers).getFirst();
       return Optional.of(
           Verdict.unknown(
               Depth.REPLICAS,
@@ -180,11 +180,12 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
                       node,
                       state,
                       seconds,
-                      SideClient.error(Objects.requireNonNull(answers.get(node))))));
+                      SideClient.errorOf(Objects.requireNonNull(lastAnswers.get(node))))));
     }
     String differences =
-        nodesByAnswer(answers).entrySet().stream()
-            .map(same -> "%.80s at %s".formatted(same.getKey(), String.join(", ", same.getValue())))
+        nodesByAnswer(lastAnswers).entrySet().stream()
+            .map(group ->
+                "%.80s at %s".formatted(group.getKey(), String.join(", ", group.getValue())))
             .collect(Collectors.joining("; "));
     return Optional.of(
         hasStalled()

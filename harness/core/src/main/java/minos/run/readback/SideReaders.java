@@ -23,7 +23,7 @@ public final class SideReaders implements ClientPool, AutoCloseable {
   private final BitSet busy = new BitSet();
   private final Time time;
   private final ReadBackLoop loop;
-  private Runnable onFree = () -> {};
+  private Runnable onIdle = () -> {};
   private int pendingCount;
   private boolean closed;
 
@@ -42,12 +42,12 @@ public final class SideReaders implements ClientPool, AutoCloseable {
     return loop.isDone();
   }
 
-  static String node(Invocation read) {
+  static String targetNode(Invocation read) {
     return (String) Objects.requireNonNull(read.extra().get(Client.CONTINUE_AT));
   }
 
   @Override
-  public @Nullable Integer nextFree() {
+  public @Nullable Integer nextIdleProcess() {
     int clientIndex = busy.nextClearBit(0);
     return closed || clientIndex == clients.size() ? null : clientIndex;
   }
@@ -61,7 +61,7 @@ public final class SideReaders implements ClientPool, AutoCloseable {
         .get(clientIndex)
         .send(
             read,
-            node(read),
+            targetNode(read),
             answer -> {
               pendingCount--;
               onCompletion.accept(answer);
@@ -77,13 +77,13 @@ public final class SideReaders implements ClientPool, AutoCloseable {
 
   private void release(int clientIndex) {
     busy.clear(clientIndex);
-    onFree.run();
+    onIdle.run();
     loop.advance();
   }
 
   @Override
-  public void onFree(Runnable task) {
-    onFree = task;
+  public void onIdle(Runnable task) {
+    onIdle = task;
   }
 
   @Override

@@ -1,7 +1,7 @@
 package minos.run.trust;
 
 import static java.util.stream.Collectors.joining;
-import static minos.run.trust.RunTrustCheck.seconds;
+import static minos.run.trust.RunTrustCheck.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,27 +19,27 @@ import minos.run.RunResult;
 public record ClientRecoveryCheck(
     RunResult result, RunResult.Recovery recovery, RunResult.Reads reads) {
 
-  /** The value in {@link RunResult.Reads#answers} for a server that has exited. */
+  /** The value in {@link RunResult.Reads#statusByNode} for a server that has exited. */
   public static final String NOT_RUNNING = "not running";
 
   private static final int LISTED_READS_MAX = 5;
 
   /**
-   * Returns the outcome unchanged if clients were served again. Otherwise the store {@linkplain
-   * StoreFailure#DID_NOT_RECOVER did not recover}, which is invalid if the user promised recovery;
-   * if something else may explain the failure, the result is only unknown.
+   * Adds a {@linkplain StoreFailure#DID_NOT_RECOVER did not recover} finding unless clients were
+   * served again. It is a violation if the user promised recovery, and only a doubt if something
+   * else may explain the failure.
    */
-  static Outcome extend(Outcome outcome, RunResult result) {
+  static Outcome addTo(Outcome outcome, RunResult result) {
     return new ClientRecoveryCheck(result, result.recovery(), result.recovery().reads())
-        .extend(outcome);
+        .addTo(outcome);
   }
 
-  private Outcome extend(Outcome outcome) {
+  private Outcome addTo(Outcome outcome) {
     List<String> reasons = reasons();
     if (reasons.isEmpty()) {
       return outcome;
     }
-    boolean isPromiseViolated = recovery.promised() && result.servers().overload().isEmpty();
+    boolean isPromiseViolated = recovery.isPromised() && result.servers().overload().isEmpty();
     // If all servers have crashed, reports name the crash, which is the root cause.
     if (!isStoreToBlame() || (!isPromiseViolated && haveAllCrashed())) {
       return outcome.withDoubts(
@@ -56,9 +56,9 @@ public record ClientRecoveryCheck(
    * fault was healed, and there was enough time or no server was left.
    */
   private boolean isStoreToBlame() {
-    boolean wasServing = result.total().ok() > reads.succeeded();
+    boolean wasServing = result.totalCounts().ok() > reads.succeeded();
     boolean areFaultsHealed =
-        result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNobody());
+        result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNoNode());
     return wasServing
         && areFaultsHealed
         && (!result.stopped() || recovery.allNodesExited())
@@ -67,9 +67,9 @@ public record ClientRecoveryCheck(
 
   /** Whether servers failed by themselves, and none is left that could serve clients. */
   private boolean haveAllCrashed() {
-    return !result.servers().deaths().isEmpty()
-        && !reads.answers().isEmpty()
-        && reads.answers().values().stream().allMatch(NOT_RUNNING::equals);
+    return !result.servers().exitMessages().isEmpty()
+        && !reads.statusByNode().isEmpty()
+        && reads.statusByNode().values().stream().allMatch(NOT_RUNNING::equals);
   }
 
   private List<String> reasons() {
@@ -89,7 +89,7 @@ public record ClientRecoveryCheck(
                   describeTimeLimit(),
                   describeReads(reads.missing()),
                   reads.lastError().map(why -> "; last error: " + why).orElse("")));
-      reasons.add("Last answers of the servers: " + answers() + ".");
+      reasons.add("Last answers of the servers: " + describeAnswers() + ".");
     }
     recovery
         .unanswered()
@@ -102,13 +102,13 @@ public record ClientRecoveryCheck(
   }
 
   private String describeTimeLimit() {
-    boolean hadFaults = result.faults().stream().anyMatch(fault -> !fault.hitNobody());
-    return seconds(recovery.limitNanos())
+    boolean hadFaults = result.faults().stream().anyMatch(fault -> !fault.hitNoNode());
+    return formatSeconds(recovery.limitNanos())
         + (hadFaults ? " after the faults were healed" : " after the load ended");
   }
 
-  private String answers() {
-    return reads.answers().entrySet().stream()
+  private String describeAnswers() {
+    return reads.statusByNode().entrySet().stream()
         .map(answer -> answer.getKey() + ": " + answer.getValue())
         .collect(joining("; "));
   }
@@ -116,7 +116,7 @@ public record ClientRecoveryCheck(
   private static String describe(RunResult.LeaderChange change) {
     return "The last known leader change was at %s: %s."
         .formatted(
-            seconds(change.nanos()),
+            formatSeconds(change.nanos()),
             change.leaders().isEmpty()
                 ? "since then no server has led"
                 : String.join(" and ", change.leaders()) + " began to lead");

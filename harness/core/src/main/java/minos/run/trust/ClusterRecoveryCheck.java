@@ -26,9 +26,8 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
 
   /**
-   * The time limit for a response; enough for several messages, and for a request to a node that
-   * has left. Shorter than the clients' timeout of one second, so that a timeout does not count as
-   * a response.
+   * Long enough for several messages, including a request to a removed node. Below the clients'
+   * one-second timeout, so that a timeout does not count as a response.
    */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(900);
 
@@ -72,8 +71,8 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
    */
   public Optional<String> checkSettling(RunResult result) {
     boolean shouldSettle =
-        result.servers().deaths().isEmpty()
-            && result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNobody());
+        result.servers().exitMessages().isEmpty()
+            && result.faults().stream().allMatch(fault -> fault.healed() || fault.hitNoNode());
     return (shouldSettle ? awaitSettling() : Optional.<String>empty())
         .map(why ->
             "The nodes have not settled %d s after the final reads: %s."
@@ -88,30 +87,30 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
 
   /** Checks that operations other than the final reads also get a response. */
   private Optional<String> unansweredOperation() {
-    Set<String> reads = new HashSet<>();
+    Set<String> readNames = new HashSet<>();
     Generator finalReads = workload.finalGenerator(options);
     while (finalReads.next(new Generator.Context(0, UNUSED_PROCESS))
             instanceof Next.Invoke(var read, var rest)
-        && reads.add(read.f())) {
+        && readNames.add(read.f())) {
       finalReads = rest;
     }
-    Generator work = workload.generator(options);
+    Generator load = workload.generator(options);
     long nanos = 0;
     Optional<String> failure = Optional.empty();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       int process = UNUSED_PROCESS + attempt;
-      switch (work.next(new Generator.Context(nanos, process))) {
+      switch (load.next(new Generator.Context(nanos, process))) {
         case Next.Invoke(Invocation invocation, Generator rest) -> {
-          work = rest;
-          if (!reads.contains(invocation.f())) {
-            if (requestAnswer(invocation, process)) {
+          load = rest;
+          if (!readNames.contains(invocation.f())) {
+            if (sendAndAwait(invocation, process)) {
               return Optional.empty();
             }
             failure = Optional.of("no response to " + invocation.f() + " after healing");
           }
         }
         case Next.Wait(long until, Generator rest) -> {
-          work = rest;
+          load = rest;
           nanos = until;
         }
         case Next.Done() -> attempt = ATTEMPTS;
@@ -120,7 +119,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
     return failure;
   }
 
-  private boolean requestAnswer(Invocation invocation, int process) {
+  private boolean sendAndAwait(Invocation invocation, int process) {
     boolean[] answered = {false};
     try (Client client = cluster.open(process)) {
       client.invoke(invocation.op(0, 0, process), done -> answered[0] = true);
@@ -129,9 +128,8 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   }
 
   /**
-   * Kills a minority of the voters. Members that were removed and not added again do not count: a
-   * request to remove a node may arrive after the request that added it, and then the other nodes
-   * must form a majority alone.
+   * Kills a minority of the voters, not counting removed members: a remove request may arrive after
+   * the re-add, and then the other nodes must form a majority alone.
    */
   private void killMinority() throws FaultNotInjected {
     List<Node> voters = voters();

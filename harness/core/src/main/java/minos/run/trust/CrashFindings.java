@@ -58,7 +58,7 @@ record CrashFindings(List<FaultRecord> faults) {
     String when =
         exit.nanos().isEmpty() || earlierFaults.isEmpty()
             ? ""
-            : " " + circumstances(exit.node(), exit.nanos().getAsLong(), earlierFaults);
+            : " " + describeTiming(exit.node(), exit.nanos().getAsLong(), earlierFaults);
     ErrorReport report = ErrorReport.ofCrash(exit.cause(), exit.output(), coreStack);
     return Finding.of(
             RunCheck.NODES,
@@ -67,14 +67,14 @@ record CrashFindings(List<FaultRecord> faults) {
         .with(report.signature(), Finding.Evidence.at(exit.node(), exit.nanos(), report.text()));
   }
 
-  private static String circumstances(String node, long nanos, List<FaultRecord> earlierFaults) {
+  private static String describeTiming(String node, long nanos, List<FaultRecord> earlierFaults) {
     Optional<FaultRecord> latest =
         earlierFaults.reversed().stream()
             .filter(fault -> fault.proven() && fault.nodes().contains(node))
             .findFirst();
     return "That was at %s, %s."
         .formatted(
-            RunTrustCheck.seconds(nanos),
+            RunTrustCheck.formatSeconds(nanos),
             latest
                 .map(fault -> relativeTo(fault, nanos))
                 .orElse("before any fault had hit " + node));
@@ -83,7 +83,7 @@ record CrashFindings(List<FaultRecord> faults) {
   private static String relativeTo(FaultRecord fault, long nanos) {
     Long healed = fault.healedNanos();
     if (healed != null && healed < nanos) {
-      return RunTrustCheck.seconds(nanos - healed) + " after the end of " + fault.label();
+      return RunTrustCheck.formatSeconds(nanos - healed) + " after the end of " + fault.label();
     }
     boolean restarts =
         Set.of(Fault.Family.KILL, Fault.Family.CRASH, Fault.Family.WIPE)

@@ -1,7 +1,7 @@
 package minos.run.trust;
 
 import static java.util.stream.Collectors.joining;
-import static minos.run.trust.RunTrustCheck.seconds;
+import static minos.run.trust.RunTrustCheck.formatSeconds;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,17 +45,20 @@ final class FaultScriptDeviations {
 
   private static List<String> of(
       FaultScript.Entry scripted, FaultRecord fault, boolean hasFixedTimes) {
-    if (fault.hitNobody()) {
+    if (fault.hitNoNode()) {
       return List.of(
           "Fault %s hit no node: %s."
               .formatted(
                   scripted.labelWithTime(), String.join("; ", fault.injection().evidence())));
     }
-    long end = scripted.end().orElse(Long.MAX_VALUE);
-    return hasFixedTimes && end > scripted.begin() && fault.requestedNanos() >= end
+    long end = scripted.endNanos().orElse(Long.MAX_VALUE);
+    return hasFixedTimes && end > scripted.startNanos() && fault.requestedNanos() >= end
         ? List.of(
             "Fault %s should have ended at %s but began only at %s: earlier faults took too long."
-                .formatted(scripted.labelWithTime(), seconds(end), seconds(fault.requestedNanos())))
+                .formatted(
+                    scripted.labelWithTime(),
+                    formatSeconds(end),
+                    formatSeconds(fault.requestedNanos())))
         : List.of();
   }
 
@@ -64,22 +67,22 @@ final class FaultScriptDeviations {
    *
    * @param all all faults of the run
    */
-  private static List<String> describeEarlyEnd(FaultRecord killed, List<FaultRecord> all) {
-    Set<String> down =
-        killed.fault().family() == Family.KILL
-                && killed.fault().type() != BuiltInFaultType.KILL_FOR_GOOD
-            ? killed.nodes()
+  private static List<String> describeEarlyEnd(FaultRecord kill, List<FaultRecord> all) {
+    Set<String> downNodes =
+        kill.fault().family() == Family.KILL
+                && kill.fault().type() != BuiltInFaultType.KILL_FOR_GOOD
+            ? kill.nodes()
             : Set.of();
     return all.stream()
-        .filter(other -> !down.isEmpty() && endsWithin(other, killed))
+        .filter(other -> !downNodes.isEmpty() && endsWithin(other, kill))
         .filter(other -> other.fault().family().has(FamilyTrait.HEALED_BY_RESTART))
-        .filter(other -> !Collections.disjoint(down, other.nodes()))
+        .filter(other -> !Collections.disjoint(downNodes, other.nodes()))
         .map(other ->
             "Fault %s at %s ended early: at %s its nodes were restarted to heal %s."
                 .formatted(
-                    killed.fault().label(),
-                    seconds(killed.requestedNanos()),
-                    seconds(Objects.requireNonNull(other.healedNanos())),
+                    kill.fault().label(),
+                    formatSeconds(kill.requestedNanos()),
+                    formatSeconds(Objects.requireNonNull(other.healedNanos())),
                     other.fault().label()))
         .limit(1)
         .toList();
@@ -116,11 +119,11 @@ final class FaultScriptDeviations {
       return "the run was stopped before them";
     }
     long loadEndNanos = result.phases().getFirst().endNanos();
-    return first.begin() < loadEndNanos
+    return first.startNanos() < loadEndNanos
         ? "earlier faults took too long"
         : "the load ended at %s; use --time %s"
             .formatted(
-                seconds(loadEndNanos),
-                Durations.label(script.timeAsWritten(Duration.ofNanos(loadEndNanos))));
+                formatSeconds(loadEndNanos),
+                Durations.label(script.strictRunTime(Duration.ofNanos(loadEndNanos))));
   }
 }

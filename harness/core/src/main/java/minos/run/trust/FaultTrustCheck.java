@@ -11,10 +11,10 @@ import minos.outcome.RunCheck;
 import minos.run.RunResult;
 
 /**
- * Decides whether the faults of a run tested what was requested. Every fault must be proven and
- * healed, and at least one fault of each selected kind must be effective and observed. One
- * suffices, since the last fault may begin just as the load ends. If Minos chose the kinds, one
- * kind is enough: a slow store leaves no time for all.
+ * Decides whether a run's faults tested what was requested. Every fault must be proven and healed.
+ * Each selected kind needs just one effective, observed fault, since the last fault may begin as
+ * the load ends. If Minos chose the kinds, one tested kind is enough: a slow store leaves no time
+ * for all.
  */
 record FaultTrustCheck(RunResult result) {
 
@@ -35,7 +35,7 @@ record FaultTrustCheck(RunResult result) {
         && uncoveredKinds().size() < result.faultPlan().kinds().size()) {
       return List.of();
     }
-    Stream<String> absent =
+    Stream<String> notInjected =
         result
             .faultPlan()
             .script()
@@ -43,7 +43,7 @@ record FaultTrustCheck(RunResult result) {
             .map(script -> FaultScriptDeviations.of(script, result).stream())
             .orElseGet(this::describeUninjected);
     return Stream.of(
-            absent,
+            notInjected,
             result.faultPlan().unscheduled().stream()
                 .map(NamedFaults::name)
                 .map(FaultTrustCheck::describeUnscheduled),
@@ -77,13 +77,13 @@ record FaultTrustCheck(RunResult result) {
 
   private static Stream<String> describeUnproven(FaultRecord fault) {
     List<String> doubts = new ArrayList<>();
-    String because =
+    String errorSuffix =
         fault.errors().isEmpty() ? "." : ": " + String.join("; ", fault.errors()) + ".";
-    if (!fault.hitNobody() && !fault.proven()) {
-      doubts.add(labelWithTime(fault) + " may not have taken effect" + because);
+    if (!fault.hitNoNode() && !fault.proven()) {
+      doubts.add(labelWithTime(fault) + " may not have taken effect" + errorSuffix);
     }
-    if (!fault.hitNobody() && !fault.healed()) {
-      doubts.add(labelWithTime(fault) + " may not have been healed" + because);
+    if (!fault.hitNoNode() && !fault.healed()) {
+      doubts.add(labelWithTime(fault) + " may not have been healed" + errorSuffix);
     }
     return doubts.stream();
   }
@@ -91,7 +91,7 @@ record FaultTrustCheck(RunResult result) {
   /** Describes each selected kind of fault that was never injected. */
   private Stream<String> describeUninjected() {
     return result.faultPlan().kinds().stream()
-        .filter(kind -> faultsOf(kind).stream().allMatch(FaultRecord::hitNobody))
+        .filter(kind -> faultsOf(kind).stream().allMatch(FaultRecord::hitNoNode))
         .map(kind ->
             "Fault %s was requested but %s: %s."
                 .formatted(
@@ -104,7 +104,7 @@ record FaultTrustCheck(RunResult result) {
                     result.stopped() ? "the run was stopped" : "use a longer --time"));
   }
 
-  /** If no fault of a kind tested anything, describes why the first one did not. */
+  /** If no fault of a kind counts as tested, gives the reason for the first fault. */
   private Optional<String> whyUntested(NamedFaults kind) {
     List<Optional<String>> reasons =
         completedFaults(kind).stream().map(fault -> whyNotCounted(kind, fault)).toList();
@@ -125,8 +125,8 @@ record FaultTrustCheck(RunResult result) {
   }
 
   /**
-   * A kill that missed the leader is still a kill; it is a miss only if the user asked for the
-   * leader, and the store has one.
+   * Missing the leader counts as a miss only if the user targeted the leader and the store has
+   * leaders.
    */
   private Optional<String> whyMissed(NamedFaults kind, FaultRecord fault) {
     boolean isExcused =
@@ -156,6 +156,6 @@ record FaultTrustCheck(RunResult result) {
     return "Fault "
         + fault.fault().label()
         + " at "
-        + RunTrustCheck.seconds(fault.requestedNanos());
+        + RunTrustCheck.formatSeconds(fault.requestedNanos());
   }
 }

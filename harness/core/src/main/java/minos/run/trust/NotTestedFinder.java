@@ -32,12 +32,9 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
 
   private static final String DURABILITY = "durability";
 
-  /**
-   * Lists the required items that are known, before the run begins, to be untestable. They keep the
-   * run from passing.
-   */
+  /** Lists the required items known in advance to be untestable; they prevent a pass. */
   public List<NotTested> requiredButImpossible() {
-    return Stream.concat(faults().impossible(), unusedDescriptionParts())
+    return Stream.concat(untestedFaults().untestable(), unusedDescriptionParts())
         .filter(NotTested::isRequired)
         .toList();
   }
@@ -46,12 +43,12 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     return NotTested.sorted(
         Stream.of(
                 unreadObjects(result),
-                operations(result),
-                durability(result),
-                faults().notTestedBy(result.faults()),
+                failedOperations(result),
+                durabilityGaps(result),
+                untestedFaults().notTestedBy(result.faults()),
                 unusedDescriptionParts(),
                 untestedDepth(result),
-                failover(result),
+                failoverGaps(result),
                 unreadNodes(result),
                 untestedClusterSize())
             .flatMap(entries -> entries));
@@ -61,7 +58,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     return run.system() instanceof DescribedStore store ? Optional.of(store) : Optional.empty();
   }
 
-  private UntestedFaults faults() {
+  private UntestedFaults untestedFaults() {
     return new UntestedFaults(
         support,
         plan.faults(),
@@ -70,20 +67,20 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   }
 
   private Stream<NotTested> unusedDescriptionParts() {
-    return describedStore().stream().flatMap(store -> store.leftOutBy(run.test()).stream());
+    return describedStore().stream().flatMap(store -> store.untestedParts(run.test()).stream());
   }
 
   private Stream<NotTested> unreadObjects(RunResult result) {
-    Coverage.ReadBack read = result.operations().coverage().readBack();
-    if (read.anywhere() == read.changed()) {
+    Coverage.ReadBack readBack = result.operations().coverage().readBack();
+    if (readBack.anywhere() == readBack.changed()) {
       return Stream.empty();
     }
     String count =
         String.format(
             Locale.ROOT,
             "%,d of %,d were not read in the end",
-            read.changed() - read.anywhere(),
-            read.changed());
+            readBack.changed() - readBack.anywhere(),
+            readBack.changed());
     boolean isComplete =
         !result.stopped()
             && result.recovery().reads().missing().isEmpty()
@@ -101,7 +98,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
    * A few attempts may all fail by chance, so a described operation is required only after many
    * attempts.
    */
-  private Stream<NotTested> operations(RunResult result) {
+  private Stream<NotTested> failedOperations(RunResult result) {
     return result.operations().counts().entrySet().stream()
         .filter(counts -> counts.getValue().ok() == 0)
         .map(counts ->
@@ -118,17 +115,18 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
 
   /** Applies only to described stores, since the remedies are keys of a description. */
   private Stream<NotTested> untestedDepth(RunResult result) {
-    boolean isOwnWorkload =
+    boolean isUserWorkload =
         run.system() instanceof WorkloadSource source
-            && source.ownWorkloads().stream()
-                .anyMatch(own -> own.name().equals(run.workload().name()));
+            && source.providedWorkloads().stream()
+                .anyMatch(workload -> workload.name().equals(run.workload().name()));
     return describedStore().isEmpty()
         ? Stream.empty()
-        : new UntestedDepth(plan.background(), result, support.nodes(), isOwnWorkload).entries();
+        : new UntestedDepth(plan.background(), result, support.nodeCount(), isUserWorkload)
+            .entries();
   }
 
   /** If the run had no power loss, {@link UntestedFaults} reports the reason. */
-  private Stream<NotTested> durability(RunResult result) {
+  private Stream<NotTested> durabilityGaps(RunResult result) {
     List<FaultRecord> losses =
         result.faults().stream().filter(fault -> fault.fault().type().losesPower()).toList();
     List<FaultRecord> blackouts =
@@ -161,7 +159,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
                 .orElse("see the power loss of all nodes in faults.json")));
   }
 
-  private Stream<NotTested> failover(RunResult result) {
+  private Stream<NotTested> failoverGaps(RunResult result) {
     List<FaultRecord> survivable =
         result.faults().stream()
             .filter(fault -> fault.effective() && fault.service().leavesMajority())
@@ -185,7 +183,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
               "if the store has one, raise 'takeover' or --fault-interval"));
     }
     if (describedStore().isPresent()
-        && support.nodes() > 1
+        && support.nodeCount() > 1
         && result.operations().coverage().leaderChanges().isEmpty()) {
       entries.add(
           new NotTested(
@@ -201,9 +199,9 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   /** A node that refuses clients may be a correct follower, but then its data is never checked. */
   private static Stream<NotTested> unreadNodes(RunResult result) {
     Coverage coverage = result.operations().coverage();
-    Coverage.ReadBack read = coverage.readBack();
-    return read.byNode().entrySet().stream()
-        .filter(node -> node.getValue() < read.anywhere())
+    Coverage.ReadBack readBack = coverage.readBack();
+    return readBack.byNode().entrySet().stream()
+        .filter(node -> node.getValue() < readBack.anywhere())
         .map(node -> {
           boolean isIdle = Coverage.Successes.NONE.equals(coverage.nodes().get(node.getKey()));
           return new NotTested(
@@ -216,7 +214,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   }
 
   private Stream<NotTested> untestedClusterSize() {
-    int nodes = support.nodes();
+    int nodes = support.nodeCount();
     boolean isSizeConfigurable =
         run.system().definedNodes().isEmpty() && !run.test().roles().areNamed();
     if (nodes >= LARGE_CLUSTER || !isSizeConfigurable || !run.system().hasPeers()) {

@@ -42,7 +42,7 @@ public record RunObservations(
       outcome =
           outcome.with(
               RunCheck.AVAILABILITY,
-              AvailabilityCheck.of(result.total(), requiredAvailability.get()));
+              AvailabilityCheck.of(result.totalCounts(), requiredAvailability.get()));
     }
     return checksNodes
         ? outcome.mapFindings(RunCheck.NODES, Finding::asViolation).withFindings(internalFindings())

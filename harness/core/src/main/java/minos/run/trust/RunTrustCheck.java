@@ -34,9 +34,9 @@ public final class RunTrustCheck {
 
   /** Derives an outcome from the result of a run alone, without its history or server logs. */
   public static Outcome of(RunResult result) {
-    FaultTrustCheck faults = new FaultTrustCheck(result);
+    FaultTrustCheck faultCheck = new FaultTrustCheck(result);
     Outcome outcome =
-        Outcome.EMPTY.checkedBy(
+        Outcome.EMPTY.withChecks(
             RunCheck.FAULTS, RunCheck.NODES, RunCheck.PROGRESS, RunCheck.RECOVERY);
     for (Verdict verdict : result.operations().coverage().depth().verdicts()) {
       outcome = outcome.with(RunCheck.fromLabel(verdict.checker()), verdict);
@@ -44,20 +44,20 @@ public final class RunTrustCheck {
     outcome =
         outcome
             .withFindings(new CrashFindings(result.faults()).of(result.servers().exits()))
-            .withDoubts(faults.doubts())
+            .withDoubts(faultCheck.doubts())
             .withDoubts(progressDoubts(result))
             .withDoubts(earlyStopDoubts(result));
     boolean isExplained =
         result.stopped()
             || !outcome.findings().isEmpty()
-            || faults.hasIneffectiveKind()
+            || faultCheck.hasIneffectiveKind()
             || neverSucceeded(result).findAny().isPresent();
-    outcome = ClientRecoveryCheck.extend(outcome, result);
-    Optional<String> load = result.servers().overload();
-    if (outcome.validity() == Validity.VALID || isExplained || load.isEmpty()) {
+    outcome = ClientRecoveryCheck.addTo(outcome, result);
+    Optional<String> overload = result.servers().overload();
+    if (outcome.validity() == Validity.VALID || isExplained || overload.isEmpty()) {
       return outcome;
     }
-    String why = "The machine was overloaded, which may explain this: " + load.get() + ".";
+    String why = "The machine was overloaded, which may explain this: " + overload.get() + ".";
     return outcome.withDoubts(Doubt.of(RunCheck.OVERLOAD, Doubt.Rank.HINT, List.of(why)));
   }
 
@@ -79,10 +79,10 @@ public final class RunTrustCheck {
       return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(tooFew.get()));
     }
     // Without an acknowledged change, no fault can be observed.
-    Doubt.Rank rank = hasChangedNothing(result) ? Doubt.Rank.CAUSE : Doubt.Rank.INDEPENDENT;
+    Doubt.Rank rank = hasNoAckedWrite(result) ? Doubt.Rank.CAUSE : Doubt.Rank.INDEPENDENT;
     List<Doubt> doubts =
         new ArrayList<>(Doubt.of(RunCheck.PROGRESS, rank, neverSucceeded(result).toList()));
-    if (doubts.isEmpty() && hasEndedBeforeItsFirstChange(result)) {
+    if (doubts.isEmpty() && endedBeforeFirstWrite(result)) {
       doubts.addAll(
           Doubt.of(
               RunCheck.PROGRESS,
@@ -91,7 +91,8 @@ public final class RunTrustCheck {
                   "The clients did not get to their first change; use a longer --time, or a higher"
                       + " --concurrency.")));
     }
-    doubts.addAll(Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, stalls(result).toList()));
+    doubts.addAll(
+        Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CONSEQUENCE, describeStalls(result).toList()));
     return doubts;
   }
 
@@ -101,7 +102,7 @@ public final class RunTrustCheck {
     }
     String why =
         "The run was stopped after %s, before it was complete."
-            .formatted(seconds(result.phases().getFirst().endNanos()));
+            .formatted(formatSeconds(result.phases().getFirst().endNanos()));
     return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(why));
   }
 
@@ -120,30 +121,26 @@ public final class RunTrustCheck {
   private static Stream<String> neverSucceeded(RunResult result) {
     SuccessRate rate = new SuccessRate(result.operations().counts(), result.operations().errors());
     // Reads of an empty store show nothing, however few changes were tried.
-    return hasChangedNothing(result)
-        ? rate.neverSucceeded(it -> it.begun() > 0)
-        : rate.neverSucceeded();
+    return hasNoAckedWrite(result)
+        ? rate.noSuccessReasons(it -> it.begun() > 0)
+        : rate.noSuccessReasons();
   }
 
   /**
-   * A few reads that time out can use up a short run. A workload that only reads has more
-   * successes.
+   * A few timed-out reads can use up a short run; a read-only workload would have more successes.
    */
-  private static boolean hasEndedBeforeItsFirstChange(RunResult result) {
+  private static boolean endedBeforeFirstWrite(RunResult result) {
     Counts total = Counts.total(result.operations().counts().values());
-    return hasChangedNothing(result)
+    return hasNoAckedWrite(result)
         && total.ok() < total.begun()
         && total.ok() - result.recovery().reads().succeeded() < OPERATIONS_MIN;
   }
 
-  private static boolean hasChangedNothing(RunResult result) {
+  private static boolean hasNoAckedWrite(RunResult result) {
     return result.operations().coverage().total().changes() == 0;
   }
 
-  /**
-   * Faults that left a majority, and overlapped no other fault, but during which no operation
-   * succeeded.
-   */
+  /** Faults that left a majority and overlapped no other fault, yet saw no successful operation. */
   static Stream<FaultRecord> faultsWithOutage(RunResult result) {
     return result.faults().stream()
         .filter(fault ->
@@ -151,8 +148,7 @@ public final class RunTrustCheck {
                 && fault.service().ok() == 0
                 && fault.service().operations() > 0)
         .filter(fault -> fault.activeNanos() >= result.servers().takeoverNanos())
-        // A server may legitimately stop long after its files were damaged, and is then missing
-        // from the majority.
+        // File damage may legitimately stop a server much later, and so break the majority.
         .filter(fault ->
             result.faults().stream()
                 .noneMatch(it ->
@@ -167,7 +163,7 @@ public final class RunTrustCheck {
    * Requests sent before the takeover may legitimately wait for the former leader until they time
    * out.
    */
-  private static Stream<String> stalls(RunResult result) {
+  private static Stream<String> describeStalls(RunResult result) {
     return faultsWithOutage(result)
         .filter(fault -> fault.service().afterTakeover() >= OPERATIONS_MIN)
         .map(fault ->
@@ -176,12 +172,12 @@ public final class RunTrustCheck {
                     + " 'takeover'.")
                 .formatted(
                     FaultTrustCheck.labelWithTime(fault),
-                    seconds(fault.activeNanos()),
+                    formatSeconds(fault.activeNanos()),
                     fault.service().afterTakeover(),
-                    seconds(result.servers().takeoverNanos())));
+                    formatSeconds(result.servers().takeoverNanos())));
   }
 
-  static String seconds(long nanos) {
+  static String formatSeconds(long nanos) {
     return String.format(Locale.ROOT, "%.1f s", nanos / NANOS_PER_SECOND);
   }
 }

@@ -21,14 +21,14 @@ import minos.untested.NotTested.Importance;
 import minos.untested.NotTested.Kind;
 
 /**
- * Lists what a run of a described store could not reveal, and why: its data, operations or faults
- * were too small, too short or too weakly checked.
+ * Lists the gaps in a described store's run, with reasons: too little data, too short faults, or
+ * too weak checks.
  *
- * @param isOwnWorkload whether the user wrote the workload, so that Minos knows nothing about its
+ * @param isUserWorkload whether the user wrote the workload, so that Minos knows nothing about its
  *     values
  */
 record UntestedDepth(
-    RunPlan.BackgroundPlan plan, RunResult result, int nodes, boolean isOwnWorkload) {
+    RunPlan.BackgroundPlan plan, RunResult result, int nodeCount, boolean isUserWorkload) {
   private static final String CUSTOM_CHECKER_REMEDY = "check that with a 'checker' of your own";
   private static final String LOWER_THRESHOLD_REMEDY =
       "lower the store's threshold; Minos looks in its output and its 'files'";
@@ -37,13 +37,13 @@ record UntestedDepth(
     return Stream.of(
             dataAssumedDurable(),
             fewChanges(),
-            situations(),
-            maintenance(),
-            ballast(),
-            replicas(),
-            sizes(),
-            outages(),
-            checks())
+            situationGaps(),
+            maintenanceGaps(),
+            ballastGaps(),
+            replicaGaps(),
+            sizeGaps(),
+            outageGaps(),
+            checkerGaps())
         .flatMap(entries -> entries);
   }
 
@@ -75,18 +75,19 @@ record UntestedDepth(
         : Stream.empty();
   }
 
-  private Stream<NotTested> situations() {
-    if (!result.faultPlan().isDense() || nodes < 3 || !result.servers().reportLeaders()) {
+  private Stream<NotTested> situationGaps() {
+    if (!result.faultPlan().isDense() || nodeCount < 3 || !result.servers().reportLeaders()) {
       return Stream.empty();
     }
     boolean hasCallFaults =
         result.faultPlan().kinds().stream().anyMatch(kind -> kind.family() == Fault.Family.CRASH);
     return Stream.of(Situation.values())
-        .filter(it -> !depth().situations().containsKey(it) && (hasCallFaults || !it.isAtCall()))
-        // Another entry says so if no node has received a snapshot.
+        .filter(
+            it -> !depth().situations().containsKey(it) && (hasCallFaults || !it.needsCallFault()))
+        // A missing snapshot install has its own entry.
         .filter(it ->
             it != Situation.LED_AFTER_SNAPSHOT
-                || depth().count(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0)
+                || depth().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0)
         .map(it ->
             new NotTested(
                 Kind.FAULTS,
@@ -96,7 +97,7 @@ record UntestedDepth(
                 "raise --time, or run more seeds"));
   }
 
-  private Stream<NotTested> ballast() {
+  private Stream<NotTested> ballastGaps() {
     BallastLimits limits = plan.ballast();
     Depth.Ballast written = depth().ballast();
     if (written.changes() == 0) {
@@ -145,7 +146,7 @@ record UntestedDepth(
     return entries.stream();
   }
 
-  private Stream<NotTested> maintenance() {
+  private Stream<NotTested> maintenanceGaps() {
     if (!result.faultPlan().schedule().isReactive() && plan.ballast().valueBytes().isEmpty()) {
       return Stream.of(
           entry(
@@ -156,16 +157,16 @@ record UntestedDepth(
     }
     long changes = depth().ballast().changes() + result.operations().coverage().total().changes();
     String noneSeenReason = String.format(Locale.ROOT, "none was seen in %,d changes", changes);
-    // A damaged snapshot proves that there was one.
+    // Damaging a snapshot proves that a snapshot existed.
     boolean hasSnapshot =
-        depth().count(StoreEvent.Kind.SNAPSHOT) > 0
+        depth().eventCount(StoreEvent.Kind.SNAPSHOT) > 0
             || UntestedFaults.countedFaults(result.faults()).stream()
                 .anyMatch(BugClass.DAMAGED_SNAPSHOTS.topic()::includes);
     List<NotTested> entries = new ArrayList<>();
     if (!hasSnapshot) {
       entries.add(entry(Importance.HIGH, "snapshots", noneSeenReason, LOWER_THRESHOLD_REMEDY));
     }
-    if (nodes > 1 && depth().count(StoreEvent.Kind.SNAPSHOT_INSTALL) == 0) {
+    if (nodeCount > 1 && depth().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) == 0) {
       entries.add(
           entry(
               hasSnapshot ? Importance.HIGH : Importance.LOW,
@@ -173,7 +174,9 @@ record UntestedDepth(
               "no node's output said that it received one",
               "let the store keep a shorter log, or log 'installed snapshot'"));
     }
-    if (depth().count(StoreEvent.Kind.LOG_ROLL) + depth().count(StoreEvent.Kind.COMPACTION) == 0) {
+    if (depth().eventCount(StoreEvent.Kind.LOG_ROLL)
+            + depth().eventCount(StoreEvent.Kind.COMPACTION)
+        == 0) {
       entries.add(
           entry(
               Importance.LOW,
@@ -184,8 +187,10 @@ record UntestedDepth(
     return entries.stream();
   }
 
-  private Stream<NotTested> replicas() {
-    return nodes == 1 || plan.state() != StateRequest.NONE || depth().agreeing().size() >= nodes
+  private Stream<NotTested> replicaGaps() {
+    return nodeCount == 1
+            || plan.stateRequest() != StateRequest.NONE
+            || depth().agreeing().size() >= nodeCount
         ? Stream.empty()
         : Stream.of(
             new NotTested(
@@ -196,7 +201,7 @@ record UntestedDepth(
                 "describe 'state'"));
   }
 
-  private Stream<NotTested> sizes() {
+  private Stream<NotTested> sizeGaps() {
     String reason = "the workload keeps them short, and ballast has only registers";
     return successfulOperations("enqueue", "append")
         .limit(1)
@@ -204,7 +209,7 @@ record UntestedDepth(
             entry(Importance.HIGH, "long queues and lists", reason, "add a workload of your own"));
   }
 
-  private Stream<NotTested> outages() {
+  private Stream<NotTested> outageGaps() {
     return result.faults().stream()
         .filter(fault ->
             Set.of(Fault.Family.PARTITION, Fault.Family.KILL, Fault.Family.PAUSE)
@@ -218,11 +223,11 @@ record UntestedDepth(
                 Kind.FAULTS,
                 Importance.HIGH,
                 "long outages (show timeouts and retries)",
-                "the longest in a run lasted " + RunTrustCheck.seconds(nanos),
+                "the longest in a run lasted " + RunTrustCheck.formatSeconds(nanos),
                 "raise 'takeover' above the store's timeouts"));
   }
 
-  private Stream<NotTested> checks() {
+  private Stream<NotTested> checkerGaps() {
     Stream<NotTested> owners =
         successfulOperations("release")
             .map(f ->
@@ -235,7 +240,7 @@ record UntestedDepth(
                 unchecked(
                     "whether a refused " + f + " was rightly refused",
                     "Minos checks only that it had no effect"));
-    return isOwnWorkload ? Stream.empty() : Stream.concat(owners, refusals);
+    return isUserWorkload ? Stream.empty() : Stream.concat(owners, refusals);
   }
 
   private Stream<String> successfulOperations(String... operations) {

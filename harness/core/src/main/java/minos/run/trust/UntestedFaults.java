@@ -28,7 +28,7 @@ record UntestedFaults(
     ExcludedFaults excluded,
     Optional<DescribedStore> describedStore) {
   /** Lists the topics that the run cannot test; they are known before it begins. */
-  Stream<NotTested> impossible() {
+  Stream<NotTested> untestable() {
     List<Fault> planned = plan.kinds().stream().flatMap(kind -> kind.faults().stream()).toList();
     return topics()
         .filter(topic -> !isSelected(topic))
@@ -57,9 +57,9 @@ record UntestedFaults(
   /** Omits topics that need more nodes, such as partitions of a single node. */
   private Stream<FaultTopic> topics() {
     return Stream.concat(
-            CustomFaultType.named(support.customFaults()).stream().map(FaultTopic::custom),
+            CustomFaultType.fromNames(support.customFaults()).stream().map(FaultTopic::custom),
             Stream.of(BugClass.values()).map(BugClass::topic))
-        .filter(topic -> support.nodes() > 1 || !topic.family().has(FamilyTrait.NEEDS_PEERS));
+        .filter(topic -> support.nodeCount() > 1 || !topic.family().has(FamilyTrait.NEEDS_PEERS));
   }
 
   private boolean isSelected(FaultTopic topic) {
@@ -75,9 +75,8 @@ record UntestedFaults(
   }
 
   /**
-   * If Minos chose the faults, marks as required what the user may expect: partitions, and each
-   * fault family that the description provides for. A damaged log substitutes for a damaged
-   * snapshot, since a short run may take no snapshot.
+   * If Minos chose the faults, marks partitions and each described fault family as required. A
+   * damaged log substitutes for a damaged snapshot, since a short run may take no snapshot.
    */
   private NotTested requiredIfExpected(
       FaultTopic topic, NotTested entry, List<Fault> countedFaults) {
@@ -89,7 +88,7 @@ record UntestedFaults(
       return entry;
     }
     boolean isDescribed =
-        describedStore.get().describes(family)
+        describedStore.get().hasKeysFor(family)
             && topic.types().getFirst().isSurvivable()
             && support.hasEnoughNodes(topic.types().getFirst())
             && (family == Fault.Family.CUSTOM
@@ -98,10 +97,10 @@ record UntestedFaults(
     return isExpected && !isTestedByOthers(topic) ? entry.asRequired() : entry;
   }
 
-  /** The runs of a suite share the duty to test each family, and each fault of the description. */
+  /** Any run of a suite may cover a family or a custom fault for the others. */
   private boolean isTestedByOthers(FaultTopic topic) {
     return plan.kinds().stream().anyMatch(kind -> kind.family() == topic.family())
-        && plan.testedByOthers().stream()
+        && plan.skippableTypes().stream()
             .anyMatch(type ->
                 topic.family() == Fault.Family.CUSTOM
                     ? topic.types().contains(type)
@@ -159,7 +158,7 @@ record UntestedFaults(
   static String whyNotCounted(FaultRecord fault) {
     return fault.proven()
         ? fault.exposure().ineffectiveReason().or(fault.exposure()::unobservedReason).orElseThrow()
-        : String.join("; ", fault.hitNobody() ? fault.injection().evidence() : fault.errors());
+        : String.join("; ", fault.hitNoNode() ? fault.injection().evidence() : fault.errors());
   }
 
   private static NotTested entry(FaultTopic topic, String reason, String remedy) {

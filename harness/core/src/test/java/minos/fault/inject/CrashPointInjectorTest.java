@@ -85,7 +85,9 @@ class CrashPointInjectorTest {
         .inject(
             node,
             Objects.requireNonNull(
-                FaultValue.read(Fault.Family.CRASH, Map.of("n1", POINT)).changes().get("n1")));
+                FaultValue.fromStored(Fault.Family.CRASH, Map.of("n1", POINT))
+                    .changes()
+                    .get("n1")));
   }
 
   /**

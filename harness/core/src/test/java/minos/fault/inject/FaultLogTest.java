@@ -48,11 +48,12 @@ class FaultLogTest {
     int failed = log.begin(Fault.byLabel("kill-leader").orElseThrow(), 1, Optional.empty());
     log.recordInjection(
         failed,
-        new FaultOutcome(FaultValue.Nodes.NOBODY, List.of(), List.of("n1 is RUNNING")),
+        new FaultOutcome(FaultValue.Nodes.EMPTY, List.of(), List.of("n1 is RUNNING")),
         now,
         Roles.singleRole(NODES));
     int cut = log.begin(Fault.byLabel("partition-client-one").orElseThrow(), 2, Optional.empty());
-    FaultValue value = FaultValue.read(Fault.Family.PARTITION, Map.of("n2", List.of("clients")));
+    FaultValue value =
+        FaultValue.fromStored(Fault.Family.PARTITION, Map.of("n2", List.of("clients")));
     log.recordInjection(
         cut, new FaultOutcome(value, List.of("dropped"), List.of()), now, Roles.singleRole(NODES));
     int next = log.begin(Fault.byLabel("pause-n3").orElseThrow(), 3, Optional.empty());
@@ -73,7 +74,7 @@ class FaultLogTest {
       String other, boolean expected) {
     FaultLog log = new FaultLog();
     int action =
-        log.begin(Fault.on(new CustomFaultType("backup"), List.of("n1")), 1, Optional.empty());
+        log.begin(Fault.onNodes(new CustomFaultType("backup"), List.of("n1")), 1, Optional.empty());
     int unused = log.begin(Fault.byLabel(other).orElseThrow(), 2, Optional.empty());
 
     assertEquals(expected, log.wasDisturbed(action, Set.of("n1"), 0));

@@ -94,7 +94,7 @@ class UpgradeInjectorTest {
   void hits_nobody_once_all_nodes_run_the_last_version() throws FaultNotInjected {
     cluster.running.replaceAll((node, version) -> "v3");
 
-    assertEquals(FaultValue.Nodes.NOBODY, upgrade(AutomaticTargetNodes.ALL).value());
+    assertEquals(FaultValue.Nodes.EMPTY, upgrade(AutomaticTargetNodes.ALL).value());
   }
 
   @ParameterizedTest
@@ -117,7 +117,7 @@ class UpgradeInjectorTest {
     FaultOutcome repeated =
         injector.injectResolved(
             BuiltInFaultType.UPGRADE,
-            FaultValue.read(Fault.Family.UPGRADE, Map.of("n2", "v1 to v3")),
+            FaultValue.fromStored(Fault.Family.UPGRADE, Map.of("n2", "v1 to v3")),
             NONE);
 
     assertEquals(List.of(), repeated.errors());

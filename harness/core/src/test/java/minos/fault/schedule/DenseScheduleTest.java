@@ -52,19 +52,23 @@ class DenseScheduleTest {
   }
 
   private static List<Next> steps(
-      String faults, int nodes, long electionNanos, long seed, Map<Kind, StoreView.Seen> earlier) {
+      String faults,
+      int nodes,
+      long electionNanos,
+      long seed,
+      Map<Kind, StoreView.SeenEvent> earlier) {
     List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(nodes, Map.of()));
     List<NamedFaults> untested = new ArrayList<>(kinds);
     FaultSchedule schedule =
         DenseRounds.schedule(
             kinds, Roles.singleRole(Deployment.nodeNames(nodes)), Optional.empty(), new Seed(seed));
-    Map<Kind, StoreView.Seen> events = new EnumMap<>(Kind.class);
+    Map<Kind, StoreView.SeenEvent> events = new EnumMap<>(Kind.class);
     events.putAll(earlier);
     List<Next> steps = new ArrayList<>();
     for (long now = 0; now < MINUTE; ) {
       Next next =
           schedule
-              .seeing(
+              .withView(
                   new StoreView(
                       Roles.singleRole(Deployment.nodeNames(nodes)),
                       Optional.of("n2"),
@@ -92,7 +96,7 @@ class DenseScheduleTest {
         case Next.Await await -> {
           schedule = await.rest();
           now += await.event() == Kind.LEADER ? electionNanos : electionNanos / 10;
-          events.put(await.event(), new StoreView.Seen("n2", now, now));
+          events.put(await.event(), new StoreView.SeenEvent("n2", now, now));
         }
         case Next.Done done -> throw new AssertionError("it has ended");
       }
@@ -124,7 +128,8 @@ class DenseScheduleTest {
   @Test
   void gives_a_slow_store_the_faults_without_which_its_run_cannot_pass() {
     String faults = FAULTS + ",crash-at-call,power-loss,members-remove";
-    Map<Kind, StoreView.Seen> ballast = Map.of(Kind.BALLAST, new StoreView.Seen("n2", 0, 0));
+    Map<Kind, StoreView.SeenEvent> ballast =
+        Map.of(Kind.BALLAST, new StoreView.SeenEvent("n2", 0, 0));
     for (long seed = 1; seed <= 50; seed++) {
       List<String> types =
           steps(faults, 3, 1_500 * MILLISECOND, seed, ballast).stream()
@@ -165,7 +170,7 @@ class DenseScheduleTest {
         assertTrue(
             active.values().stream()
                     .map(Fault::type)
-                    .filter(FaultType::isBetweenNodes)
+                    .filter(FaultType::isNodePartition)
                     .distinct()
                     .count()
                 <= 1,
@@ -280,7 +285,12 @@ class DenseScheduleTest {
   @Test
   void keeps_a_follower_away_under_ballast_for_ever_longer() {
     List<Next> steps =
-        steps("kill", 3, 250 * MILLISECOND, 1, Map.of(Kind.BALLAST, new StoreView.Seen("", 0, 0)));
+        steps(
+            "kill",
+            3,
+            250 * MILLISECOND,
+            1,
+            Map.of(Kind.BALLAST, new StoreView.SeenEvent("", 0, 0)));
     Set<Long> waits = new HashSet<>();
     long before = 0;
     for (Next step : steps) {

@@ -82,9 +82,9 @@ class FaultScriptTest {
     FaultScript.Entry real =
         new FaultScript.Entry(
             entry.fault(),
-            entry.begin() * SECOND,
-            OptionalLong.of(entry.end().orElseThrow() * SECOND));
-    return new FaultScript("s", List.of(real)).time(Duration.ofSeconds(30)).toSeconds();
+            entry.startNanos() * SECOND,
+            OptionalLong.of(entry.endNanos().orElseThrow() * SECOND));
+    return new FaultScript("s", List.of(real)).runTime(Duration.ofSeconds(30)).toSeconds();
   }
 
   @ParameterizedTest(name = "{0} and {1}")

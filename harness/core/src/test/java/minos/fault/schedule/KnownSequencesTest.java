@@ -60,7 +60,7 @@ class KnownSequencesTest {
   @Test
   void comes_to_every_selected_fault_first() {
     SchedulePattern known = SchedulePattern.KNOWN_SEQUENCES;
-    List<NamedFaults> used = known.used(NamedFaults.parse("all", FIVE), 5);
+    List<NamedFaults> used = known.coveredKinds(NamedFaults.parse("all", FIVE), 5);
     for (int seed = 0; seed < 50; seed++) {
       List<Fault> first = faults(used, new Seed(seed)).subList(0, 4 * used.size());
 
@@ -135,7 +135,7 @@ class KnownSequencesTest {
       assertEquals(size % 2 == 0 ? 2 : 1, common.size());
       assertEquals(
           common,
-          faults.get(2).scope() instanceof ExplicitTargetNodes(List<String> hit)
+          faults.get(2).target() instanceof ExplicitTargetNodes(List<String> hit)
               ? new TreeSet<>(hit)
               : Set.of());
     }
@@ -171,7 +171,7 @@ class KnownSequencesTest {
   /** The nodes that a partition leaves connected with a majority. */
   private static Set<String> majority(Fault partition, List<String> nodes) {
     Grudge grudge =
-        partition.scope() instanceof PartitionShape shape
+        partition.target() instanceof PartitionShape shape
             ? shape.grudge(nodes, List.of(), new Seed(1))
             : Grudge.NONE;
     return nodes.stream()

@@ -73,9 +73,9 @@ class ScenarioTest {
             FaultRecord.Service.NONE,
             FaultExposure.FULL);
 
-    assertEquals("n2", NodeMapping.SAME.following("n2", "n1", List.of(cut)).of("n2"));
-    assertEquals("n3", NodeMapping.SAME.following("n2", "n3", List.of(cut)).of("n2"));
-    assertEquals("n2", NodeMapping.SAME.following("n2", "n3", List.of(cut)).of("n3"));
+    assertEquals("n2", NodeMapping.IDENTITY.withLeader("n2", "n1", List.of(cut)).resolve("n2"));
+    assertEquals("n3", NodeMapping.IDENTITY.withLeader("n2", "n3", List.of(cut)).resolve("n2"));
+    assertEquals("n2", NodeMapping.IDENTITY.withLeader("n2", "n3", List.of(cut)).resolve("n3"));
   }
 
   @Test
@@ -97,11 +97,11 @@ class ScenarioTest {
           new StoreView(
               Roles.singleRole(List.of()),
               Optional.of(leader),
-              Map.of(StoreEvent.Kind.WRITE, new StoreView.Seen(leader, nanos, nanos)),
+              Map.of(StoreEvent.Kind.WRITE, new StoreView.SeenEvent(leader, nanos, nanos)),
               List.of(),
               SECOND,
-              StoreView.Tested.NOTHING);
-      FaultSchedule.Next next = schedule.seeing(view).next(nanos);
+              StoreView.Tested.EMPTY);
+      FaultSchedule.Next next = schedule.withView(view).next(nanos);
       if (next instanceof FaultSchedule.Next.Wait(long until, FaultSchedule rest)) {
         nanos = until;
         schedule = rest;
@@ -127,7 +127,7 @@ class ScenarioTest {
             Fault.Resolved.read(Fault.byLabel(label).orElseThrow(), value),
             from * SECOND,
             OptionalLong.of(to * SECOND))
-        .ledBy(Optional.of(leader));
+        .withLeader(Optional.of(leader));
   }
 
   @Test
@@ -136,7 +136,7 @@ class ScenarioTest {
         Stream.of("n1", "n2", "n1")
             .map(node ->
                 new FaultScript.Entry(
-                    Fault.on(BuiltInFaultType.KILL, List.of(node)), 1, OptionalLong.empty()))
+                    Fault.onNodes(BuiltInFaultType.KILL, List.of(node)), 1, OptionalLong.empty()))
             .toList();
 
     assertEquals(

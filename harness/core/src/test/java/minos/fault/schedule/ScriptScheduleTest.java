@@ -37,14 +37,14 @@ class ScriptScheduleTest {
 
   private static Next at(long nanos, long electedNanos) {
     return SCHEDULE
-        .seeing(
+        .withView(
             new StoreView(
                 Roles.singleRole(List.of()),
                 Optional.empty(),
-                Map.of(Kind.LEADER, new StoreView.Seen("n1", electedNanos, electedNanos)),
+                Map.of(Kind.LEADER, new StoreView.SeenEvent("n1", electedNanos, electedNanos)),
                 List.of(),
                 SECOND,
-                StoreView.Tested.NOTHING))
+                StoreView.Tested.EMPTY))
         .next(nanos);
   }
 

@@ -70,13 +70,15 @@ class SuccessionRoundTest {
   @ParameterizedTest
   @CsvSource({"3, false, 2", "3, true, 2", "5, false, 3", "5, true, 3"})
   void leaves_only_a_node_that_has_lagged_to_win_among_logs_of_different_lengths(
-      int nodes, boolean isHeirNeeded, int differentLengths) {
+      int nodes, boolean isSuccessorNeeded, int differentLengths) {
     Logs logs = new Logs();
     Deployment.nodeNames(nodes).forEach(node -> logs.lengths.put(node, 0));
     List<Fault> injected = new ArrayList<>();
     for (RoundStep step :
         draw(
-            "kill", nodes, new SuccessionPlan(Lag.DIFF, Lag.DIFF, isHeirNeeded, Map.of(), false))) {
+            "kill",
+            nodes,
+            new SuccessionPlan(Lag.DIFF, Lag.DIFF, isSuccessorNeeded, Map.of(), false))) {
       if (step instanceof RoundStep.Inject inject) {
         injected.add(inject.fault().apply(view(nodes), 1L));
         logs.away.addAll(injected.getLast().namedNodes());
@@ -122,7 +124,7 @@ class SuccessionRoundTest {
     Stream.of(Situation.values()).forEach(it -> reached.put(it, 10));
     reached.put(Situation.STRUCK_IN_RECOVERY, timesReached);
     return LongStream.range(0, 500)
-        .filter(seed -> SuccessionPlan.draw(reached, true, new Seed(seed)).strikesRecovery())
+        .filter(seed -> SuccessionPlan.draw(reached, true, new Seed(seed)).crashesInRecovery())
         .count();
   }
 
@@ -133,7 +135,7 @@ class SuccessionRoundTest {
         Map.of(),
         List.of(),
         1,
-        StoreView.Tested.NOTHING);
+        StoreView.Tested.EMPTY);
   }
 
   private static List<RoundStep> draw(String faults, int nodes, SuccessionPlan plan) {

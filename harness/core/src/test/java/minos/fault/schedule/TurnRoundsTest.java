@@ -54,9 +54,10 @@ class TurnRoundsTest {
 
   @Test
   void gives_a_new_cluster_time_for_its_first_leader_however_many_faults_there_are() {
-    assertEquals(500_000_000, Pace.within(Duration.ofSeconds(20), 30).first());
-    assertEquals(2_000_000_000, Pace.within(Duration.ofSeconds(60), 3).first());
-    assertEquals(250_000_000, Pace.within(Duration.ofSeconds(1), 3).first(), "a quarter at most");
+    assertEquals(500_000_000, Pace.within(Duration.ofSeconds(20), 30).firstStart());
+    assertEquals(2_000_000_000, Pace.within(Duration.ofSeconds(60), 3).firstStart());
+    assertEquals(
+        250_000_000, Pace.within(Duration.ofSeconds(1), 3).firstStart(), "a quarter at most");
   }
 
   @Test
@@ -73,7 +74,7 @@ class TurnRoundsTest {
   @ValueSource(ints = {5, 30, 60})
   void begins_nothing_that_would_end_with_the_run_before_clients_have_met_it(int seconds) {
     Pace pace = Pace.within(Duration.ofSeconds(seconds), DEFAULTS.size());
-    long latest = seconds * 1_000_000_000L - pace.lastsMin();
+    long latest = seconds * 1_000_000_000L - pace.durationMin();
 
     for (long seed = 0; seed < 200; seed++) {
       for (ScheduledAction step : steps(pace, new Seed(seed), seconds)) {

@@ -58,7 +58,12 @@ class BallastRunTest {
   private RunPlan plan(RunPlan.BackgroundPlan deep) {
     RunPlan usual = run.plan();
     return new RunPlan(
-        usual.operations(), usual.clients(), usual.faults(), usual.time(), usual.timeouts(), deep);
+        usual.operations(),
+        usual.clients(),
+        usual.faults(),
+        usual.loadDuration(),
+        usual.timeouts(),
+        deep);
   }
 
   private RunResult result(boolean readsAreCurrent, StateRequest state) {
@@ -67,7 +72,7 @@ class BallastRunTest {
   }
 
   private Verdict verdict(boolean readsAreCurrent) {
-    return RunTrustCheck.of(result(readsAreCurrent, StateRequest.NONE)).verdictOnRun();
+    return RunTrustCheck.of(result(readsAreCurrent, StateRequest.NONE)).runVerdict();
   }
 
   private static boolean isBallast(Op op) {
@@ -124,7 +129,7 @@ class BallastRunTest {
     RunResult result = result(true, StateRequest.NONE);
 
     assertInvalid(
-        RunTrustCheck.of(result).verdictOnRun(),
+        RunTrustCheck.of(result).runVerdict(),
         "Ballast key 4000010: lost write: at .* s, n4 returned nothing; n. had acknowledged"
             + " 'k4000010v.*");
     assertLinesMatch(
@@ -185,7 +190,7 @@ class BallastRunTest {
                         ? 5L
                         : 9L)
                 : done;
-    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).runVerdict();
 
     assertEquals(expected, verdict.validity());
     assertEquals(
@@ -209,7 +214,7 @@ class BallastRunTest {
 
     Op first =
         run.history.stream()
-            .filter(op -> op.extra().containsKey(StaleReads.FINAL))
+            .filter(op -> op.extra().containsKey(StaleReads.FINAL_FIELD))
             .findFirst()
             .orElseThrow();
     assertTrue(first.time() / 1e9 >= 5, first::toString);
@@ -219,7 +224,7 @@ class BallastRunTest {
   void is_unknown_if_the_state_is_absent_everywhere() {
     run.system.distortion = (op, done) -> op.f().equals(Client.STATE) ? ok(null) : done;
 
-    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(verdict.reasons().getFirst().contains("'state' found nothing"), verdict::toString);
@@ -232,7 +237,7 @@ class BallastRunTest {
             op.f().equals(Client.STATE) && "n3".equals(op.extra().get(Client.CONTINUE_AT))
                 ? new Completion(Op.Type.FAIL, null, Map.of("error", "HTTP 503"))
                 : done;
-    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(

@@ -64,7 +64,7 @@ class ClientReserveTest {
 
     assertEquals(0, result.faults().getFirst().service().ok());
     assertTrue(result.faults().getFirst().service().operations() >= 20, result.faults()::toString);
-    assertEquals(List.of(), RunTrustCheck.of(result).verdictOnRun().reasons());
+    assertEquals(List.of(), RunTrustCheck.of(result).runVerdict().reasons());
   }
 
   @Test
@@ -72,7 +72,7 @@ class ClientReserveTest {
     runs.faultScript = Optional.of(pause(2 * SECOND, 11 * SECOND));
     swallowRequests(2 * SECOND - SECOND / 100, 11 * SECOND + SECOND / 10);
 
-    List<String> reasons = RunTrustCheck.of(runs.run()).verdictOnRun().reasons();
+    List<String> reasons = RunTrustCheck.of(runs.run()).runVerdict().reasons();
 
     assertTrue(
         reasons

@@ -74,7 +74,9 @@ class ClientRouterTest {
 
     RunResult result = runs.run();
 
-    assertTrue(result.total().ok() > 0.8 * result.total().begun(), result.total()::toString);
+    assertTrue(
+        result.totalCounts().ok() > 0.8 * result.totalCounts().begun(),
+        result.totalCounts()::toString);
     assertTrue(
         Objects.requireNonNull(result.operations().coverage().nodes().get("n5")).changes() > 20,
         result.operations().coverage()::toString);

@@ -32,7 +32,7 @@ class FinalRequestCheckTest {
     RunResult result = runner.run();
     runs.system.vice = atRest;
     return new FinalRequestCheck(runs.system, runs.time, runs.plan(), () -> isStopped)
-        .complete(result, runner.unusedLoad());
+        .addUnanswered(result, runner.remainingLoad());
   }
 
   @Test
@@ -41,7 +41,7 @@ class FinalRequestCheckTest {
     int operations = runs.history.size();
 
     assertEquals(Map.of(), result.recovery().unanswered());
-    assertEquals(operations, result.total().begun() * 2 + runs.nemesisOps().size());
+    assertEquals(operations, result.totalCounts().begun() * 2 + runs.nemesisOps().size());
   }
 
   /** With the index of an earlier write, a store may take it for that one, and not execute it. */

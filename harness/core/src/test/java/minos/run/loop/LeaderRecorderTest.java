@@ -50,6 +50,6 @@ class LeaderRecorderTest {
 
   private void ask() {
     leaders.poll();
-    time.runUntil(() -> leaders.isAnswered());
+    time.runUntil(() -> leaders.isPollDone());
   }
 }

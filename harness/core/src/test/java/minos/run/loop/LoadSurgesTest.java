@@ -84,14 +84,14 @@ class LoadSurgesTest {
           }
 
           @Override
-          public boolean isEmpty() {
+          public boolean isExhausted() {
             return false;
           }
         };
     LoadSurges surges = new LoadSurges(load, 10, runs.time);
 
-    surges.changeBegan();
-    runs.time.after(3 * SECOND, surges::changeCompleted);
+    surges.onActionStart();
+    runs.time.after(3 * SECOND, surges::onActionEnd);
     runs.time.runUntil(() -> changes.size() == 4);
 
     assertEquals(List.of("10 at 0 ms", "1 at 500 ms", "10 at 3000 ms", "1 at 3100 ms"), changes);

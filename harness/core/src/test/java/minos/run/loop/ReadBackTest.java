@@ -113,7 +113,7 @@ class ReadBackTest {
     runs.time.after(4 * SECOND, () -> runs.system.vice = Vice.ANSWERS_LATE);
     runs.time.after(15 * SECOND, () -> runs.system.vice = Vice.NONE);
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(expected, verdict.validity(), verdict::toString);
   }

@@ -168,8 +168,9 @@ class RunnerTest {
     assertEquals(Set.of(Op.Type.INFO), typesOf("write"));
     Op lost = runs.clientOps(Op.Type.INFO).getFirst();
     assertEquals("no answer within 5000 ms", lost.extra().get("error"));
-    assertEquals(0, result.total().ok());
-    assertEquals(result.total().begun(), result.total().fail() + result.total().info());
+    assertEquals(0, result.totalCounts().ok());
+    assertEquals(
+        result.totalCounts().begun(), result.totalCounts().fail() + result.totalCounts().info());
   }
 
   @Test
@@ -179,8 +180,8 @@ class RunnerTest {
 
     RunResult result = runs.run();
 
-    assertTrue(result.total().begun() > 20);
-    assertEquals(0, result.total().ok());
+    assertTrue(result.totalCounts().begun() > 20);
+    assertEquals(0, result.totalCounts().ok());
   }
 
   @ParameterizedTest(name = "client that {0}")

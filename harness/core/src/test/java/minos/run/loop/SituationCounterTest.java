@@ -105,6 +105,6 @@ class SituationCounterTest {
 
   private void see(Kind kind, String node) {
     nanos++;
-    counter.onEvent(kind, new StoreView.Seen(node, nanos, nanos));
+    counter.onEvent(kind, new StoreView.SeenEvent(node, nanos, nanos));
   }
 }

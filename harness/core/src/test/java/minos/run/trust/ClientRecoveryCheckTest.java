@@ -83,7 +83,7 @@ class ClientRecoveryCheckTest {
     assertEquals(Optional.of(StoreFailure.SERVER_FAILED), outcome.failure());
     assertEquals(Validity.UNKNOWN, outcome.validity());
     assertTrue(outcome.verdict().reasons().getFirst().contains("n1 exited"), outcome::toString);
-    assertTrue(outcome.isDoubtedBy(RunCheck.RECOVERY));
+    assertTrue(outcome.hasDoubtFrom(RunCheck.RECOVERY));
     assertEquals(List.of(), outcome.doubtsToReport());
   }
 
@@ -115,7 +115,7 @@ class ClientRecoveryCheckTest {
     Outcome outcome = RunTrustCheck.of(runs.runHeldUp());
 
     assertEquals(Validity.UNKNOWN, outcome.validity());
-    assertTrue(outcome.isDoubtedBy(RunCheck.OVERLOAD), outcome::toString);
+    assertTrue(outcome.hasDoubtFrom(RunCheck.OVERLOAD), outcome::toString);
   }
 
   @Test

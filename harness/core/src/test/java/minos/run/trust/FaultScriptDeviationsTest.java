@@ -133,7 +133,7 @@ class FaultScriptDeviationsTest {
   }
 
   private static Verdict faults(RunResult result) {
-    Verdict verdict = RunTrustCheck.of(result).verdictOnRun().parts().getFirst();
+    Verdict verdict = RunTrustCheck.of(result).runVerdict().parts().getFirst();
     assertEquals(
         verdict.reasons().isEmpty() ? Validity.VALID : Validity.UNKNOWN, verdict.validity());
     return verdict;

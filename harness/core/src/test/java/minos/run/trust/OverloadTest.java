@@ -22,7 +22,7 @@ class OverloadTest {
   void is_valid_on_an_overloaded_machine_if_nothing_went_wrong() {
     runs.system.overload = Optional.of("load 40 on 2 processors");
 
-    assertEquals(List.of(), RunTrustCheck.of(runs.runHeldUp()).verdictOnRun().reasons());
+    assertEquals(List.of(), RunTrustCheck.of(runs.runHeldUp()).runVerdict().reasons());
   }
 
   @Test
@@ -43,6 +43,6 @@ class OverloadTest {
     assertEquals(
         List.of("Stale.", unread),
         heldUp.withHistory(Verdict.invalid("linear", "Stale."), List.of()).verdict().reasons());
-    assertEquals(List.of(unread), RunTrustCheck.of(runs.run()).verdictOnRun().reasons());
+    assertEquals(List.of(unread), RunTrustCheck.of(runs.run()).runVerdict().reasons());
   }
 }

@@ -39,8 +39,7 @@ class RunTrustCheckTest {
 
     RunResult result = runs.run();
 
-    assertEquals(
-        Verdict.valid("faults"), RunTrustCheck.of(result).verdictOnRun().parts().getFirst());
+    assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).runVerdict().parts().getFirst());
     assertEquals(
         Validity.VALID, RunTrustCheck.of(result).validity(), RunTrustCheck.of(result)::toString);
     assertTrue(result.faults().size() >= 3, result.faults()::toString);
@@ -57,7 +56,7 @@ class RunTrustCheckTest {
     runs.faults = "kill-all";
     runs.system.isUnkillable = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(
@@ -73,7 +72,7 @@ class RunTrustCheckTest {
     runs.rate = rate;
     runs.system.vice = Vice.REFUSES_WRITES;
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(
@@ -90,7 +89,7 @@ class RunTrustCheckTest {
     runs.load = runs.finalReads;
     runs.sink = op -> runs.system.vice = op.index() == 0 ? Vice.REFUSES_READS : Vice.NONE;
 
-    String reasons = RunTrustCheck.of(runs.run()).verdictOnRun().reasons().toString();
+    String reasons = RunTrustCheck.of(runs.run()).runVerdict().reasons().toString();
 
     assertTrue(reasons.contains("did not get to their first change"), reasons);
   }
@@ -99,7 +98,7 @@ class RunTrustCheckTest {
   void is_unknown_when_a_node_died_of_itself() {
     runs.system.deaths = List.of("n2 died at 3.1 s: disk on fire");
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(
@@ -112,7 +111,7 @@ class RunTrustCheckTest {
     runs.faults = "partition-one";
     runs.system.isSilentOnCuts = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(
@@ -127,7 +126,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(6);
     runs.system.isUnhealable = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(
@@ -141,7 +140,7 @@ class RunTrustCheckTest {
     runs.faults = "pause-one";
     runs.system.isUnresumable = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
   }
@@ -152,7 +151,7 @@ class RunTrustCheckTest {
     Runner runner = runs.runner();
     runner.stop();
 
-    Verdict verdict = RunTrustCheck.of(runner.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runner.run()).runVerdict();
 
     assertEquals(
         List.of("The run was stopped after 0.0 s, before it was complete."), verdict.reasons());
@@ -171,7 +170,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(60);
     runs.load = Generators.sequence(Generators.limit(20, runs.load), pause(80));
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertTrue(
         verdict
@@ -200,7 +199,7 @@ class RunTrustCheckTest {
     runs.system.vice = Vice.FAILS;
     runs.time.after(4_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(1, verdict.reasons().size());
@@ -218,7 +217,7 @@ class RunTrustCheckTest {
     runs.time.after(50_000_000L, () -> runs.system.vice = Vice.FAILS);
     runs.time.after(4_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
-    List<String> reasons = RunTrustCheck.of(runs.run()).verdictOnRun().reasons();
+    List<String> reasons = RunTrustCheck.of(runs.run()).runVerdict().reasons();
 
     assertTrue(
         reasons
@@ -237,7 +236,7 @@ class RunTrustCheckTest {
     runs.time.after(9_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
     RunResult result = runs.run();
-    List<String> reasons = RunTrustCheck.of(result).verdictOnRun().reasons();
+    List<String> reasons = RunTrustCheck.of(result).runVerdict().reasons();
 
     assertTrue(
         reasons
@@ -287,7 +286,7 @@ class RunTrustCheckTest {
             result.phases(),
             result.recovery(),
             result.stopped());
-    return RunTrustCheck.of(other).verdictOnRun().reasons();
+    return RunTrustCheck.of(other).runVerdict().reasons();
   }
 
   private static FaultRecord seen(
@@ -332,7 +331,7 @@ class RunTrustCheckTest {
     runs.load = Generators.nothing();
     runs.finalReads = Generators.nothing();
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(List.of("No client started an operation."), verdict.reasons());
   }
@@ -342,7 +341,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(3);
     runs.time.after(2_000_000_000L, () -> runs.system.vice = Vice.FAILS);
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(
@@ -359,7 +358,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(3);
     runs.time.after(2_000_000_000L, () -> runs.system.vice = Vice.FAILS);
 
-    String reason = RunTrustCheck.of(runs.run()).verdictOnRun().reasons().getFirst();
+    String reason = RunTrustCheck.of(runs.run()).runVerdict().reasons().getFirst();
 
     assertTrue(reason.endsWith("; last error: disk on fire."), reason);
   }
@@ -369,7 +368,7 @@ class RunTrustCheckTest {
     runs.faults = "partition";
     runs.finalReads = Generators.nothing();
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).verdictOnRun();
+    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
 
     assertEquals(
         List.of("No final read was made after the faults were healed."), verdict.reasons());

@@ -103,7 +103,7 @@ class SuccessRateTest {
 
   private List<String> doubts() {
     SuccessRate successes = SuccessRate.of(history.columns());
-    return Stream.concat(successes.tooFewReason().stream(), successes.neverSucceeded()).toList();
+    return Stream.concat(successes.tooFewReason().stream(), successes.noSuccessReasons()).toList();
   }
 
   /** Each by a process of its own. */

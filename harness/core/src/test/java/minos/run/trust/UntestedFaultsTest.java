@@ -26,17 +26,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UntestedFaultsTest {
   private record StoreWithLog() implements DescribedStore {
     @Override
-    public boolean describes(Fault.Family family) {
+    public boolean hasKeysFor(Fault.Family family) {
       return family == Fault.Family.DISK;
     }
 
     @Override
-    public BallastLimits ballast(Test test) {
+    public BallastLimits ballastLimits(Test test) {
       return BallastLimits.OFF;
     }
 
     @Override
-    public List<NotTested> leftOutBy(Test test) {
+    public List<NotTested> untestedParts(Test test) {
       return List.of();
     }
   }
@@ -45,7 +45,7 @@ class UntestedFaultsTest {
   @CsvSource({"available, true", "partition, false"})
   void a_store_without_snapshots_can_pass_if_its_disk_is_hit(String faults, boolean canPass) {
     assertEquals(
-        canPass, untested(faults, new StoreMemory()).impossible().noneMatch(NotTested::isRequired));
+        canPass, untested(faults, new StoreMemory()).untestable().noneMatch(NotTested::isRequired));
   }
 
   @ParameterizedTest
@@ -66,7 +66,7 @@ class UntestedFaultsTest {
         untested("available", memory)
             .notTestedBy(List.of())
             .filter(NotTested::isRequired)
-            .map(NotTested::what)
+            .map(NotTested::subject)
             .limit(1)
             .toList());
   }

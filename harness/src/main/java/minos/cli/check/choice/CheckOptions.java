@@ -112,7 +112,7 @@ public final class CheckOptions {
     ANY
   }
 
-  /** The model for {@code --follow}, and what the report names as its checker. */
+  /** The model for {@code --follow}, and the checker to name in the report. */
   public record StreamModel(Model<?> model, ChosenChecker choice) {}
 
   public Algorithm algorithm() {
@@ -123,7 +123,7 @@ public final class CheckOptions {
     return algorithm == Algorithm.KNOSSOS || algorithm == Algorithm.BOTH;
   }
 
-  /** The model and its initial value in the terms of Knossos. */
+  /** Translates the model and its initial value for Knossos. */
   public KnossosModel forKnossos(AssumedModel model) {
     return new KnossosModel(model.name(), model.initial(), nilReads());
   }
@@ -137,7 +137,7 @@ public final class CheckOptions {
     return consistency.hasAggregateChecks();
   }
 
-  /** Rejects mistakes before any file is read. */
+  /** Rejects invalid options before any file is read. */
   public void validate() throws BadArguments {
     BadArguments.unless(threads >= 1, "--threads " + threads + ": must be at least 1");
     if (modelProgram != null) {
@@ -151,7 +151,7 @@ public final class CheckOptions {
       throw new BadArguments("--model-jar needs --model NAME, to select one of its models");
     }
     if (model != null) {
-      Model<?> unused = model(requestedModel(model));
+      Model<?> unused = loadModel(requestedModel(model));
     }
     consistency.validate();
     if (usesKnossos() && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
@@ -163,7 +163,7 @@ public final class CheckOptions {
     modelProgram = command;
   }
 
-  public boolean hasOwnModel() {
+  public boolean hasCustomModel() {
     return modelJar != null || modelProgram != null;
   }
 
@@ -180,7 +180,7 @@ public final class CheckOptions {
    */
   public List<ChosenChecker> checkersForHistory(String file, Columns columns, JepsenTest test)
       throws BadArguments {
-    return choices(file, columns, test, Optional.empty(), Linearizability::ofRecorded);
+    return chooseCheckers(file, columns, test, Optional.empty(), Linearizability::ofRecorded);
   }
 
   /**
@@ -194,7 +194,7 @@ public final class CheckOptions {
         runChecker instanceof Linearizability linear
             ? Models.named(linear.model().name()).map(Model::name)
             : Optional.empty();
-    return choices(folder, columns, JepsenTest.NONE, runModel, Linearizability::new);
+    return chooseCheckers(folder, columns, JepsenTest.NONE, runModel, Linearizability::new);
   }
 
   /** The checker for {@code --follow}, chosen before any operation is known. */
@@ -207,14 +207,14 @@ public final class CheckOptions {
               + " --checks and --checker");
     }
     AssumedModel assumed = requestedModel(model);
-    Model<?> objectModel = model(assumed);
+    Model<?> objectModel = loadModel(assumed);
     return new StreamModel(
         objectModel,
         new ChosenChecker(
             Linearizability.ofRecorded(objectModel), assumed, consistency.property()));
   }
 
-  private List<ChosenChecker> choices(
+  private List<ChosenChecker> chooseCheckers(
       String file,
       Columns columns,
       JepsenTest test,
@@ -224,7 +224,7 @@ public final class CheckOptions {
     if (!consistency.needsModel()) {
       return List.of(
           new ChosenChecker(
-              consistency.checker(choice().initialOfTransactions(columns), nilReads()),
+              consistency.checker(checkerChoice().txnInitialValue(columns), nilReads()),
               new AssumedModel(consistency.label(), null, AssumedModel.Source.ASKED),
               consistency.property()));
     }
@@ -237,12 +237,12 @@ public final class CheckOptions {
     }
     try {
       if (!overridesRun() && runModel.isEmpty()) {
-        return choice().inferCheckers(columns, test);
+        return checkerChoice().inferCheckers(columns, test);
       }
       List<ChosenChecker> choices = new ArrayList<>();
       for (AssumedModel assumed : assumedModels(columns, runModel)) {
-        Model<?> objectModel = model(assumed);
-        Checker linear = choice().fastest(linearizability.apply(objectModel), columns);
+        Model<?> objectModel = loadModel(assumed);
+        Checker linear = checkerChoice().fastest(linearizability.apply(objectModel), columns);
         choices.add(
             new ChosenChecker(
                 consistency.checker(objectModel, linear), assumed, consistency.property()));
@@ -257,20 +257,20 @@ public final class CheckOptions {
       throws UncheckableHistoryException {
     if (model != null) {
       return List.of(
-          hasOwnModel()
+          hasCustomModel()
               ? requestedModel(model)
-              : choice().assumedModel(model, columns, AssumedModel.Source.ASKED));
+              : checkerChoice().assumedModel(model, columns, AssumedModel.Source.ASKED));
     }
     return runModel.isPresent()
-        ? List.of(choice().assumedModel(runModel.get(), columns, AssumedModel.Source.RUN))
-        : choice().inferredModels(columns);
+        ? List.of(checkerChoice().assumedModel(runModel.get(), columns, AssumedModel.Source.RUN))
+        : checkerChoice().inferredModels(columns);
   }
 
   private AssumedModel requestedModel(String name) {
-    return new AssumedModel(name, choice().initialOf(name), AssumedModel.Source.ASKED);
+    return new AssumedModel(name, checkerChoice().initialValue(name), AssumedModel.Source.ASKED);
   }
 
-  private Model<?> model(AssumedModel assumed) throws BadArguments {
+  private Model<?> loadModel(AssumedModel assumed) throws BadArguments {
     if (modelProgram != null) {
       return new ProgramModel(
           assumed.name(),
@@ -279,17 +279,18 @@ public final class CheckOptions {
               LocalProgram.of(ResolvedRun.splitCommand(modelProgram))));
     }
     if (modelJar != null) {
-      BadArguments.unless(assumed.initial() == null, choice().wrongInitialMessage(assumed.name()));
-      return UserModelJar.model(modelJar, assumed.name());
+      BadArguments.unless(
+          assumed.initial() == null, checkerChoice().wrongInitialMessage(assumed.name()));
+      return UserModelJar.loadModel(modelJar, assumed.name());
     }
     try {
-      return choice().builtIn(assumed);
+      return checkerChoice().resolveModel(assumed);
     } catch (UncheckableHistoryException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }
   }
 
-  private CheckerChoice choice() {
+  private CheckerChoice checkerChoice() {
     return new CheckerChoice(initial, nilReads(), algorithm, threads);
   }
 

@@ -51,7 +51,7 @@ final class ConsistencyOptions {
     return !checks.isEmpty();
   }
 
-  /** Rejects mistakes before any file is read. */
+  /** Rejects invalid options before any file is read. */
   void validate() throws BadArguments {
     if (consistency != null && isBoundedStaleness() && stalenessCheckerFactory().isEmpty()) {
       throw new BadArguments(
@@ -61,16 +61,16 @@ final class ConsistencyOptions {
                   InstalledExtensions.STALENESS_PREFIX,
                   InstalledExtensions.STALENESS_PREFIX));
     }
-    if (consistency != null && !checksObjects() && isolation().isEmpty()) {
+    if (consistency != null && !isObjectLevel() && isolation().isEmpty()) {
       throw new BadArguments(
           ClosestMatch.unknownMessage(
               "consistency model", consistency, InstalledExtensions.consistencyModels().keySet()));
     }
     for (String check : checks) {
       String name = check.split(":", -1)[0];
-      if (!AggregateChecks.all().containsKey(name)) {
+      if (!AggregateChecks.summaries().containsKey(name)) {
         throw new BadArguments(
-            ClosestMatch.unknownMessage("check", name, AggregateChecks.all().keySet()));
+            ClosestMatch.unknownMessage("check", name, AggregateChecks.summaries().keySet()));
       }
       if (AggregateChecks.named(check).isEmpty()) {
         List<String> options = AggregateChecks.options(name);
@@ -88,18 +88,18 @@ final class ConsistencyOptions {
 
   /** Whether the check needs a model of the objects. */
   boolean needsModel() {
-    return checksObjects() && (consistency != null || checks.isEmpty());
+    return isObjectLevel() && (consistency != null || checks.isEmpty());
   }
 
-  /** Whether the check depends on the order of operations of different processes in real time. */
+  /** Whether the check depends on the real-time order of operations across processes. */
   boolean needsRealTime() {
     String name = consistency == null ? "" : consistency;
     boolean isSessionLevel = name.startsWith("strong-session-");
     return (!isSessionLevel && (name.startsWith("strong-") || name.startsWith("strict-")))
-        || (consistency != null && checksObjects());
+        || (consistency != null && isObjectLevel());
   }
 
-  private boolean checksObjects() {
+  private boolean isObjectLevel() {
     return consistency == null
         || consistency.equals(InstalledExtensions.LINEARIZABLE)
         || consistency.equals(InstalledExtensions.SEQUENTIAL)
@@ -131,7 +131,7 @@ final class ConsistencyOptions {
     return consistency == null ? Optional.empty() : Isolation.named(consistency);
   }
 
-  /** The property of a valid history: {@code linearizable}, {@code serializable}. */
+  /** The adjective for a valid history, such as {@code serializable}. */
   String property() {
     if (consistency != null && checks.isEmpty()) {
       return consistency;
@@ -150,7 +150,7 @@ final class ConsistencyOptions {
    * @param initial the initial value of registers in transactions
    */
   Checker checker(@Nullable Object initial, NilReads nilReads) {
-    return withChecks(isolation().map(level -> new IsolationChecker(level, initial, nilReads)));
+    return withAggregates(isolation().map(level -> new IsolationChecker(level, initial, nilReads)));
   }
 
   /**
@@ -160,15 +160,15 @@ final class ConsistencyOptions {
    */
   Checker checker(Model<?> model, Checker linear) {
     if (InstalledExtensions.SEQUENTIAL.equals(consistency)) {
-      return withChecks(Optional.of(new SequentialConsistency(model)));
+      return withAggregates(Optional.of(new SequentialConsistency(model)));
     }
-    return withChecks(
+    return withAggregates(
         isBoundedStaleness()
             ? stalenessCheckerFactory().map(factory -> factory.apply(model))
             : Optional.of(linear));
   }
 
-  private Checker withChecks(Optional<Checker> first) {
+  private Checker withAggregates(Optional<Checker> first) {
     List<Checker> all = new ArrayList<>(first.stream().toList());
     checks.forEach(check -> AggregateChecks.named(check).ifPresent(all::add));
     return all.size() == 1 ? all.getFirst() : new ComposedChecker("all", all);

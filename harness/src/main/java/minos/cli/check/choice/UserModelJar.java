@@ -28,8 +28,8 @@ final class UserModelJar {
    *
    * @throws BadArguments if the jar or the model does not exist or cannot be loaded
    */
-  static Model<?> model(Path jar, String name) throws BadArguments {
-    List<Model<?>> models = models(jar);
+  static Model<?> loadModel(Path jar, String name) throws BadArguments {
+    List<Model<?>> models = loadModels(jar);
     return models.stream()
         .filter(model -> model.name().equals(name))
         .findFirst()
@@ -41,7 +41,7 @@ final class UserModelJar {
                         "model", name, models.stream().map(Model::name).toList())));
   }
 
-  private static List<Model<?>> models(Path jar) throws BadArguments {
+  private static List<Model<?>> loadModels(Path jar) throws BadArguments {
     requireServicesFile(jar);
     List<Model<?>> models = new ArrayList<>();
     try {

@@ -94,19 +94,20 @@ public sealed interface CheckInput {
       inputs.add(new RecordedRun(folder.toString()));
       return;
     }
-    Optional<Path> jepsenHistory = JepsenRunFolder.history(folder);
+    Optional<Path> jepsenHistory = JepsenRunFolder.historyFile(folder);
     if (jepsenHistory.isPresent()) {
       inputs.add(new HistoryFile(jepsenHistory.get()));
       return;
     }
-    List<Path> clients = FileAccessException.readOrThrow(folder, FilePerClientFolder::clientFiles);
-    if (!clients.isEmpty()) {
-      inputs.add(new ClientFiles(folder, clients));
+    List<Path> clientFiles =
+        FileAccessException.readOrThrow(folder, FilePerClientFolder::clientFiles);
+    if (!clientFiles.isEmpty()) {
+      inputs.add(new ClientFiles(folder, clientFiles));
       return;
     }
     List<String> skippedNames = new ArrayList<>();
     for (Path path : FileAccessException.readOrThrow(folder, Folders::children)) {
-      // Skips links: results/latest is a run that is found anyway.
+      // Skips symlinks: the target of results/latest is found anyway.
       if (Files.isDirectory(path) && !Files.isSymbolicLink(path)) {
         addAll(path, inputs, skipWarnings);
       } else if (Files.isRegularFile(path)) {
@@ -130,6 +131,6 @@ public sealed interface CheckInput {
 
   private static boolean isRun(Path folder) {
     return Files.exists(folder.resolve("run.json"))
-        || Files.exists(new RunFolder(folder).history());
+        || Files.exists(new RunFolder(folder).historyFile());
   }
 }

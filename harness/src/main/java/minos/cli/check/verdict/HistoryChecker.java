@@ -137,24 +137,24 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
 
   /** Checks a history with Minos alone. */
   public CheckResult checkWithMinos(Columns columns, Checker checker) {
-    TimedCheck.TimedVerdict answer = new TimedCheck(options.limits()).check(columns, checker);
-    return new CheckResult(answer.verdict(), answer.nanos(), "");
+    TimedCheck.TimedVerdict timed = new TimedCheck(options.limits()).check(columns, checker);
+    return new CheckResult(timed.verdict(), timed.nanos(), "");
   }
 
   private CheckResult checkWithKnossos(Columns columns, ChosenChecker choice) throws BadArguments {
     try {
-      TimedCheck.TimedVerdict answer =
+      TimedCheck.TimedVerdict timed =
           new TimedCheck(options.limits())
               .check(columns, options.forKnossos(choice.model()), knossos.orElseThrow());
-      return new CheckResult(answer.verdict(), answer.nanos(), " · Knossos");
+      return new CheckResult(timed.verdict(), timed.nanos(), " · Knossos");
     } catch (KnossosMissingException e) {
       throw KnossosOptions.notInstalledError(e);
     }
   }
 
   /**
-   * Combines verdicts that do not contradict each other: invalid if one is invalid, otherwise
-   * unknown if one is unknown.
+   * Combines two compatible verdicts: invalid if either is invalid, else unknown if either is
+   * unknown.
    */
   private static CheckResult combine(String name, CheckResult minos, CheckResult knossos) {
     SecondOpinion opinion = new SecondOpinion(minos.verdict(), knossos.verdict());
@@ -181,7 +181,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
         jepsenResults.checkers().isEmpty()
             ? ""
             : " (" + String.join(", ", jepsenResults.checkers()) + ")";
-    if (VerdictJson.agrees(jepsenResults, validity)) {
+    if (VerdictJson.jepsenAgrees(jepsenResults, validity)) {
       return " · Jepsen's results.edn agrees";
     }
     if (jepsenResults.fields().size() == 1) {

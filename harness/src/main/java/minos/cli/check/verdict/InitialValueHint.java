@@ -35,27 +35,27 @@ import minos.run.TimedCheck;
  * history again with a value that was read but never written.
  */
 record InitialValueHint(Columns columns, Checker checker, Limits limits) {
-  private static final int STEP_PARTS = 3;
+  private static final int STEP_LENGTH = 3;
   private static final int LISTED_REGISTERS_MAX = 10;
 
-  /** The anomaly of transactions that read a value that nobody wrote. */
+  /** The anomaly of reading a value that no transaction wrote. */
   private static final String GARBAGE_READ_RULE = "garbage-read";
 
   /**
-   * A suggestion.
+   * A suggested initial value.
    *
-   * @param explainsAll whether the history is valid with it
+   * @param makesValid whether it makes the history valid
    */
-  record Hint(Reason text, boolean explainsAll) {}
+  record Hint(Reason text, boolean makesValid) {}
 
   /** The suggestion for a violation, if there is one. */
-  Optional<Hint> of(Verdict verdict) {
+  Optional<Hint> suggestFor(Verdict verdict) {
     Optional<Hint> sharedValueHint =
         mostFrequentUnexplained(verdict)
             .or(this::mostFrequentUnwritten)
-            .flatMap(found -> tryInitialValue(found, verdict));
+            .flatMap(value -> tryInitialValue(value, verdict));
     return sharedValueHint
-        .filter(Hint::explainsAll)
+        .filter(Hint::makesValid)
         .or(() -> perRegisterHint(verdict))
         .or(() -> sharedValueHint);
   }
@@ -84,11 +84,11 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     }
     return values.isEmpty() || values.size() > LISTED_REGISTERS_MAX
         ? Optional.empty()
-        : tryInitialValue(values, verdict).filter(Hint::explainsAll);
+        : tryInitialValue(values, verdict).filter(Hint::makesValid);
   }
 
   private boolean hasRegisters() {
-    return !(checker instanceof Linearizability one) || one.model() instanceof MultiRegister;
+    return !(checker instanceof Linearizability linear) || linear.model() instanceof MultiRegister;
   }
 
   /** The unwritten value that was read from most objects. */
@@ -98,7 +98,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
             .flatMap(example -> unexplainedValue(example.certificate()).stream()));
   }
 
-  /** The value that transactions read most often although none wrote it to that register. */
+  /** The value most often read from a register to which no transaction wrote it. */
   private Optional<Object> mostFrequentUnwritten() {
     if (!hasRegisters()) {
       return Optional.empty();
@@ -116,14 +116,14 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
             .map(List::getLast));
   }
 
-  /** The register and value of each read step, or of each write step, of a transaction. */
+  /** The [register, value] pairs of a transaction's reads ("r") or writes ("w"). */
   private Stream<List<?>> steps(int transaction, String verb) {
     return columns.values().get(transaction) instanceof List<?> steps
         ? steps.stream()
-            .filter(step -> step instanceof List<?> parts && parts.size() == STEP_PARTS)
+            .filter(step -> step instanceof List<?> parts && parts.size() == STEP_LENGTH)
             .<List<?>>map(step -> (List<?>) step)
             .filter(parts -> String.valueOf(parts.getFirst()).startsWith(verb))
-            .<List<?>>map(parts -> parts.subList(1, STEP_PARTS))
+            .<List<?>>map(parts -> parts.subList(1, STEP_LENGTH))
         : Stream.empty();
   }
 
@@ -166,7 +166,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
               new Hint(Reason.of(hint, ": the history is then ", checker.name(), "."), true));
       case UNKNOWN -> Optional.of(new Hint(Reason.of(hint, "."), false));
       case INVALID ->
-          explainsMore(trial, before)
+          isImprovement(trial, before)
               ? Contradiction.of(trial)
                   .map(rest ->
                       new Hint(
@@ -177,19 +177,19 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   }
 
   /**
-   * Whether the trial explains more than the check before: no violation comes earlier, and some
-   * come later or disappear; or, for transactions, no read of an unwritten value remains.
+   * Whether the trial beats the original check: no violation comes earlier, and some come later or
+   * disappear. For transactions: no garbage read remains.
    */
-  private static boolean explainsMore(Verdict trial, Verdict before) {
+  private static boolean isImprovement(Verdict trial, Verdict before) {
     if (hasUnwrittenReads(before)) {
       return !hasUnwrittenReads(trial);
     }
-    Map<Object, Long> violationsBefore = violations(before);
-    Map<Object, Long> violationsAfter = violations(trial);
+    Map<Object, Long> violationsBefore = violationIndexes(before);
+    Map<Object, Long> violationsAfter = violationIndexes(trial);
     return !violationsAfter.equals(violationsBefore)
         && violationsAfter.entrySet().stream()
-            .allMatch(now ->
-                now.getValue() >= violationsBefore.getOrDefault(now.getKey(), Long.MAX_VALUE));
+            .allMatch(entry ->
+                entry.getValue() >= violationsBefore.getOrDefault(entry.getKey(), Long.MAX_VALUE));
   }
 
   private static boolean hasUnwrittenReads(Verdict verdict) {
@@ -197,8 +197,8 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
         .anyMatch(example -> example.certificate().rule().equals(GARBAGE_READ_RULE));
   }
 
-  /** For each invalid object, the index of the operation that no order explains. */
-  private static Map<Object, Long> violations(Verdict verdict) {
+  /** For each invalid object, the index of the non-linearizable operation. */
+  private static Map<Object, Long> violationIndexes(Verdict verdict) {
     return Verdicts.counterexamples(verdict)
         .map(Counterexample::refused)
         .collect(
@@ -214,15 +214,15 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   private static Optional<Checker> startingWith(Checker checker, Object value) {
     return switch (checker) {
       case Linearizability one -> startingWith(one.model(), value).map(one::of);
-      case IsolationChecker transactions -> Optional.of(transactions.startingWith(value));
+      case IsolationChecker transactions -> Optional.of(transactions.withInitialValue(value));
       case FallbackChecker fallback -> {
-        List<Checker> others =
+        List<Checker> adjusted =
             fallback.checkers().stream()
                 .flatMap(each -> startingWith(each, value).stream())
                 .toList();
-        yield others.size() < fallback.checkers().size()
+        yield adjusted.size() < fallback.checkers().size()
             ? Optional.empty()
-            : Optional.of(new FallbackChecker(fallback.name(), others));
+            : Optional.of(new FallbackChecker(fallback.name(), adjusted));
       }
       default -> Optional.empty();
     };

@@ -32,7 +32,7 @@ import minos.run.TimedCheck;
  * before it is shown.
  */
 public record ViolationHints(
-    Columns columns, ChosenChecker choice, JepsenTest test, Limits limits) {
+    Columns columns, ChosenChecker choice, JepsenTest jepsenTest, Limits limits) {
   private static final Duration HINT_TIME_LIMIT = Duration.ofSeconds(5);
 
   /** For each model, the weaker checks that apply to the same operations. */
@@ -56,13 +56,13 @@ public record ViolationHints(
     if (result.verdict().validity() != Validity.INVALID) {
       return result;
     }
-    Optional<InitialValueHint.Hint> initial =
-        new InitialValueHint(columns, choice.checker(), limits).of(result.verdict());
-    if (initial.isPresent()) {
-      List<String> text = Reasons.of(initial.get().text());
-      return initial.get().explainsAll()
-          ? result.withHints(text)
-          : result.mapVerdict(verdict -> prependReasons(text, verdict));
+    Optional<InitialValueHint.Hint> initialHint =
+        new InitialValueHint(columns, choice.checker(), limits).suggestFor(result.verdict());
+    if (initialHint.isPresent()) {
+      List<String> reasons = Reasons.of(initialHint.get().text());
+      return initialHint.get().makesValid()
+          ? result.withHints(reasons)
+          : result.mapVerdict(verdict -> prependReasons(reasons, verdict));
     }
     return result.withHints(
         nilReadsHint(result.verdict())
@@ -94,8 +94,8 @@ public record ViolationHints(
       return Optional.empty();
     }
     return Models.named(model.name(), choice.model().initial(), NilReads.ANY)
-        .filter(other -> passes(linear.of(other)))
-        .map(other ->
+        .filter(lenientModel -> passes(linear.of(lenientModel)))
+        .map(lenientModel ->
             "If a read of nil may have found any value, as in Knossos, add --nil-reads any: the"
                 + " history is then linearizable.");
   }
@@ -119,9 +119,9 @@ public record ViolationHints(
 
   /** Jepsen's results do not record the isolation level that a run was tested for. */
   private Optional<String> weakerIsolationHint() {
-    if (!test.passed()
+    if (!jepsenTest.passed()
         || choice.model().source() != AssumedModel.Source.OPERATIONS
-        || new TransactionSteps(columns).keys() == 0) {
+        || new TransactionSteps(columns).countKeys() == 0) {
       return Optional.empty();
     }
     return Stream.of("serializable", "snapshot-isolation", "read-committed", "read-uncommitted")

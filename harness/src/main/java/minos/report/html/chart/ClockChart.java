@@ -33,12 +33,12 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
     ChartFrame.drawBands(markup, axis, clockFaults(), TOP - 14, BOTTOM);
     ChartFrame.drawAxis(markup, axis, TOP, BOTTOM);
     markup.open("g", "class", "axis");
-    for (double share : new double[] {-1, 0, 1}) {
-      Svg.gridLine(markup, y(share * max, max), label(share * max, max));
+    for (double fraction : new double[] {-1, 0, 1}) {
+      Svg.gridLine(markup, y(fraction * max, max), label(fraction * max, max));
     }
     markup.close();
     for (int i = 0; i < lines.size(); i++) {
-      line(markup, lines.get(i), i, max);
+      drawLine(markup, lines.get(i), i, max);
     }
     markup.close();
   }
@@ -70,30 +70,30 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
   }
 
   /** Labels the line at its largest offset; dashes distinguish lines that overlap. */
-  private void line(MarkupWriter markup, ClockOffsets line, int number, double max) {
+  private void drawLine(MarkupWriter markup, ClockOffsets line, int index, double max) {
     StringBuilder path = new StringBuilder();
-    Reading farthest = line.readings().getFirst();
+    Reading peak = line.readings().getFirst();
     Reading previous = null;
     for (Reading reading : line.readings()) {
       boolean joined = previous != null && reading.nanos() - previous.nanos() <= GAP_NANOS;
       double y = y(reading.millis(), max);
       path.append(joined ? "L" : "M")
           .append(String.format(Locale.ROOT, "%.1f %.1f", axis.x(reading.nanos()), y));
-      farthest = Math.abs(reading.millis()) > Math.abs(farthest.millis()) ? reading : farthest;
+      peak = Math.abs(reading.millis()) > Math.abs(peak.millis()) ? reading : peak;
       previous = reading;
     }
-    String cssClass = "clock c" + number % 6;
+    String cssClass = "clock c" + index % 6;
     markup.open("g");
-    markup.leaf("title", line.node() + ": at most " + label(farthest.millis(), max));
-    markup.empty("path", "class", cssClass, "d", path);
+    markup.textTag("title", line.node() + ": at most " + label(peak.millis(), max));
+    markup.emptyTag("path", "class", cssClass, "d", path);
     for (Reading reading : line.readings()) {
       double x = axis.x(reading.nanos());
-      markup.empty(
+      markup.emptyTag(
           "circle", "class", cssClass + " dot", "cx", x, "cy", y(reading.millis(), max), "r", 2);
     }
-    if (Math.abs(farthest.millis()) > LABEL_THRESHOLD * max) {
-      double x = Math.min(axis.x(farthest.nanos()) + 5, ChartFrame.RIGHT - NAME_WIDTH);
-      markup.leaf("text", line.node(), "x", x, "y", y(farthest.millis(), max) + 4);
+    if (Math.abs(peak.millis()) > LABEL_THRESHOLD * max) {
+      double x = Math.min(axis.x(peak.nanos()) + 5, ChartFrame.RIGHT - NAME_WIDTH);
+      markup.textTag("text", line.node(), "x", x, "y", y(peak.millis(), max) + 4);
     }
     markup.close();
   }

@@ -10,24 +10,24 @@ public final class Html {
   private Html() {}
 
   /** Writes the head of a page, and opens its body. */
-  public static MarkupWriter page(String title, PageScript script, String moreStyle) {
+  public static MarkupWriter openPage(String title, PageScript script, String moreStyle) {
     MarkupWriter markup = new MarkupWriter();
-    markup.open("html", "lang", "en").open("head").empty("meta", "charset", "utf-8");
-    markup.empty("meta", "http-equiv", "Content-Security-Policy", "content", script.policy());
-    markup.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
-    markup.leaf("title", title).style(StyleSheet.CSS + moreStyle).close().open("body");
+    markup.open("html", "lang", "en").open("head").emptyTag("meta", "charset", "utf-8");
+    markup.emptyTag("meta", "http-equiv", "Content-Security-Policy", "content", script.policy());
+    markup.emptyTag("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
+    markup.textTag("title", title).style(StyleSheet.CSS + moreStyle).close().open("body");
     FillPatterns.write(markup);
     return markup;
   }
 
   public static void note(MarkupWriter markup, String text) {
-    markup.leaf("p", text, "class", "note");
+    markup.textTag("p", text, "class", "note");
   }
 
   /** Writes the first row of a table. */
   public static void headings(MarkupWriter markup, Stream<String> headings) {
     markup.open("tr");
-    headings.forEach(heading -> markup.leaf("th", heading));
+    headings.forEach(heading -> markup.textTag("th", heading));
     markup.close();
   }
 }

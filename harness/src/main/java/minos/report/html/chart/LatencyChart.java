@@ -22,10 +22,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private static final int ROWS = 60;
   private static final int RARE_OUTCOME_MAX = 1_000;
 
-  /**
-   * A frequent non-ok outcome is drawn in a cell only if its share of the cell's operations exceeds
-   * 1 divided by this number.
-   */
+  /** A cell shows a frequent non-ok outcome only if count &gt; cell total / this. */
   private static final int SHARE_DIVISOR = 4;
 
   void draw(MarkupWriter markup) {
@@ -36,7 +33,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     Map<Op.Type, StringBuilder> paths = binned ? cells(answered, scale) : dots(answered, scale);
     String cssClass = binned ? "cells " : "dots ";
     paths.forEach((outcome, path) ->
-        markup.empty(
+        markup.emptyTag(
             "path", "class", cssClass + outcome.name().toLowerCase(Locale.ROOT), "d", path));
   }
 
@@ -55,17 +52,17 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   }
 
   private static String mark(Op.Type outcome, double x, double y) {
-    String at = String.format(Locale.ROOT, "M%.1f %.1f", x, y);
+    String moveTo = String.format(Locale.ROOT, "M%.1f %.1f", x, y);
     return switch (outcome) {
-      case OK, INVOKE -> at + "h0";
-      case FAIL -> at + "m-2 2l4-4";
-      case INFO -> at + "m-3-3l6 6m0-6l-6 6";
+      case OK, INVOKE -> moveTo + "h0";
+      case FAIL -> moveTo + "m-2 2l4-4";
+      case INFO -> moveTo + "m-3-3l6 6m0-6l-6 6";
     };
   }
 
   /**
-   * Combines operations into cells. A rare outcome is drawn wherever it occurs, a frequent one
-   * where it has a large share.
+   * Bins operations into cells. Rare outcomes are always drawn; frequent non-ok outcomes only where
+   * their share is large.
    */
   private Map<Op.Type, StringBuilder> cells(List<OperationSpan> answered, Scale scale) {
     Map<Op.Type, int[][]> grids = new EnumMap<>(Op.Type.class);
@@ -119,9 +116,9 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     }
 
     double y(long latency) {
-      double share =
+      double fraction =
           (Math.log10((double) Math.max(1, latency)) - minExponent) / (maxExponent - minExponent);
-      return bottom - Math.clamp(share, 0, 1) * (bottom - top);
+      return bottom - Math.clamp(fraction, 0, 1) * (bottom - top);
     }
 
     void draw(MarkupWriter markup) {

@@ -26,7 +26,7 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     double columnNanos = Math.max(1, (axis.to() - axis.from()) / (double) COLUMNS);
     Map<Op.Type, int[]> counts = counts(columnNanos);
     int[] sums = new int[COLUMNS];
-    counts.values().forEach(some -> Arrays.setAll(sums, i -> sums[i] + some[i]));
+    counts.values().forEach(series -> Arrays.setAll(sums, i -> sums[i] + series[i]));
     int maxCount = Math.max(1, Arrays.stream(sums).max().orElse(1));
     drawScale(markup, maxCount * 1e9 / columnNanos);
     double[] stacked = new double[COLUMNS];
@@ -37,13 +37,13 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
         if (outcomeCounts[i] > 0) {
           double height =
               Math.max(BAR_HEIGHT_MIN, (bottom - top) * 0.94 * outcomeCounts[i] / maxCount);
-          path.append(column(i, stacked[i], height));
+          path.append(columnPath(i, stacked[i], height));
           stacked[i] += height;
         }
       }
       if (!path.isEmpty()) {
         String cssClass = "columns " + outcome.name().toLowerCase(Locale.ROOT);
-        markup.empty("path", "class", cssClass, "d", path);
+        markup.emptyTag("path", "class", cssClass, "d", path);
       }
     }
   }
@@ -51,8 +51,8 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private Map<Op.Type, int[]> counts(double columnNanos) {
     Map<Op.Type, int[]> counts = new EnumMap<>(Op.Type.class);
     for (OperationSpan span : spans) {
-      long ended = span.lastKnownTime();
-      int column = (int) ((ended - axis.from()) / columnNanos);
+      long endNanos = span.lastKnownTime();
+      int column = (int) ((endNanos - axis.from()) / columnNanos);
       counts
           .computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS])[
           Math.clamp(column, 0, COLUMNS - 1)]++;
@@ -60,7 +60,7 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     return counts;
   }
 
-  private String column(int number, double baseHeight, double height) {
+  private String columnPath(int number, double baseHeight, double height) {
     double width = (ChartFrame.RIGHT - ChartFrame.LEFT) / COLUMNS;
     double x = ChartFrame.LEFT + number * width;
     double y = bottom - baseHeight;
@@ -70,11 +70,11 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
 
   private void drawScale(MarkupWriter markup, double perSecond) {
     markup.open("g", "class", "axis");
-    for (double share : new double[] {0, 0.5, 1}) {
-      double y = bottom - share * (bottom - top) * 0.94;
+    for (double fraction : new double[] {0, 0.5, 1}) {
+      double y = bottom - fraction * (bottom - top) * 0.94;
 
       String label =
-          String.format(Locale.ROOT, perSecond < 10 ? "%.1f/s" : "%,.0f/s", share * perSecond);
+          String.format(Locale.ROOT, perSecond < 10 ? "%.1f/s" : "%,.0f/s", fraction * perSecond);
       Svg.gridLine(markup, y, label);
     }
     markup.close();

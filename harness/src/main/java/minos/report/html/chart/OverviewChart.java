@@ -16,7 +16,7 @@ public final class OverviewChart {
   private OverviewChart() {}
 
   public static void draw(Timeline timeline, MarkupWriter markup) {
-    TimeAxis axis = TimeAxis.whole(0, timeline.end());
+    TimeAxis axis = TimeAxis.uncut(0, timeline.end());
     Svg.open(
         markup,
         BOTTOM + 22,
@@ -29,15 +29,16 @@ public final class OverviewChart {
     new OutcomeChart(timeline.spans(), axis, OUTCOME_TOP, BOTTOM).draw(markup);
     timeline
         .contradiction()
-        .ifPresent(found -> {
-          double x = axis.x(found.seenNanos());
-          markup.open("g", "class", "seen").leaf("title", "end of the contradiction");
-          markup.empty("line", "x1", x, "x2", x, "y1", 2, "y2", BOTTOM).close();
+        .ifPresent(violation -> {
+          double x = axis.x(violation.endNanos());
+          markup.open("g", "class", "seen").textTag("title", "end of the contradiction");
+          markup.emptyTag("line", "x1", x, "x2", x, "y1", 2, "y2", BOTTOM).close();
         });
     ZoomWindow window = ZoomWindow.of(timeline);
     double left = axis.x(window.from());
     double width = Math.max(2, axis.x(window.to()) - left);
-    markup.empty("rect", "class", "view", "x", left, "y", 1, "width", width, "height", BOTTOM - 1);
+    markup.emptyTag(
+        "rect", "class", "view", "x", left, "y", 1, "width", width, "height", BOTTOM - 1);
     markup.close();
   }
 }

@@ -49,10 +49,12 @@ public final class ZoomChart {
   private final Timeline timeline;
   private final MarkupWriter markup;
   private final TimeAxis axis;
-  private final Map<Integer, Integer> lanes = new HashMap<>();
+  private final Map<Integer, Integer> laneByClient = new HashMap<>();
 
-  /** For each client, its process in the contradiction, or else the one nearest to the window. */
-  private final Map<Integer, Integer> processes = new HashMap<>();
+  /**
+   * The process that names each client's lane: in the contradiction, or else nearest to the window.
+   */
+  private final Map<Integer, Integer> processByClient = new HashMap<>();
 
   private final LabelSpace labels = new LabelSpace();
   private final List<OperationSpan> drawnSpans;
@@ -71,7 +73,7 @@ public final class ZoomChart {
     this.timeline = timeline;
     this.markup = markup;
     ZoomWindow window = ZoomWindow.of(timeline);
-    axis = TimeAxis.whole(window.from(), window.to());
+    axis = TimeAxis.uncut(window.from(), window.to());
     List<OperationSpan> spans = timeline.spansOf(window.key(timeline));
     operationsOnKey = spans.size();
     List<OperationSpan> near = nearest(spans, window);
@@ -81,8 +83,8 @@ public final class ZoomChart {
             .distinct()
             .limit(LANES_MAX)
             .collect(Collectors.toCollection(TreeSet::new));
-    clients.forEach(client -> lanes.put(client, lanes.size()));
-    near.forEach(span -> processes.putIfAbsent(client(span), span.process()));
+    clients.forEach(client -> laneByClient.put(client, laneByClient.size()));
+    near.forEach(span -> processByClient.putIfAbsent(client(span), span.process()));
     drawnSpans =
         near.stream()
             .filter(span -> clients.contains(client(span)))
@@ -92,7 +94,7 @@ public final class ZoomChart {
     nodesTop =
         LABEL_HEIGHT + (faultRows.isEmpty() ? 0 : ChartFrame.STRIPS_MAX * ChartFrame.STRIP_HEIGHT);
     lanesTop = nodesTop + timeline.nodes().size() * NODE_HEIGHT + 8;
-    bottom = lanesTop + lanes.size() * LANE_HEIGHT;
+    bottom = lanesTop + laneByClient.size() * LANE_HEIGHT;
   }
 
   /**
@@ -122,7 +124,7 @@ public final class ZoomChart {
   }
 
   private int lane(OperationSpan span) {
-    return Objects.requireNonNull(lanes.get(client(span)));
+    return Objects.requireNonNull(laneByClient.get(client(span)));
   }
 
   public void draw() {
@@ -144,7 +146,7 @@ public final class ZoomChart {
     IntStream.range(0, timeline.faultPeriods().size()).forEach(this::drawFault);
     drawNodeStates();
     drawnSpans.stream().filter(span -> layer(span) > 0).forEach(this::reserveBarSpace);
-    drawnSpans.forEach(this::operation);
+    drawnSpans.forEach(this::drawOperation);
     markup.close();
     drawLaneNames();
     markup.close().close();
@@ -154,17 +156,17 @@ public final class ZoomChart {
   private void drawFault(int number) {
     FaultPeriod fault = timeline.faultPeriods().get(number);
     openGroup(ChartFrame.cssClass(fault, faultRows), fault.from(), fault.to(), fault.label());
-    markup.leaf("title", fault.label());
+    markup.textTag("title", fault.label());
     if (faultRows.isEmpty()) {
-      bar(fault.from(), fault.to(), 0, bottom);
+      drawBar(fault.from(), fault.to(), 0, bottom);
     } else {
       double top = LABEL_HEIGHT - 4 + faultRows.get(number) * ChartFrame.STRIP_HEIGHT;
-      bar(fault.from(), fault.to(), top, ChartFrame.STRIP_HEIGHT - 1);
+      drawBar(fault.from(), fault.to(), top, ChartFrame.STRIP_HEIGHT - 1);
     }
     double left = Math.max(axis.x(fault.from()), faultLabelsEnd);
     String label = BarLabel.ofFault(fault.label(), fittingCharacters(left, fault.to()));
     if (isVisible(fault.from(), fault.to()) && !label.isEmpty()) {
-      markup.leaf("text", label, "x", left + 4, "y", 10);
+      markup.textTag("text", label, "x", left + 4, "y", 10);
       faultLabelsEnd = left + 4 + label.length() * CHARACTER_WIDTH;
     }
     markup.close();
@@ -181,29 +183,29 @@ public final class ZoomChart {
             period.from(),
             period.to(),
             "");
-        markup.leaf(
+        markup.textTag(
             "title",
             period.description() + ", " + seconds(period.from()) + " to " + seconds(period.to()));
-        bar(period.from(), period.to(), top + 1, NODE_HEIGHT - 3);
+        drawBar(period.from(), period.to(), top + 1, NODE_HEIGHT - 3);
         markup.close();
       }
     }
   }
 
-  private void operation(OperationSpan span) {
+  private void drawOperation(OperationSpan span) {
     int lane = lane(span);
     double top = lanesTop + lane * LANE_HEIGHT + 2;
     String cssClass = cssClass(span);
     openGroup(cssClass, span.from(), span.waitedUntil(), ContradictionChart.label(span));
-    markup.leaf("title", ContradictionChart.title(span));
-    bar(span.from(), span.waitedUntil(), top, LANE_HEIGHT - 5);
-    label(span, lane, top + LANE_HEIGHT - 9.5);
+    markup.textTag("title", ContradictionChart.tooltip(span));
+    drawBar(span.from(), span.waitedUntil(), top, LANE_HEIGHT - 5);
+    drawLabel(span, lane, top + LANE_HEIGHT - 9.5);
     markup.close();
   }
 
   /**
-   * The layer of an operation: the contradiction is above all others, and the operation that fits
-   * no order gets its label first.
+   * The drawing order: 0 outside the contradiction, 1 for the operation that fits no order
+   * (labelled first), 2 for the rest.
    */
   private int layer(OperationSpan span) {
     String cssClass = cssClass(span);
@@ -222,9 +224,9 @@ public final class ZoomChart {
       return outcome;
     }
     Contradiction contradiction = timeline.contradiction().get();
-    boolean refused = contradiction.refusedIndex() == span.index();
-    boolean core = contradiction.core().stream().anyMatch(one -> one.index() == span.index());
-    return refused ? outcome + " core refused" : core ? outcome + " core" : outcome + " dim";
+    boolean fitsNoOrder = contradiction.illegalIndex() == span.index();
+    boolean isCore = contradiction.core().stream().anyMatch(it -> it.index() == span.index());
+    return fitsNoOrder ? outcome + " core refused" : isCore ? outcome + " core" : outcome + " dim";
   }
 
   /** Opens a group that the page's script can move; {@code data-b} is missing if it has no end. */
@@ -246,37 +248,37 @@ public final class ZoomChart {
     return from <= axis.to() && to >= axis.from();
   }
 
-  private void bar(long from, long to, double top, double height) {
+  private void drawBar(long from, long to, double top, double height) {
     double left = from < axis.from() ? ChartFrame.LEFT - 4 : axis.x(from);
     double right = to > axis.to() ? ChartFrame.RIGHT + 4 : axis.x(to);
     if (isVisible(from, to)) {
       Svg.rect(markup, left, top, Math.max(2, right - left), height);
     } else {
-      markup.empty("rect", "y", top, "height", height);
+      markup.emptyTag("rect", "y", top, "height", height);
     }
   }
 
   /**
-   * Labels an operation inside its bar. If the label does not fit, only operations of the
-   * contradiction get one, beside the bar.
+   * Draws the label inside the bar if it fits; otherwise beside the bar, but only for the
+   * contradiction's operations.
    */
-  private void label(OperationSpan span, int lane, double y) {
+  private void drawLabel(OperationSpan span, int lane, double y) {
     if (!isVisible(span.from(), span.waitedUntil())) {
       return;
     }
     String label = ContradictionChart.label(span);
-    String inside =
+    String innerLabel =
         BarLabel.ofOperation(label, fittingCharacters(axis.x(span.from()), span.waitedUntil()));
     double left = axis.x(span.from());
-    if (!inside.isEmpty()) {
-      markup.leaf("text", inside, "x", left + 4, "y", y);
+    if (!innerLabel.isEmpty()) {
+      markup.textTag("text", innerLabel, "x", left + 4, "y", y);
     } else if (layer(span) > 0) {
-      String beside = BarLabel.ofOperation(label, SIDE_LABEL_CHARS);
-      double width = beside.length() * CHARACTER_WIDTH;
+      String sideLabel = BarLabel.ofOperation(label, SIDE_LABEL_CHARS);
+      double width = sideLabel.length() * CHARACTER_WIDTH;
       double right = axis.x(span.waitedUntil()) + 6;
       double x = right + width > ChartFrame.RIGHT ? left - 6 - width : right;
       if (labels.tryReserve(lane, x, x + width)) {
-        markup.leaf("text", beside, "x", x, "y", y, "class", "over");
+        markup.textTag("text", sideLabel, "x", x, "y", y, "class", "over");
       }
     }
   }
@@ -288,16 +290,16 @@ public final class ZoomChart {
 
   private void drawLaneNames() {
     for (int i = 0; i < timeline.nodes().size(); i++) {
-      name(timeline.nodes().get(i).node(), nodesTop + i * NODE_HEIGHT + NODE_HEIGHT / 2 + 3.5);
+      drawName(timeline.nodes().get(i).node(), nodesTop + i * NODE_HEIGHT + NODE_HEIGHT / 2 + 3.5);
     }
-    lanes.forEach((client, lane) ->
-        name(
-            "process " + processes.get(client),
+    laneByClient.forEach((client, lane) ->
+        drawName(
+            "process " + processByClient.get(client),
             lanesTop + lane * LANE_HEIGHT + LANE_HEIGHT / 2 + 4));
   }
 
-  private void name(String text, double y) {
-    markup.leaf("text", ChartFrame.shortened(text, 13), "x", 4, "y", y);
+  private void drawName(String text, double y) {
+    markup.textTag("text", ChartFrame.truncate(text, 13), "x", 4, "y", y);
   }
 
   private String caption() {

@@ -39,12 +39,13 @@ public record ZoomWindow(long from, long to) {
    */
   public static ZoomWindow of(Timeline timeline) {
     if (timeline.contradiction().isPresent()) {
-      Contradiction found = timeline.contradiction().get();
-      return around(found.from(), found.seenNanos(), timeline.end());
+      Contradiction contradiction = timeline.contradiction().get();
+      return around(contradiction.startNanos(), contradiction.endNanos(), timeline.end());
     }
-    OptionalLong failure = timeline.failingSince();
-    if (failure.isPresent()) {
-      return around(failure.getAsLong(), failure.getAsLong() + MARGIN_MAX_NANOS, timeline.end());
+    OptionalLong failureNanos = timeline.failingSince();
+    if (failureNanos.isPresent()) {
+      return around(
+          failureNanos.getAsLong(), failureNanos.getAsLong() + MARGIN_MAX_NANOS, timeline.end());
     }
     return slowestRecovery(timeline).orElseGet(() -> firstOperations(timeline));
   }
@@ -71,8 +72,8 @@ public record ZoomWindow(long from, long to) {
 
   private static ZoomWindow around(long from, long to, long end) {
     long margin = Math.clamp((to - from) / 2, MARGIN_MIN_NANOS, MARGIN_MAX_NANOS);
-    long begin = Math.max(0, from - margin);
-    return new ZoomWindow(begin, Math.max(begin + MARGIN_MIN_NANOS, Math.min(end, to + margin)));
+    long start = Math.max(0, from - margin);
+    return new ZoomWindow(start, Math.max(start + MARGIN_MIN_NANOS, Math.min(end, to + margin)));
   }
 
   /**
@@ -85,10 +86,10 @@ public record ZoomWindow(long from, long to) {
     if (timeline.contradiction().isPresent()) {
       return timeline.contradiction().get().key();
     }
-    long nearest = timeline.spans().stream().mapToLong(this::distance).min().orElse(0);
+    long minDistance = timeline.spans().stream().mapToLong(this::distance).min().orElse(0);
     Map<Optional<Object>, Integer> counts = new LinkedHashMap<>();
     timeline.spans().stream()
-        .filter(span -> distance(span) == nearest)
+        .filter(span -> distance(span) == minDistance)
         .forEach(
             span -> counts.merge(Optional.ofNullable(span.invocation().key()), 1, Integer::sum));
     return counts.entrySet().stream()
@@ -97,7 +98,7 @@ public record ZoomWindow(long from, long to) {
         .orElse(null);
   }
 
-  /** The time between an operation and this part, in nanoseconds; 0 if they overlap. */
+  /** The time between an operation and this window, in nanoseconds; 0 if they overlap. */
   long distance(OperationSpan span) {
     long spanEnd = span.lastKnownTime();
     return span.from() > to ? span.from() - to : Math.max(0, from - spanEnd);

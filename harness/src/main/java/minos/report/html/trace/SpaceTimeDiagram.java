@@ -29,7 +29,7 @@ final class SpaceTimeDiagram {
   private static final double LEFT = 62;
 
   /** The width to the right of the last lane, for the events of the last node. */
-  private static final double RIGHT = 64;
+  private static final double RIGHT_MARGIN = 64;
 
   private static final double TOP = 22;
   private static final double BAR_WIDTH = 9;
@@ -76,72 +76,72 @@ final class SpaceTimeDiagram {
                 OperationSpan.of(trace.fullHistory()),
                 trace.end())
             .stream()
-            .filter(one -> excerpt.nodes().contains(one.node()))
+            .filter(it -> excerpt.nodes().contains(it.node()))
             .toList();
     axis = new TraceLayout(TraceLayout.marks(excerpt, lanes, faults), excerpt.period().cuts(), TOP);
   }
 
   void draw() {
-    double width = lanes.right() + RIGHT;
+    double width = lanes.right() + RIGHT_MARGIN;
     double height = axis.end() + TOP;
     markup.open("div", "class", "space", "tabindex", 0);
-    svg("heads", width, 26);
+    openSvg("heads", width, 26);
     for (String name : lanes.names()) {
       Svg.text(markup, lanes.heading(name), lanes.x(name), 17, "text-anchor", lanes.anchor(name));
     }
     markup.close();
-    svg("diagram", width, height);
-    arrowHead();
-    grid(width);
-    states.forEach(this::states);
+    openSvg("diagram", width, height);
+    defineArrowHead();
+    drawGrid(width);
+    states.forEach(this::drawStates);
     excerpt.period().cuts().forEach(cut -> drawGap(cut, width));
     excerpt.messages().forEach(this::drawMessageArrows);
     if (excerpt.messages().stream()
         .noneMatch(message -> TraceLanes.isClient(message.sent().from()))) {
       excerpt.operations().forEach(this::drawRequestArrows);
     }
-    excerpt.operations().forEach(this::operation);
+    excerpt.operations().forEach(this::drawOperation);
     excerpt.messages().forEach(this::drawMessageLabel);
     drawNodeEvents();
-    faults.forEach(fault -> fault(fault, width));
+    faults.forEach(fault -> drawFault(fault, width));
     markup.close().close();
   }
 
-  private void svg(String cssClass, double width, double height) {
+  private void openSvg(String cssClass, double width, double height) {
     String size = "width:%dpx;height:%dpx".formatted((long) width, (long) height);
     String box = "0 0 %d %d".formatted((long) width, (long) height);
     markup.open(
         "svg", "class", cssClass, "viewBox", box, "preserveAspectRatio", "xMinYMin", "style", size);
   }
 
-  private void arrowHead() {
+  private void defineArrowHead() {
     Object[] marker = {
       "id", "arrow", "markerWidth", 7, "markerHeight", 6, "refX", 7, "refY", 3, "orient", "auto"
     };
     markup.open("defs").open("marker", marker);
-    markup.empty("path", "d", "M0,0 L7,3 L0,6 z").close().close();
+    markup.emptyTag("path", "d", "M0,0 L7,3 L0,6 z").close().close();
   }
 
-  private void grid(double width) {
+  private void drawGrid(double width) {
     markup.open("g", "class", "axis");
     for (long nanos : axis.ticks()) {
       double y = axis.y(nanos);
-      markup.leaf("text", seconds(nanos), "x", 4, "y", y + 4);
-      markup.empty("line", "x1", LEFT - 8, "x2", width, "y1", y, "y2", y);
+      markup.textTag("text", seconds(nanos), "x", 4, "y", y + 4);
+      markup.emptyTag("line", "x1", LEFT - 8, "x2", width, "y1", y, "y2", y);
     }
     markup.close();
     for (String name : lanes.names()) {
       double x = lanes.x(name);
-      markup.empty("line", "x1", x, "x2", x, "y1", 0, "y2", axis.end() + 8, "class", "lane");
+      markup.emptyTag("line", "x1", x, "x2", x, "y1", 0, "y2", axis.end() + 8, "class", "lane");
     }
   }
 
-  private void states(NodeStates node) {
+  private void drawStates(NodeStates node) {
     for (NodeStates.StatePeriod period : node.periods()) {
       if (period.from() <= excerpt.period().to() && period.to() >= excerpt.period().from()) {
         double top = axis.y(period.from());
         markup.open("g", "class", "node " + period.state().name().toLowerCase(Locale.ROOT));
-        markup.leaf("title", period.description());
+        markup.textTag("title", period.description());
         Svg.rect(
             markup,
             lanes.x(node.node()) - BAR_WIDTH / 2,
@@ -157,14 +157,14 @@ final class SpaceTimeDiagram {
     double top = axis.y(cut.from()) + 14;
     double bottom = axis.y(cut.to()) - 10;
     markup.open("g", "class", "gap");
-    markup.empty("rect", "x", 0, "y", top, "width", width, "height", Math.max(2, bottom - top));
+    markup.emptyTag("rect", "x", 0, "y", top, "width", width, "height", Math.max(2, bottom - top));
     String label =
         "%s cut out, with %,d %s"
             .formatted(
                 Durations.readable(cut.to() - cut.from()),
                 cut.messages(),
                 cut.messages() == 1 ? "message" : "messages");
-    markup.leaf("text", label, "x", LEFT, "y", (top + bottom) / 2 + 4).close();
+    markup.textTag("text", label, "x", LEFT, "y", (top + bottom) / 2 + 4).close();
   }
 
   private void drawMessageArrows(Message message) {
@@ -175,35 +175,36 @@ final class SpaceTimeDiagram {
     openMessageGroup(message);
     for (long received : message.received()) {
       double y2 = axis.y(received);
-      markup.empty("line", "x1", x1, "y1", y1, "x2", tipX, "y2", y2, "marker-end", "url(#arrow)");
+      markup.emptyTag(
+          "line", "x1", x1, "y1", y1, "x2", tipX, "y2", y2, "marker-end", "url(#arrow)");
     }
     message
         .lost()
         .ifPresent(lost -> {
           double end = x1 + LOST_ARROW_FRACTION * (x2 - x1);
           double y2 = axis.y(lost.nanos());
-          markup.empty("line", "x1", x1, "y1", y1, "x2", end, "y2", y2);
-          markup.leaf("text", "✕", "x", end, "y", y2 + 4, "text-anchor", "middle");
+          markup.emptyTag("line", "x1", x1, "y1", y1, "x2", end, "y2", y2);
+          markup.textTag("text", "✕", "x", end, "y", y2 + 4, "text-anchor", "middle");
         });
-    markup.leaf("title", message.describe()).close();
+    markup.textTag("title", message.describe()).close();
   }
 
   /** Draws arrows between an operation and the node that answered it, if that node is known. */
   private void drawRequestArrows(OperationSpan span) {
     if (lanes.names().contains(span.node())) {
       String client = TraceExcerpt.CLIENT_PREFIX + span.process();
-      markup.open("g", "class", "asked").leaf("title", ContradictionChart.title(span));
+      markup.open("g", "class", "asked").textTag("title", ContradictionChart.tooltip(span));
       if (excerpt.shows(span.from())) {
-        arrow(client, span.node(), axis.y(span.from()));
+        drawArrow(client, span.node(), axis.y(span.from()));
       }
       if (excerpt.shows(span.waitedUntil())) {
-        arrow(span.node(), client, axis.y(span.waitedUntil()));
+        drawArrow(span.node(), client, axis.y(span.waitedUntil()));
       }
       markup.close();
     }
   }
 
-  private void arrow(String from, String to, double y) {
+  private void drawArrow(String from, String to, double y) {
     double end = lanes.x(to) + Math.signum(lanes.x(from) - lanes.x(to)) * BAR_WIDTH / 2;
     Svg.line(markup, lanes.x(from), y, end, y, "marker-end", "url(#arrow)");
   }
@@ -235,22 +236,22 @@ final class SpaceTimeDiagram {
             fromLeft ? "end" : "start",
             "class",
             "name");
-        markup.leaf("title", message.describe()).close();
+        markup.textTag("title", message.describe()).close();
       }
     }
   }
 
-  private void operation(OperationSpan span) {
+  private void drawOperation(OperationSpan span) {
     String client = TraceExcerpt.CLIENT_PREFIX + span.process();
     double top = axis.y(span.from());
     double bottom = axis.y(span.waitedUntil());
     String outcome = "op " + span.outcome().name().toLowerCase(Locale.ROOT);
     String cssClass =
-        focus.refused().contains(span.index())
+        focus.refusedIndices().contains(span.index())
             ? outcome + " refused"
             : focus.core().isEmpty() || focus.isCore(span) ? outcome : outcome + " dim";
     markup.open("g", "class", cssClass);
-    markup.leaf("title", ContradictionChart.title(span));
+    markup.textTag("title", ContradictionChart.tooltip(span));
     double x = lanes.x(client);
     Svg.rect(markup, x - BAR_WIDTH / 2, top, BAR_WIDTH, Math.max(4, bottom - top));
     String label = shortened(ContradictionChart.label(span), 26);
@@ -277,24 +278,24 @@ final class SpaceTimeDiagram {
     byNodeAndTime.values().forEach(this::drawNodeEvents);
   }
 
-  private void drawNodeEvents(List<TracedNodeEvent> notes) {
-    TracedNodeEvent first = notes.getFirst();
+  private void drawNodeEvents(List<TracedNodeEvent> events) {
+    TracedNodeEvent first = events.getFirst();
     boolean changesLeadership =
-        notes.stream().anyMatch(event -> event.beginsLeadership() || event.endsLeadership());
+        events.stream().anyMatch(event -> event.beginsLeadership() || event.endsLeadership());
     double x = lanes.x(first.node());
     double y = axis.y(first.nanos()) + TraceLayout.labelOffset(countCollidingLabels(first));
-    String label = notes.stream().map(TracedNodeEvent::inWords).collect(Collectors.joining("; "));
+    String label = events.stream().map(TracedNodeEvent::describe).collect(Collectors.joining("; "));
     markup.open("g", "class", changesLeadership ? "event key" : "event");
-    markup.leaf(
-        "title", notes.stream().map(TracedNodeEvent::line).collect(Collectors.joining("\n")));
-    markup.empty("circle", "cx", x, "cy", axis.y(first.nanos()), "r", 2.5);
+    markup.textTag(
+        "title", events.stream().map(TracedNodeEvent::line).collect(Collectors.joining("\n")));
+    markup.emptyTag("circle", "cx", x, "cy", axis.y(first.nanos()), "r", 2.5);
     Svg.text(markup, shortened(label, 20), x + BAR_WIDTH, y + 3);
     markup.close();
   }
 
   /** Shortens a label to the width of a lane, less a margin. */
   private String shortened(String label, double margin) {
-    return ChartFrame.shortened(label, (int) ((lanes.width() - margin) / CHARACTER_WIDTH));
+    return ChartFrame.truncate(label, (int) ((lanes.width() - margin) / CHARACTER_WIDTH));
   }
 
   /** The number of message labels at the position where a node's event will be written. */
@@ -309,7 +310,7 @@ final class SpaceTimeDiagram {
             .count();
   }
 
-  private void fault(FaultPeriod fault, double width) {
+  private void drawFault(FaultPeriod fault, double width) {
     if (excerpt.shows(fault.from())) {
       drawFaultEdge(fault.label(), axis.y(fault.from()), width);
     }
@@ -320,7 +321,7 @@ final class SpaceTimeDiagram {
 
   private void drawFaultEdge(String label, double y, double width) {
     markup.open("g", "class", "edge");
-    markup.empty("line", "x1", LEFT, "x2", width, "y1", y, "y2", y);
-    markup.leaf("text", label, "x", LEFT + 4, "y", y - 2).close();
+    markup.emptyTag("line", "x1", LEFT, "x2", width, "y1", y, "y2", y);
+    markup.textTag("text", label, "x", LEFT + 4, "y", y - 2).close();
   }
 }

@@ -52,7 +52,7 @@ final class TimelineTable {
       if ((event.beginsLeadership() || event.endsLeadership())
           && event.nanos() >= first
           && event.nanos() <= last) {
-        add(event.nanos(), event.node(), event.inWords(), "leads");
+        add(event.nanos(), event.node(), event.describe(), "leads");
       }
     }
     trace.faults().stream()
@@ -60,7 +60,7 @@ final class TimelineTable {
         .filter(fault -> fault.overlaps(first, last))
         .forEach(fault -> addFaultRows(fault, first, last));
     rows.sort(Comparator.comparingLong(Row::nanos)); // the sort is stable
-    table(markup);
+    writeTable(markup);
   }
 
   private void add(long nanos, String node, String text, String cssClass) {
@@ -82,12 +82,12 @@ final class TimelineTable {
             : focus.core();
     for (OperationSpan span : spans) {
       String client = "process " + span.process() + ": ";
-      String cssClass = focus.refused().contains(span.index()) ? "client refused" : "client";
-      rows.add(new Row(span.from(), 0, client + span.call() + " …", cssClass));
+      String cssClass = focus.refusedIndices().contains(span.index()) ? "client refused" : "client";
+      rows.add(new Row(span.from(), 0, client + span.callText() + " …", cssClass));
       if (span.waitedUntil() != Long.MAX_VALUE) {
-        String end = client + span.call() + " → " + span.result();
+        String completion = client + span.callText() + " → " + span.resultText();
         String node = span.node().isEmpty() ? "" : " (" + span.node() + ")";
-        rows.add(new Row(span.waitedUntil(), 0, end + node, cssClass));
+        rows.add(new Row(span.waitedUntil(), 0, completion + node, cssClass));
       }
     }
   }
@@ -100,24 +100,24 @@ final class TimelineTable {
     }
   }
 
-  private void table(MarkupWriter markup) {
+  private void writeTable(MarkupWriter markup) {
     int columns = trace.nodes().size() + 1;
     markup.open("div", "class", "space", "tabindex", 0).open("table", "class", "timeline");
-    markup.open("thead").open("tr").leaf("th", "time").leaf("th", "clients");
-    trace.nodes().forEach(node -> markup.leaf("th", node));
+    markup.open("thead").open("tr").textTag("th", "time").textTag("th", "clients");
+    trace.nodes().forEach(node -> markup.textTag("th", node));
     markup.close().close().open("tbody");
     for (Row row : rows) {
       markup.open("tr", "class", row.cssClass());
-      markup.leaf("td", seconds(row.nanos()), "class", "number");
+      markup.textTag("td", seconds(row.nanos()), "class", "number");
       if (row.column() < 0) {
-        markup.leaf("td", row.text(), "colspan", columns);
+        markup.textTag("td", row.text(), "colspan", columns);
       } else {
         // A line may use the columns to its right, which are empty.
         for (int column = 0; column < row.column(); column++) {
-          markup.leaf("td", "");
+          markup.textTag("td", "");
         }
         String node = row.column() == 0 ? "" : trace.nodes().get(row.column() - 1);
-        markup.leaf("td", row.text(), "colspan", columns - row.column(), "data-node", node);
+        markup.textTag("td", row.text(), "colspan", columns - row.column(), "data-node", node);
       }
       markup.close();
     }

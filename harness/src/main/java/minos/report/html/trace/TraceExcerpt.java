@@ -41,11 +41,11 @@ record TraceExcerpt(
     Period period) {
 
   /**
-   * The time that is drawn.
+   * The drawn time range.
    *
    * @param cuts periods that were left out
-   * @param from the first drawn moment, in nanoseconds since the run began
-   * @param to the last one
+   * @param from the start, in nanoseconds since the run began
+   * @param to the end
    */
   record Period(List<Cut> cuts, long from, long to) {
     boolean shows(long nanos) {
@@ -89,11 +89,11 @@ record TraceExcerpt(
   }
 
   /**
-   * A period without drawn messages.
+   * A period cut from the diagram.
    *
    * @param from the last drawn moment before it
-   * @param to the first one after it
-   * @param messages number of messages in between
+   * @param to the first drawn moment after it
+   * @param messages the number of omitted messages
    */
   record Cut(long from, long to, int messages) {}
 
@@ -111,7 +111,7 @@ record TraceExcerpt(
     List<Long> anchors = anchors(trace, core, focus);
     List<Message> nearest = sortedByDistance(collectMessages(trace, focus, clients), anchors);
     Set<String> nodes = nodes(trace, nearest);
-    List<Message> eligible = nearest.stream().filter(message -> isBetween(message, nodes)).toList();
+    List<Message> eligible = nearest.stream().filter(message -> hasLanes(message, nodes)).toList();
     List<Message> drawn =
         eligible.stream()
             .limit(MESSAGES_MAX)
@@ -138,8 +138,9 @@ record TraceExcerpt(
                     || isDrawn.test(span.waitedUntil()))
             .toList(),
         trace.nodeEvents().stream()
-            .filter(note -> nodes.contains(note.node()) && isDrawn.test(note.nanos()))
-            .sorted(Comparator.comparingLong(note -> distance(note.nanos(), anchors)))
+            .filter(
+                nodeEvent -> nodes.contains(nodeEvent.node()) && isDrawn.test(nodeEvent.nanos()))
+            .sorted(Comparator.comparingLong(nodeEvent -> distance(nodeEvent.nanos(), anchors)))
             .limit(NODE_EVENTS_MAX)
             .sorted(Comparator.comparingLong(TracedNodeEvent::nanos))
             .toList(),
@@ -167,7 +168,8 @@ record TraceExcerpt(
   private static Set<Integer> clients(List<OperationSpan> core, TraceFocus focus) {
     return core.stream()
         .sorted(
-            Comparator.comparing((OperationSpan span) -> !focus.refused().contains(span.index()))
+            Comparator.comparing(
+                    (OperationSpan span) -> !focus.refusedIndices().contains(span.index()))
                 .thenComparing(Comparator.comparingLong(OperationSpan::from).reversed()))
         .map(OperationSpan::process)
         .distinct()
@@ -184,10 +186,11 @@ record TraceExcerpt(
         anchors.add(span.to());
       }
     }
-    long begin = anchors.stream().mapToLong(Long::longValue).min().orElse(focus.from());
+    long start = anchors.stream().mapToLong(Long::longValue).min().orElse(focus.from());
     long end = anchors.stream().mapToLong(Long::longValue).max().orElse(focus.from());
     trace.nodeEvents().stream()
-        .filter(note -> note.beginsLeadership() && note.nanos() >= begin && note.nanos() <= end)
+        .filter(nodeEvent ->
+            nodeEvent.beginsLeadership() && nodeEvent.nanos() >= start && nodeEvent.nanos() <= end)
         .map(TracedNodeEvent::nanos)
         .forEach(anchors::add);
     return anchors.stream().filter(focus::contains).toList();
@@ -218,7 +221,7 @@ record TraceExcerpt(
         .map(out ->
             new Message(
                 out,
-                RunTrace.type(out.body()),
+                RunTrace.messageType(out.body()),
                 received.getOrDefault(out.message(), List.of()),
                 Optional.ofNullable(dropped.get(out.message()))))
         .toList();
@@ -227,8 +230,9 @@ record TraceExcerpt(
   private static boolean hasRelevantEndpoints(
       Traced.Sent sent, List<String> nodes, Set<Integer> clients) {
     return Stream.of(sent.from(), sent.to())
-        .allMatch(end ->
-            nodes.contains(end) || clients.stream().anyMatch(id -> end.equals(CLIENT_PREFIX + id)));
+        .allMatch(endpoint ->
+            nodes.contains(endpoint)
+                || clients.stream().anyMatch(id -> endpoint.equals(CLIENT_PREFIX + id)));
   }
 
   private static List<Message> sortedByDistance(List<Message> messages, List<Long> anchors) {
@@ -260,9 +264,9 @@ record TraceExcerpt(
         .collect(Collectors.toSet());
   }
 
-  private static boolean isBetween(Message message, Set<String> nodes) {
+  private static boolean hasLanes(Message message, Set<String> nodes) {
     return Stream.of(message.sent().from(), message.sent().to())
-        .allMatch(end -> end.startsWith(CLIENT_PREFIX) || nodes.contains(end));
+        .allMatch(endpoint -> endpoint.startsWith(CLIENT_PREFIX) || nodes.contains(endpoint));
   }
 
   private static List<Cut> cuts(NavigableSet<Long> moments, List<Message> omitted) {
@@ -271,7 +275,8 @@ record TraceExcerpt(
       Long from = moments.floor(message.sent().nanos());
       Long to = moments.higher(message.sent().nanos());
       if (from != null && to != null) {
-        cuts.merge(from, new Cut(from, to, 1), (cut, one) -> new Cut(from, to, cut.messages() + 1));
+        cuts.merge(
+            from, new Cut(from, to, 1), (cut, added) -> new Cut(from, to, cut.messages() + 1));
       }
     }
     return List.copyOf(cuts.values());

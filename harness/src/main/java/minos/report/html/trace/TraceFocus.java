@@ -9,16 +9,16 @@ import minos.report.picture.OperationSpan;
  *
  * @param reasons why the run did not pass, in whole sentences
  * @param core the operations of the contradiction, ordered by start time; empty if there is none
- * @param refused the indices of the operations that fit no order
+ * @param refusedIndices the indices of the operations that fit no order
  * @param from the earliest time to draw, in nanoseconds since the run began
  * @param to the latest time to draw
  */
 public record TraceFocus(
-    List<String> reasons, List<OperationSpan> core, Set<Long> refused, long from, long to) {
+    List<String> reasons, List<OperationSpan> core, Set<Long> refusedIndices, long from, long to) {
   public TraceFocus {
     reasons = List.copyOf(reasons);
     core = List.copyOf(core);
-    refused = Set.copyOf(refused);
+    refusedIndices = Set.copyOf(refusedIndices);
   }
 
   boolean contains(long nanos) {
@@ -26,7 +26,7 @@ public record TraceFocus(
   }
 
   boolean isCore(OperationSpan span) {
-    return core.stream().anyMatch(one -> one.index() == span.index());
+    return core.stream().anyMatch(it -> it.index() == span.index());
   }
 
   /**

@@ -56,7 +56,7 @@ record TraceLanes(List<String> names, double left, double width) {
         : left + width * (indexOf(name) + 0.5);
   }
 
-  /** The index of the gap between lanes that contains the label of an arriving message. */
+  /** The index of the inter-lane gap that holds an arriving message's label. */
   int labelColumn(String from, String to) {
     return indexOf(to) + (x(from) <= x(to) ? 0 : 1);
   }

@@ -32,7 +32,7 @@ final class TraceLayout {
   private final NavigableMap<Long, Double> yByNanos = new TreeMap<>();
 
   /** How many labels are stacked at the same time in the same column. */
-  private final Map<Mark, Integer> labels = new HashMap<>();
+  private final Map<Mark, Integer> labelCounts = new HashMap<>();
 
   /**
    * A point in time that is drawn.
@@ -52,7 +52,7 @@ final class TraceLayout {
     Map<Integer, Double> lastYByColumn = new HashMap<>();
     for (Mark mark : sorted) {
       double y = timeBasedY(mark.nanos(), cuts, top);
-      int stackedLabels = mark.column() == NO_COLUMN ? 0 : labels.merge(mark, 1, Integer::sum);
+      int stackedLabels = mark.column() == NO_COLUMN ? 0 : labelCounts.merge(mark, 1, Integer::sum);
       if (stackedLabels > 1) {
         lastYByColumn.put(mark.column(), y + (stackedLabels - 1) * LABEL_HEIGHT);
       } else if (stackedLabels == 1) {
@@ -78,11 +78,11 @@ final class TraceLayout {
     if (before.getKey() == nanos) {
       return before.getValue();
     }
-    boolean cut =
+    boolean crossesCut =
         cuts.stream().anyMatch(each -> each.from() < nanos && each.to() > before.getKey());
     double spacing =
         Math.clamp((nanos - before.getKey()) / 1e6 * PIXELS_PER_MILLI, SPACING_MIN, SPACING_MAX);
-    return before.getValue() + (cut ? CUT_HEIGHT : spacing);
+    return before.getValue() + (crossesCut ? CUT_HEIGHT : spacing);
   }
 
   /**
@@ -106,8 +106,8 @@ final class TraceLayout {
       return before == null ? (after == null ? 0 : after.getValue()) : end();
     }
     long gap = after.getKey() - before.getKey();
-    double share = gap == 0 ? 0 : (double) (nanos - before.getKey()) / gap;
-    return before.getValue() + share * (after.getValue() - before.getValue());
+    double fraction = gap == 0 ? 0 : (double) (nanos - before.getKey()) / gap;
+    return before.getValue() + fraction * (after.getValue() - before.getValue());
   }
 
   /** The times that get a label on the axis, chosen to be far enough apart. */
@@ -146,7 +146,7 @@ final class TraceLayout {
     }
     excerpt
         .nodeEvents()
-        .forEach(note -> marks.add(new Mark(note.nanos(), lanes.indexOf(note.node()) + 1)));
+        .forEach(event -> marks.add(new Mark(event.nanos(), lanes.indexOf(event.node()) + 1)));
     for (FaultPeriod fault : faults) {
       for (long edge : new long[] {fault.from(), fault.to()}) {
         if (excerpt.shows(edge)) {

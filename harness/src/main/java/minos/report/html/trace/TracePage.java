@@ -47,27 +47,27 @@ public final class TracePage {
    *
    * @param title the page title, which names the run
    * @param log the log lines of all nodes near the contradiction, ordered by time
-   * @param omitted the number of log lines in the period that are not shown
+   * @param omittedLines the number of log lines in the period that are not shown
    */
   public static String of(
-      String title, RunTrace trace, TraceFocus focus, List<NodeLogs.Line> log, int omitted) {
+      String title, RunTrace trace, TraceFocus focus, List<NodeLogs.Line> log, int omittedLines) {
     TraceExcerpt excerpt = TraceExcerpt.of(trace, focus);
     List<String> types =
         excerpt.messages().stream().map(TraceExcerpt.Message::type).distinct().sorted().toList();
-    MarkupWriter markup = Html.page(title, PageScript.TRACE, CSS + filters(types));
-    markup.leaf("h1", title);
-    focus.reasons().forEach(reason -> markup.leaf("p", reason));
-    markup.open("p").leaf("a", "report of this run", "href", "./report.html").close();
+    MarkupWriter markup = Html.openPage(title, PageScript.TRACE, CSS + filterCss(types));
+    markup.textTag("h1", title);
+    focus.reasons().forEach(reason -> markup.textTag("p", reason));
+    markup.open("p").textTag("a", "report of this run", "href", "./report.html").close();
     if (!excerpt.messages().isEmpty()) {
-      messages(markup, trace, excerpt, focus, types);
+      writeMessages(markup, trace, excerpt, focus, types);
     }
     if (excerpt.messages().isEmpty() || !log.isEmpty()) {
-      markup.leaf("h2", "Clients, faults and node logs");
-      if (omitted > 0) {
-        markup.leaf(
+      markup.textTag("h2", "Clients, faults and node logs");
+      if (omittedLines > 0) {
+        markup.textTag(
             "p",
             "Not shown: %,d log lines that are further from the faults and the contradiction. --from and --to select a shorter part; nodes/ has all."
-                .formatted(omitted));
+                .formatted(omittedLines));
       }
       new TimelineTable(trace, focus, log).write(markup);
       Html.note(markup, timelineCaption(excerpt, log));
@@ -75,28 +75,28 @@ public final class TracePage {
     return markup.script(PageScript.TRACE.text()).close().close().document();
   }
 
-  private static void messages(
+  private static void writeMessages(
       MarkupWriter markup,
       RunTrace trace,
       TraceExcerpt excerpt,
       TraceFocus focus,
       List<String> types) {
-    markup.leaf("h2", "Messages");
-    List<String> active =
+    markup.textTag("h2", "Messages");
+    List<String> activeFaults =
         trace.faults().stream()
             .map(fault -> FaultPeriod.of(fault, trace.end()))
             .filter(fault -> fault.overlaps(excerpt.period().from(), excerpt.period().to()))
             .map(Timeline::labelWithTimes)
             .toList();
-    if (!active.isEmpty()) {
-      markup.leaf("p", "Active faults: " + String.join("; ", active));
+    if (!activeFaults.isEmpty()) {
+      markup.textTag("p", "Active faults: " + String.join("; ", activeFaults));
     }
     for (int type = 0; type < types.size(); type++) {
-      markup.empty("input", "type", "checkbox", "id", "t" + type, "checked", "checked");
-      markup.leaf("label", types.get(type), "for", "t" + type, "class", "filter");
+      markup.emptyTag("input", "type", "checkbox", "id", "t" + type, "checked", "checked");
+      markup.textTag("label", types.get(type), "for", "t" + type, "class", "filter");
     }
     new SpaceTimeDiagram(trace, excerpt, focus, types, markup).draw();
-    markup.leaf("output", "", "id", "chosen", "aria-live", "polite");
+    markup.textTag("output", "", "id", "chosen", "aria-live", "polite");
     Html.note(markup, caption(trace, excerpt, focus));
   }
 
@@ -127,7 +127,7 @@ public final class TracePage {
   }
 
   /** Style rules that hide a type of message if its box is not checked. */
-  private static String filters(List<String> types) {
+  private static String filterCss(List<String> types) {
     StringBuilder rules = new StringBuilder();
     for (int type = 0; type < types.size(); type++) {
       rules.append(

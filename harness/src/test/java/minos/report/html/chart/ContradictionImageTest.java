@@ -23,7 +23,7 @@ import org.xml.sax.InputSource;
 class ContradictionImageTest {
   private final RunReport run = SampleReports.staleRead();
   private final String svg =
-      ContradictionChart.image(run.contradiction().orElseThrow(), run.faultPeriods());
+      ContradictionChart.toSvg(run.contradiction().orElseThrow(), run.faultPeriods());
 
   @Test
   void is_an_SVG_file_with_the_operations_that_contradict_each_other_and_no_others()

@@ -47,7 +47,7 @@ final class ClusterStart {
   private final StartProgress progress;
 
   /** The nodes that are restarted if they exit, each with its restarts so far. */
-  private final Map<String, Integer> restarts = new ConcurrentHashMap<>();
+  private final Map<String, Integer> restartCounts = new ConcurrentHashMap<>();
 
   ClusterStart(
       ServerProbe probe, ServerShell shell, ClusterReadiness readiness, StartProgress progress) {
@@ -71,8 +71,8 @@ final class ClusterStart {
         .nodes(role -> role.use() == NodeRole.Use.HELPER)
         .forEach(node -> servers.node(node).allowToFinish());
     for (StartOrder.Stage stage : StartOrder.of(store)) {
-      await(stage.healthy(), probe::isHealthy);
-      await(stage.ready(), probe::hasStarted);
+      await(stage.awaitHealthy(), probe::isHealthy);
+      await(stage.awaitReady(), probe::hasStarted);
       List<String> headStartNodes =
           stage.nodes().stream().filter(node -> headStart(node).isPositive()).toList();
       for (String node : headStartNodes) {
@@ -82,8 +82,8 @@ final class ClusterStart {
       start(stage.nodes().stream().filter(node -> !headStartNodes.contains(node)).toList());
     }
     await(roles.nodes(role -> role.use() != NodeRole.Use.SPARE), probe::hasStarted);
-    restarts.keySet().forEach(node -> servers.node(node).mayEnd(false));
-    restarts.clear();
+    restartCounts.keySet().forEach(node -> servers.node(node).mayEnd(false));
+    restartCounts.clear();
     for (SetupStep step : store.setup()) {
       List<String> nodes = store.role(step.role()).nodes();
       for (String node : step.onEachServer() ? nodes : nodes.subList(0, 1)) {
@@ -100,16 +100,16 @@ final class ClusterStart {
 
   private Duration headStart(String node) {
     RoleDescription role = store.roleOf(node);
-    int commands = Math.max(2, role.server().program().commands().size());
-    return role.index(node) < Math.min(commands, role.nodes().size())
+    int commandCount = Math.max(2, role.server().program().commands().size());
+    return role.index(node) < Math.min(commandCount, role.nodes().size())
         ? role.server().headStart()
         : Duration.ZERO;
   }
 
   private void start(List<String> nodes) throws ClusterFailed {
     for (String node : nodes) {
-      if (store.roleOf(node).restarts(node) && !store.roleOf(node).server().restarts()) {
-        restarts.put(node, 0);
+      if (store.roleOf(node).autoRestarts(node) && !store.roleOf(node).server().autoRestarts()) {
+        restartCounts.put(node, 0);
         servers.node(node).mayEnd(true);
       }
     }
@@ -124,7 +124,7 @@ final class ClusterStart {
       return;
     }
     List<String> pendingNodes = new CopyOnWriteArrayList<>(nodes);
-    Duration limit =
+    Duration timeout =
         Collections.max(
             nodes.stream().map(node -> store.roleOf(node).server().startLimit()).toList());
     String step =
@@ -132,7 +132,7 @@ final class ClusterStart {
     Optional<String> timeoutMessage =
         readiness.await(
             step,
-            limit,
+            timeout,
             () -> {
               restartExited();
               pendingNodes.removeIf(isDone);
@@ -149,17 +149,17 @@ final class ClusterStart {
   }
 
   private void restartExited() {
-    for (String name : List.copyOf(restarts.keySet())) {
+    for (String name : List.copyOf(restartCounts.keySet())) {
       ServerNode node = servers.node(name);
       try {
         if (node.state() == Node.State.GONE) {
-          if (restarts.merge(name, 1, Integer::sum) > RESTARTS_MAX) {
+          if (restartCounts.merge(name, 1, Integer::sum) > RESTARTS_MAX) {
             node.mayEnd(false);
           } else {
             node.start();
           }
         }
-      } catch (FaultNotInjected e) { // It has exited again at once; the next look counts that.
+      } catch (FaultNotInjected e) { // The node exited again at once; the next poll counts it.
       }
     }
   }
@@ -191,15 +191,15 @@ final class ClusterStart {
   /** Returns what went wrong; empty if nothing did. */
   private String attempt(SetupStep step, String node) {
     RequestDescription call = step.request();
-    if (call.request() instanceof RequestTemplate.Command(List<TextTemplate> words)) {
+    if (call.request() instanceof RequestTemplate.Command(List<TextTemplate> script)) {
       Map<String, String> clusterValues = probe.cluster().ofServer(node).asStrings();
       clusterValues
           .keySet()
           .removeAll(Placeholders.values(probe.cluster().internal(node)).keySet());
-      ServerShell.FinishedCommand finished = shell.run(words.getFirst().with(clusterValues), node);
+      ServerShell.FinishedCommand finished = shell.run(script.getFirst().with(clusterValues), node);
       return finished.succeeded() ? "" : finished.toString();
     }
-    RequestResult result = probe.ask(call, node, ServerShell.COMMAND_TIMEOUT);
-    return call.isOk(result) ? "" : result.inWords();
+    RequestResult result = probe.send(call, node, ServerShell.COMMAND_TIMEOUT);
+    return call.isOk(result) ? "" : result.describe();
   }
 }

@@ -45,12 +45,9 @@ import minos.store.world.StoreWorld;
 import minos.time.Polling;
 import minos.time.Time;
 
-/** Uses the servers of a store as its description says, in any world. */
+/** Adapts a described store's servers to a run, in any world. */
 public final class DescribedStoreAdapter implements StoreAdapter {
-  /**
-   * The maximum time for which requests are sent while the clock faults are verified; the
-   * verification takes less.
-   */
+  /** How long to keep sending requests while clock faults are verified; an upper bound. */
   private static final Duration CLOCK_PROOF_TIMEOUT = Duration.ofMinutes(1);
 
   private final StoreDescription store;
@@ -72,7 +69,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final Optional<ClientPrograms> programs;
   private final Optional<ClientProgramPool> clientPool;
   private final UnaryOperator<Client> positionTracker;
-  private final UnaryOperator<Client> guard = AnswerGuard.ofRun();
+  private final UnaryOperator<Client> guard = AnswerGuard.wrapperForRun();
   private final RunKeys keys;
 
   /** The current roles: a spare moves to the role that it joins. */
@@ -96,7 +93,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
       Time time) {
     this.keys = keys;
     this.programs = programs;
-    this.cluster = prepared.cluster();
+    this.cluster = prepared.placeholders();
     this.store = cluster.store();
     this.roles = store.nodeRoles();
     this.setup = setup;
@@ -106,7 +103,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.probe = new ServerProbe(cluster, servers, sender);
     this.shell = new ServerShell(servers::host, cluster.internal(), cluster.external(), sender);
     this.faultInjector = new FaultCommandInjector(store, shell);
-    this.versions = new RunningVersions(store, probe::serves, prepared.upgrade());
+    this.versions = new RunningVersions(store, probe::isServing, prepared.upgrade());
     this.members =
         store.faultTargetRoles().stream()
             .filter(role -> role.requests().members().isPresent())
@@ -136,10 +133,12 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   private LeaderWatch.LeaderQuery leaderQuery(RoleDescription role) {
     return role.requests()
-        .leads()
+        .leaderCheck()
         .<LeaderWatch.LeaderQuery>map(call ->
             node ->
-                roles.roleOf(node).isFaultTarget() ? probe.term(call, node) : OptionalLong.empty())
+                roles.roleOf(node).isFaultTarget()
+                    ? probe.leaderTerm(call, node)
+                    : OptionalLong.empty())
         .orElse(outputWatch);
   }
 
@@ -172,7 +171,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     return store.faultTargetRoles().stream()
         .filter(role ->
             waitsForLeader
-                && role.requests().leads().isPresent()
+                && role.requests().leaderCheck().isPresent()
                 && primaries(role.name()).isEmpty())
         .findFirst();
   }
@@ -231,23 +230,23 @@ public final class DescribedStoreAdapter implements StoreAdapter {
             .orElseGet(() ->
                 new DescribedStoreClient(
                     store, cluster.clientFacingServers(), sender, process, time));
-    return positionTracker.apply(guard.apply(keys.wrap(withState(client, process))));
+    return positionTracker.apply(guard.apply(keys.wrap(withStateQuery(client, process))));
   }
 
   /**
    * Wraps a client so that Minos itself sends the request {@code state}, whatever kind of client
    * the store has.
    */
-  private Client withState(Client client, int process) {
+  private Client withStateQuery(Client client, int process) {
     if (store.clients().state().isEmpty()) {
       return client;
     }
-    Client requests =
+    Client stateClient =
         new DescribedStoreClient(store, cluster.clientFacingServers(), sender, process, time);
     return new Client() {
       @Override
       public void invoke(Op op, Consumer<Completion> done) {
-        (op.f().equals(STATE) ? requests : client).invoke(op, done);
+        (op.f().equals(STATE) ? stateClient : client).invoke(op, done);
       }
 
       @Override
@@ -276,12 +275,12 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public boolean restarts(String node) {
-    return store.roleOf(node).restarts(node);
+    return store.roleOf(node).autoRestarts(node);
   }
 
   @Override
   public Duration takeover() {
-    return store.takeover();
+    return store.failoverTime();
   }
 
   @Override
@@ -322,8 +321,10 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         watch::onOutputLine);
     for (String node : faultTargetNodes()) {
       ServerFiles files = store.roleOf(node).server().files();
-      if (!files.stored().isEmpty() && servers.host(node).isEmpty() && store.attached().isEmpty()) {
-        watch.watchFiles(cluster.internal(node), files.layout(cluster.internal(node)));
+      if (!files.globsByKind().isEmpty()
+          && servers.host(node).isEmpty()
+          && store.attachment().isEmpty()) {
+        watch.watchFiles(cluster.internal(node), files.kindMatcher(cluster.internal(node)));
       }
     }
   }
@@ -338,17 +339,17 @@ public final class DescribedStoreAdapter implements StoreAdapter {
    */
   @Override
   public void expectElection() {
-    mainLeaderWatch().filter(any -> !outputWatch.hasRoles()).ifPresent(LeaderWatch::pollFaster);
+    mainLeaderWatch().filter(any -> !outputWatch.showsLeader()).ifPresent(LeaderWatch::pollFaster);
   }
 
   @Override
   public boolean answersWhoLeads() {
-    return store.mainRole().requests().leads().isPresent();
+    return store.mainRole().requests().leaderCheck().isPresent();
   }
 
   @Override
   public void close() {
-    if (store.attached().isPresent() || !setup.keep()) {
+    if (store.attachment().isPresent() || !setup.keep()) {
       faultInjector.healRemaining();
     }
     leaderWatches.values().forEach(LeaderWatch::close);
@@ -374,8 +375,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     }
 
     @Override
-    public boolean serves(String node) {
-      return probe.serves(node);
+    public boolean isServing(String node) {
+      return probe.isServing(node);
     }
 
     @Override

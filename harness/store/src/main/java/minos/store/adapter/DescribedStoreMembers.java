@@ -46,7 +46,7 @@ final class DescribedStoreMembers implements Members {
     /** Starts a spare node for the first time. */
     void start(String node) throws FaultNotInjected;
 
-    boolean serves(String node);
+    boolean isServing(String node);
 
     /**
      * The nodes that claim to lead, the latest first; empty if the store does not report its
@@ -72,12 +72,12 @@ final class DescribedStoreMembers implements Members {
    */
   @Override
   public synchronized SortedSet<String> voters() throws FaultNotInjected {
-    if (requests.areAutomatic()) {
-      return new TreeSet<>(nodes.stream().filter(servers::serves).toList());
+    if (requests.isAutoJoin()) {
+      return new TreeSet<>(nodes.stream().filter(servers::isServing).toList());
     }
-    return requests.list().isEmpty()
+    return requests.listRequest().isEmpty()
         ? new TreeSet<>(knownVoters)
-        : sender.list(requests.list().get());
+        : sender.listVoters(requests.listRequest().get());
   }
 
   @Override
@@ -94,7 +94,7 @@ final class DescribedStoreMembers implements Members {
 
   @Override
   public boolean mustJoinBeforeStart() {
-    return !requests.areAutomatic();
+    return !requests.isAutoJoin();
   }
 
   /**
@@ -105,7 +105,7 @@ final class DescribedStoreMembers implements Members {
   @Override
   public synchronized List<String> ask(List<Wish> wishes) throws FaultNotInjected {
     List<String> outcomes = new ArrayList<>();
-    boolean isAnyDone = requests.areAutomatic();
+    boolean isAnyDone = requests.isAutoJoin();
     for (Wish wish : wishes) {
       switch (wish) {
         case Wish.Add(String node) -> isAnyDone |= add(node, outcomes);
@@ -121,7 +121,7 @@ final class DescribedStoreMembers implements Members {
           }
         }
         case Wish.Transfer(String node) ->
-            isAnyDone |= tryChange(successor(node), Change.TRANSFER, outcomes);
+            isAnyDone |= tryChange(transferTarget(node), Change.TRANSFER, outcomes);
       }
     }
     if (!isAnyDone) {
@@ -140,13 +140,13 @@ final class DescribedStoreMembers implements Members {
    * Returns the target of a leadership transfer: the given node, or another member if that node
    * already leads.
    */
-  private String successor(String node) {
-    return leads(node).orElse(false)
+  private String transferTarget(String node) {
+    return isLeader(node).orElse(false)
         ? knownVoters.stream().filter(other -> !other.equals(node)).findFirst().orElse(node)
         : node;
   }
 
-  private Optional<Boolean> leads(String node) {
+  private Optional<Boolean> isLeader(String node) {
     return servers.leaders().map(leaders -> leaders.indexOf(node) == 0);
   }
 
@@ -154,7 +154,7 @@ final class DescribedStoreMembers implements Members {
     String prefix = change.label() + " " + node + ": ";
     try {
       String outcome =
-          requests.areAutomatic() ? "servers join by themselves" : request(node, change);
+          requests.isAutoJoin() ? "servers join by themselves" : sendChange(node, change);
       switch (change) {
         case ADD, PROMOTE -> completeAddition(node);
         case REMOVE -> {
@@ -164,7 +164,7 @@ final class DescribedStoreMembers implements Members {
         }
         case ADD_LEARNER -> requireListed(node, false);
         case TRANSFER -> {
-          if (!Polling.until(CHANGE_TIMEOUT, () -> leads(node).orElse(true))) {
+          if (!Polling.until(CHANGE_TIMEOUT, () -> isLeader(node).orElse(true))) {
             throw new FaultNotInjected("accepted, but it does not lead");
           }
         }
@@ -178,17 +178,17 @@ final class DescribedStoreMembers implements Members {
   }
 
   /**
-   * Records a new voter; a spare is also started and must then be listed. Other nodes may be down
-   * when they are added, as after a wipe, and be listed only later.
+   * Records a new voter. A spare is also started, and must appear in the member list. Other nodes
+   * may be down, as after a wipe, and appear later.
    */
   private void completeAddition(String node) throws FaultNotInjected {
     knownVoters.add(node);
     if (unstartedSpares.remove(node)) {
       servers.start(node);
-      sender.include(node);
+      sender.addServer(node);
       // Until the node serves, it is a voter that cannot vote, which the next fault would not
       // expect.
-      boolean unused = Polling.untilAnswered(CHANGE_TIMEOUT, () -> servers.serves(node));
+      boolean unused = Polling.untilAnswered(CHANGE_TIMEOUT, () -> servers.isServing(node));
       requireListed(node, true);
     }
   }
@@ -196,7 +196,7 @@ final class DescribedStoreMembers implements Members {
   private void requireListed(String node, boolean isVoter) throws FaultNotInjected {
     Predicate<Set<String>> isAsExpected = voters -> voters.contains(node) == isVoter;
     if (requests
-        .list()
+        .listRequest()
         .flatMap(list -> sender.awaitList(list, isAsExpected))
         .filter(isAsExpected.negate())
         .isPresent()) {
@@ -206,18 +206,18 @@ final class DescribedStoreMembers implements Members {
   }
 
   /**
-   * Sends a membership change. A change may cause an election, in which its own answer is lost and
-   * the next change is refused. So if no server accepts the change, it is sent once more unless the
-   * list of voters shows that it took effect.
+   * Sends a membership change. A change may cause an election, which loses its answer and blocks
+   * the next change. So a change that no server accepts is retried once, unless the voter list
+   * shows that it took effect.
    */
-  private String request(String node, Change change) throws FaultNotInjected {
+  private String sendChange(String node, Change change) throws FaultNotInjected {
     RequestDescription request = Objects.requireNonNull(requests.changes().get(change));
     try {
-      return "done by " + sender.change(request, node);
+      return "done by " + sender.sendChange(request, node);
     } catch (FaultNotInjected refusal) {
       boolean isVoter =
           requests
-              .list()
+              .listRequest()
               .flatMap(list -> sender.awaitList(list, any -> true))
               .orElseThrow(() -> refusal)
               .contains(node);
@@ -225,7 +225,7 @@ final class DescribedStoreMembers implements Members {
           isVoter
               ? change == Change.ADD && unstartedSpares.contains(node)
               : change == Change.REMOVE;
-      return isDone ? "done according to the list" : "done by " + sender.change(request, node);
+      return isDone ? "done according to the list" : "done by " + sender.sendChange(request, node);
     }
   }
 }

@@ -45,10 +45,10 @@ final class FaultCommandInjector implements CustomFaults {
    * the server.
    */
   void healRemaining() {
-    for (PendingHeal each : List.copyOf(pendingHeals)) {
+    for (PendingHeal pending : List.copyOf(pendingHeals)) {
       try {
-        if (pendingHeals.remove(each)) {
-          LOG.warn("{}", runHeal(each));
+        if (pendingHeals.remove(pending)) {
+          LOG.warn("{}", runHeal(pending));
         }
       } catch (FaultNotInjected e) {
         LOG.warn("not healed: {}", e.getMessage());
@@ -57,7 +57,7 @@ final class FaultCommandInjector implements CustomFaults {
   }
 
   private String runHeal(PendingHeal fault) throws FaultNotInjected {
-    String observations = evidence(shell.run(fault.heal, fault.node), fault.node);
+    String observations = requireSuccess(shell.run(fault.heal, fault.node), fault.node);
     pendingHeals.remove(fault);
     shell.removePendingHeal(fault.heal, fault.node);
     return observations;
@@ -75,7 +75,7 @@ final class FaultCommandInjector implements CustomFaults {
     }
     List<String> observations =
         new ArrayList<>(
-            List.of(evidence(shell.run(faultCommand.command(), node.name()), node.name())));
+            List.of(requireSuccess(shell.run(faultCommand.command(), node.name()), node.name())));
     if (faultCommand.proof().isPresent()) {
       observations.add(awaitProof(faultCommand.proof().get(), node));
     }
@@ -116,10 +116,10 @@ final class FaultCommandInjector implements CustomFaults {
               }
               return last[0].succeeded();
             });
-    return "proof: " + evidence(last[0], node.name());
+    return "proof: " + requireSuccess(last[0], node.name());
   }
 
-  private static String evidence(ServerShell.FinishedCommand command, String node)
+  private static String requireSuccess(ServerShell.FinishedCommand command, String node)
       throws FaultNotInjected {
     if (!command.succeeded()) {
       throw new FaultNotInjected(node + ": " + command);

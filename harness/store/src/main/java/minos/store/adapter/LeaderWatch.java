@@ -21,10 +21,7 @@ final class LeaderWatch implements AutoCloseable {
   private static final long FAST_PAUSE_NANOS = 10_000_000;
   private static final long PAUSE_MAX_NANOS = 3_000_000_000L;
 
-  /**
-   * A claim expires when a poll has been unanswered for longer than both this time and three times
-   * the server's usual latency.
-   */
+  /** A claim expires when a poll is unanswered for longer than max(this, 3 * usual latency). */
   private static final long OVERDUE_NANOS = 1_000_000_000;
 
   private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(5);
@@ -43,7 +40,7 @@ final class LeaderWatch implements AutoCloseable {
      * Returns the term in which the server leads, or 0 if it reports no term; empty if it does not
      * lead.
      */
-    OptionalLong term(String node);
+    OptionalLong leaderTerm(String node);
   }
 
   /**
@@ -78,7 +75,7 @@ final class LeaderWatch implements AutoCloseable {
   private synchronized void ensureStarted() {
     if (!hasStarted) {
       hasStarted = true;
-      servers.forEach(server -> Thread.ofVirtual().start(server::watch));
+      servers.forEach(server -> Thread.ofVirtual().start(server::pollLoop));
       boolean unused =
           Polling.until(FIRST_ANSWER_TIMEOUT, () -> servers.stream().allMatch(Server::hasAnswered));
     }
@@ -96,7 +93,7 @@ final class LeaderWatch implements AutoCloseable {
         .forEach(server -> server.wakeUp.release());
   }
 
-  /** Polls the servers that do not lead more often, for a short time. */
+  /** Briefly polls the followers more often. */
   void pollFaster() {
     fastPollingUntil = time.nanos() + PAUSE_MIN_NANOS;
   }
@@ -111,19 +108,19 @@ final class LeaderWatch implements AutoCloseable {
     private final String node;
     private final Semaphore wakeUp = new Semaphore(0);
     private Optional<Claim> claim = Optional.empty();
-    private OptionalLong askedAt = OptionalLong.empty();
+    private OptionalLong pollStartedAt = OptionalLong.empty();
     private long latencyNanos = -1;
 
     Server(String node) {
       this.node = node;
     }
 
-    void watch() {
+    void pollLoop() {
       try {
         while (!closed) {
           boolean wasLeader = claim().isPresent();
           recordPollStart();
-          OptionalLong term = query.term(node);
+          OptionalLong term = query.leaderTerm(node);
           recordAnswer(term);
           if (wasLeader != term.isPresent()) {
             onClaim.accept(node);
@@ -149,15 +146,15 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     private synchronized void recordPollStart() {
-      askedAt = OptionalLong.of(time.nanos());
+      pollStartedAt = OptionalLong.of(time.nanos());
     }
 
     private synchronized void recordAnswer(OptionalLong term) {
       long now = time.nanos();
-      long elapsedNanos = now - askedAt.orElse(now);
-      // An answer that a fault has delayed says nothing about the cost of a poll.
+      long elapsedNanos = now - pollStartedAt.orElse(now);
+      // Cap the growth: a fault may have delayed this answer.
       latencyNanos = latencyNanos < 0 ? elapsedNanos : Math.min(elapsedNanos, 2 * latencyNanos);
-      askedAt = OptionalLong.empty();
+      pollStartedAt = OptionalLong.empty();
       long since = claim.map(Claim::since).orElse(now);
       claim =
           term.isPresent()
@@ -167,8 +164,9 @@ final class LeaderWatch implements AutoCloseable {
 
     synchronized Optional<Claim> claim() {
       boolean isOverdue =
-          askedAt.isPresent()
-              && time.nanos() - askedAt.getAsLong() > Math.max(OVERDUE_NANOS, 3 * latencyNanos);
+          pollStartedAt.isPresent()
+              && time.nanos() - pollStartedAt.getAsLong()
+                  > Math.max(OVERDUE_NANOS, 3 * latencyNanos);
       return isOverdue ? Optional.empty() : claim;
     }
 

@@ -31,10 +31,10 @@ import minos.time.Time;
  */
 final class MaintenanceWatch implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final Predicate<String> MAY_MATCH =
+  private static final Predicate<String> PREFILTER =
       new KeywordFilter(
           "snapshot", "compact", "segment", "saved on disk", "resync", "rewrite", "checkpoint");
-  private static final Pattern NOT_DONE = pattern("fail|error|skip|reject|ignor|cancel|\\bnot?\\b");
+  private static final Pattern NEGATION = pattern("fail|error|skip|reject|ignor|cancel|\\bnot?\\b");
 
   /** The first pattern that matches a line wins. */
   private static final List<Map.Entry<Kind, Pattern>> EVENT_PATTERNS =
@@ -87,7 +87,7 @@ final class MaintenanceWatch implements AutoCloseable {
 
   /** Returns the event that a line of server output reports, if any. */
   static Optional<Kind> kindOf(String line) {
-    return MAY_MATCH.test(line) && !NOT_DONE.matcher(line).find()
+    return PREFILTER.test(line) && !NEGATION.matcher(line).find()
         ? EVENT_PATTERNS.stream()
             .filter(it -> it.getValue().matcher(line).find())
             .map(Map.Entry::getKey)
@@ -113,22 +113,23 @@ final class MaintenanceWatch implements AutoCloseable {
   void watchFiles(ServerLocation server, BiPredicate<StoredFiles.Kind, String> layout) {
     Thread unused =
         Thread.startVirtualThread(() -> {
-          Optional<Listing> before = Listing.of(server.data(), layout);
+          Optional<Listing> before = Listing.of(server.dataFolder(), layout);
           while (!closed) {
             Polling.pause(POLL_INTERVAL);
-            Optional<Listing> now = Listing.of(server.data(), layout);
-            if (before.isPresent() && now.isPresent()) {
-              now.get()
+            Optional<Listing> current = Listing.of(server.dataFolder(), layout);
+            if (before.isPresent() && current.isPresent()) {
+              current
+                  .get()
                   .eventsSince(before.get())
                   .forEach(kind -> report(new StoreEvent(kind, server.node())));
             }
-            before = now.isPresent() ? now : before;
+            before = current.isPresent() ? current : before;
           }
         });
   }
 
   /**
-   * The files of a server, each with its identity: a store may rename a new file over the old one.
+   * A server's files with their file keys (inodes): a store may rename a new file over the old one.
    */
   record Listing(Map<Path, String> logs, Map<Path, String> snapshots) {
     /** Lists the files in a folder; empty if a file vanishes during the listing. */
@@ -138,8 +139,9 @@ final class MaintenanceWatch implements AutoCloseable {
         for (Path file : all.toList()) {
           boolean isLog = layout.test(StoredFiles.Kind.LOG, file.toString());
           if (isLog || layout.test(StoredFiles.Kind.SNAPSHOT, file.toString())) {
-            BasicFileAttributes state = Files.readAttributes(file, BasicFileAttributes.class);
-            (isLog ? listing.logs : listing.snapshots).put(file, String.valueOf(state.fileKey()));
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            (isLog ? listing.logs : listing.snapshots)
+                .put(file, String.valueOf(attributes.fileKey()));
           }
         }
         return Optional.of(listing);

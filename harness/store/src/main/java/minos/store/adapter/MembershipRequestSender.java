@@ -23,7 +23,7 @@ import minos.store.request.RequestResult;
 import minos.store.request.RequestSender;
 import minos.time.Polling;
 
-/** Sends a request about the members to one server after the other, until one accepts it. */
+/** Sends a membership request to each server in turn, until one accepts it. */
 final class MembershipRequestSender {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -52,7 +52,7 @@ final class MembershipRequestSender {
   }
 
   /** Adds a spare to the servers that receive requests. */
-  void include(String node) {
+  void addServer(String node) {
     serverOrder.add(node);
   }
 
@@ -63,7 +63,7 @@ final class MembershipRequestSender {
    * @return the node that accepted the request
    * @throws FaultNotInjected with the distinct refusals, if no server accepts
    */
-  String change(RequestDescription request, String node) throws FaultNotInjected {
+  String sendChange(RequestDescription request, String node) throws FaultNotInjected {
     String member = memberNames.getOrDefault(node, node);
     moveToEnd(node);
     Accepted accepted =
@@ -79,7 +79,7 @@ final class MembershipRequestSender {
     }
   }
 
-  SortedSet<String> list(RequestDescription request) throws FaultNotInjected {
+  SortedSet<String> listVoters(RequestDescription request) throws FaultNotInjected {
     try {
       return mentionedNodes(send(request, Map.of()).text());
     } catch (FaultNotInjected e) {
@@ -100,7 +100,7 @@ final class MembershipRequestSender {
             TIMEOUT,
             () -> {
               try {
-                listed.set(list(request));
+                listed.set(listVoters(request));
                 return condition.test(listed.get());
               } catch (FaultNotInjected e) {
                 return false;
@@ -116,13 +116,13 @@ final class MembershipRequestSender {
       Map<String, String> values =
           Placeholders.clientValues(cluster.external(node), request.request().destination());
       values.putAll(extraValues);
-      RequestResult result = sender.ask(request.request(), values, TIMEOUT);
+      RequestResult result = sender.sendOnce(request.request(), values, TIMEOUT);
       if (request.isOk(result) && result instanceof RequestResult.Answer answer) {
         serverOrder.remove(node);
         serverOrder.addFirst(node);
         return new Accepted(node, answer.text());
       }
-      refusals.add(result.inWords());
+      refusals.add(result.describe());
     }
     throw new FaultNotInjected(String.join("; ", refusals));
   }

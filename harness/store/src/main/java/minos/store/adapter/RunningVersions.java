@@ -18,23 +18,23 @@ import minos.time.Polling;
 /** The versions that the servers of one cluster run. */
 final class RunningVersions implements NodeVersions {
   private final StoreDescription store;
-  private final Predicate<String> serves;
+  private final Predicate<String> isServing;
   private final StoreWorld.Upgrade preparation;
   private final Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
 
   /**
    * Starts with every node at its initial version.
    *
-   * @param serves tests whether a node answers now
+   * @param isServing tests whether a node answers now
    */
   RunningVersions(
-      StoreDescription store, Predicate<String> serves, StoreWorld.Upgrade preparation) {
+      StoreDescription store, Predicate<String> isServing, StoreWorld.Upgrade preparation) {
     this.store = store;
-    this.serves = serves;
+    this.isServing = isServing;
     this.preparation = preparation;
   }
 
-  /** All roles that have versions have the same names for them. */
+  /** All versioned roles use the same version names. */
   @Override
   public List<String> names() {
     return upgradableVersions().findFirst().stream()
@@ -44,7 +44,7 @@ final class RunningVersions implements NodeVersions {
   }
 
   private Stream<StoreVersions> upgradableVersions() {
-    return store.roles().stream().map(RoleDescription::versions).filter(StoreVersions::areSeveral);
+    return store.roles().stream().map(RoleDescription::versions).filter(StoreVersions::canUpgrade);
   }
 
   @Override
@@ -74,7 +74,7 @@ final class RunningVersions implements NodeVersions {
     boolean ready =
         Polling.until(
             version(node.name()).server().startLimit(),
-            () -> node.state().isGone() || serves.test(node.name()));
+            () -> node.state().isGone() || isServing.test(node.name()));
     if (!ready || node.state().isGone()) {
       throw new FaultNotInjected(
           "%s does not serve with version %s: %s"

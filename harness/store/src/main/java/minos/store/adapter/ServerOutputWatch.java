@@ -17,10 +17,7 @@ import minos.cluster.ServerLogFormat;
 import minos.cluster.StoreEvent;
 import minos.text.KeywordFilter;
 
-/**
- * Reads the output of the servers while they write it: who leads, who votes, and the lines that the
- * description names.
- */
+/** Tails the servers' output for leader changes, votes, and the description's trigger lines. */
 final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
   private static final Predicate<String> VOTE = new KeywordFilter("vote", "voting", "candidate");
 
@@ -56,7 +53,7 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
   }
 
   /** Whether the servers' output shows who leads. */
-  boolean hasRoles() {
+  boolean showsLeader() {
     return format.filter(ServerLogFormat::hasRoles).isPresent();
   }
 
@@ -74,17 +71,17 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
 
   private void ensureStarted() {
     if (!hasStarted.getAndSet(true)) {
-      nodes.forEach(node -> node.followOutput(line -> read(node.name(), line)));
+      nodes.forEach(node -> node.followOutput(line -> handleLine(node.name(), line)));
     }
   }
 
-  private void read(String node, String line) {
+  private void handleLine(String node, String line) {
     Map<String, String> state =
         mayHaveState.test(line) ? LogLineState.of(format.orElseThrow(), line) : Map.of();
     String role = state.get(ServerLogFormat.ROLE);
     if (role != null && state.getOrDefault(ServerLogFormat.NODE, node).equals(node)) {
       if (format.orElseThrow().leader().matcher(role).find()) {
-        leaderTerms.put(node, LogLineState.number(state, ServerLogFormat.TERM).orElse(0L));
+        leaderTerms.put(node, LogLineState.longField(state, ServerLogFormat.TERM).orElse(0L));
       } else {
         leaderTerms.remove(node);
       }
@@ -101,7 +98,7 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
 
   /** Derives the term from the server's output, for stores without the request {@code leads}. */
   @Override
-  public OptionalLong term(String name) {
+  public OptionalLong leaderTerm(String name) {
     ensureStarted();
     try {
       Node.State state =

@@ -40,14 +40,14 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
   private static final Duration HEALTH_CHECK_TIMEOUT = Duration.ofSeconds(30);
 
   /** Whether a server serves now. */
-  boolean serves(String node) {
-    return serves(node, call -> TIMEOUT);
+  boolean isServing(String node) {
+    return isServing(node, call -> TIMEOUT);
   }
 
   /** Whether a server has started; its first answer may be slow. */
   boolean hasStarted(String node) {
     return hasFinished(node)
-        || (!role(node).start().isJob() && serves(node, ServerProbe::startTimeout));
+        || (!role(node).start().isJob() && isServing(node, ServerProbe::startTimeout));
   }
 
   /** Whether a server meets the condition that {@code depends_on} in a compose file waits for. */
@@ -68,21 +68,21 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
    * If the request {@code ready} is not defined, the server must accept connections and pass its
    * health check.
    */
-  private boolean serves(String node, Function<RequestDescription, Duration> timeout) {
+  private boolean isServing(String node, Function<RequestDescription, Duration> timeout) {
     return role(node)
         .requests()
-        .ready()
-        .map(call -> call.isOk(ask(call, node, timeout.apply(call))))
-        .orElseGet(() -> silentPorts(node).isEmpty() && passesHealthCheck(node));
+        .readyCheck()
+        .map(call -> call.isOk(send(call, node, timeout.apply(call))))
+        .orElseGet(() -> closedPorts(node).isEmpty() && passesHealthCheck(node));
   }
 
   /**
    * Returns the ports that accept no connection. A helper need not listen on ports that only its
    * compose service names.
    */
-  private List<String> silentPorts(String node) {
+  private List<String> closedPorts(String node) {
     return role(node).role().use() == NodeRole.Use.HELPER
-            && role(node).keys().node("ports").isEmpty()
+            && role(node).yaml().node("ports").isEmpty()
         ? List.of()
         : servers.silentPorts(cluster.internal(node), cluster.external(node));
   }
@@ -105,13 +105,13 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
     if (role.start().isJob()) {
       return "%s: %s has not finished".formatted(role.placeOfServer(node), node);
     }
-    List<String> silent = silentPorts(node);
-    if (!silent.isEmpty() && role.start().attached().isPresent()) {
+    List<String> closed = closedPorts(node);
+    if (!closed.isEmpty() && role.start().attached().isPresent()) {
       return "%s: %s accepts no connection at port %s; start it, or correct its address"
-          .formatted(role.place("attach"), cluster.internal(node).address(), silent.getFirst());
+          .formatted(role.place("attach"), cluster.internal(node).address(), closed.getFirst());
     }
-    if (silent.isEmpty()) {
-      return role.requests().ready().isPresent()
+    if (closed.isEmpty()) {
+      return role.requests().readyCheck().isPresent()
           ? "%s: %s accepts connections, but the request 'ready' does not succeed"
               .formatted(role.place("ready"), node)
           : "%s: the health check of %s does not succeed".formatted(role.placeOfServer(node), node);
@@ -123,7 +123,7 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
         ? "%s: %s listens only at 127.0.0.1, which no other node reaches; let the server listen on 0.0.0.0 or {address}"
             .formatted(role.placeOfServer(node), node)
         : "%s: nothing in %s listens on port %s; correct the port"
-            .formatted(role.place("ports"), node, silent.getFirst());
+            .formatted(role.place("ports"), node, closed.getFirst());
   }
 
   /**
@@ -135,7 +135,7 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
       String sockets = host.run("cat /proc/1/net/tcp*").output();
       return server.ports().values().stream()
           .map("0100007F:%04X 0+:0000 0A"::formatted)
-          .anyMatch(listens -> Pattern.compile(listens).matcher(sockets).find());
+          .anyMatch(socketRegex -> Pattern.compile(socketRegex).matcher(sockets).find());
     } catch (FaultNotInjected e) {
       return false;
     }
@@ -145,13 +145,13 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
    * Sends the request {@code leads}, from the server's own host if a partition separates Minos from
    * the server.
    */
-  OptionalLong term(RequestDescription leads, String node) {
+  OptionalLong leaderTerm(RequestDescription leaderQuery, String node) {
     Optional<Host> partitionedHost =
         servers.host(node).filter(host -> servers.keepsClientsFrom(node));
-    return leads.term(
-        leads.request() instanceof RequestTemplate.Http request && partitionedHost.isPresent()
-            ? askFrom(partitionedHost.get(), request, cluster.internal(node))
-            : ask(leads, node, startTimeout(leads)));
+    return leaderQuery.leaderTerm(
+        leaderQuery.request() instanceof RequestTemplate.Http request && partitionedHost.isPresent()
+            ? sendFrom(partitionedHost.get(), request, cluster.internal(node))
+            : send(leaderQuery, node, startTimeout(leaderQuery)));
   }
 
   /**
@@ -159,7 +159,7 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
    *
    * @param server the server with the name and ports that other servers use for it
    */
-  private static RequestResult askFrom(
+  private static RequestResult sendFrom(
       Host host, RequestTemplate.Http request, ServerLocation server) {
     Map<String, String> values = Placeholders.values(server);
     URI uri = URI.create(request.url().fill(values));
@@ -171,7 +171,7 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
               .send(
                   request.method(),
                   uri.getRawPath() + query,
-                  request.headersWith(body),
+                  request.headersForBody(body),
                   body,
                   TIMEOUT);
       return new RequestResult.Answer(answer.status(), answer.body(), "");
@@ -185,15 +185,15 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
     Optional<RequestDescription> read =
         Optional.ofNullable(cluster.store().clients().requests().get("read"))
             .filter(any -> role(node).role().servesClients())
-            .filter(any -> cluster.store().attached().isEmpty()); // Its key 0 is not the run's.
+            .filter(any -> cluster.store().attachment().isEmpty()); // Key 0 may be others' data.
     role(node)
         .requests()
-        .ready()
+        .readyCheck()
         .or(() -> read)
         .ifPresent(call -> {
           Map<String, String> values = values(call.request(), node);
           values.putAll(Map.of("key", "0", "value", "null", Placeholders.REQUEST_ID, "-1"));
-          RequestResult ignored = sender.ask(call.request(), values, TIMEOUT);
+          RequestResult ignored = sender.sendOnce(call.request(), values, TIMEOUT);
         });
   }
 
@@ -203,8 +203,8 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
         : START_TIMEOUT;
   }
 
-  RequestResult ask(RequestDescription call, String node, Duration timeout) {
-    return sender.ask(call.request(), values(call.request(), node), timeout);
+  RequestResult send(RequestDescription call, String node, Duration timeout) {
+    return sender.sendOnce(call.request(), values(call.request(), node), timeout);
   }
 
   private Map<String, String> values(RequestTemplate request, String node) {

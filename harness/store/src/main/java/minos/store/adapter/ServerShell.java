@@ -45,7 +45,7 @@ record ServerShell(
           : runLocally(command, node);
     }
     CommandResult result = host.get().runBesideServer(COMMAND_TIMEOUT, "sh", "-c", text);
-    return FinishedCommand.exited(text, result.exit(), result.output());
+    return FinishedCommand.exited(text, result.exitCode(), result.output());
   }
 
   private FinishedCommand runLocally(TextTemplate command, String node) {
@@ -54,7 +54,7 @@ record ServerShell(
     RequestResult result = sender.run(List.of("sh", "-c", text), COMMAND_TIMEOUT);
     return result instanceof RequestResult.Answer answer
         ? FinishedCommand.exited(text, answer.status(), answer.text() + " " + answer.errors())
-        : new FinishedCommand(text, result.inWords(), "");
+        : new FinishedCommand(text, result.describe(), "");
   }
 
   /** See {@link Host#addPendingHeal}. */
@@ -90,13 +90,13 @@ record ServerShell(
     private static final int OUTPUT_CHARS_MAX = 300;
 
     /** Quotes the end of a long output, because programs report errors there. */
-    static FinishedCommand exited(String command, int exit, String output) {
+    static FinishedCommand exited(String command, int exitCode, String output) {
       String line = output.strip().replaceAll("\\s+", " ");
-      String end =
+      String tail =
           line.length() > OUTPUT_CHARS_MAX
               ? "... " + line.substring(line.length() - OUTPUT_CHARS_MAX)
               : line;
-      return new FinishedCommand(command, exit == 0 ? "" : "exit code " + exit, end);
+      return new FinishedCommand(command, exitCode == 0 ? "" : "exit code " + exitCode, tail);
     }
 
     boolean succeeded() {

@@ -38,7 +38,7 @@ public final class AnswerGuard implements Client {
   }
 
   /** Returns a function that wraps each client of one run in a guard. */
-  public static UnaryOperator<Client> ofRun() {
+  public static UnaryOperator<Client> wrapperForRun() {
     AtomicBoolean hasSentLongString = new AtomicBoolean();
     return client -> new AnswerGuard(client, hasSentLongString);
   }
@@ -82,7 +82,7 @@ public final class AnswerGuard implements Client {
    * counters treat null as an unknown result, so a store that had lost such an object would pass.
    */
   private static @Nullable Object absentKeyValue(Op op) {
-    return switch (op.f() + " " + StoreOperations.object(op)) {
+    return switch (op.f() + " " + StoreOperations.objectKind(op)) {
       case "read set", "read list", "read rows" -> List.of();
       case "read counter" -> 0L;
       case "read bank", "read monotonic" -> Map.of();
@@ -96,7 +96,7 @@ public final class AnswerGuard implements Client {
    */
   private boolean mayShorten(Op op) {
     return StoreOperations.resultKind(op).isRequired()
-        && !StoreOperations.object(op).equals("id")
+        && !StoreOperations.objectKind(op).equals("id")
         && !hasSentLongString.get();
   }
 

@@ -65,12 +65,12 @@ public final class ClientProgramPool {
   }
 
   /** Returns an idle program for a server, or starts a new one. */
-  ClientProgramSession connect(int server) {
+  ClientProgramSession acquire(int server) {
     int serverIndex = server % servers.size();
-    for (Iterator<ClientProgramSession> each = idle.iterator(); each.hasNext(); ) {
-      ClientProgramSession session = each.next();
+    for (Iterator<ClientProgramSession> iterator = idle.iterator(); iterator.hasNext(); ) {
+      ClientProgramSession session = iterator.next();
       if (session.server() == serverIndex) {
-        each.remove();
+        iterator.remove();
         if (!session.hasEnded()) {
           return session;
         }
@@ -109,7 +109,7 @@ public final class ClientProgramPool {
    * Handles a program that exited before its first answer. That is normal during faults. But if it
    * happens repeatedly and no program has ever answered, the command is wrong and the run ends.
    */
-  void endedWithoutAnswer(String exitReason) {
+  void recordFailedStart(String exitReason) {
     failedStarts++;
     if (!hasAnyAnswer && failedStarts >= FAILED_STARTS_MAX) {
       // Search the output of all programs, since the first one may still be running.

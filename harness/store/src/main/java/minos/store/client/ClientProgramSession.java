@@ -27,7 +27,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
   private boolean hasAnswered;
   private boolean ended;
 
-  /** A request without a result. */
+  /** A request in flight. */
   private record Request(Op op, Consumer<ClientProgramProtocol.Result> done) {}
 
   /**
@@ -69,11 +69,11 @@ final class ClientProgramSession implements ClientProgram.Listener {
     return !ended && (unanswered.isEmpty() || isStarting);
   }
 
-  void request(Op op, Consumer<ClientProgramProtocol.Result> done) {
+  void send(Op op, Consumer<ClientProgramProtocol.Result> done) {
     lastId++;
     unanswered.put(lastId, new Request(op, done));
     if (program != null) {
-      program.send(ClientProgramProtocol.request(lastId, op));
+      program.send(ClientProgramProtocol.encodeRequest(lastId, op));
     }
   }
 
@@ -97,7 +97,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
   }
 
   @Override
-  public void received(String line) {
+  public void onLine(String line) {
     time.after(0, () -> receive(line));
   }
 
@@ -116,7 +116,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
       completeRequest(result);
     } catch (ClientProgramProtocol.Malformed e) {
       pool.recordViolation(String.valueOf(e.getMessage()));
-      ended("wrote an invalid result");
+      onExit("wrote an invalid result");
     }
   }
 
@@ -137,12 +137,12 @@ final class ClientProgramSession implements ClientProgram.Listener {
   }
 
   @Override
-  public void overflowed(String reason) {
+  public void onLineTooLong(String reason) {
     time.after(0, () -> pool.recordViolation(reason));
   }
 
   @Override
-  public void ended(String reason) {
+  public void onExit(String reason) {
     time.after(0, () -> handleExit(reason));
   }
 
@@ -152,7 +152,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
     }
     ended = true;
     if (!hasAnswered) {
-      pool.endedWithoutAnswer(reason);
+      pool.recordFailedStart(reason);
     }
     Map<Long, Request> lost = new TreeMap<>(unanswered);
     unanswered.clear();

@@ -40,7 +40,7 @@ public final class DescribedStoreClient implements Client {
 
   private final StoreDescription store;
   private final List<ServerLocation> servers;
-  private final List<String> names;
+  private final List<String> nodeNames;
   private final RequestSender sender;
   private final Time time;
   private int currentServer;
@@ -48,25 +48,25 @@ public final class DescribedStoreClient implements Client {
   /**
    * Creates a client for the given servers.
    *
-   * @param first the index of the server to use first
+   * @param firstServer the index of the server to use first
    */
   public DescribedStoreClient(
       StoreDescription store,
       List<ServerLocation> servers,
       RequestSender sender,
-      int first,
+      int firstServer,
       Time time) {
     this.store = store;
     this.servers = servers;
-    this.names = servers.stream().map(ServerLocation::node).toList();
+    this.nodeNames = servers.stream().map(ServerLocation::node).toList();
     this.sender = sender;
-    this.currentServer = first % servers.size();
+    this.currentServer = firstServer % servers.size();
     this.time = time;
   }
 
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
-    currentServer = Client.position(invocation, names, currentServer);
+    currentServer = Client.position(invocation, nodeNames, currentServer);
     ExchangeLog log = new ExchangeLog(RECORDED_LENGTH);
     send(invocation, 1, log, completion -> done.accept(log.addTo(completion)));
   }
@@ -85,10 +85,10 @@ public final class DescribedStoreClient implements Client {
     time.offload(
         () ->
             call.completion(
-                op, sender.askForCompleteAnswer(call, placeholders, timeout, log), server.node()),
-        ended ->
+                op, sender.sendAndVerify(call, placeholders, timeout, log), server.node()),
+        result ->
             completeOrRetry(
-                op, call.request(), attempt, log, ended.orThrow(RuntimeException.class), done));
+                op, call.request(), attempt, log, result.orThrow(RuntimeException.class), done));
   }
 
   /**
@@ -104,7 +104,7 @@ public final class DescribedStoreClient implements Client {
       Completion completion,
       Consumer<Completion> done) {
     boolean isInDoubt = attempt > 1 || completion.type() == Op.Type.INFO;
-    if (completion.type() == Op.Type.OK || !isInDoubt || !request.isRepeatable()) {
+    if (completion.type() == Op.Type.OK || !isInDoubt || !request.isRetryable()) {
       done.accept(completion);
     } else if (attempt < ATTEMPTS_MAX
         && !completion.extra().containsKey(UnreadableAnswerException.FIELD)) {

@@ -28,7 +28,7 @@ public final class ExternalProgramClient implements Client {
     this.pool = pool;
     this.server = server % pool.nodes().size();
     // Connect now, since a driver may need seconds to load.
-    this.session = pool.connect(this.server);
+    this.session = pool.acquire(this.server);
   }
 
   @Override
@@ -36,7 +36,7 @@ public final class ExternalProgramClient implements Client {
     if (session == null || session.hasEnded()) {
       ready.run();
     } else {
-      session.request(read, result -> ready.run());
+      session.send(read, result -> ready.run());
     }
   }
 
@@ -49,10 +49,10 @@ public final class ExternalProgramClient implements Client {
       server = targetServer;
     }
     if (session == null || session.hasEnded()) {
-      session = pool.connect(server);
+      session = pool.acquire(server);
     }
     ClientProgramSession currentSession = session;
-    currentSession.request(
+    currentSession.send(
         invocation, result -> done.accept(completion(invocation, result, currentSession.node())));
   }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A client for the workload {@code kafka}: keeps its offset in each log that it was assigned. */
 final class LogClient extends PositionedClient {
-  private static final String EXPECTED =
+  private static final String FORMAT_HINT =
       "a poll returns pairs of offset and message by log: {\"3\": [[0, 7]]}";
 
   /** For each log that any client has sent to, the offset after its last acknowledged message. */
@@ -93,7 +93,7 @@ final class LogClient extends PositionedClient {
     return offsets;
   }
 
-  private final class Poll implements Reading {
+  private final class Poll implements Cursor {
     private final Op invocation;
     private final Map<String, Long> offsets;
     private final Map<String, List<List<?>>> received = new TreeMap<>();
@@ -119,11 +119,11 @@ final class LogClient extends PositionedClient {
     @Override
     public boolean addResult(@Nullable Object result) {
       if (!(result instanceof Map<?, ?> byLog)) {
-        throw unexpected(result, EXPECTED);
+        throw badResultError(result, FORMAT_HINT);
       }
       Map<String, Long> before = Map.copyOf(offsets);
       byLog.forEach((log, messages) -> {
-        for (List<?> message : pairs(messages, EXPECTED)) {
+        for (List<?> message : parsePairs(messages, FORMAT_HINT)) {
           received.computeIfAbsent(String.valueOf(log), any -> new ArrayList<>()).add(message);
           offsets.merge(String.valueOf(log), position(message) + 1, Math::max);
         }

@@ -55,7 +55,7 @@ public abstract class PositionedClient implements Client {
   }
 
   /** One or several requests that read from a position. */
-  interface Reading {
+  interface Cursor {
     Op request();
 
     /** Adds the result of a request, and returns whether it contained anything new. */
@@ -68,45 +68,45 @@ public abstract class PositionedClient implements Client {
     Object value();
   }
 
-  final void readOnce(Reading reading, Consumer<Completion> done) {
+  final void readOnce(Cursor cursor, Consumer<Completion> done) {
     delegate.invoke(
-        reading.request(),
+        cursor.request(),
         answer -> {
-          boolean unused = answer.type() == Op.Type.OK && reading.addResult(answer.value());
-          done.accept(completion(reading, answer));
+          boolean unused = answer.type() == Op.Type.OK && cursor.addResult(answer.value());
+          done.accept(completion(cursor, answer));
         });
   }
 
-  final void readToEnd(Reading reading, Consumer<Completion> done) {
-    readToEnd(reading, 0, done);
+  final void readToEnd(Cursor cursor, Consumer<Completion> done) {
+    readToEnd(cursor, 0, done);
   }
 
-  private void readToEnd(Reading reading, int emptyAnswers, Consumer<Completion> done) {
+  private void readToEnd(Cursor cursor, int emptyAnswers, Consumer<Completion> done) {
     if (closed) {
       return;
     }
     delegate.invoke(
-        reading.request(),
+        cursor.request(),
         answer -> {
-          if (answer.type() == Op.Type.OK && reading.addResult(answer.value())) {
-            readToEnd(reading, 0, done);
+          if (answer.type() == Op.Type.OK && cursor.addResult(answer.value())) {
+            readToEnd(cursor, 0, done);
           } else if (answer.type() != Op.Type.OK
-              || reading.isComplete()
+              || cursor.isComplete()
               || emptyAnswers == EMPTY_ANSWERS_MAX) {
-            done.accept(completion(reading, answer));
+            done.accept(completion(cursor, answer));
           } else {
-            time.after(RETRY_PAUSE_NANOS, () -> readToEnd(reading, emptyAnswers + 1, done));
+            time.after(RETRY_PAUSE_NANOS, () -> readToEnd(cursor, emptyAnswers + 1, done));
           }
         });
   }
 
-  private static Completion completion(Reading reading, Completion answer) {
+  private static Completion completion(Cursor cursor, Completion answer) {
     return new Completion(
-        answer.type(), answer.type() == Op.Type.OK ? reading.value() : null, answer.extra());
+        answer.type(), answer.type() == Op.Type.OK ? cursor.value() : null, answer.extra());
   }
 
-  /** The pairs of a position and a value in a result. */
-  static List<List<?>> pairs(@Nullable Object result, String expected) {
+  /** Parses a result into [position, value] pairs. */
+  static List<List<?>> parsePairs(@Nullable Object result, String formatHint) {
     if (result instanceof List<?> all
         && all.stream()
             .allMatch(each ->
@@ -115,12 +115,14 @@ public abstract class PositionedClient implements Client {
                     && pair.getFirst() instanceof Long)) {
       return all.stream().<List<?>>map(each -> (List<?>) each).toList();
     }
-    throw unexpected(result, expected);
+    throw badResultError(result, formatHint);
   }
 
-  static ClientContractViolationException unexpected(@Nullable Object result, String expected) {
+  static ClientContractViolationException badResultError(
+      @Nullable Object result, String formatHint) {
     return new ClientContractViolationException(
-        "the client returned %.100s; %s".formatted(ClientProgramProtocol.toJson(result), expected));
+        "the client returned %.100s; %s"
+            .formatted(ClientProgramProtocol.toJson(result), formatHint));
   }
 
   static long position(List<?> pair) {

@@ -30,8 +30,7 @@ public final class RunKeys {
   private static final long KEYS_PER_RUN = 10_000_000;
 
   /**
-   * Keys from 0 up to this limit, exclusive, only get the offset added; all other keys are assigned
-   * the following slots in turn.
+   * A key in [0, this) maps to offset + key; any other key gets the next free slot from here on.
    */
   private static final long DIRECT_KEY_LIMIT = KEYS_PER_RUN / 2;
 
@@ -43,21 +42,21 @@ public final class RunKeys {
   private final String prefix;
   private final long offset;
 
-  /** A removal for each register that may have been written. */
-  private final Map<Long, Op> removalsByKey = new ConcurrentSkipListMap<>();
+  /** A delete for each register that may have been written. */
+  private final Map<Long, Op> deletesByKey = new ConcurrentSkipListMap<>();
 
   /**
    * The slot in the run's key range for each key that is negative or too large for a plain offset.
    */
   private final Map<Long, Long> slotsByKey = new HashMap<>();
 
-  private volatile boolean hasOtherObjects;
+  private volatile boolean hasUndeletables;
 
   public RunKeys(StoreDescription store) {
     this.store = store;
-    long number = store.attached().isPresent() ? UniqueNumber.next() : 0;
-    this.prefix = number == 0 ? "" : "minos_" + number + "_";
-    this.offset = store.clients().driver().isPresent() ? 0 : number * KEYS_PER_RUN;
+    long runId = store.attachment().isPresent() ? UniqueNumber.next() : 0;
+    this.prefix = runId == 0 ? "" : "minos_" + runId + "_";
+    this.offset = store.clients().driver().isPresent() ? 0 : runId * KEYS_PER_RUN;
   }
 
   /** The key prefix for built-in clients; empty if the store is not attached. */
@@ -72,26 +71,26 @@ public final class RunKeys {
   /** Tells the user where the data of the run is; empty if the store is not attached. */
   public Optional<String> notice() {
     return store
-        .attached()
+        .attachment()
         .map(any ->
             offset == 0
                 ? "the keys and tables of this run begin with " + prefix
                 : "the keys of this run are " + offset + " to " + (offset + KEYS_PER_RUN - 1));
   }
 
-  /** The operation that removes a register. */
-  public static Op removal(long key) {
+  /** The operation that deletes a register. */
+  public static Op deleteOp(long key) {
     return new Op(0, 0, 0, Op.Type.INVOKE, "delete", key, null, Map.of());
   }
 
-  /** The operations that remove the registers of the run. */
-  public Collection<Op> removals() {
-    return removalsByKey.values();
+  /** The operations that delete the run's registers. */
+  public Collection<Op> deleteOps() {
+    return deletesByKey.values();
   }
 
-  /** Whether the run has changed objects that no operation removes, such as queues. */
-  public boolean hasOtherObjects() {
-    return hasOtherObjects;
+  /** Whether the run changed objects that cannot be deleted, such as queues. */
+  public boolean hasUndeletables() {
+    return hasUndeletables;
   }
 
   public Client wrap(Client client) {
@@ -146,7 +145,7 @@ public final class RunKeys {
             KeysInValues.replace(op, op.value(), this::toStoreKey),
             op.extra());
     if (StoreOperations.mayChangeState(op.f())) {
-      trackForRemoval(sent);
+      trackForDelete(sent);
     }
     return sent;
   }
@@ -170,7 +169,7 @@ public final class RunKeys {
   }
 
   /**
-   * Removes objects that are not the run's from the result of a read; they must be neither checked
+   * Removes objects outside the run's key range from a read's result; they must be neither checked
    * nor recorded.
    */
   private @Nullable Object withoutForeignData(Op op, @Nullable Object result) {
@@ -186,11 +185,11 @@ public final class RunKeys {
     return runData;
   }
 
-  private void trackForRemoval(Op sent) {
-    if (StoreOperations.object(sent).equals("register") && sent.key() instanceof Long key) {
-      removalsByKey.computeIfAbsent(key, RunKeys::removal);
+  private void trackForDelete(Op sent) {
+    if (StoreOperations.objectKind(sent).equals("register") && sent.key() instanceof Long key) {
+      deletesByKey.computeIfAbsent(key, RunKeys::deleteOp);
     } else {
-      hasOtherObjects = true;
+      hasUndeletables = true;
     }
   }
 
@@ -214,7 +213,7 @@ public final class RunKeys {
       return slot >= 0 && slot < DIRECT_KEY_LIMIT
           ? Optional.<Object>of(slot)
           : slotsByKey.entrySet().stream()
-              .filter(taken -> taken.getValue() == slot)
+              .filter(entry -> entry.getValue() == slot)
               .<Object>map(Map.Entry::getKey)
               .findFirst();
     }

@@ -59,16 +59,16 @@ final class WatchClient extends PositionedClient {
       default ->
           delegate.invoke(
               op,
-              written -> {
-                if (written.type() == Op.Type.OK) {
+              completion -> {
+                if (completion.type() == Op.Type.OK) {
                   shared.acknowledged.add(op.value());
                 }
-                done.accept(written);
+                done.accept(completion);
               });
     }
   }
 
-  private final class Watch implements Reading {
+  private final class Watch implements Cursor {
     private final Op invocation;
     private final long afterRevision;
     private final List<List<?>> changes = new ArrayList<>();
@@ -89,7 +89,7 @@ final class WatchClient extends PositionedClient {
     public boolean addResult(@Nullable Object result) {
       long before = lastRevision;
       for (List<?> change :
-          pairs(result, "a watch returns pairs of revision and value: [[8, 3], [9, 4]]")) {
+          parsePairs(result, "a watch returns pairs of revision and value: [[8, 3], [9, 4]]")) {
         changes.add(change);
         lastRevision = Math.max(lastRevision, position(change));
       }

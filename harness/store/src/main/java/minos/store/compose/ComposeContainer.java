@@ -27,11 +27,11 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
    * the image do not apply.
    */
   public List<String> command() {
-    List<String> words = new ArrayList<>(service.program().entrypoint().orElse(image.entrypoint()));
+    List<String> argv = new ArrayList<>(service.program().entrypoint().orElse(image.entrypoint()));
     List<String> defaultArguments =
         service.program().entrypoint().isPresent() ? List.of() : image.arguments();
-    words.addAll(service.program().command().orElse(defaultArguments));
-    return words;
+    argv.addAll(service.program().command().orElse(defaultArguments));
+    return argv;
   }
 
   /** Whether the service replaces the command of the image. */
@@ -92,17 +92,17 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
   }
 
   /**
-   * Copies the local files that the container may write to, so that a run never changes the user's
-   * originals. Large folders are mounted read-only instead.
+   * Returns the writable local files to copy, so that a run never changes the originals. Large
+   * folders are mounted read-only instead.
    */
-  public List<ServerFile> copies(List<String> dataFolders) {
+  public List<ServerFile> filesToCopy(List<String> dataFolders) {
     return bindMounts(dataFolders).stream()
         .filter(mount -> !mount.readOnly())
-        .flatMap(mount -> copies(Path.of(mount.source()), Path.of(mount.target())).stream())
+        .flatMap(mount -> filesToCopy(Path.of(mount.source()), Path.of(mount.target())).stream())
         .toList();
   }
 
-  private static List<ServerFile> copies(Path source, Path target) {
+  private static List<ServerFile> filesToCopy(Path source, Path target) {
     try (Stream<Path> all = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
       List<Path> files = all.filter(Files::isRegularFile).limit(COPIED_FILES_MAX + 1).toList();
       if (files.size() > COPIED_FILES_MAX

@@ -90,16 +90,16 @@ public record ComposeFile(
         }
       }
     }
-    List<String> needCompose =
+    List<String> unsupported =
         new ArrayList<>(
             overrideFile(path).map(file -> String.valueOf(file.getFileName())).stream().toList());
-    root.node("include").ifPresent(any -> needCompose.add("include"));
+    root.node("include").ifPresent(any -> unsupported.add("include"));
     String text = TextFiles.read(path);
-    Stream.of("!reset", "!override").filter(text::contains).forEach(needCompose::add);
-    if (needCompose.isEmpty() && failure instanceof InstalledCompose.FileRefused) {
-      needCompose.add("whatever Compose would make of it");
+    Stream.of("!reset", "!override").filter(text::contains).forEach(unsupported::add);
+    if (unsupported.isEmpty() && failure instanceof InstalledCompose.FileRefused) {
+      unsupported.add("whatever Compose would make of it");
     }
-    List<String> notes = needCompose.stream().map(what -> what + " (" + why + ")").toList();
+    List<String> notes = unsupported.stream().map(feature -> feature + " (" + why + ")").toList();
     return parse(path, resolved.mapping(), variables, notes);
   }
 
@@ -109,7 +109,9 @@ public record ComposeFile(
     if (root.sections(SERVICES).isEmpty()) {
       throw root.error(
           "has no 'services'"
-              + ignored.stream().map(what -> " without " + what).collect(Collectors.joining()));
+              + ignored.stream()
+                  .map(feature -> " without " + feature)
+                  .collect(Collectors.joining()));
     }
     YamlFields servicesSection = root.firstSection(SERVICES);
     Map<String, ComposeService> services = new LinkedHashMap<>();
@@ -151,30 +153,30 @@ public record ComposeFile(
             .toList());
   }
 
-  /** Gives the services of Compose's model the order and the lines that they have in the file. */
+  /** Restores the source file's order and line numbers on the resolved services. */
   private static YamlNode inOrderOf(YamlNode sourceTree, YamlNode resolved) {
-    Map<String, YamlNode.Entry> model = new LinkedHashMap<>(keys(resolved));
-    Map<String, YamlNode.Entry> unordered = keysBelow(resolved, SERVICES);
+    Map<String, YamlNode.Entry> model = new LinkedHashMap<>(entries(resolved));
+    Map<String, YamlNode.Entry> unordered = entriesUnder(resolved, SERVICES);
     Map<String, YamlNode.Entry> services = new LinkedHashMap<>();
-    keysBelow(sourceTree, SERVICES)
+    entriesUnder(sourceTree, SERVICES)
         .forEach((name, entry) ->
             Optional.ofNullable(unordered.get(name))
-                .ifPresent(
-                    found -> services.put(name, new YamlNode.Entry(entry.line(), found.value()))));
+                .ifPresent(service ->
+                    services.put(name, new YamlNode.Entry(entry.line(), service.value()))));
     unordered.forEach(
         (name, entry) -> services.putIfAbsent(name, new YamlNode.Entry(1, entry.value())));
     model.put(SERVICES, new YamlNode.Entry(1, new YamlNode.Mapping(1, services)));
     return new YamlNode.Mapping(1, model);
   }
 
-  private static Map<String, YamlNode.Entry> keysBelow(YamlNode node, String key) {
-    return Optional.ofNullable(keys(node).get(key))
-        .map(entry -> keys(entry.value()))
+  private static Map<String, YamlNode.Entry> entriesUnder(YamlNode node, String key) {
+    return Optional.ofNullable(entries(node).get(key))
+        .map(entry -> entries(entry.value()))
         .orElse(Map.of());
   }
 
-  private static Map<String, YamlNode.Entry> keys(YamlNode node) {
-    return node instanceof YamlNode.Mapping mapping ? mapping.keys() : Map.of();
+  private static Map<String, YamlNode.Entry> entries(YamlNode node) {
+    return node instanceof YamlNode.Mapping mapping ? mapping.entries() : Map.of();
   }
 
   private static YamlFields fields(Path path, YamlNode tree) {
@@ -235,13 +237,13 @@ public record ComposeFile(
         .toList();
   }
 
-  /** What Minos does not apply if it starts these services. */
+  /** The Compose features that Minos ignores for these services. */
   public List<String> ignored(List<ComposeService> started) {
     return Stream.of(
             ignored.stream(),
             started.stream().flatMap(it -> it.ignored().stream()).sorted(),
-            SharedMounts.among(started).stream())
-        .flatMap(some -> some)
+            SharedMounts.describe(started).stream())
+        .flatMap(features -> features)
         .distinct()
         .toList();
   }
@@ -277,7 +279,7 @@ public record ComposeFile(
   }
 
   /** The names of all services, for messages. */
-  public Set<String> names() {
+  public Set<String> serviceNames() {
     return services.keySet();
   }
 }

@@ -62,20 +62,21 @@ record ComposeServiceParser(
     return new ComposeService(
         name,
         new ComposeService.Place(service.file(), line),
-        new ComposeService.Image(service.string("image"), service.node("build").map(this::build)),
+        new ComposeService.Image(
+            service.string("image"), service.node("build").map(this::parseBuild)),
         new ComposeService.Program(
-            commandWords("entrypoint"),
-            commandWords("command"),
+            parseArgv("entrypoint"),
+            parseArgv("command"),
             environment(),
             service.string("user"),
             service.string("working_dir")),
         mounts(),
         new ComposeService.Network(ports(), hostNames(), address()),
-        start(),
-        ignored());
+        parseStart(),
+        ignoredKeys());
   }
 
-  private List<String> ignored() {
+  private List<String> ignoredKeys() {
     List<String> ignored = new ArrayList<>(service.keys());
     ignored.removeIf(key -> SUPPORTED_KEYS.contains(key) || key.startsWith("x-"));
     for (YamlFields deploy : mappings(service, "deploy")) {
@@ -94,7 +95,7 @@ record ComposeServiceParser(
     return ignored;
   }
 
-  private ComposeService.Start start() {
+  private ComposeService.Start parseStart() {
     Optional<String> replicas = service.string("scale");
     for (YamlFields deploy : mappings(service, "deploy")) {
       replicas = replicas.isPresent() ? replicas : deploy.string("replicas");
@@ -118,7 +119,8 @@ record ComposeServiceParser(
         .forEach(link ->
             dependencies.put(link.replaceFirst(":.*", ""), ComposeService.Condition.STARTED));
     for (String other : names("depends_on")) {
-      String condition = detail("depends_on", other, "condition").stream().findFirst().orElse("");
+      String condition =
+          nestedValues("depends_on", other, "condition").stream().findFirst().orElse("");
       dependencies.put(
           other,
           switch (condition) {
@@ -137,7 +139,7 @@ record ComposeServiceParser(
 
   private Optional<String> address() {
     for (String network : names("networks")) {
-      for (String address : detail("networks", network, "ipv4_address")) {
+      for (String address : nestedValues("networks", network, "ipv4_address")) {
         if (!address.matches("\\d{1,3}(\\.\\d{1,3}){3}")) {
           throw service.error("networks", "has '" + address + "', which is no IPv4 address");
         }
@@ -147,17 +149,17 @@ record ComposeServiceParser(
     return Optional.empty();
   }
 
-  /** The names below a key that has a list of names, or a mapping with details. */
+  /** The names under a key, whose value is a list of names or a mapping by name. */
   private List<String> names(String key) {
     return service.hasMapping(key)
         ? List.copyOf(service.section(key).keys())
         : scalars(service, key);
   }
 
-  private List<String> detail(String key, String name, String detail) {
+  private List<String> nestedValues(String key, String name, String field) {
     return mappings(service, key).stream()
-        .flatMap(all -> mappings(all, name).stream())
-        .flatMap(one -> scalars(one, detail).stream())
+        .flatMap(section -> mappings(section, name).stream())
+        .flatMap(entry -> scalars(entry, field).stream())
         .toList();
   }
 
@@ -179,19 +181,19 @@ record ComposeServiceParser(
         .toList();
   }
 
-  private ImageBuild build(YamlNode node) {
+  private ImageBuild parseBuild(YamlNode node) {
     if (node instanceof YamlNode.Scalar context) {
-      return build(context.text(), ImageBuild.DOCKERFILE, Map.of(), Optional.empty());
+      return parseBuild(context.text(), ImageBuild.DOCKERFILE, Map.of(), Optional.empty());
     }
     YamlFields build = service.firstSection("build");
-    return build(
+    return parseBuild(
         build.string("context").orElse("."),
         build.string("dockerfile").orElse(ImageBuild.DOCKERFILE),
         variables(build, "args"),
         build.string("target"));
   }
 
-  private ImageBuild build(
+  private ImageBuild parseBuild(
       String context, String dockerfile, Map<String, String> arguments, Optional<String> target) {
     Path contextFolder = folder.resolve(context).normalize();
     if (!Files.isRegularFile(contextFolder.resolve(dockerfile))) {
@@ -201,11 +203,8 @@ record ComposeServiceParser(
     return new ImageBuild(contextFolder, dockerfile, arguments, target);
   }
 
-  /**
-   * Returns the words under a key, whose value is either a list or a string that is split like a
-   * command.
-   */
-  private Optional<List<String>> commandWords(String key) {
+  /** Returns the argv under a key, whose value is a list or a command string to split. */
+  private Optional<List<String>> parseArgv(String key) {
     Optional<YamlNode> node = service.node(key);
     if (node.isEmpty()) {
       return Optional.empty();
@@ -225,7 +224,7 @@ record ComposeServiceParser(
     for (YamlNode each : service.elements("env_file")) {
       boolean isDetailed = each instanceof YamlNode.Mapping;
       YamlFields details = isDetailed ? service.section("env_file", each) : service;
-      String file = isDetailed ? details.required("path", "store.env") : each.text();
+      String file = isDetailed ? details.requiredString("path", "store.env") : each.text();
       Path path = folder.resolve(file);
       if (isDetailed
           && details.string("required").orElse("").equals("false")
@@ -248,13 +247,13 @@ record ComposeServiceParser(
 
   /**
    * Parses variables from a mapping or from a list of {@code NAME=value}; a name without a value
-   * gets the value that it has outside, if any.
+   * inherits the host's value, if any.
    */
   private Map<String, String> variables(YamlFields section, String key) {
     Map<String, String> variables = new LinkedHashMap<>();
     if (section.node(key).orElse(null) instanceof YamlNode.Mapping mapping) {
       mapping
-          .keys()
+          .entries()
           .forEach((name, entry) ->
               variables.put(
                   name,
@@ -263,8 +262,8 @@ record ComposeServiceParser(
                       : entry.value().text()));
     }
     for (String each : scalars(section, key)) {
-      String[] words = each.split("=", 2);
-      variables.put(words[0], words.length == 2 ? words[1] : hostVariables.get(words[0]));
+      String[] parts = each.split("=", 2);
+      variables.put(parts[0], parts.length == 2 ? parts[1] : hostVariables.get(parts[0]));
     }
     variables.values().removeIf(Objects::isNull);
     return variables;
@@ -276,23 +275,26 @@ record ComposeServiceParser(
       if (each instanceof YamlNode.Mapping) {
         YamlFields mount = service.section("volumes", each);
         String type = mount.string("type").orElse("volume");
-        String source = type.equals("bind") ? path(mount.required("source", "./config")) : "";
+        String source = type.equals("bind") ? path(mount.requiredString("source", "./config")) : "";
         String volume = type.equals("volume") ? mount.string("source").orElse("") : "";
         if (!type.equals("tmpfs")) {
           mounts.add(
               new ComposeService.Mount(
-                  source, volume, mount.required("target", "/data"), mount.flag("read_only")));
+                  source,
+                  volume,
+                  mount.requiredString("target", "/data"),
+                  mount.flag("read_only")));
         }
         continue;
       }
-      String[] words = each.text().split(":", 3);
-      boolean readOnly = words.length == 3 && List.of(words[2].split(",")).contains("ro");
-      if (words.length == 1) {
-        mounts.add(new ComposeService.Mount("", "", words[0], false));
-      } else if (words[0].matches("[~./].*")) {
-        mounts.add(new ComposeService.Mount(path(words[0]), "", words[1], readOnly));
+      String[] parts = each.text().split(":", 3);
+      boolean readOnly = parts.length == 3 && List.of(parts[2].split(",")).contains("ro");
+      if (parts.length == 1) {
+        mounts.add(new ComposeService.Mount("", "", parts[0], false));
+      } else if (parts[0].matches("[~./].*")) {
+        mounts.add(new ComposeService.Mount(path(parts[0]), "", parts[1], readOnly));
       } else {
-        mounts.add(new ComposeService.Mount("", words[0], words[1], readOnly));
+        mounts.add(new ComposeService.Mount("", parts[0], parts[1], readOnly));
       }
     }
     return mounts;
@@ -310,7 +312,7 @@ record ComposeServiceParser(
       for (YamlNode each : service.elements(key)) {
         String text =
             each instanceof YamlNode.Mapping
-                ? service.section(key, each).required("target", "6379")
+                ? service.section(key, each).requiredString("target", "6379")
                 : each.text();
         String containerPort =
             text.substring(text.lastIndexOf(':') + 1).replaceFirst("[-/].*$", "");
@@ -328,15 +330,15 @@ record ComposeServiceParser(
       return List.of();
     }
     YamlFields check = service.firstSection("healthcheck");
-    List<String> words = scalars(check, "test");
-    if (words.isEmpty() || check.flag("disable")) {
+    List<String> argv = scalars(check, "test");
+    if (argv.isEmpty() || check.flag("disable")) {
       return List.of();
     }
-    return switch (words.getFirst()) {
+    return switch (argv.getFirst()) {
       case "NONE" -> List.of();
-      case "CMD" -> words.subList(1, words.size());
-      case "CMD-SHELL" -> List.of("/bin/sh", "-c", words.getLast());
-      default -> List.of("/bin/sh", "-c", words.getFirst());
+      case "CMD" -> argv.subList(1, argv.size());
+      case "CMD-SHELL" -> List.of("/bin/sh", "-c", argv.getLast());
+      default -> List.of("/bin/sh", "-c", argv.getFirst());
     };
   }
 
@@ -347,7 +349,7 @@ record ComposeServiceParser(
     names.add(name);
     service.string("container_name").ifPresent(names::add);
     for (String network : names("networks")) {
-      names.addAll(detail("networks", network, "aliases"));
+      names.addAll(nestedValues("networks", network, "aliases"));
     }
     return List.copyOf(names);
   }

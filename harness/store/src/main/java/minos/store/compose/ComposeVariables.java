@@ -30,17 +30,15 @@ record ComposeVariables(String file, Map<String, String> values) {
           new YamlNode.Scalar(line, interpolate(text, line), isNull);
       case YamlNode.Sequence(int line, List<YamlNode> elements) ->
           new YamlNode.Sequence(line, elements.stream().map(this::resolve).toList());
-      case YamlNode.Mapping mapping -> new YamlNode.Mapping(mapping.line(), keys(mapping));
+      case YamlNode.Mapping mapping -> new YamlNode.Mapping(mapping.line(), mergedEntries(mapping));
     };
   }
 
-  /**
-   * Returns the keys of a mapping with their values; its own keys take precedence over merged ones.
-   */
-  private Map<String, YamlNode.Entry> keys(YamlNode.Mapping mapping) {
-    Map<String, YamlNode.Entry> keys = new LinkedHashMap<>(mapping.keys());
-    YamlNode.Entry merged = keys.remove(MERGE);
-    keys.replaceAll((key, entry) -> new YamlNode.Entry(entry.line(), resolve(entry.value())));
+  /** Returns a mapping's entries; its own keys override merged keys. */
+  private Map<String, YamlNode.Entry> mergedEntries(YamlNode.Mapping mapping) {
+    Map<String, YamlNode.Entry> entries = new LinkedHashMap<>(mapping.entries());
+    YamlNode.Entry merged = entries.remove(MERGE);
+    entries.replaceAll((key, entry) -> new YamlNode.Entry(entry.line(), resolve(entry.value())));
     if (merged != null) {
       List<YamlNode> parts =
           merged.value() instanceof YamlNode.Sequence sequence
@@ -48,11 +46,11 @@ record ComposeVariables(String file, Map<String, String> values) {
               : List.of(merged.value());
       for (YamlNode part : parts) {
         if (resolve(part) instanceof YamlNode.Mapping other) {
-          other.keys().forEach(keys::putIfAbsent);
+          other.entries().forEach(entries::putIfAbsent);
         }
       }
     }
-    return keys;
+    return entries;
   }
 
   /**
@@ -82,14 +80,14 @@ record ComposeVariables(String file, Map<String, String> values) {
    */
   private static int closingBrace(String text, int from) {
     int depth = 1;
-    for (int at = from; at < text.length(); at++) {
-      if (text.charAt(at) == '{') {
+    for (int index = from; index < text.length(); index++) {
+      if (text.charAt(index) == '{') {
         depth++;
-      } else if (text.charAt(at) == '}') {
+      } else if (text.charAt(index) == '}') {
         depth--;
       }
       if (depth == 0) {
-        return at;
+        return index;
       }
     }
     return -1;

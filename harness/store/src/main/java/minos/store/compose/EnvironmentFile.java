@@ -10,7 +10,7 @@ import minos.text.TextFiles;
 
 /** Reads a file of environment variables, {@code NAME=value}, as Compose does. */
 final class EnvironmentFile {
-  /** A value in quotation marks may have several lines. */
+  /** A quoted value may span lines. */
   private static final Pattern ENTRY =
       Pattern.compile(
           "^[ \\t]*(?:export[ \\t]+)?(?<name>[^\\s=:#]+)[ \\t]*(?:[=:][ \\t]*"
@@ -32,14 +32,14 @@ final class EnvironmentFile {
     String text = TextFiles.read(file).replace("\r\n", "\n");
     Matcher entry = ENTRY.matcher(text);
     while (entry.find()) {
-      Map<String, String> known = new HashMap<>(variables);
-      known.putAll(hostVariables);
+      Map<String, String> scope = new HashMap<>(variables);
+      scope.putAll(hostVariables);
       String name = entry.group("name");
       int line = (int) text.substring(0, entry.end("name")).lines().count();
       String value =
           entry.group("plain") == null
-              ? known.get(name)
-              : value(entry, new ComposeVariables(file.toString(), known), line);
+              ? scope.get(name)
+              : value(entry, new ComposeVariables(file.toString(), scope), line);
       if (value != null) {
         variables.put(name, value);
       }
@@ -56,11 +56,11 @@ final class EnvironmentFile {
     }
   }
 
-  private static String value(Matcher entry, ComposeVariables known, int line) {
+  private static String value(Matcher entry, ComposeVariables scope, int line) {
     if (entry.group("single") != null) {
       return entry.group("single").replace("\\'", "'");
     }
-    return known.interpolate(
+    return scope.interpolate(
         entry.group("double") != null
             ? ESCAPE
                 .matcher(entry.group("double"))

@@ -18,7 +18,7 @@ public final class InstalledCompose {
 
   private InstalledCompose() {}
 
-  /** Compose has read the file, and does not accept it. */
+  /** Thrown if Compose rejects the file. */
   static final class FileRefused extends IOException {
     FileRefused(String why) {
       super("Docker Compose refuses the file: " + why);
@@ -68,7 +68,12 @@ public final class InstalledCompose {
     int jsonStart = ("\n" + result.output()).indexOf("\n{");
     if (!result.succeeded() || jsonStart < 0) {
       throw new FileRefused(
-          result.output().strip().lines().reduce((first, last) -> last).orElse(result.failure()));
+          result
+              .output()
+              .strip()
+              .lines()
+              .reduce((first, last) -> last)
+              .orElse(result.failureMessage()));
     }
     return result.output().substring(jsonStart);
   }

@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds the volumes and empty folders through which containers would pass files to one another.
- * Minos gives each container its own instead, so that a disk fault hits one node.
+ * Finds the volumes and empty folders that containers would share. Minos gives each container a
+ * private one, so that a disk fault hits one node.
  */
 final class SharedMounts {
   private SharedMounts() {}
 
   /** Describes the mounts that several containers share and at least one of them may write to. */
-  static List<String> among(List<ComposeService> services) {
+  static List<String> describe(List<ComposeService> services) {
     Map<String, Integer> containerCounts = new TreeMap<>();
     Set<String> writable = new HashSet<>();
     for (ComposeService service : services) {

@@ -2,7 +2,7 @@ package minos.store.description;
 
 import java.util.List;
 
-/** Where the servers of a role are running already. */
+/** The location of a role's already running servers. */
 public sealed interface Attachment {
   int count();
 

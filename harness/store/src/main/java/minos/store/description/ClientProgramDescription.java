@@ -15,11 +15,10 @@ import minos.store.request.TextTemplate;
  * @param folder working directory
  */
 public record ClientProgramDescription(
-    String place, Path folder, List<TextTemplate> commandWords, Set<String> operations) {
+    String place, Path folder, List<TextTemplate> argv, Set<String> operations) {
 
   /** The command that starts a client of one server. */
   public LocalProgram command(String node, ClusterPlaceholders cluster) {
-    return StoreCommandFactory.of(
-        cluster.ofClient(node, commandWords).fillWords(commandWords), folder, Map.of());
+    return StoreCommandFactory.of(cluster.ofClient(node, argv).fillArgv(argv), folder, Map.of());
   }
 }

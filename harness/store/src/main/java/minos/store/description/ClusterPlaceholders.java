@@ -63,11 +63,11 @@ public record ClusterPlaceholders(
 
   /** Returns only the values that describe the cluster, not the server itself. */
   public PlaceholderValues ofCluster(String node) {
-    Map<String, String> single = new HashMap<>();
+    Map<String, String> scalars = new HashMap<>();
     Map<String, List<String>> lists = new HashMap<>();
     List<String> initialMembers = initialMembers(node);
-    single.put(Placeholders.INDEX, String.valueOf(initialMembers.indexOf(node) + 1));
-    single.put(Placeholders.FIRST, memberName(initialMembers.getFirst()));
+    scalars.put(Placeholders.INDEX, String.valueOf(initialMembers.indexOf(node) + 1));
+    scalars.put(Placeholders.FIRST, memberName(initialMembers.getFirst()));
     lists.put(Placeholders.MEMBERS, initialMembers.stream().map(this::memberName).toList());
     lists.put(
         Placeholders.OTHERS,
@@ -76,8 +76,8 @@ public record ClusterPlaceholders(
             .map(this::memberName)
             .toList());
     for (ServerLocation each : internal) {
-      single.put(each.node() + ".address", each.address());
-      each.ports().forEach((port, number) -> single.put(each.node() + "." + port, "" + number));
+      scalars.put(each.node() + ".address", each.address());
+      each.ports().forEach((port, number) -> scalars.put(each.node() + "." + port, "" + number));
     }
     for (RoleDescription role : store.hasRoles() ? store.roles() : List.<RoleDescription>of()) {
       String prefix = role.name() + ".";
@@ -93,15 +93,15 @@ public record ClusterPlaceholders(
           .findFirst()
           .map(this::internal)
           .ifPresent(first -> {
-            single.put(prefix + "address", first.address());
-            single.put(prefix + Placeholders.IP, first.ip());
+            scalars.put(prefix + "address", first.address());
+            scalars.put(prefix + Placeholders.IP, first.ip());
             first
-                .links()
-                .forEach((port, number) -> single.put(prefix + port, String.valueOf(number)));
+                .relayPorts()
+                .forEach((port, number) -> scalars.put(prefix + port, String.valueOf(number)));
           });
     }
-    single.keySet().removeAll(internal(node).ports().keySet());
-    return new PlaceholderValues(single, lists);
+    scalars.keySet().removeAll(internal(node).ports().keySet());
+    return new PlaceholderValues(scalars, lists);
   }
 
   /** The name that other servers use for a server. */
@@ -123,14 +123,14 @@ public record ClusterPlaceholders(
   }
 
   /**
-   * The members that a node knows at its start. Spares join in their order, so each knows the
-   * earlier ones.
+   * The members that a node knows at its start. Spares join in order, so each knows the earlier
+   * spares.
    */
   private List<String> initialMembers(String node) {
     RoleDescription role = store.roleOf(node);
     return role.start()
-        .joins()
-        .map(joined -> store.nodesAndSpares(store.role(joined)))
+        .spareFor()
+        .map(targetRole -> store.nodesAndSpares(store.role(targetRole)))
         .map(all -> all.subList(0, all.indexOf(node) + 1))
         .orElse(role.nodes());
   }
@@ -138,7 +138,7 @@ public record ClusterPlaceholders(
   private List<String> linkAddresses(List<String> nodes, String port) {
     return nodes.stream()
         .map(this::internal)
-        .map(server -> server.address() + ":" + server.links().get(port))
+        .map(server -> server.address() + ":" + server.relayPorts().get(port))
         .toList();
   }
 

@@ -5,10 +5,9 @@ import java.util.Optional;
 import minos.store.request.TextTemplate;
 
 /**
- * What a description says about the machines of its servers.
+ * The settings for the servers' machines.
  *
- * @param filesToCopy the files and folders to copy, relative to the description; empty if it names
- *     none
+ * @param filesToCopy the files and folders to copy, relative to the description; empty if unset
  * @param install a script that runs once on each machine, as root
  * @param powerOff a command that cuts the power of a machine, or resets it
  * @param powerOn a command that switches the machine on again
@@ -18,6 +17,6 @@ public record MachineSetup(
     String install,
     Optional<TextTemplate> powerOff,
     Optional<TextTemplate> powerOn) {
-  /** The placeholder for the name by which ssh knows a machine. */
+  /** The placeholder for a machine's ssh host name. */
   public static final String HOST = "host";
 }

@@ -10,13 +10,13 @@ import minos.store.request.RequestDescription;
  *
  * @param changes empty if servers join by themselves; otherwise it has at least {@link Change#ADD}
  *     and {@link Change#REMOVE}
- * @param list request whose response names all voters; empty if the store has none
+ * @param listRequest request whose response names all voters; empty if the store has none
  */
 public record MembershipRequests(
-    Map<Change, RequestDescription> changes, Optional<RequestDescription> list) {
+    Map<Change, RequestDescription> changes, Optional<RequestDescription> listRequest) {
   /**
-   * The placeholders for the server that changes; all others refer to the server that gets the
-   * request.
+   * The placeholders for the affected member; all other placeholders refer to the request's
+   * recipient.
    */
   public static final String MEMBER = "member";
 
@@ -43,7 +43,7 @@ public record MembershipRequests(
     }
   }
 
-  public boolean areAutomatic() {
+  public boolean isAutoJoin() {
     return changes.isEmpty();
   }
 

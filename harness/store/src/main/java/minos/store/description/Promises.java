@@ -16,11 +16,11 @@ import minos.yaml.YamlFields;
  * The consistency that a store promises: {@code promises: {txn: serializable, queue:
  * at-least-once}}.
  *
- * @param isolation of transactions
+ * @param isolation the isolation level
  * @param queue checks of the workload {@code queue}; empty for a linearizable FIFO queue
  * @param staleReads {@code stale} or {@code sequential}; empty if reads are linearizable
- * @param faults the families of faults under which this holds
- * @param survivesEmptyDisk whether a node may return under its old name without any of its files
+ * @param faults the fault families that the store tolerates
+ * @param survivesEmptyDisk whether a node may rejoin under its old name without any of its files
  */
 public record Promises(
     Isolation isolation,
@@ -80,36 +80,36 @@ public record Promises(
   }
 
   private static Optional<String> queue(YamlFields section) {
-    Set<String> known = new TreeSet<>(QUEUE_CHECKS.keySet());
+    Set<String> allowed = new TreeSet<>(QUEUE_CHECKS.keySet());
     return section
-        .matching(
+        .stringMatching(
             QUEUE,
-            String.join("|", known) + "|" + FIFO,
-            "use %s or %s".formatted(String.join(", ", known), FIFO))
+            String.join("|", allowed) + "|" + FIFO,
+            "use %s or %s".formatted(String.join(", ", allowed), FIFO))
         .map(QUEUE_CHECKS::get);
   }
 
   private static Optional<String> staleReads(YamlFields section) {
-    List<String> known = WorkloadSettings.READ_PROMISES;
+    List<String> allowed = WorkloadSettings.READ_PROMISES;
     return section
-        .matching(
+        .stringMatching(
             WorkloadSettings.READS,
-            String.join("|", known),
-            "use one of " + String.join(", ", known))
-        .filter(name -> !name.equals(known.getFirst()));
+            String.join("|", allowed),
+            "use one of " + String.join(", ", allowed))
+        .filter(name -> !name.equals(allowed.getFirst()));
   }
 
   private static Isolation isolation(YamlFields section) {
     String name = section.string(TXN).orElse(Isolation.STRICT_SERIALIZABLE.name());
     Optional<Isolation> level = Isolation.named(name);
     if (level.isEmpty()) {
-      List<String> known = Isolation.all().stream().map(Isolation::name).toList();
+      List<String> allowed = Isolation.all().stream().map(Isolation::name).toList();
       throw section.error(
           TXN,
           "is '%s', not an isolation level%s 'minos list consistency' shows all"
               .formatted(
                   name,
-                  ClosestMatch.of(name, known)
+                  ClosestMatch.of(name, allowed)
                       .map(match -> "; did you mean '" + match + "'?")
                       .orElse(";")));
     }
@@ -118,7 +118,7 @@ public record Promises(
 
   private static List<String> faults(YamlFields section, List<String> defaultFamilies) {
     String advice = "use some of " + String.join(", ", FAMILIES);
-    List<String> families = section.allMatching(FAULTS, String.join("|", FAMILIES), advice);
+    List<String> families = section.stringsMatching(FAULTS, String.join("|", FAMILIES), advice);
     return families.isEmpty() ? defaultFamilies : families;
   }
 }

@@ -18,13 +18,13 @@ import minos.yaml.YamlFields;
 /**
  * Describes the servers of one role.
  *
- * @param keys the role's keys in the file, for messages
+ * @param yaml the role's keys in the file, for messages
  * @param versions how to start the servers of each version
  * @param services the compose service of each node; empty without a compose file
  */
 public record RoleDescription(
     NodeRole role,
-    YamlFields keys,
+    YamlFields yaml,
     Start start,
     StoreVersions versions,
     List<ComposeService> services,
@@ -34,24 +34,27 @@ public record RoleDescription(
    * When and whether Minos starts the servers of a role.
    *
    * @param after the roles that must be ready first
-   * @param joins the role for which these nodes are spares
+   * @param spareFor the role for which these nodes are spares
    * @param isJob whether the programs exit when they have done their work
    * @param attached where the servers are already running; empty if Minos starts them
    */
   public record Start(
-      List<String> after, Optional<String> joins, boolean isJob, Optional<Attachment> attached) {}
+      List<String> after,
+      Optional<String> spareFor,
+      boolean isJob,
+      Optional<Attachment> attached) {}
 
   /**
    * How Minos observes and changes the running servers.
    *
-   * @param ready succeeds once a server is ready (default: its ports accept connections)
-   * @param leads succeeds on the leader
+   * @param readyCheck succeeds once a server is ready (default: its ports accept connections)
+   * @param leaderCheck succeeds on the leader
    * @param members the requests that change the membership
    * @param faults the custom faults that the description defines, by name
    */
   public record Requests(
-      Optional<RequestDescription> ready,
-      Optional<RequestDescription> leads,
+      Optional<RequestDescription> readyCheck,
+      Optional<RequestDescription> leaderCheck,
       Optional<MembershipRequests> members,
       Map<String, FaultCommand> faults) {}
 
@@ -65,7 +68,7 @@ public record RoleDescription(
 
   /** The file and line of a key, or of the role if the key is missing. */
   public String place(String key) {
-    return keys.place(key);
+    return yaml.location(key);
   }
 
   /** How to start a server, in the initial version of the role's first server. */
@@ -100,9 +103,9 @@ public record RoleDescription(
     return !server().program().command().isEmpty();
   }
 
-  public boolean restarts(String node) {
-    return server().restarts()
-        || (!keys.has("restart") && service(node).filter(it -> it.start().restarts()).isPresent());
+  public boolean autoRestarts(String node) {
+    return server().autoRestarts()
+        || (!yaml.has("restart") && service(node).filter(it -> it.start().restarts()).isPresent());
   }
 
   /** The file and the line that define what a node runs, for messages. */
@@ -119,14 +122,14 @@ public record RoleDescription(
     return start.attached().isPresent()
         || server().hasPeers()
         || services.size() > 1
-        || requests.ready().stream()
+        || requests.readyCheck().stream()
             .anyMatch(call -> call.request().contains(Placeholders.MEMBERS));
   }
 
   RoleDescription withNodes(List<String> nodes) {
     return new RoleDescription(
         new NodeRole(name(), nodes, role.use(), role.servesClients(), role.hasLeader()),
-        keys,
+        yaml,
         start,
         versions,
         services,
@@ -134,7 +137,7 @@ public record RoleDescription(
   }
 
   RoleDescription withImage(StoreImage image) {
-    return new RoleDescription(role, keys, start, versions.withImage(image), services, requests);
+    return new RoleDescription(role, yaml, start, versions.withImage(image), services, requests);
   }
 
   /**

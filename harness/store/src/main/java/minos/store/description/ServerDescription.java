@@ -27,7 +27,7 @@ import minos.store.request.TextTemplate;
  * @param startLimit how long a server may take to start
  * @param headStart how long the first server, and each server with its own command, runs before the
  *     next starts
- * @param restarts whether to restart a server that exits by itself
+ * @param autoRestarts whether to restart a server that exits by itself
  * @param expectedExit matches the exits that are not failures
  */
 public record ServerDescription(
@@ -37,12 +37,12 @@ public record ServerDescription(
     ServerFiles files,
     Duration startLimit,
     Duration headStart,
-    boolean restarts,
+    boolean autoRestarts,
     Optional<Pattern> expectedExit,
     MachineSetup machine) {
 
   private static final String PREPARED_MARKER_FILE = ".minos-prepared";
-  private static final List<String> NOT_AS_ROOT =
+  private static final List<String> DROP_ROOT_PREFIX =
       List.of("unshare", "--user", "--map-user=1000", "--map-group=1000");
 
   /**
@@ -70,11 +70,8 @@ public record ServerDescription(
     }
   }
 
-  /**
-   * Whether Minos relays the connections between the servers; the ports of other roles are links,
-   * too.
-   */
-  public boolean hasLinks() {
+  /** Whether Minos relays connections between servers, including those to other roles' ports. */
+  public boolean usesRelays() {
     return Stream.concat(member.stream(), templates())
         .flatMap(it -> it.placeholders().stream())
         .anyMatch(name -> name.matches("(?!n\\d+\\.).*\\.(?!members|address|ip$)\\w.*"));
@@ -85,8 +82,8 @@ public record ServerDescription(
     return templates().anyMatch(this::namesPeers);
   }
 
-  boolean namesPeers(TextTemplate text) {
-    return text.placeholders().stream()
+  boolean namesPeers(TextTemplate template) {
+    return template.placeholders().stream()
         .anyMatch(placeholder ->
             placeholder.startsWith(Placeholders.MEMBERS)
                 || placeholder.startsWith(Placeholders.OTHERS)
@@ -102,49 +99,48 @@ public record ServerDescription(
             program.prepare.stream(),
             files.templates().stream()
                 .flatMap(file -> FileTemplate.placeholders(file.text()).stream()))
-        .flatMap(texts -> texts);
+        .flatMap(stream -> stream);
   }
 
   /** Returns the command that starts a server on this machine. */
   public LocalProgram command(PlaceholderValues values) {
-    List<String> words =
+    List<String> argv =
         new ArrayList<>(
             program.refusesRoot && "root".equals(System.getProperty("user.name"))
-                ? NOT_AS_ROOT
+                ? DROP_ROOT_PREFIX
                 : List.of());
     Path folder =
         program
             .serverFolder
             .map(it -> program.folder.resolve(it.fill(values.asStrings())))
             .orElse(program.folder);
-    words.addAll(
-        withPrepareScript(
-            commandWords(values).stream().map(this::absoluteIfFile).toList(), values, false));
-    return StoreCommandFactory.of(words, program.folder, environment(values)).inFolder(folder);
+    argv.addAll(
+        withPrepareScript(argv(values).stream().map(this::absoluteIfFile).toList(), values, false));
+    return StoreCommandFactory.of(argv, program.folder, environment(values)).inFolder(folder);
   }
 
   /**
    * Makes a file name absolute, so that {@code ./store} still means the file beside the description
    * in another working directory.
    */
-  private String absoluteIfFile(String word) {
-    File file = new File(program.folder.toAbsolutePath().toFile(), word);
-    return program.serverFolder.isPresent() && file.isFile() ? file.getPath() : word;
+  private String absoluteIfFile(String argument) {
+    File file = new File(program.folder.toAbsolutePath().toFile(), argument);
+    return program.serverFolder.isPresent() && file.isFile() ? file.getPath() : argument;
   }
 
-  /** The words of {@code command} and {@code arguments}. */
-  public List<String> commandWords(PlaceholderValues values) {
+  /** Expands {@code command} and {@code arguments}. */
+  public List<String> argv(PlaceholderValues values) {
     int index = Integer.parseInt(values.scalars().getOrDefault(Placeholders.INDEX, "1"));
     List<TextTemplate> command = program.commands.get(Math.min(index, program.commands.size()) - 1);
     return Stream.concat(
-            values.fillWords(command).stream(), values.fillWords(program.arguments).stream())
+            values.fillArgv(command).stream(), values.fillArgv(program.arguments).stream())
         .toList();
   }
 
   public Map<String, String> environment(PlaceholderValues values) {
-    Map<String, String> texts = values.asStrings();
+    Map<String, String> strings = values.asStrings();
     Map<String, String> variables = new TreeMap<>();
-    program.environment.forEach((name, text) -> variables.put(name, text.fill(texts)));
+    program.environment.forEach((name, template) -> variables.put(name, template.fill(strings)));
     return variables;
   }
 
@@ -158,7 +154,7 @@ public record ServerDescription(
     if (program.prepare.isEmpty()) {
       return command;
     }
-    Map<String, String> texts = values.asStrings();
+    Map<String, String> strings = values.asStrings();
     // The arguments are the marker file, the prepare script, and the command.
     String script =
         "[ -e \"$0\" ] || { sh -ec \"$1\" >&2 || exit; : >\"$0\"; %s}; shift; exec \"$@\""
@@ -168,8 +164,8 @@ public record ServerDescription(
                 "sh",
                 "-c",
                 script,
-                texts.get(Placeholders.DATA) + "/" + PREPARED_MARKER_FILE,
-                program.prepare.get().asScript().fill(texts)),
+                strings.get(Placeholders.DATA) + "/" + PREPARED_MARKER_FILE,
+                program.prepare.get().asScript().fill(strings)),
             command.stream())
         .toList();
   }

@@ -16,30 +16,30 @@ import minos.store.request.TextTemplate;
  * Describes the files of a server.
  *
  * @param logs the files with its log messages, collected after each run
- * @param data the folders in a container that disk faults affect; empty for all volumes
- * @param stored patterns of the files that faults may damage
+ * @param dataFolders the folders in a container that disk faults affect; empty for all volumes
+ * @param globsByKind patterns of the files that faults may damage
  * @param templates the files that are created for the server before it starts
  */
 public record ServerFiles(
     List<TextTemplate> logs,
-    List<String> data,
-    Map<StoredFiles.Kind, List<TextTemplate>> stored,
+    List<String> dataFolders,
+    Map<StoredFiles.Kind, List<TextTemplate>> globsByKind,
     List<FileTemplate> templates) {
 
   /**
-   * Returns a predicate that tests whether a file, given by an absolute path or relative to {@code
-   * {data}}, is of a given kind.
+   * Returns a test for whether a path (absolute, or relative to {@code {data}}) is a file of a
+   * given kind.
    */
-  public BiPredicate<StoredFiles.Kind, String> layout(ServerLocation server) {
+  public BiPredicate<StoredFiles.Kind, String> kindMatcher(ServerLocation server) {
     Map<StoredFiles.Kind, List<PathMatcher>> patterns = new EnumMap<>(StoredFiles.Kind.class);
-    stored.forEach((kind, texts) ->
+    globsByKind.forEach((kind, globs) ->
         patterns.put(
             kind,
-            texts.stream()
+            globs.stream()
                 .map(text -> new FileGlob(text.fill(Placeholders.values(server))).matcher())
                 .toList()));
     return (kind, name) ->
         patterns.getOrDefault(kind, List.of()).stream()
-            .anyMatch(pattern -> pattern.matches(server.data().resolve(name)));
+            .anyMatch(pattern -> pattern.matches(server.dataFolder().resolve(name)));
   }
 }

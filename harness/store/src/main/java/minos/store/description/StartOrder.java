@@ -24,11 +24,11 @@ public final class StartOrder {
   /**
    * Nodes that start together.
    *
-   * @param healthy the nodes that must pass their health checks first, or have finished if they are
-   *     jobs
-   * @param ready the nodes that must be ready first
+   * @param awaitHealthy the nodes that must pass their health checks first, or have finished if
+   *     they are jobs
+   * @param awaitReady the nodes that must be ready first
    */
-  public record Stage(List<String> nodes, List<String> healthy, List<String> ready) {}
+  public record Stage(List<String> nodes, List<String> awaitHealthy, List<String> awaitReady) {}
 
   private StartOrder(StoreDescription store) {
     this.store = store;
@@ -63,13 +63,13 @@ public final class StartOrder {
   }
 
   /**
-   * Returns the stage of a node: one after its latest dependency.
+   * Returns a node's stage: 1 + the highest stage of its dependencies.
    *
-   * @param waiting the chain of nodes that wait for this node, to detect cycles
+   * @param dependents the chain of nodes that wait for this node, to detect cycles
    */
-  private int level(String node, List<String> waiting) {
-    List<String> path = Stream.concat(waiting.stream(), Stream.of(node)).toList();
-    if (waiting.contains(node)) {
+  private int level(String node, List<String> dependents) {
+    List<String> path = Stream.concat(dependents.stream(), Stream.of(node)).toList();
+    if (dependents.contains(node)) {
       throw new IllegalArgumentException(
           "%s: %s; remove one of these"
               .formatted(

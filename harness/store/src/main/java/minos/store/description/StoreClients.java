@@ -20,7 +20,7 @@ import minos.store.request.StoreOperations;
  * @param requests the request for each operation; empty if there is a client
  * @param program the client program, if there is one
  * @param driver the built-in client for the store's protocol, if the file names one
- * @param ownWorkloads the workloads that the description defines
+ * @param customWorkloads the workloads that the description defines
  * @param state the request that asks a node for its own state; works with any kind of client
  */
 public record StoreClients(
@@ -28,7 +28,7 @@ public record StoreClients(
     Optional<ClientProgramDescription> program,
     Optional<BuiltInClientDescription> driver,
     ConnectionSettings connection,
-    List<Workload> ownWorkloads,
+    List<Workload> customWorkloads,
     Optional<RequestDescription> state) {
   public StateRequest stateRequest() {
     return state
@@ -52,7 +52,7 @@ public record StoreClients(
   boolean supports(Op op) {
     String name = StoreOperations.name(op);
     return driver
-        .map(it -> it.supports(StoreOperations.object(op), name))
+        .map(it -> it.supports(StoreOperations.objectKind(op), name))
         .orElseGet(() -> operations().contains(name));
   }
 
@@ -77,8 +77,7 @@ public record StoreClients(
    */
   Optional<String> whyKeyNotSent(Op op) {
     if (driver.isPresent() || op.f().equals(Client.STATE)) {
-      return Optional
-          .empty(); // All keys of a driver have the prefix of the run; a state is only read.
+      return Optional.empty(); // Drivers prefix all keys, and the state request is read-only.
     }
     String name = StoreOperations.name(op);
     Object key = op.key();
@@ -94,11 +93,11 @@ public record StoreClients(
           ? Optional.empty()
           : Optional.of("the operation '%s' has no key".formatted(name));
     }
-    String needed = isInValue ? "value" : "key";
-    // A read may also ask for all objects from the first key of the run on.
-    return call.request().sends(needed) || (name.equals("read") && call.request().sends("key"))
+    String placeholder = isInValue ? "value" : "key";
+    // A read may also be a range scan from the run's first key.
+    return call.request().sends(placeholder) || (name.equals("read") && call.request().sends("key"))
         ? Optional.empty()
-        : Optional.of("the request '%s' has no {%s}".formatted(name, needed));
+        : Optional.of("the request '%s' has no {%s}".formatted(name, placeholder));
   }
 
   /**
@@ -110,8 +109,8 @@ public record StoreClients(
         || driver.filter(it -> it.protocol().pipelinesRequests()).isPresent();
   }
 
-  /** Whether each client, or each operation, is a program of its own. */
-  public boolean arePrograms() {
+  /** Whether each client, or each operation, is a separate process. */
+  public boolean spawnsProcesses() {
     return program.isPresent()
         || requests.values().stream()
             .anyMatch(call -> call.request() instanceof RequestTemplate.Command);

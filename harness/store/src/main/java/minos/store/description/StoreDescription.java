@@ -22,8 +22,8 @@ import minos.untested.NotTested;
  * @param roles in the order of the nodes; a single unnamed role if all servers are alike
  * @param promises the guarantees that the store is checked for
  * @param profile the keys that runs and checks read
- * @param takeover how long clients may wait for answers after the leader was lost
- * @param leftOut the parts of a compose file that a run does not use
+ * @param failoverTime how long clients may wait for answers after the leader was lost
+ * @param unusedParts the parts of a compose file that a run does not use
  */
 public record StoreDescription(
     Source source,
@@ -33,15 +33,15 @@ public record StoreDescription(
     Promises promises,
     List<SetupStep> setup,
     StoreProfile profile,
-    Duration takeover,
-    List<NotTested> leftOut,
+    Duration failoverTime,
+    List<NotTested> unusedParts,
     SuiteSettings suiteSettings) {
 
   /** The prefix of a comment with a question that {@code minos init} could not answer. */
   public static final String OPEN_QUESTION_PREFIX = "OPEN: ";
 
   /**
-   * The keys that only suites read.
+   * The settings used only by suites.
    *
    * @param variedVariables the values of the variables that are marked with {@code vary}
    */
@@ -78,13 +78,13 @@ public record StoreDescription(
    * Where the servers of the first role are running; empty if Minos starts them. The other roles
    * are attached in the same way.
    */
-  public Optional<Attachment> attached() {
+  public Optional<Attachment> attachment() {
     return roles.getFirst().start().attached();
   }
 
-  /** Why an operation could touch data that is not the run's; empty if it cannot. */
+  /** Why an operation could touch data outside the run; empty if it cannot. */
   public Optional<String> whyUnconfined(Op op) {
-    return attached()
+    return attachment()
         .flatMap(any ->
             op.f().equals("compact")
                 ? Optional.of("it compacts the whole store")
@@ -122,12 +122,13 @@ public record StoreDescription(
   public List<String> nodesAndSpares(RoleDescription role) {
     return Stream.concat(
             Stream.of(role),
-            roles.stream().filter(other -> other.start().joins().equals(Optional.of(role.name()))))
+            roles.stream()
+                .filter(other -> other.start().spareFor().equals(Optional.of(role.name()))))
         .flatMap(each -> each.nodes().stream())
         .toList();
   }
 
-  /** Whether its servers form a cluster: something tells them about one another. */
+  /** Whether the servers are configured to form a cluster. */
   public boolean hasPeers() {
     return hasRoles()
         ? nodeRoles().nodeCount() > 1
@@ -139,16 +140,25 @@ public record StoreDescription(
   }
 
   /** A copy in which the roles that faults hit use another image. */
-  public StoreDescription withImage(String other) {
-    StoreImage chosen = new StoreImage(other, Optional.empty(), "--image " + other);
+  public StoreDescription withImage(String imageName) {
+    StoreImage chosen = new StoreImage(imageName, Optional.empty(), "--image " + imageName);
     return with(
         roles.stream()
             .map(role -> role.role().use() == NodeRole.Use.HELPER ? role : role.withImage(chosen))
             .toList());
   }
 
-  private StoreDescription with(List<RoleDescription> others) {
+  private StoreDescription with(List<RoleDescription> newRoles) {
     return new StoreDescription(
-        source, name, others, clients, promises, setup, profile, takeover, leftOut, suiteSettings);
+        source,
+        name,
+        newRoles,
+        clients,
+        promises,
+        setup,
+        profile,
+        failoverTime,
+        unusedParts,
+        suiteSettings);
   }
 }

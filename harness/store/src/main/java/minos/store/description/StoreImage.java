@@ -29,18 +29,18 @@ public record StoreImage(String name, Optional<ImageBuild> build, String place) 
    * Creates an image that has to be built. Its name combines the store's name with a hash of the
    * build folder, since other projects may have a store with the same name.
    */
-  public static StoreImage built(String store, ImageBuild build, String place) {
+  public static StoreImage fromBuild(String store, ImageBuild build, String place) {
     String name =
         "minos-store-%s-%06x"
             .formatted(
                 store.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"),
-                (build.context().toAbsolutePath().normalize().hashCode() + variant(build))
+                (build.context().toAbsolutePath().normalize().hashCode() + optionsHash(build))
                     & 0xffffff);
     return new StoreImage(name, Optional.of(build), place);
   }
 
   /** A hash of the build options, since services may build different images from one folder. */
-  private static int variant(ImageBuild build) {
+  private static int optionsHash(ImageBuild build) {
     return build.equals(new ImageBuild(build.context()))
         ? 0
         : List.of(build.dockerfile(), build.arguments(), build.target()).hashCode();
@@ -51,13 +51,13 @@ public record StoreImage(String name, Optional<ImageBuild> build, String place) 
     return service
         .image()
         .build()
-        .map(build -> built(store, build, place))
+        .map(build -> fromBuild(store, build, place))
         .orElseGet(
             () -> new StoreImage(service.image().name().orElseThrow(), Optional.empty(), place));
   }
 
   /** Builds or pulls the image, unless the engine has it. */
-  public ImageDefaults ensure(Engine engine, StartProgress progress) throws ClusterFailed {
+  public ImageDefaults buildOrPull(Engine engine, StartProgress progress) throws ClusterFailed {
     try {
       if (build.isPresent()) {
         BuiltImages.ensure(

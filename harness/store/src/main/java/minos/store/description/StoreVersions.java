@@ -15,7 +15,7 @@ public record StoreVersions(
     List<StoreVersion> all, List<String> initialVersions, boolean canDowngrade) {
 
   /** Whether there are several versions, so that servers can be upgraded. */
-  public boolean areSeveral() {
+  public boolean canUpgrade() {
     return all.size() > 1;
   }
 
@@ -30,9 +30,9 @@ public record StoreVersions(
   }
 
   public StoreVersion named(String name) {
-    Optional<StoreVersion> found =
+    Optional<StoreVersion> match =
         all.stream().filter(version -> version.name().equals(name)).findFirst();
-    return found.orElseThrow(() -> new IllegalArgumentException("unknown version " + name));
+    return match.orElseThrow(() -> new IllegalArgumentException("unknown version " + name));
   }
 
   /**

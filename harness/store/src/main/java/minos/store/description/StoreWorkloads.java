@@ -35,7 +35,7 @@ public record StoreWorkloads(StoreDescription store) {
   /** Delays loading the workloads until a store is described. */
   private static final class Installed {
     static final Map<String, Workload> BY_NAME =
-        WorkloadSource.builtInAnd(ServiceLoader.load(Workload.class)).stream()
+        WorkloadSource.withBuiltIns(ServiceLoader.load(Workload.class)).stream()
             .collect(
                 Collectors.toMap(Workload::name, it -> it, (first, second) -> first, TreeMap::new));
   }
@@ -48,13 +48,13 @@ public record StoreWorkloads(StoreDescription store) {
    * The names of all workloads that the store can run; the workloads from its description come
    * first.
    */
-  public Stream<String> names() {
+  public Stream<String> runnableNames() {
     return candidates().filter(this::canRun);
   }
 
   private Stream<String> candidates() {
     return Stream.concat(
-            store.clients().ownWorkloads().stream().map(Workload::name),
+            store.clients().customWorkloads().stream().map(Workload::name),
             Installed.BY_NAME.keySet().stream())
         .distinct();
   }
@@ -63,7 +63,7 @@ public record StoreWorkloads(StoreDescription store) {
     return isSupported(workload) && whyUnconfined(workload).isEmpty();
   }
 
-  /** The distinct reasons for which workloads are refused only because the store is attached. */
+  /** Why otherwise supported workloads are unsafe on an attached store, without duplicates. */
   public Stream<String> unconfinedReasons() {
     return candidates()
         .filter(this::isSupported)
@@ -73,12 +73,12 @@ public record StoreWorkloads(StoreDescription store) {
 
   private Optional<String> whyUnconfined(String workload) {
     try {
-      return store.attached().stream()
-          .flatMap(any -> operations(workload).stream())
+      return store.attachment().stream()
+          .flatMap(any -> sampleOps(workload).stream())
           .flatMap(op -> store.whyUnconfined(op).stream())
           .findFirst();
     } catch (ClientContractViolationException e) {
-      return Optional.empty(); // The generator has failed, which its first use reports.
+      return Optional.empty(); // The generator failed; its first real use reports that.
     }
   }
 
@@ -100,9 +100,9 @@ public record StoreWorkloads(StoreDescription store) {
             ? Stream.of("key-value", "read-write-delete", REGISTER)
             : Stream.of(REGISTER);
     return Stream.of(
-            store.clients().ownWorkloads().stream().map(Workload::name),
+            store.clients().customWorkloads().stream().map(Workload::name),
             registerWorkloads.filter(this::canRun),
-            names())
+            runnableNames())
         .flatMap(names -> names)
         .filter(name -> !name.equals("long-fork"))
         .findFirst();
@@ -124,13 +124,13 @@ public record StoreWorkloads(StoreDescription store) {
 
   private boolean hasOperations(String workload) {
     return isInstalled(workload)
-        && operations(workload).stream().allMatch(store.clients()::supports);
+        && sampleOps(workload).stream().allMatch(store.clients()::supports);
   }
 
   /**
    * One sample of each operation that a workload sends to the store, in order of first appearance.
    */
-  public List<Op> operations(String workload) {
+  public List<Op> sampleOps(String workload) {
     return userDefined(workload)
         .map(StoreWorkloads::sample)
         .orElseGet(() ->
@@ -145,7 +145,7 @@ public record StoreWorkloads(StoreDescription store) {
   }
 
   public Optional<Workload> userDefined(String workload) {
-    return store.clients().ownWorkloads().stream()
+    return store.clients().customWorkloads().stream()
         .filter(it -> it.name().equals(workload))
         .findFirst();
   }
@@ -161,7 +161,8 @@ public record StoreWorkloads(StoreDescription store) {
           case Generator.Next.Invoke(Generator.Invocation invocation, Generator rest) -> {
             Stream.concat(Stream.of(invocation), rest.after(invocation).stream())
                 .map(each -> each.op(0, 0, 0))
-                .forEach(op -> byName.putIfAbsent(StoreOperations.object(op) + " " + op.f(), op));
+                .forEach(
+                    op -> byName.putIfAbsent(StoreOperations.objectKind(op) + " " + op.f(), op));
             generator = rest;
           }
           case Generator.Next.Wait(long until, Generator rest) -> {

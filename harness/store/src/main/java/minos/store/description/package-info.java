@@ -1,7 +1,4 @@
-/**
- * What a store description says, as values. Read {@link minos.store.description.StoreDescription}
- * first.
- */
+/** The parsed store description. Read {@link minos.store.description.StoreDescription} first. */
 @NullMarked
 package minos.store.description;
 

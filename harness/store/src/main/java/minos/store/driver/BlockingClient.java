@@ -86,12 +86,12 @@ public final class BlockingClient implements Client {
         });
   }
 
-  private void offload(ServerSession session, Op op, Consumer<Answer> onLoop) {
+  private void offload(ServerSession session, Op op, Consumer<Answer> callback) {
     session.retain();
     threads.execute(() -> {
       try {
         Answer answer = session.perform(op);
-        time.after(0, () -> onLoop.accept(answer));
+        time.after(0, () -> callback.accept(answer));
       } catch (RuntimeException e) {
         // Rethrow on the event loop, where the exception ends the run; on this thread it would be
         // lost.
@@ -118,9 +118,9 @@ public final class BlockingClient implements Client {
         : indicesOf(address::equals).stream().findFirst();
   }
 
-  private List<Integer> indicesOf(Predicate<String> address) {
+  private List<Integer> indicesOf(Predicate<String> addressFilter) {
     return IntStream.range(0, servers.size())
-        .filter(index -> address.test(servers.get(index).address()))
+        .filter(index -> addressFilter.test(servers.get(index).address()))
         .boxed()
         .toList();
   }

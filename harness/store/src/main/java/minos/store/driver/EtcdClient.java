@@ -50,16 +50,16 @@ final class EtcdClient implements Client {
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     DriverSettings.Server server = servers.get(Client.position(invocation, nodes, defaultServer));
-    if (StoreOperations.object(invocation).equals(EtcdRevisions.OBJECT)) {
+    if (StoreOperations.objectKind(invocation).equals(EtcdRevisions.OBJECT)) {
       time.offload(
           () -> revisions.perform(invocation, server),
           result -> done.accept(completion(invocation, server.node(), result)));
       return;
     }
     if (invocation.f().equals("watch")) {
-      long after = OperationArguments.number(invocation, invocation.value());
+      long afterRevision = OperationArguments.requireLong(invocation, invocation.value());
       time.offload(
-          () -> watch.receiveChanges(server, after),
+          () -> watch.receiveChanges(server, afterRevision),
           changes -> done.accept(completion(invocation, server.node(), changes)));
       return;
     }
@@ -76,8 +76,8 @@ final class EtcdClient implements Client {
           call.completion(answer, node);
       case Attempt.Failed<EtcdGateway.Answer>(ConnectException unsent) ->
           call.unsentOutcome(String.valueOf(unsent.getMessage()), node);
-      case Attempt.Failed<EtcdGateway.Answer>(UnreadableAnswerException large) ->
-          call.unreadableOutcome(String.valueOf(large.getMessage()), node);
+      case Attempt.Failed<EtcdGateway.Answer>(UnreadableAnswerException unreadable) ->
+          call.unreadableOutcome(String.valueOf(unreadable.getMessage()), node);
       case Attempt.Failed<EtcdGateway.Answer>(Exception other) ->
           call.unclearOutcome(other.toString(), node);
     };

@@ -29,13 +29,13 @@ final class EtcdClientWatch implements AutoCloseable {
    */
   synchronized List<List<?>> receiveChanges(DriverSettings.Server server, long afterRevision)
       throws IOException, InterruptedException {
-    Optional<EtcdWatch> usable =
+    Optional<EtcdWatch> reusable =
         current.filter(
             it -> node.equals(server.node()) && it.position() == afterRevision && !it.hasEnded());
     // Ask the server, since a watch on a paused server is as silent as a watch without changes.
     boolean expectsChanges =
-        usable.filter(EtcdWatch::hasResponses).isPresent() || hasChanges(server, afterRevision);
-    EtcdWatch watch = usable.isPresent() ? usable.get() : open(server, afterRevision);
+        reusable.filter(EtcdWatch::hasResponses).isPresent() || hasChanges(server, afterRevision);
+    EtcdWatch watch = reusable.isPresent() ? reusable.get() : open(server, afterRevision);
     List<List<?>> changes = watch.drain(expectsChanges ? gateway.timeout() : SHORT_WAIT);
     if (changes.isEmpty() && expectsChanges) {
       throw new IOException(
@@ -50,7 +50,7 @@ final class EtcdClientWatch implements AutoCloseable {
   }
 
   private boolean hasChanges(DriverSettings.Server server, long afterRevision) throws IOException {
-    ObjectNode rangeRequest = EtcdOperationTranslator.range(gateway.prefix() + PREFIX);
+    ObjectNode rangeRequest = EtcdOperationTranslator.prefixRange(gateway.prefix() + PREFIX);
     return gateway
         .call(server, "/v3/kv/range", rangeRequest.put("serializable", true).put("keys_only", true))
         .path("kvs")

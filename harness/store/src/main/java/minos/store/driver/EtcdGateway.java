@@ -60,7 +60,8 @@ final class EtcdGateway implements AutoCloseable {
 
   void removeAll(DriverSettings.Server server) throws IOException {
     Answer answer =
-        send(server, "/v3/kv/deleterange", EtcdOperationTranslator.range(prefix()).toString());
+        send(
+            server, "/v3/kv/deleterange", EtcdOperationTranslator.prefixRange(prefix()).toString());
     if (answer.status() != OK) {
       throw new IOException(answer.error());
     }
@@ -70,7 +71,7 @@ final class EtcdGateway implements AutoCloseable {
     return settings.timeout();
   }
 
-  /** Sends a request whose response never ends, with the token of the latest successful request. */
+  /** Sends a streaming request, with the auth token of the latest successful request. */
   InputStream stream(DriverSettings.Server server, String path, String body) throws IOException {
     String token =
         Optional.ofNullable(tokens.get(server.node()))

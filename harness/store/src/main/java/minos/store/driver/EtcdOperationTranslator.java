@@ -58,9 +58,9 @@ record EtcdOperationTranslator(
     return switch (op.f()) {
       case "read", "get" ->
           new EtcdOperationTranslator(
-              op, RANGE_PATH, requestWithKey(key).toString(), false, body -> valueRead(op, body));
+              op, RANGE_PATH, requestWithKey(key).toString(), false, body -> parseValue(op, body));
       case "write", "put" -> put(op, key, OperationArguments.stringValue(op));
-      case "delete" -> change(op, "/v3/kv/deleterange", requestWithKey(key));
+      case "delete" -> mutation(op, "/v3/kv/deleterange", requestWithKey(key));
       case "cas" -> compareAndSet(op, key);
       default ->
           throw new IllegalArgumentException(
@@ -72,9 +72,9 @@ record EtcdOperationTranslator(
     return switch (op.f()) {
       case "add" -> put(op, prefix + OperationArguments.stringValue(op), "in");
       case "read" -> {
-        ObjectNode all = range(prefix).put("keys_only", true);
+        ObjectNode request = prefixRange(prefix).put("keys_only", true);
         yield new EtcdOperationTranslator(
-            op, RANGE_PATH, all.toString(), false, body -> elements(body, prefix));
+            op, RANGE_PATH, request.toString(), false, body -> elements(body, prefix));
       }
       default ->
           throw new IllegalArgumentException("etcd sets support add and read, not " + op.f());
@@ -82,17 +82,17 @@ record EtcdOperationTranslator(
   }
 
   private static EtcdOperationTranslator put(Op op, String key, String value) {
-    return change(op, "/v3/kv/put", requestWithKey(key).put("value", Base64Text.encode(value)));
+    return mutation(op, "/v3/kv/put", requestWithKey(key).put("value", Base64Text.encode(value)));
   }
 
-  private static EtcdOperationTranslator change(Op op, String path, ObjectNode body) {
+  private static EtcdOperationTranslator mutation(Op op, String path, ObjectNode body) {
     return new EtcdOperationTranslator(op, path, body.toString(), true, answer -> op.value());
   }
 
   private static EtcdOperationTranslator compareAndSet(Op op, String key) {
-    List<?> pair = OperationArguments.pair(op);
-    String expected = Long.toString(OperationArguments.number(op, pair.getFirst()));
-    String next = Long.toString(OperationArguments.number(op, pair.getLast()));
+    List<?> pair = OperationArguments.casPair(op);
+    String expected = Long.toString(OperationArguments.requireLong(op, pair.getFirst()));
+    String newValue = Long.toString(OperationArguments.requireLong(op, pair.getLast()));
     ObjectNode transaction = JSON.createObjectNode();
     transaction
         .putArray("compare")
@@ -104,7 +104,7 @@ record EtcdOperationTranslator(
     transaction
         .putArray("success")
         .addObject()
-        .set("request_put", requestWithKey(key).put("value", Base64Text.encode(next)));
+        .set("request_put", requestWithKey(key).put("value", Base64Text.encode(newValue)));
     return new EtcdOperationTranslator(
         op,
         "/v3/kv/txn",
@@ -114,7 +114,7 @@ record EtcdOperationTranslator(
   }
 
   /** The range of all keys with a prefix, which must not be empty. */
-  static ObjectNode range(String prefix) {
+  static ObjectNode prefixRange(String prefix) {
     int last = prefix.length() - 1;
     return requestWithKey(prefix)
         .put(
@@ -126,7 +126,7 @@ record EtcdOperationTranslator(
     return JSON.createObjectNode().put("key", Base64Text.encode(key));
   }
 
-  private static @Nullable Object valueRead(Op op, JsonNode body) {
+  private static @Nullable Object parseValue(Op op, JsonNode body) {
     JsonNode entry = body.path("kvs").path(0);
     if (entry.isMissingNode()) {
       return null;
@@ -144,9 +144,7 @@ record EtcdOperationTranslator(
         .toList();
   }
 
-  /**
-   * Returns the outcome that a response shows. After an error, the outcome of a change is unknown.
-   */
+  /** Converts a response to a completion. After an error, a write's outcome is unknown. */
   Completion completion(EtcdGateway.Answer answer, String node) {
     JsonNode body = answer.body();
     if (answer.status() != OK || body.has("error")) {

@@ -28,7 +28,7 @@ record EtcdRevisionRequests(String prefix) {
       return requestWithKey(range.get("key"));
     }
     ObjectNode request =
-        EtcdOperationTranslator.range(prefix).put("limit", range.path("limit").asLong());
+        EtcdOperationTranslator.prefixRange(prefix).put("limit", range.path("limit").asLong());
     request.setAll(requestWithKey(range.path("from")));
     return range.has("to")
         ? request.set("range_end", requestWithKey(range.get("to")).get("key"))
@@ -36,7 +36,7 @@ record EtcdRevisionRequests(String prefix) {
   }
 
   ObjectNode transaction(JsonNode transaction) {
-    ObjectNode request = JsonTrees.object();
+    ObjectNode request = JsonTrees.newObject();
     for (JsonNode condition : transaction.path("if")) {
       boolean isVersion = condition.path(1).asText().equals("version");
       request
@@ -52,7 +52,7 @@ record EtcdRevisionRequests(String prefix) {
   }
 
   private JsonNode step(JsonNode step) {
-    ObjectNode request = JsonTrees.object();
+    ObjectNode request = JsonTrees.newObject();
     return switch (step.path(0).asText()) {
       case "put" ->
           request.set(
@@ -69,7 +69,7 @@ record EtcdRevisionRequests(String prefix) {
   }
 
   Map<String, Object> rangeResult(JsonNode answer) {
-    List<?> found =
+    List<?> entries =
         answer
             .path("kvs")
             .valueStream()
@@ -80,7 +80,7 @@ record EtcdRevisionRequests(String prefix) {
                     entry.path("mod_revision").asLong(),
                     entry.path("version").asLong()))
             .toList();
-    return new TreeMap<>(Map.of("count", answer.path("count").asLong(), "found", found));
+    return new TreeMap<>(Map.of("count", answer.path("count").asLong(), "found", entries));
   }
 
   Map<String, Object> transactionResult(JsonNode answer) {
@@ -105,8 +105,8 @@ record EtcdRevisionRequests(String prefix) {
   }
 
   /**
-   * Parses a value as a number, which is what clients write. Anything else stays a string, so that
-   * the check finds that nobody wrote it.
+   * Parses a value as a number, as clients write it. Anything else stays a string, which the
+   * checker reports as never written.
    */
   static Object value(JsonNode entry) {
     String text = Base64Text.decode(entry.path("value").asText());

@@ -18,13 +18,11 @@ import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the workload {@code revisions} for all clients of a run. Its methods block;
- * thread-safe.
+ * Performs the workload {@code revisions} for all clients of a run. Its methods block; thread-safe.
  *
- * <p>An operation names a revision by {@code "back"}: the distance before the latest revision that
- * any client has seen. A negative distance names a future revision. Watches belong to a server and
- * not to a client, since clients leave a partitioned server, and its watch must survive the
- * partition.
+ * <p>An operation's revision is the latest revision that any client has seen, minus {@code "back"};
+ * a negative value names a future revision. Watches belong to a server, not a client: clients leave
+ * a partitioned server, but its watch must survive the partition.
  */
 final class EtcdRevisions implements AutoCloseable {
   static final String OBJECT = "revisions";
@@ -36,7 +34,7 @@ final class EtcdRevisions implements AutoCloseable {
   private final AtomicLong latestRevision = new AtomicLong(1);
   private final AtomicLong lastChangeRevision = new AtomicLong();
 
-  /** The highest revision up to which a compaction was asked for, whatever its outcome. */
+  /** The highest revision of any compaction request, whatever its outcome. */
   private final AtomicLong compactedRevision = new AtomicLong(1);
 
   /** Holds one watch on one server. */
@@ -56,11 +54,11 @@ final class EtcdRevisions implements AutoCloseable {
    * @throws IOException if there is no result; a {@link ConnectException} if nothing was sent
    */
   Object perform(Op op, DriverSettings.Server server) throws IOException, InterruptedException {
-    JsonNode argument = JsonTrees.tree(op.value());
+    JsonNode argument = JsonTrees.toTree(op.value());
     return switch (op.f()) {
       case "txn" -> transaction(server, argument);
       case "range" -> range(server, argument);
-      case "compact" -> compact(server, revision(argument));
+      case "compact" -> compact(server, resolveRevision(argument));
       case "watch" -> watch(server, argument);
       case "watch-all" -> watchAll(server);
       default ->
@@ -70,10 +68,10 @@ final class EtcdRevisions implements AutoCloseable {
   }
 
   /**
-   * Resolves {@code "back"} to a revision, but never to one before the last compaction: the oldest
-   * remaining revision is where stores make mistakes.
+   * Returns max(compacted revision, latest - {@code "back"}): stores tend to have bugs at the
+   * oldest remaining revision.
    */
-  private long revision(JsonNode argument) {
+  private long resolveRevision(JsonNode argument) {
     return Math.max(compactedRevision.get(), latestRevision.get() - argument.path("back").asLong());
   }
 
@@ -93,7 +91,7 @@ final class EtcdRevisions implements AutoCloseable {
   }
 
   private Object range(DriverSettings.Server server, JsonNode range) throws IOException {
-    long atRevision = range.has("back") ? revision(range) : 0;
+    long atRevision = range.has("back") ? resolveRevision(range) : 0;
     JsonNode answer =
         send(server, "/v3/kv/range", requests.range(range).put("revision", atRevision));
     Map<String, Object> result = requests.rangeResult(answer);
@@ -106,7 +104,7 @@ final class EtcdRevisions implements AutoCloseable {
 
   private Object compact(DriverSettings.Server server, long upTo) throws IOException {
     compactedRevision.accumulateAndGet(upTo, Math::max);
-    send(server, "/v3/kv/compaction", JsonTrees.object().put("revision", upTo));
+    send(server, "/v3/kv/compaction", JsonTrees.newObject().put("revision", upTo));
     return Map.of("at", upTo);
   }
 
@@ -124,24 +122,29 @@ final class EtcdRevisions implements AutoCloseable {
     try {
       EtcdWatch watch = slot.watch;
       if (watch == null || watch.hasEnded() || argument.has("back")) {
-        long after =
+        long afterRevision =
             watch == null || argument.has("back")
                 ? startRevision(argument) - 1
                 : Math.max(watch.position(), compactedRevision.get() - 1);
         Optional.ofNullable(watch).ifPresent(EtcdWatch::close);
         watch =
             new EtcdWatch(
-                gateway, server, requests.prefix(), after, true, argument.path("others").asInt());
+                gateway,
+                server,
+                requests.prefix(),
+                afterRevision,
+                true,
+                argument.path("others").asInt());
         slot.watch = watch;
       }
-      long after = watch.position();
+      long afterRevision = watch.position();
       List<List<?>> changes = watch.drain(SHORT_WAIT);
       if (changes.isEmpty()) {
         // A paused server is silent, too, so silence must not count as an answer.
         throw new IOException("nothing has arrived");
       }
       return new TreeMap<>(
-          Map.of("start", watch.startRevision(), "after", after, "changes", changes));
+          Map.of("start", watch.startRevision(), "after", afterRevision, "changes", changes));
     } finally {
       slot.lock.unlock();
     }
@@ -154,14 +157,15 @@ final class EtcdRevisions implements AutoCloseable {
   private long startRevision(JsonNode watch) {
     return watch.has("others")
         ? Math.max(1, latestRevision.get() - watch.path("back").asLong())
-        : revision(watch);
+        : resolveRevision(watch);
   }
 
   private Object watchAll(DriverSettings.Server server) throws IOException, InterruptedException {
-    long after = compactedRevision.get();
+    long afterRevision = compactedRevision.get();
     long targetRevision = lastChangeRevision.get();
     List<List<?>> changes = new ArrayList<>();
-    try (EtcdWatch watch = new EtcdWatch(gateway, server, requests.prefix(), after, false, 0)) {
+    try (EtcdWatch watch =
+        new EtcdWatch(gateway, server, requests.prefix(), afterRevision, false, 0)) {
       while (watch.position() < targetRevision) {
         if (!changes.addAll(watch.drain(gateway.timeout()))) {
           throw new IOException(
@@ -170,7 +174,7 @@ final class EtcdRevisions implements AutoCloseable {
         }
       }
     }
-    return new TreeMap<>(Map.of("after", after, "changes", changes));
+    return new TreeMap<>(Map.of("after", afterRevision, "changes", changes));
   }
 
   private JsonNode send(DriverSettings.Server server, String path, JsonNode request)

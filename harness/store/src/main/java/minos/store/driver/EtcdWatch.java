@@ -32,7 +32,7 @@ final class EtcdWatch implements AutoCloseable {
   /**
    * Opens the watch.
    *
-   * @param after the watch reports only changes after this revision
+   * @param afterRevision the watch reports only changes after this revision
    * @param notifiesProgress whether to request progress notifications: one at once, and then the
    *     periodic ones
    * @param extraWatches how many extra watches of an unused key to open on the same stream
@@ -41,30 +41,31 @@ final class EtcdWatch implements AutoCloseable {
       EtcdGateway gateway,
       DriverSettings.Server server,
       String prefix,
-      long after,
+      long afterRevision,
       boolean notifiesProgress,
       int extraWatches)
       throws IOException {
     ObjectNode create =
-        EtcdOperationTranslator.range(prefix)
-            .put("start_revision", after + 1)
+        EtcdOperationTranslator.prefixRange(prefix)
+            .put("start_revision", afterRevision + 1)
             .put("progress_notify", notifiesProgress);
     ObjectNode extraWatch =
-        EtcdOperationTranslator.range(prefix + "unused").put("start_revision", after + 1);
+        EtcdOperationTranslator.prefixRange(prefix + "unused")
+            .put("start_revision", afterRevision + 1);
     this.prefix = prefix;
-    this.startRevision = after;
-    this.position = after;
+    this.startRevision = afterRevision;
+    this.position = afterRevision;
     this.body =
         gateway.stream(
             server,
             "/v3/watch",
-            JsonTrees.object().set("create_request", create)
-                + JsonTrees.object()
+            JsonTrees.newObject().set("create_request", create)
+                + JsonTrees.newObject()
                     .set("create_request", extraWatch)
                     .toString()
                     .repeat(extraWatches)
                 + (notifiesProgress ? "{\"progress_request\": {}}" : ""));
-    this.reader = Thread.startVirtualThread(this::read);
+    this.reader = Thread.startVirtualThread(this::readLoop);
   }
 
   long startRevision() {
@@ -105,7 +106,7 @@ final class EtcdWatch implements AutoCloseable {
     return events;
   }
 
-  private void read() {
+  private void readLoop() {
     // A progress notification for the whole stream may arrive before this watch is created, and
     // then does not apply to it.
     boolean isCreated = false;
@@ -121,7 +122,8 @@ final class EtcdWatch implements AutoCloseable {
           return;
         }
         if (result.has("events")) {
-          responses.add(result.get("events").valueStream().<List<?>>map(this::change).toList());
+          responses.add(
+              result.get("events").valueStream().<List<?>>map(this::parseChange).toList());
         } else if (result.path("created").asBoolean()) {
           isCreated = true;
         } else if (isCreated) {
@@ -133,7 +135,7 @@ final class EtcdWatch implements AutoCloseable {
     }
   }
 
-  private List<?> change(JsonNode event) {
+  private List<?> parseChange(JsonNode event) {
     JsonNode entry = event.path("kv");
     return Arrays.asList(
         entry.path("mod_revision").asLong(),

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class RedisConnection implements StoreConnection {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
-  /** Errors after which a command was not executed, because this server could not do it. */
+  /** Error codes that mean that this server did not execute the command. */
   private static final Set<String> REFUSAL_CODES =
       Set.of(
           "ASK",
@@ -85,7 +85,7 @@ final class RedisConnection implements StoreConnection {
       stream.close();
       if (connection.lacksRoleCommand
           && (e instanceof EOFException || e instanceof SocketException)) {
-        return open(server, settings, /* asksRole= */ false); // It hangs up after unknown commands.
+        return open(server, settings, /* asksRole= */ false); // Some servers hang up on ROLE.
       }
       throw e;
     }
@@ -144,7 +144,7 @@ final class RedisConnection implements StoreConnection {
   @Override
   public @Nullable Object perform(Op op) throws IOException, DefiniteFailureException {
     Object result = send(op);
-    if (ServerSession.onlyReads(op)) {
+    if (ServerSession.isReadOnly(op)) {
       requireMaster();
     }
     return result;
@@ -154,22 +154,22 @@ final class RedisConnection implements StoreConnection {
     if (op.f().equals("txn")) {
       return runExclusively(() -> transaction(op));
     }
-    String object = StoreOperations.object(op);
+    String object = StoreOperations.objectKind(op);
     String key = prefix + object + ":" + OperationArguments.key(op);
     return switch (object + " " + op.f()) {
-      case "register read", "register get" -> value(call(List.of("GET", key)));
+      case "register read", "register get" -> parseValue(call(List.of("GET", key)));
       case "register write", "register put" ->
-          change(op, "SET", key, OperationArguments.stringValue(op));
-      case "register delete" -> change(op, "DEL", key);
+          mutate(op, "SET", key, OperationArguments.stringValue(op));
+      case "register delete" -> mutate(op, "DEL", key);
       case "register cas" -> runExclusively(() -> compareAndSet(op, key));
-      case "set add" -> change(op, "SADD", key, OperationArguments.stringValue(op));
-      case "set read" -> values(call(List.of("SMEMBERS", key)));
-      case "counter add" -> change(op, "INCRBY", key, OperationArguments.stringValue(op));
-      case "counter read" -> Objects.requireNonNullElse(value(call(List.of("GET", key))), 0L);
-      case "list append" -> change(op, "RPUSH", key, OperationArguments.stringValue(op));
-      case "list read" -> values(call(List.of("LRANGE", key, "0", "-1")));
-      case "queue enqueue" -> change(op, "LPUSH", key, OperationArguments.stringValue(op));
-      case "queue dequeue" -> value(call(List.of("RPOP", key)));
+      case "set add" -> mutate(op, "SADD", key, OperationArguments.stringValue(op));
+      case "set read" -> parseValues(call(List.of("SMEMBERS", key)));
+      case "counter add" -> mutate(op, "INCRBY", key, OperationArguments.stringValue(op));
+      case "counter read" -> Objects.requireNonNullElse(parseValue(call(List.of("GET", key))), 0L);
+      case "list append" -> mutate(op, "RPUSH", key, OperationArguments.stringValue(op));
+      case "list read" -> parseValues(call(List.of("LRANGE", key, "0", "-1")));
+      case "queue enqueue" -> mutate(op, "LPUSH", key, OperationArguments.stringValue(op));
+      case "queue dequeue" -> parseValue(call(List.of("RPOP", key)));
       case "bank transfer" -> runExclusively(() -> transfer(op, key));
       case "bank read" -> readHash(key);
       case "monotonic inc" ->
@@ -179,10 +179,10 @@ final class RedisConnection implements StoreConnection {
       case "monotonic read" -> ResultShapes.requestedCounters(op, readHash(key));
       case "id generate" -> call(List.of("INCR", key));
       case "log send" -> {
-        List<?> message = OperationArguments.pair(op);
+        List<?> message = OperationArguments.casPair(op);
         String log = prefix + HASH_TAG + "log:" + message.getFirst();
         Object length = call(List.of("RPUSH", log, String.valueOf(message.getLast())));
-        yield OperationArguments.number(op, length) - 1;
+        yield OperationArguments.requireLong(op, length) - 1;
       }
       case "log poll" -> poll(op);
       default ->
@@ -193,23 +193,23 @@ final class RedisConnection implements StoreConnection {
 
   private @Nullable Object transfer(Op op, String key)
       throws IOException, DefiniteFailureException {
-    long amount = ResultShapes.field(op, "amount");
+    long amount = ResultShapes.longField(op, "amount");
     Object ignored = call(List.of("MULTI"));
     List<?> unused =
-        execute(
+        execTransaction(
                 List.of(
-                    List.of("HINCRBY", key, "" + ResultShapes.field(op, "from"), "" + -amount),
-                    List.of("HINCRBY", key, "" + ResultShapes.field(op, "to"), "" + amount)))
+                    List.of("HINCRBY", key, "" + ResultShapes.longField(op, "from"), "" + -amount),
+                    List.of("HINCRBY", key, "" + ResultShapes.longField(op, "to"), "" + amount)))
             .orElseThrow(() -> new IOException("EXEC returned nothing"));
     return op.value();
   }
 
   private Map<String, @Nullable Object> readHash(String key)
       throws IOException, DefiniteFailureException {
-    List<@Nullable Object> pairs = values(call(List.of("HGETALL", key)));
+    List<@Nullable Object> pairs = parseValues(call(List.of("HGETALL", key)));
     Map<String, @Nullable Object> fields = new TreeMap<>();
-    for (int at = 0; at + 1 < pairs.size(); at += 2) {
-      fields.put(String.valueOf(pairs.get(at)), pairs.get(at + 1));
+    for (int i = 0; i + 1 < pairs.size(); i += 2) {
+      fields.put(String.valueOf(pairs.get(i)), pairs.get(i + 1));
     }
     return fields;
   }
@@ -226,7 +226,7 @@ final class RedisConnection implements StoreConnection {
             .toList();
     Iterator<@Nullable Object> replies =
         (commands.isEmpty() ? List.<@Nullable Object>of() : pipeline(commands)).iterator();
-    return ResultShapes.pollResult(op, (log, from) -> values(replies.next()));
+    return ResultShapes.pollResult(op, (log, from) -> parseValues(replies.next()));
   }
 
   /**
@@ -252,7 +252,7 @@ final class RedisConnection implements StoreConnection {
     @Nullable Object perform() throws IOException, DefiniteFailureException;
   }
 
-  private @Nullable Object change(Op op, String... command)
+  private @Nullable Object mutate(Op op, String... command)
       throws IOException, DefiniteFailureException {
     Object ignored = call(List.of(command));
     return op.value();
@@ -264,15 +264,15 @@ final class RedisConnection implements StoreConnection {
    */
   private @Nullable Object compareAndSet(Op op, String key)
       throws IOException, DefiniteFailureException {
-    List<?> pair = OperationArguments.pair(op);
-    List<@Nullable Object> state =
+    List<?> pair = OperationArguments.casPair(op);
+    List<@Nullable Object> replies =
         pipeline(List.of(List.of("WATCH", key), List.of("GET", key), List.of("MULTI")));
-    Object currentValue = value(state.get(1));
+    Object currentValue = parseValue(replies.get(1));
     if (!Objects.equals(pair.getFirst(), currentValue)) {
       Object ignored = call(List.of("DISCARD"));
       throw DefiniteFailureException.dueToState("found " + currentValue);
     }
-    if (execute(List.of(List.of("SET", key, String.valueOf(pair.getLast())))).isEmpty()) {
+    if (execTransaction(List.of(List.of("SET", key, String.valueOf(pair.getLast())))).isEmpty()) {
       throw DefiniteFailureException.dueToState("the value changed meanwhile");
     }
     return op.value();
@@ -294,13 +294,15 @@ final class RedisConnection implements StoreConnection {
           });
     }
     Object ignored = call(List.of("MULTI"));
-    List<?> replies = execute(commands).orElseThrow(() -> new IOException("EXEC returned nothing"));
+    List<?> replies =
+        execTransaction(commands).orElseThrow(() -> new IOException("EXEC returned nothing"));
     List<Object> completedSteps = new ArrayList<>();
-    for (int at = 0; at < steps.size(); at++) {
-      TransactionStep step = steps.get(at);
-      Object reply = replies.get(at);
+    for (int i = 0; i < steps.size(); i++) {
+      TransactionStep step = steps.get(i);
+      Object reply = replies.get(i);
       completedSteps.add(
-          step.withResult(step.reads() ? usesLists ? values(reply) : value(reply) : step.value()));
+          step.withResult(
+              step.isRead() ? usesLists ? parseValues(reply) : parseValue(reply) : step.value()));
     }
     return completedSteps;
   }
@@ -311,7 +313,7 @@ final class RedisConnection implements StoreConnection {
    * @return their replies; empty if a watched key has changed, so that nothing was executed
    * @throws IOException also if a single command failed: the others were executed
    */
-  private Optional<List<?>> execute(List<List<String>> commands)
+  private Optional<List<?>> execTransaction(List<List<String>> commands)
       throws IOException, DefiniteFailureException {
     List<List<String>> all = new ArrayList<>(commands);
     all.add(List.of("EXEC"));
@@ -358,14 +360,14 @@ final class RedisConnection implements StoreConnection {
   }
 
   /** Converts a string that is a whole number to that number; returns any other reply unchanged. */
-  private static @Nullable Object value(@Nullable Object reply) {
+  private static @Nullable Object parseValue(@Nullable Object reply) {
     return reply instanceof String text && text.matches("-?\\d{1,18}") ? Long.valueOf(text) : reply;
   }
 
-  private static List<@Nullable Object> values(@Nullable Object reply) throws IOException {
+  private static List<@Nullable Object> parseValues(@Nullable Object reply) throws IOException {
     List<@Nullable Object> values = new ArrayList<>();
     if (reply instanceof List<?> elements) {
-      elements.forEach(element -> values.add(value(element)));
+      elements.forEach(element -> values.add(parseValue(element)));
     } else if (reply != null) {
       throw new UnreadableAnswerException("not a list: " + reply);
     }
@@ -377,9 +379,9 @@ final class RedisConnection implements StoreConnection {
     String cursor = "0";
     do {
       List<@Nullable Object> page =
-          values(call(List.of("SCAN", cursor, "MATCH", prefix + "*", "COUNT", "1000")));
+          parseValues(call(List.of("SCAN", cursor, "MATCH", prefix + "*", "COUNT", "1000")));
       cursor = String.valueOf(page.getFirst());
-      for (Object key : values(page.getLast())) {
+      for (Object key : parseValues(page.getLast())) {
         Object ignored = call(List.of("DEL", String.valueOf(key)));
       }
     } while (!cursor.equals("0"));

@@ -31,7 +31,7 @@ final class RespConnection implements AutoCloseable {
   private final InputStream in;
   private final OutputStream out;
 
-  /** Completes when the replies to all commands so far were read, or with false if that failed. */
+  /** Completes with true once all outstanding replies are read, or false on failure. */
   private CompletableFuture<Boolean> allRepliesRead = CompletableFuture.completedFuture(true);
 
   /** A reply that reports an error, such as {@code READONLY You can't write against a replica}. */
@@ -92,11 +92,11 @@ final class RespConnection implements AutoCloseable {
     CompletableFuture<Boolean> earlierRepliesRead = allRepliesRead;
     allRepliesRead = ownRepliesRead;
     ByteArrayOutputStream request = new ByteArrayOutputStream();
-    for (List<String> words : commands) {
-      write(request, "*" + words.size());
-      for (String word : words) {
-        write(request, "$" + word.getBytes(StandardCharsets.UTF_8).length);
-        write(request, word);
+    for (List<String> command : commands) {
+      write(request, "*" + command.size());
+      for (String argument : command) {
+        write(request, "$" + argument.getBytes(StandardCharsets.UTF_8).length);
+        write(request, argument);
       }
     }
     request.writeTo(out);
@@ -109,13 +109,13 @@ final class RespConnection implements AutoCloseable {
 
   private @Nullable Object readReply() throws IOException {
     String line = readLine();
-    String rest = line.isEmpty() ? "" : line.substring(1);
+    String payload = line.isEmpty() ? "" : line.substring(1);
     return switch (line.isEmpty() ? ' ' : line.charAt(0)) {
-      case '+' -> rest;
-      case '-' -> new ErrorReply(rest);
-      case ':' -> number(rest);
-      case '$' -> readBulkString(parseSize(rest));
-      case '*' -> parseSize(rest) < 0 ? null : readReplies(parseSize(rest));
+      case '+' -> payload;
+      case '-' -> new ErrorReply(payload);
+      case ':' -> number(payload);
+      case '$' -> readBulkString(parseSize(payload));
+      case '*' -> parseSize(payload) < 0 ? null : readReplies(parseSize(payload));
       default -> throw new IOException("not a reply of the Redis protocol: " + line);
     };
   }

@@ -18,8 +18,8 @@ final class ResultShapes {
     List<?> read(String log, long from) throws E;
   }
 
-  static long field(Op op, String name) {
-    return OperationArguments.number(op, fields(op).get(name));
+  static long longField(Op op, String name) {
+    return OperationArguments.requireLong(op, fields(op).get(name));
   }
 
   static Map<?, ?> fields(Op op) {
@@ -31,23 +31,24 @@ final class ResultShapes {
 
   /** The counters that a read names; null for those that do not exist. */
   static Map<String, @Nullable Object> requestedCounters(Op read, Map<String, ?> counters) {
-    Map<String, @Nullable Object> found = new TreeMap<>();
+    Map<String, @Nullable Object> requested = new TreeMap<>();
     if (read.value() instanceof List<?> names) {
-      names.forEach(name -> found.put(String.valueOf(name), counters.get(String.valueOf(name))));
+      names.forEach(
+          name -> requested.put(String.valueOf(name), counters.get(String.valueOf(name))));
     }
-    return found;
+    return requested;
   }
 
-  /** The result of a poll of logs whose offsets are positions in a list. */
+  /** Builds a poll's result for logs stored as lists, where offset = index. */
   static <E extends Exception> Map<String, Object> pollResult(Op poll, LogReader<E> logs) throws E {
     Map<String, Object> pollResult = new TreeMap<>();
     for (Object log : fields(poll).keySet()) {
-      long from = field(poll, log.toString());
+      long from = longField(poll, log.toString());
       List<?> messages = logs.read(log.toString(), from);
       pollResult.put(
           log.toString(),
           IntStream.range(0, messages.size())
-              .mapToObj(at -> Arrays.asList(from + at, messages.get(at)))
+              .mapToObj(i -> Arrays.asList(from + i, messages.get(i)))
               .toList());
     }
     return pollResult;

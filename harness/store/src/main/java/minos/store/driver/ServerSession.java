@@ -37,7 +37,7 @@ final class ServerSession {
     this.opener = opener;
   }
 
-  /** Keeps the connection open until {@link #release} is called once more. */
+  /** Adds a reference, to be dropped with {@link #release}. */
   void retain() {
     referenceCount.incrementAndGet();
   }
@@ -72,15 +72,15 @@ final class ServerSession {
     } catch (IllegalArgumentException e) {
       throw e;
     } catch (Exception e) {
-      Op.Type type = onlyReads(op) ? Op.Type.FAIL : Op.Type.INFO;
+      Op.Type type = isReadOnly(op) ? Op.Type.FAIL : Op.Type.INFO;
       return new Answer(errorCompletion(type, op, e), true, Optional.empty());
     }
   }
 
-  static boolean onlyReads(Op op) {
+  static boolean isReadOnly(Op op) {
     return switch (op.f()) {
       case "read", "get", "poll" -> true;
-      case "txn" -> TransactionStep.of(op).stream().allMatch(TransactionStep::reads);
+      case "txn" -> TransactionStep.of(op).stream().allMatch(TransactionStep::isRead);
       default -> false;
     };
   }

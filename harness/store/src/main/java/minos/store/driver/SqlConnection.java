@@ -17,21 +17,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Performs operations in an SQL database, each as a transaction.
  *
- * <p>An error before the commit is a failure only if nothing was written, or if the server has
- * confirmed a real rollback: some tables, such as those of MyISAM, apply each statement at once.
+ * <p>An error before the commit is a definite failure only if nothing was written, or the server
+ * confirmed a full rollback: some tables, such as MyISAM's, apply each statement at once.
  */
 final class SqlConnection implements StoreConnection {
 
-  /** The class of the SQLSTATE codes that report a rollback, such as a serialization failure. */
+  /** The SQLSTATE class for rollbacks, such as serialization failures. */
   private static final String ROLLBACK_STATE_CLASS = "40";
 
-  /**
-   * The SQLSTATE code for "statement completion unknown", which does not prove a rollback although
-   * it is in the class of rollbacks.
-   */
+  /** The SQLSTATE "statement completion unknown": in class 40, but no proof of a rollback. */
   private static final String COMPLETION_UNKNOWN_STATE = "40003";
 
-  /** The class of the SQLSTATE codes that report a violated constraint. */
+  /** The SQLSTATE class for constraint violations. */
   private static final String CONSTRAINT_STATE_CLASS = "23";
 
   /** The SQLSTATE codes of statements that were interrupted, possibly after they had written. */
@@ -100,7 +97,7 @@ final class SqlConnection implements StoreConnection {
 
   private static void setIsolation(Connection connection, Isolation isolation) throws SQLException {
     try {
-      connection.setTransactionIsolation(level(isolation));
+      connection.setTransactionIsolation(jdbcLevel(isolation));
     } catch (SQLException e) {
       throw new SQLException(
           "cannot set the isolation level %s (name another one in 'promises: {txn: ...}'): %s"
@@ -120,7 +117,7 @@ final class SqlConnection implements StoreConnection {
   }
 
   /** The isolation level for JDBC, where snapshot isolation is called repeatable read. */
-  static int level(Isolation isolation) {
+  static int jdbcLevel(Isolation isolation) {
     return switch (isolation.level()) {
       case READ_UNCOMMITTED -> Connection.TRANSACTION_READ_UNCOMMITTED;
       case READ_COMMITTED -> Connection.TRANSACTION_READ_COMMITTED;

@@ -54,7 +54,7 @@ final class SqlStatements {
       return transaction(op);
     }
     String object =
-        op.extra().containsKey(Client.BALLAST) ? Client.BALLAST : StoreOperations.object(op);
+        op.extra().containsKey(Client.BALLAST) ? Client.BALLAST : StoreOperations.objectKind(op);
     Object key = op.key();
     return switch (object + " " + op.f()) {
       case "register read", "register get" -> readValue("minos_register", key);
@@ -66,32 +66,34 @@ final class SqlStatements {
       case "counter read" -> Objects.requireNonNullElse(readValue("minos_counter", key), 0L);
       case "list read" -> readList(key);
       case "bank transfer" -> transfer(op);
-      case "bank read" -> counters();
-      case "monotonic inc" -> Map.of(OperationArguments.stringValue(op), add(op.value(), 1));
-      case "monotonic read" -> ResultShapes.requestedCounters(op, counters());
+      case "bank read" -> readCounters();
+      case "monotonic inc" ->
+          Map.of(OperationArguments.stringValue(op), addToCounter(op.value(), 1));
+      case "monotonic read" -> ResultShapes.requestedCounters(op, readCounters());
       case "rows insert" -> insertIfAbsent(op);
       case "id generate" -> {
         updateOrInsert("minos_counter", "val + ?", 0L, 1L);
         yield readValue("minos_counter", 0L);
       }
       case "log send" -> {
-        List<?> message = OperationArguments.pair(op);
+        List<?> message = OperationArguments.casPair(op);
         append(message.getFirst(), message.getLast());
         yield readList(message.getFirst()).size() - 1L;
       }
       case "log poll" ->
           ResultShapes.pollResult(
               op, (log, from) -> readList(Long.valueOf(log)).stream().skip(from).toList());
-      default -> change(op, object);
+      default -> mutate(op, object);
     };
   }
 
-  /** Performs an operation that has no result but its own value. */
-  private @Nullable Object change(Op op, String object) throws SQLException {
+  /** Performs a write, and returns the operation's own value. */
+  private @Nullable Object mutate(Op op, String object) throws SQLException {
     Object key = op.key();
     switch (object + " " + op.f()) {
       case "register write", "register put" ->
-          updateOrInsert("minos_register", "?", key, OperationArguments.number(op, op.value()));
+          updateOrInsert(
+              "minos_register", "?", key, OperationArguments.requireLong(op, op.value()));
       case "register delete" -> update("DELETE FROM minos_register WHERE id = ?", key);
       case "ballast write" ->
           updateOrInsert("minos_ballast", "?", key, OperationArguments.stringValue(op));
@@ -112,23 +114,23 @@ final class SqlStatements {
   }
 
   private @Nullable Object transfer(Op op) throws SQLException {
-    long amount = ResultShapes.field(op, "amount");
+    long amount = ResultShapes.longField(op, "amount");
     // Update the accounts in ascending order, so that transfers never deadlock.
     for (Map.Entry<Long, Long> change :
         new TreeMap<>(
                 Map.of(
-                    ResultShapes.field(op, "from"), -amount, ResultShapes.field(op, "to"), amount))
+                    ResultShapes.longField(op, "from"),
+                    -amount,
+                    ResultShapes.longField(op, "to"),
+                    amount))
             .entrySet()) {
-      long unused = add(change.getKey(), change.getValue());
+      long unused = addToCounter(change.getKey(), change.getValue());
     }
     return op.value();
   }
 
-  /**
-   * Reads a counter and writes the sum, as applications do; only isolation keeps that from losing
-   * an update.
-   */
-  private long add(@Nullable Object key, long amount) throws SQLException {
+  /** Increments by read-modify-write, as applications do; only isolation prevents a lost update. */
+  private long addToCounter(@Nullable Object key, long amount) throws SQLException {
     if (!(readValue("minos_counter", key) instanceof Number old)) {
       int ignored = update("INSERT INTO minos_counter (id, val) VALUES (?, ?)", key, amount);
       return amount;
@@ -137,8 +139,8 @@ final class SqlStatements {
     return old.longValue() + amount;
   }
 
-  private Map<String, Object> counters() throws SQLException {
-    try (PreparedStatement statement = prepared("SELECT id, val FROM minos_counter");
+  private Map<String, Object> readCounters() throws SQLException {
+    try (PreparedStatement statement = prepare("SELECT id, val FROM minos_counter");
         ResultSet rows = statement.executeQuery()) {
       Map<String, Object> counters = new TreeMap<>();
       while (rows.next()) {
@@ -178,7 +180,7 @@ final class SqlStatements {
   }
 
   private @Nullable Object compareAndSet(Op op) throws SQLException, DefiniteFailureException {
-    List<?> pair = OperationArguments.pair(op);
+    List<?> pair = OperationArguments.casPair(op);
     String sql = "UPDATE minos_register SET val = ? WHERE id = ? AND val = ?";
     if (update(sql, pair.getLast(), op.key(), pair.getFirst()) == 0) {
       throw DefiniteFailureException.dueToState("another value");
@@ -232,7 +234,7 @@ final class SqlStatements {
 
   private @Nullable Object readValue(String table, @Nullable Object key) throws SQLException {
     String select = "SELECT val FROM " + table + " WHERE ";
-    // With "id + 0" the database cannot look the key up, and has to use the other condition.
+    // "id + 0" disables the primary key lookup, so the database uses the other condition.
     List<Object> values;
     if (variant == VARIANT_COUNT - 1 && key instanceof Long id) {
       values = query(select + "id BETWEEN ? AND ? AND id + 0 = ?", id - 1, id + 1, id);
@@ -249,7 +251,7 @@ final class SqlStatements {
    * a string.
    */
   private @Nullable String readBallast(@Nullable Object key) throws SQLException {
-    try (PreparedStatement statement = prepared("SELECT val FROM minos_ballast WHERE id = ?", key);
+    try (PreparedStatement statement = prepare("SELECT val FROM minos_ballast WHERE id = ?", key);
         ResultSet rows = statement.executeQuery()) {
       return rows.next() ? rows.getString(1) : null;
     }
@@ -263,7 +265,7 @@ final class SqlStatements {
   }
 
   private List<Object> query(String sql, @Nullable Object... parameters) throws SQLException {
-    try (PreparedStatement statement = prepared(sql, parameters);
+    try (PreparedStatement statement = prepare(sql, parameters);
         ResultSet rows = statement.executeQuery()) {
       List<Object> values = new ArrayList<>();
       while (rows.next()) {
@@ -274,16 +276,16 @@ final class SqlStatements {
   }
 
   private int update(String sql, @Nullable Object... values) throws SQLException {
-    try (PreparedStatement statement = prepared(sql, values)) {
+    try (PreparedStatement statement = prepare(sql, values)) {
       hasSentWrite = true;
       return statement.executeUpdate();
     }
   }
 
-  private PreparedStatement prepared(String sql, @Nullable Object... values) throws SQLException {
+  private PreparedStatement prepare(String sql, @Nullable Object... values) throws SQLException {
     PreparedStatement statement = connection.prepareStatement(tables.withRunPrefix(sql));
-    for (int at = 0; at < values.length; at++) {
-      statement.setObject(at + 1, values[at]);
+    for (int i = 0; i < values.length; i++) {
+      statement.setObject(i + 1, values[i]);
     }
     return statement;
   }

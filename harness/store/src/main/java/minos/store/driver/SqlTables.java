@@ -14,8 +14,7 @@ import java.util.stream.Stream;
  */
 final class SqlTables {
   /**
-   * The statements that create the tables; databases that have {@code IF NOT EXISTS} accept them,
-   * such as PostgreSQL, MariaDB, MySQL and H2.
+   * The DDL, for databases with {@code IF NOT EXISTS}, such as PostgreSQL, MariaDB, MySQL and H2.
    */
   private static final List<String> STATEMENTS =
       List.of(
@@ -44,7 +43,7 @@ final class SqlTables {
     this.prefix = prefix.isEmpty() ? DEFAULT_PREFIX : prefix;
   }
 
-  /** A statement with the names that the tables have in this run. */
+  /** Rewrites a statement to use this run's table names. */
   String withRunPrefix(String statement) {
     return statement.replace(DEFAULT_PREFIX, prefix);
   }

@@ -13,13 +13,13 @@ import minos.time.Time;
  * @param servers the servers that the clients talk to
  * @param clientFactory creates a client from its process number, which determines its default
  *     server
- * @param release closes the resources that the clients share
+ * @param onClose closes the resources that the clients share
  */
 public record StoreDriver(
     List<DriverSettings.Server> servers,
     IntFunction<Client> clientFactory,
     Removal removal,
-    Runnable release)
+    Runnable onClose)
     implements AutoCloseable {
   /** Removes all keys or tables with the prefix of the run. */
   public interface Removal {
@@ -62,6 +62,6 @@ public record StoreDriver(
 
   @Override
   public void close() {
-    release.run();
+    onClose.run();
   }
 }

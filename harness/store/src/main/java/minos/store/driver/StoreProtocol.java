@@ -53,10 +53,7 @@ public enum StoreProtocol {
     return List.of(operations.split(", ", -1)).contains(object + " " + name);
   }
 
-  /**
-   * Why the client cannot use these certificates, as the end of a sentence about them; empty if it
-   * can.
-   */
+  /** Why the client cannot use these TLS settings, as a sentence fragment; empty if it can. */
   public Optional<String> tlsProblem(String address, TlsSettings tls) {
     return switch (this) {
       case REDIS -> Optional.empty();
@@ -89,7 +86,7 @@ public enum StoreProtocol {
   }
 
   public static Optional<StoreProtocol> named(String label) {
-    return Arrays.stream(values()).filter(one -> one.label().equals(label)).findFirst();
+    return Arrays.stream(values()).filter(it -> it.label().equals(label)).findFirst();
   }
 
   /**
@@ -122,7 +119,7 @@ public enum StoreProtocol {
     }
   }
 
-  /** Creates a driver; it does not connect before its clients do. */
+  /** Creates a driver, which connects lazily. */
   public StoreDriver driver(DriverSettings settings, Time time) {
     return switch (this) {
       case REDIS ->

@@ -33,7 +33,7 @@ record TransactionStep(String f, Object key, @Nullable Object value) {
     throw new IllegalArgumentException("not a transaction: " + op.value());
   }
 
-  boolean reads() {
+  boolean isRead() {
     return f.equals(READ);
   }
 

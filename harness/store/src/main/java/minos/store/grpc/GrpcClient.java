@@ -52,7 +52,7 @@ public final class GrpcClient implements AutoCloseable {
   }
 
   /** The names of all statuses; the index of each is its number. */
-  public static List<String> statuses() {
+  public static List<String> statusNames() {
     return Stream.of(Status.Code.values()).map(Enum::name).toList();
   }
 
@@ -109,7 +109,7 @@ public final class GrpcClient implements AutoCloseable {
       throws IOException {
     GrpcMethod method = call.definition().orElse(reflectedMethods.get(call.method()));
     if (method == null) {
-      method = new ServerReflection(connection, call.headers(), timeout).method(call.method());
+      method = new ServerReflection(connection, call.headers(), timeout).fetchMethod(call.method());
       reflectedMethods.put(call.method(), method);
     }
     return method;

@@ -26,9 +26,9 @@ import minos.cluster.AnswerBuffer;
 import minos.cluster.UnreadableAnswerException;
 import minos.store.http.TlsSettings;
 
-/** One HTTP/2 connection to a server, for many calls at a time. It never repeats a call. */
+/** A multiplexed HTTP/2 connection to a server. It never retries a call. */
 final class GrpcConnection {
-  static final MethodDescriptor.Marshaller<byte[]> BYTES =
+  static final MethodDescriptor.Marshaller<byte[]> RAW_MARSHALLER =
       new MethodDescriptor.Marshaller<>() {
         @Override
         public InputStream stream(byte[] message) {
@@ -47,7 +47,7 @@ final class GrpcConnection {
 
   private final ManagedChannel channel;
 
-  /** What a server has sent: a status, and with {@code OK} the first message, if there is one. */
+  /** A server's status and, if that is {@code OK}, its first message, if any. */
   record Reply(Status status, Optional<ByteString> message) {}
 
   /**
@@ -105,7 +105,7 @@ final class GrpcConnection {
     Receiver receiver = new Receiver(awaitsStatus);
     ClientCall<byte[], byte[]> call =
         channel.newCall(
-            MethodDescriptor.newBuilder(BYTES, BYTES)
+            MethodDescriptor.newBuilder(RAW_MARSHALLER, RAW_MARSHALLER)
                 .setFullMethodName(method)
                 .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
                 .build(),

@@ -48,21 +48,21 @@ public final class ProtoFiles {
    *     files have a mistake
    */
   public GrpcMethod method(String name) {
-    List<String> known = new ArrayList<>();
-    List<IllegalArgumentException> mistakes = new ArrayList<>();
+    List<String> methodNames = new ArrayList<>();
+    List<IllegalArgumentException> errors = new ArrayList<>();
     for (Path file : files) {
       try {
-        known.addAll(GrpcMethod.namesIn(parse(file)));
+        methodNames.addAll(GrpcMethod.namesIn(parse(file)));
       } catch (IllegalArgumentException e) {
-        mistakes.add(e);
+        errors.add(e);
       }
-      if (known.contains(name)) {
+      if (methodNames.contains(name)) {
         return GrpcMethod.of(name, parse(file), linker);
       }
     }
-    throw mistakes.isEmpty()
-        ? new IllegalArgumentException(ClosestMatch.unknownMessage("method", name, known))
-        : mistakes.getFirst();
+    throw errors.isEmpty()
+        ? new IllegalArgumentException(ClosestMatch.unknownMessage("method", name, methodNames))
+        : errors.getFirst();
   }
 
   /**

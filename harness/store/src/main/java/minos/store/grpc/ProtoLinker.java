@@ -45,16 +45,16 @@ final class ProtoLinker {
               WrappersProto.getDescriptor())
           .collect(Collectors.toMap(FileDescriptor::getName, it -> it));
 
-  private final Imports imports;
+  private final ImportResolver imports;
   private final Map<String, FileDescriptor> linked = new HashMap<>(WELL_KNOWN);
   private final Set<String> visitedFiles = new HashSet<>();
 
-  /** Finds the file that another one imports. */
-  interface Imports {
+  /** Resolves an import to its file. */
+  interface ImportResolver {
     Optional<FileDescriptorProto> find(String name, FileDescriptorProto importer);
   }
 
-  ProtoLinker(Imports imports) {
+  ProtoLinker(ImportResolver imports) {
     this.imports = imports;
   }
 
@@ -64,9 +64,9 @@ final class ProtoLinker {
    * @throws IllegalArgumentException with a one-line message if a type is unknown
    */
   FileDescriptor link(FileDescriptorProto file) {
-    FileDescriptor known = linked.get(file.getName());
-    if (known != null) {
-      return known;
+    FileDescriptor cached = linked.get(file.getName());
+    if (cached != null) {
+      return cached;
     }
     if (!visitedFiles.add(file.getName())) {
       throw new IllegalArgumentException(

@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts the text of a {@code .proto} file to its descriptor. Wire parses it, and protobuf
- * resolves the names later. Options and extensions are left out: they do not change what is sent,
+ * Converts a {@code .proto} file to its descriptor. The Wire library parses it, and protobuf
+ * resolves the names later. Options and extensions are dropped: they do not change what is sent,
  * and their imports, such as {@code gogo.proto}, are often not in a store's repository.
  */
 final class ProtoText {
@@ -58,10 +58,10 @@ final class ProtoText {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
     return new ProtoText(file.getSyntax() == Syntax.PROTO_3 && !EDITION.matcher(text).find())
-        .file(name, file);
+        .convertFile(name, file);
   }
 
-  private FileDescriptorProto file(String name, ProtoFileElement file) {
+  private FileDescriptorProto convertFile(String name, ProtoFileElement file) {
     FileDescriptorProto.Builder proto =
         FileDescriptorProto.newBuilder()
             .setName(name)
@@ -92,7 +92,7 @@ final class ProtoText {
       Consumer<EnumDescriptorProto> enums) {
     for (TypeElement type : types) {
       if (type instanceof MessageElement message) {
-        messages.accept(message(message));
+        messages.accept(convertMessage(message));
       } else if (type instanceof EnumElement enumType) {
         EnumDescriptorProto.Builder proto =
             EnumDescriptorProto.newBuilder().setName(enumType.getName());
@@ -104,7 +104,7 @@ final class ProtoText {
     }
   }
 
-  private DescriptorProto message(MessageElement message) {
+  private DescriptorProto convertMessage(MessageElement message) {
     DescriptorProto.Builder proto = DescriptorProto.newBuilder().setName(message.getName());
     addTypes(message.getNestedTypes(), proto::addNestedType, proto::addEnumType);
     for (OneOfElement oneOf : message.getOneOfs()) {
@@ -113,7 +113,7 @@ final class ProtoText {
     }
     for (FieldElement field : message.getFields()) {
       FieldDescriptorProto.Builder added = addField(proto, field);
-      // Protobuf keeps an optional field of proto3 in a oneof of its own.
+      // A proto3 optional field needs a synthetic oneof.
       if (isProto3 && field.getLabel() == Field.Label.OPTIONAL) {
         added.setProto3Optional(true).setOneofIndex(proto.getOneofDeclCount());
         proto.addOneofDeclBuilder().setName("_" + field.getName());

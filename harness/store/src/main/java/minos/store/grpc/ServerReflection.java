@@ -33,7 +33,7 @@ record ServerReflection(GrpcConnection server, Map<String, String> headers, Dura
    *
    * @throws IllegalArgumentException with a one-line message if the server does not know the method
    */
-  GrpcMethod method(String name) throws IOException {
+  GrpcMethod fetchMethod(String name) throws IOException {
     Map<String, FileDescriptorProto> files = new LinkedHashMap<>();
     Deque<FileDescriptorProto> pendingFiles =
         new ArrayDeque<>(fetchFiles(FILE_CONTAINING_SYMBOL, name.substring(0, name.indexOf('/'))));
@@ -90,8 +90,8 @@ record ServerReflection(GrpcConnection server, Map<String, String> headers, Dura
 
   private static List<FileDescriptorProto> files(ByteString response) throws IOException {
     List<FileDescriptorProto> files = new ArrayList<>();
-    for (ByteString found : field(response, FILE_DESCRIPTOR_RESPONSE)) {
-      for (ByteString file : field(found, FILE_DESCRIPTOR_PROTO)) {
+    for (ByteString descriptors : field(response, FILE_DESCRIPTOR_RESPONSE)) {
+      for (ByteString file : field(descriptors, FILE_DESCRIPTOR_PROTO)) {
         files.add(FileDescriptorProto.parseFrom(file));
       }
     }

@@ -12,9 +12,9 @@ import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sockets that lower a server's limit of concurrent streams to what fits an int. Some
- * servers, such as etcd 3.4.16, announce 2^32 - 1; gRPC's OkHttp transport reads that as -1, and
- * then never starts a call.
+ * Creates sockets that clamp a server's MAX_CONCURRENT_STREAMS to an int. Some servers, such as
+ * etcd 3.4.16, announce 2^32 - 1; gRPC's OkHttp transport reads that as -1, and then never starts a
+ * call.
  */
 final class StreamLimitSocketFactory extends SocketFactory {
   private static final int HEADER_BYTES = 9;
@@ -31,9 +31,12 @@ final class StreamLimitSocketFactory extends SocketFactory {
     byte[] settings = in.readNBytes(ByteBuffer.wrap(header).getInt() >>> Byte.SIZE);
     ByteBuffer frame =
         ByteBuffer.allocate(HEADER_BYTES + settings.length).put(header).put(settings);
-    for (int at = HEADER_BYTES; at + SETTING_BYTES <= frame.limit(); at += SETTING_BYTES) {
-      if (frame.getShort(at) == MAX_CONCURRENT_STREAMS && frame.getInt(at + Short.BYTES) < 0) {
-        frame.putInt(at + Short.BYTES, Integer.MAX_VALUE);
+    for (int offset = HEADER_BYTES;
+        offset + SETTING_BYTES <= frame.limit();
+        offset += SETTING_BYTES) {
+      if (frame.getShort(offset) == MAX_CONCURRENT_STREAMS
+          && frame.getInt(offset + Short.BYTES) < 0) {
+        frame.putInt(offset + Short.BYTES, Integer.MAX_VALUE);
       }
     }
     return frame.array();

@@ -41,8 +41,8 @@ final class DeadlineStream extends FilterInputStream {
     return clock.nanos() - lastReadNanos < RECENT_READ_NANOS;
   }
 
-  /** Whether neither data nor the end of the stream arrive; takes a millisecond. */
-  boolean probeForSilence() {
+  /** Whether a 1 ms read times out, with neither data nor EOF. */
+  boolean probeIdle() {
     try {
       socket.setSoTimeout(1);
       int unused = in.read();

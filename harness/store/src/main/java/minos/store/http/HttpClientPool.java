@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
- * Sends HTTP/1.1 requests over connections that it keeps open. It never repeats a request. Its
- * methods block; thread-safe.
+ * Sends HTTP/1.1 requests over keep-alive connections, and never retries. Its methods block;
+ * thread-safe.
  *
  * <p>The JDK's client needs several times as much CPU time, at the expense of the servers under
  * test.
@@ -74,7 +74,7 @@ public final class HttpClientPool implements AutoCloseable {
   }
 
   /**
-   * Sends a request whose response goes on until the caller closes it, on a connection of its own.
+   * Sends a request on a dedicated connection, and streams the response until the caller closes it.
    */
   public InputStream stream(Request request, Duration timeout) throws IOException {
     HttpServerConnection connection = HttpServerConnection.open(request.uri(), tls);
@@ -106,7 +106,7 @@ public final class HttpClientPool implements AutoCloseable {
     connection.close();
   }
 
-  /** Also ends the requests that are waiting for their responses. */
+  /** Also aborts requests in flight. */
   @Override
   public void close() {
     closed = true;

@@ -165,11 +165,11 @@ final class HttpServerConnection implements AutoCloseable {
   }
 
   /**
-   * Whether the server has not closed the connection. A change sent to a server that was killed
-   * meanwhile would have an unknown outcome.
+   * Whether the connection is still open. A write sent on a killed server's stale connection would
+   * have an unknown outcome.
    */
   boolean isStillOpen() {
-    return in.hasJustRead() || in.probeForSilence();
+    return in.hasJustRead() || in.probeIdle();
   }
 
   @Override

@@ -49,26 +49,27 @@ public record TlsSettings(
    */
   public static TlsSettings read(Path ca, Optional<Identity> client, Optional<String> serverName)
       throws IOException, GeneralSecurityException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
+    KeyStore keyStore = KeyStore.getInstance("PKCS12");
+    keyStore.load(null, null);
     for (Certificate trusted : certificates(ca)) {
-      store.setCertificateEntry("ca" + store.size(), trusted);
+      keyStore.setCertificateEntry("ca" + keyStore.size(), trusted);
     }
     TrustManagerFactory trust =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(store);
+    trust.init(keyStore);
     if (client.isPresent()) {
       Certificate[] chain = certificates(client.get().certificate());
-      store.setKeyEntry(
+      keyStore.setKeyEntry(
           "client",
-          key(client.get().key(), chain[0].getPublicKey().getAlgorithm()),
+          readKey(client.get().key(), chain[0].getPublicKey().getAlgorithm()),
           NO_PASSWORD,
           chain);
     }
-    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, NO_PASSWORD);
+    KeyManagerFactory keyManagers =
+        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keyManagers.init(keyStore, NO_PASSWORD);
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+    context.init(keyManagers.getKeyManagers(), trust.getTrustManagers(), null);
     return new TlsSettings(context, ca, client.isPresent(), serverName);
   }
 
@@ -83,7 +84,7 @@ public record TlsSettings(
     }
   }
 
-  private static PrivateKey key(Path file, String algorithm)
+  private static PrivateKey readKey(Path file, String algorithm)
       throws IOException, GeneralSecurityException {
     Matcher key = KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
     if (!key.find()) {

@@ -1,4 +1,4 @@
-/** HTTP for the clients of stores: it never repeats a request, and costs little processor time. */
+/** An HTTP client for stores that never retries and uses little CPU. */
 @NullMarked
 package minos.store.http;
 

@@ -26,40 +26,40 @@ final class AttachmentParser {
    *
    * @param ports the ports of the servers; an address supplies the number of the first port
    */
-  static Optional<Attachment> parse(YamlFields keys, List<ServerPort> ports) {
-    if (!keys.has(KEY)) {
+  static Optional<Attachment> parse(YamlFields fields, List<ServerPort> ports) {
+    if (!fields.has(KEY)) {
       return Optional.empty();
     }
     for (String key : SERVER_START_KEYS) {
-      if (keys.has(key)) {
-        throw keys.error(
+      if (fields.has(key)) {
+        throw fields.error(
             key,
             "and 'attach' exclude each other, since Minos starts no attached server; keep one");
       }
     }
-    boolean arePods = keys.hasMapping(KEY);
+    boolean arePods = fields.hasMapping(KEY);
     Optional<ServerPort> portWithoutNumber =
         ports.stream().skip(arePods ? 0 : 1).filter(port -> port.number().isEmpty()).findFirst();
     if (portWithoutNumber.isPresent()) {
-      throw keys.error(
+      throw fields.error(
           KEY,
           "needs the number of the port %s; write 'ports: [{%1$s: 2379}]'"
               .formatted(portWithoutNumber.get().name()));
     }
-    return Optional.of(arePods ? pods(keys.firstSection(KEY)) : addresses(keys));
+    return Optional.of(arePods ? pods(fields.firstSection(KEY)) : addresses(fields));
   }
 
-  private static Attachment addresses(YamlFields keys) {
+  private static Attachment addresses(YamlFields fields) {
     List<Attachment.Address> all = new ArrayList<>();
-    for (String text : keys.strings(KEY)) {
+    for (String text : fields.strings(KEY)) {
       Matcher parts = ADDRESS.matcher(text);
       if (!parts.matches() || Integer.parseInt(parts.group(2)) > PORT_MAX) {
-        throw keys.error(KEY, "has '" + text + "'; use a host and a port, such as db1:2379");
+        throw fields.error(KEY, "has '" + text + "'; use a host and a port, such as db1:2379");
       }
       Attachment.Address address =
           new Attachment.Address(parts.group(1), Integer.parseInt(parts.group(2)));
       if (all.contains(address)) {
-        throw keys.error(KEY, "has '" + text + "' twice; list each server once");
+        throw fields.error(KEY, "has '" + text + "' twice; list each server once");
       }
       all.add(address);
     }
@@ -68,9 +68,9 @@ final class AttachmentParser {
 
   private static Attachment pods(YamlFields section) {
     section.requireKnownKeys("selector", "namespace", "pods");
-    String selector = section.required("selector", "app=etcd");
-    String count = section.required("pods", "3");
-    section.matching("pods", "[1-9]\\d?", "use the number of pods that the selector matches");
+    String selector = section.requiredString("selector", "app=etcd");
+    String count = section.requiredString("pods", "3");
+    section.stringMatching("pods", "[1-9]\\d?", "use the number of pods that the selector matches");
     return new Attachment.SelectedPods(
         section.string("namespace").orElse(""), selector, Integer.parseInt(count));
   }

@@ -115,7 +115,7 @@ record ClientDescriptionParser(
     }
     return Optional.of(
         new ClientProgramDescription(
-            root.place(CLIENT),
+            root.location(CLIENT),
             context.folder(),
             Placeholders.parseCommand(root, CLIENT, command.get(), placeholders.ofCommand(false)),
             operations));
@@ -127,9 +127,9 @@ record ClientDescriptionParser(
       return Optional.empty();
     }
     YamlFields section = root.firstSection(CLIENT);
-    List<String> known = new ArrayList<>(StoreProtocol.labels());
-    known.addAll(List.of(USER, PASSWORD));
-    section.requireKnownKeys(known);
+    List<String> knownKeys = new ArrayList<>(StoreProtocol.labels());
+    knownKeys.addAll(List.of(USER, PASSWORD));
+    section.requireKnownKeys(knownKeys);
     List<String> protocolNames =
         StoreProtocol.labels().stream().filter(label -> section.has(label)).toList();
     if (protocolNames.size() != 1) {
@@ -142,11 +142,11 @@ record ClientDescriptionParser(
         Placeholders.validatedTemplate(
             section,
             protocol.label(),
-            section.required(protocol.label(), protocol.exampleAddress()),
+            section.requiredString(protocol.label(), protocol.exampleAddress()),
             placeholders.ofCommand(false));
     return Optional.of(
         new BuiltInClientDescription(
-            root.place(CLIENT),
+            root.location(CLIENT),
             protocol,
             address,
             Placeholders.withEnvironment(section, USER, section.string(USER).orElse("")),
@@ -189,7 +189,7 @@ record ClientDescriptionParser(
   }
 
   private Path file(YamlFields section, String key) {
-    String name = section.required(key, "certs/" + key + ".pem");
+    String name = section.requiredString(key, "certs/" + key + ".pem");
     Path file = context.folder().resolve(Placeholders.withEnvironment(section, key, name));
     if (!Files.isRegularFile(file)) {
       throw section.error(key, "is '" + name + "', which cannot be read");
@@ -227,14 +227,14 @@ record ClientDescriptionParser(
   }
 
   private UserProgram program(YamlFields section, String key) {
-    List<String> words =
+    List<String> argv =
         Placeholders.parseCommand(
-                section, key, section.required(key, "python3 " + key + ".py"), List.of())
+                section, key, section.requiredString(key, "python3 " + key + ".py"), List.of())
             .stream()
-            .map(word -> word.fill(Map.of()))
+            .map(argument -> argument.fill(Map.of()))
             .toList();
     return new UserProgram(
-        section.place(key) + ": the " + key,
-        StoreCommandFactory.of(words, context.folder(), Map.of()));
+        section.location(key) + ": the " + key,
+        StoreCommandFactory.of(argv, context.folder(), Map.of()));
   }
 }

@@ -37,20 +37,21 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
         throw root.error(other, "and 'compose' exclude each other; keep one");
       }
     }
-    String name = root.required(COMPOSE, "docker-compose.yml");
+    String name = root.requiredString(COMPOSE, "docker-compose.yml");
     ComposeFile file;
     try {
       file = ComposeFile.read(context.file(name), context.variables().environment());
     } catch (IOException e) {
       throw root.error(COMPOSE, "is '" + name + "', which cannot be read");
     }
-    List<String> known =
+    List<String> knownProfiles =
         file.services().values().stream()
             .flatMap(it -> it.start().profiles().stream())
             .distinct()
             .toList();
     return new ComposeSelectionParser(
-        Optional.of(file), StoreDescriptionParser.validatedNames(root, PROFILES, "profile", known));
+        Optional.of(file),
+        StoreDescriptionParser.validatedNames(root, PROFILES, "profile", knownProfiles));
   }
 
   /**
@@ -59,11 +60,11 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
    * @param role empty in a description without roles, where the largest group of services is the
    *     default
    */
-  List<ComposeService> services(YamlFields keys, String role) {
-    List<String> names = keys.strings(NODES);
+  List<ComposeService> services(YamlFields fields, String role) {
+    List<String> names = fields.strings(NODES);
     if (compose.isEmpty()) {
       if (!names.isEmpty()) {
-        throw keys.error(
+        throw fields.error(
             NODES,
             "names services of a compose file; add that file, such as 'compose:"
                 + " docker-compose.yml'");
@@ -75,24 +76,24 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
       names =
           role.isEmpty()
               ? file.likelyNodes(profiles)
-              : Stream.of(role).filter(file.names()::contains).toList();
+              : Stream.of(role).filter(file.serviceNames()::contains).toList();
     }
     if (names.isEmpty() && role.isEmpty()) {
-      throw keys.error(
+      throw fields.error(
           COMPOSE,
           "has services with different images (%s); name the nodes, such as 'nodes: [%s]', or define 'roles'"
               .formatted(
-                  String.join(", ", file.names()),
-                  file.names().stream().findFirst().orElse("db1")));
+                  String.join(", ", file.serviceNames()),
+                  file.serviceNames().stream().findFirst().orElse("db1")));
     }
     List<ComposeService> services = new ArrayList<>();
     for (String name : names) {
       ComposeService service = file.services().get(name);
       if (service == null) {
-        throw keys.error(
+        throw fields.error(
             NODES,
             "has '%s', but the services of %s are %s"
-                .formatted(name, file.file(), String.join(", ", file.names())));
+                .formatted(name, file.file(), String.join(", ", file.serviceNames())));
       }
       if (service.image().build().isEmpty() && service.image().name().isEmpty()) {
         throw new MalformedYamlException(
@@ -135,7 +136,7 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
   }
 
   /** Lists the parts of the compose file that a run with these services does not use. */
-  List<NotTested> leftOut(List<ComposeService> started) {
+  List<NotTested> unusedParts(List<ComposeService> started) {
     if (compose.isEmpty()) {
       return List.of();
     }
@@ -156,7 +157,7 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
     return entries;
   }
 
-  private static NotTested notTested(String what, String why, String advice) {
-    return new NotTested(NotTested.Kind.NODES, NotTested.Importance.HIGH, what, why, advice);
+  private static NotTested notTested(String subject, String why, String advice) {
+    return new NotTested(NotTested.Kind.NODES, NotTested.Importance.HIGH, subject, why, advice);
   }
 }

@@ -15,8 +15,8 @@ record DescriptionContext(
     RequestDescriptionParser requestParser) {
 
   /**
-   * The path of a file that the description names, relative to the working directory if it lies
-   * below it.
+   * Resolves a file name from the description; the result is relative if it is under the working
+   * directory.
    */
   Path file(String name) {
     Path file = folder.resolve(name);

@@ -40,17 +40,17 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
         if (!name.matches("[A-Za-z][\\w-]*")) {
           throw section.error(name, "is not a name of letters, digits, - and _");
         }
-        List<String> possible =
+        List<String> choices =
             section.hasMapping(name) ? valuesToVary(section.section(name)) : section.strings(name);
         if (section.hasMapping(name)) {
-          variedVariables.put(name, possible);
+          variedVariables.put(name, choices);
         }
-        String value = overrides.getOrDefault(name, possible.getFirst());
+        String value = overrides.getOrDefault(name, choices.getFirst());
         if (section.node(name).orElseThrow() instanceof YamlNode.Sequence
-            && !possible.contains(value)) {
+            && !choices.contains(value)) {
           throw new IllegalArgumentException(
               "--var %s=%s: %s allows %s"
-                  .formatted(name, value, section.place(name), String.join(", ", possible)));
+                  .formatted(name, value, section.location(name), String.join(", ", choices)));
         }
         values.put(name, value);
       }
@@ -60,7 +60,7 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
         throw new IllegalArgumentException(
             "--var: %s: %s"
                 .formatted(
-                    root.place(KEY),
+                    root.location(KEY),
                     ClosestMatch.unknownMessage("variable", name, values.keySet())));
       }
     }
@@ -72,7 +72,7 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
     if (!variable.has(VARY)) {
       throw variable.error("'vary' is missing; write the variable like {vary: [64, 1]}");
     }
-    return variable.allMatching(
+    return variable.stringsMatching(
         VARY, "[^,\"]*", "--var cannot repeat a comma or a quote; use another value");
   }
 
@@ -95,12 +95,13 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
           new YamlNode.Scalar(line, fill(file, line, text), isNull);
       case YamlNode.Sequence(int line, List<YamlNode> elements) ->
           new YamlNode.Sequence(line, elements.stream().map(each -> fill(file, each)).toList());
-      // Without quotation marks, YAML takes {var.sync} for a mapping.
-      case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> keys)
-          when keys.size() == 1 && keys.keySet().iterator().next().startsWith("var.") ->
-          new YamlNode.Scalar(line, fill(file, line, "{" + keys.keySet().iterator().next() + "}"));
-      case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> keys) -> {
-        Map<String, YamlNode.Entry> filled = new LinkedHashMap<>(keys);
+      // YAML parses an unquoted {var.sync} as a mapping.
+      case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> entries)
+          when entries.size() == 1 && entries.keySet().iterator().next().startsWith("var.") ->
+          new YamlNode.Scalar(
+              line, fill(file, line, "{" + entries.keySet().iterator().next() + "}"));
+      case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> entries) -> {
+        Map<String, YamlNode.Entry> filled = new LinkedHashMap<>(entries);
         filled.replaceAll((key, it) -> new YamlNode.Entry(it.line(), fill(file, it.value())));
         yield new YamlNode.Mapping(line, filled);
       }

@@ -28,9 +28,9 @@ record FaultCommandParser(YamlFields root, List<String> knownPlaceholders) {
     }
     YamlFields section = root.section(KEY);
     for (String name : section.keys()) {
-      Optional<String> invalid = CustomFaultType.whyInvalid(name);
-      if (invalid.isPresent()) {
-        throw section.error(name, invalid.get() + "; use another name for this fault");
+      Optional<String> nameError = CustomFaultType.whyInvalid(name);
+      if (nameError.isPresent()) {
+        throw section.error(name, nameError.get() + "; use another name for this fault");
       }
       faults.put(name, fault(section, name));
     }
@@ -42,13 +42,13 @@ record FaultCommandParser(YamlFields root, List<String> knownPlaceholders) {
       TextTemplate command = Placeholders.template(section, name, knownPlaceholders).orElseThrow();
       return new FaultCommand(command, Optional.empty(), Optional.empty(), false);
     }
-    YamlFields keys = section.section(name);
-    keys.requireKnownKeys(COMMAND, "proof", "heal", "crashes");
-    String unused = keys.required(COMMAND, "./ctl " + name + " {id}");
+    YamlFields fields = section.section(name);
+    fields.requireKnownKeys(COMMAND, "proof", "heal", "crashes");
+    String unused = fields.requiredString(COMMAND, "./ctl " + name + " {id}");
     return new FaultCommand(
-        Placeholders.template(keys, COMMAND, knownPlaceholders).orElseThrow(),
-        Placeholders.template(keys, "proof", knownPlaceholders),
-        Placeholders.template(keys, "heal", knownPlaceholders),
-        keys.flag("crashes"));
+        Placeholders.template(fields, COMMAND, knownPlaceholders).orElseThrow(),
+        Placeholders.template(fields, "proof", knownPlaceholders),
+        Placeholders.template(fields, "heal", knownPlaceholders),
+        fields.flag("crashes"));
   }
 }

@@ -39,14 +39,14 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
               "is not the name of a file in {data}, such as store.conf; only containers can have"
                   + " files elsewhere");
         }
-        templates.add(new FileTemplate(target, text(section, target)));
+        templates.add(new FileTemplate(target, loadContent(section, target)));
       }
     }
     return templates;
   }
 
-  private String text(YamlFields section, String target) {
-    String source = section.required(target, "store.conf.in");
+  private String loadContent(YamlFields section, String target) {
+    String source = section.requiredString(target, "store.conf.in");
     if (source.contains("\n")
         || (!source.matches("[\\w./@~-]+") && !Files.exists(context.file(source)))) {
       return fillAndValidate(
@@ -72,14 +72,14 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
   private String fillAndValidate(String file, int firstLine, String text) {
     List<String> lines = new ArrayList<>();
     for (String rawLine : text.split("\r?\n", -1)) {
-      int number = firstLine + lines.size();
-      String line = context.variables().fill(file, number, rawLine);
+      int lineNumber = firstLine + lines.size();
+      String line = context.variables().fill(file, lineNumber, rawLine);
       for (TextTemplate placeholder : FileTemplate.placeholders(line)) {
-        Optional<String> mistake = Placeholders.mistake(placeholder, knownPlaceholders);
+        Optional<String> mistake = Placeholders.findError(placeholder, knownPlaceholders);
         if (mistake.isPresent()) {
           throw new MalformedYamlException(
               file,
-              number,
+              lineNumber,
               "the template %s; for the text itself, write {%s}"
                   .formatted(mistake.get(), placeholder.text()));
         }

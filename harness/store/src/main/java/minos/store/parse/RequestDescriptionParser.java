@@ -135,7 +135,7 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
       YamlFields root,
       String key,
       List<String> knownPlaceholders,
-      boolean changes,
+      boolean isMutation,
       boolean returnsValue) {
     if (!root.has(key)) {
       return Optional.empty();
@@ -145,8 +145,8 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
         "http", GRPC, "headers", "body", "command", "ok", "fail", "absent", "value");
     return Optional.of(
         new RequestDescription(
-            request(section, knownPlaceholders, changes),
-            changes,
+            request(section, knownPlaceholders, isMutation),
+            isMutation,
             returnsValue,
             conditions(section, "ok"),
             conditions(section, "fail"),
@@ -155,9 +155,9 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
   }
 
   private RequestTemplate request(
-      YamlFields section, List<String> knownPlaceholders, boolean changes) {
+      YamlFields section, List<String> knownPlaceholders, boolean isMutation) {
     if (section.has(GRPC)) {
-      return grpc(section, knownPlaceholders, changes);
+      return grpc(section, knownPlaceholders, isMutation);
     }
     Optional<String> command = section.string("command");
     Optional<String> http = section.string("http");
@@ -170,23 +170,23 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
       return new RequestTemplate.Command(
           Placeholders.parseCommand(section, "command", command.get(), knownPlaceholders));
     }
-    String[] words = http.orElse("").split("\\s+", 2);
-    if (words.length < 2 || !words[0].matches("[A-Z]+") || !words[1].startsWith("http")) {
+    String[] parts = http.orElse("").split("\\s+", 2);
+    if (parts.length < 2 || !parts[0].matches("[A-Z]+") || !parts[1].startsWith("http")) {
       throw section.error("http", "is not a request such as 'PUT http://{address}:{client}/{key}'");
     }
 
-    TextTemplate url = Placeholders.validatedTemplate(section, "http", words[1], knownPlaceholders);
+    TextTemplate url = Placeholders.validatedTemplate(section, "http", parts[1], knownPlaceholders);
     return new RequestTemplate.Http(
-        words[0], url, Placeholders.template(section, "body", knownPlaceholders), headers(section));
+        parts[0], url, Placeholders.template(section, "body", knownPlaceholders), headers(section));
   }
 
   private RequestTemplate grpc(
-      YamlFields section, List<String> knownPlaceholders, boolean changes) {
+      YamlFields section, List<String> knownPlaceholders, boolean isMutation) {
     if (section.has("http") || section.has("command")) {
       throw section.error(GRPC, "cannot be combined with 'http' or 'command'; keep one");
     }
     String example = "'{address}:{client}/kv.v1.KV/Get'";
-    Matcher call = GRPC_CALL.matcher(section.required(GRPC, example));
+    Matcher call = GRPC_CALL.matcher(section.requiredString(GRPC, example));
     if (!call.matches()) {
       throw section.error(GRPC, "is not a call such as " + example);
     }
@@ -202,17 +202,17 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
         definition,
         Placeholders.template(section, "body", knownPlaceholders),
         headers(section),
-        changes);
+        isMutation);
   }
 
   private static Map<String, String> headers(YamlFields section) {
     Map<String, String> headers = new LinkedHashMap<>();
     for (String header : section.strings("headers")) {
-      String[] words = header.split(":\\s*", 2);
-      if (words.length < 2) {
+      String[] parts = header.split(":\\s*", 2);
+      if (parts.length < 2) {
         throw section.error("headers", "has '" + header + "'; use the form 'Accept: text/plain'");
       }
-      headers.put(words[0], Placeholders.withEnvironment(section, "headers", words[1]));
+      headers.put(parts[0], Placeholders.withEnvironment(section, "headers", parts[1]));
     }
     return headers;
   }
@@ -238,7 +238,7 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
 
   private static int status(YamlFields section, String key, String text, boolean isGrpc) {
     if (isGrpc) {
-      List<String> names = GrpcClient.statuses();
+      List<String> names = GrpcClient.statusNames();
       int status = text.matches("\\d{1,2}") ? Integer.parseInt(text) : names.indexOf(text);
       if (status < 0 || status >= names.size()) {
         throw section.error(

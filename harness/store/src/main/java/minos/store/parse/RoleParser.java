@@ -34,7 +34,7 @@ record RoleParser(
   static final String KEY = "roles";
   static final String CLIENTS = "clients";
 
-  /** The keys that the file or a role may have. */
+  /** The keys allowed both at the top level and in a role. */
   static final List<String> SERVER_KEYS =
       Stream.of(
               ServerDescriptionParser.KEYS,
@@ -64,9 +64,9 @@ record RoleParser(
 
   private static final int NODES_MAX = 99;
 
-  /** A role with all keys that apply to it, whose nodes are not known yet. */
+  /** A role with its own and inherited settings, before nodes are assigned. */
   private record Draft(
-      String name, YamlFields keys, NodeRole.Use use, List<ComposeService> services) {}
+      String name, YamlFields fields, NodeRole.Use use, List<ComposeService> services) {}
 
   /**
    * Parses all roles and assigns their nodes.
@@ -78,23 +78,25 @@ record RoleParser(
         !root.has(KEY)
             ? List.of(new Draft("", root, NodeRole.Use.SERVER, compose.services(root, "")))
             : drafts();
-    List<String> names = drafts.stream().map(Draft::name).filter(name -> !name.isEmpty()).toList();
+    List<String> roleNames =
+        drafts.stream().map(Draft::name).filter(name -> !name.isEmpty()).toList();
     for (String name : counts.keySet()) {
-      if (!name.isEmpty() && !names.contains(name)) {
+      if (!name.isEmpty() && !roleNames.contains(name)) {
         throw new IllegalArgumentException(
             "--nodes: %s: %s"
-                .formatted(root.place(KEY), ClosestMatch.unknownMessage("role", name, names)));
+                .formatted(
+                    root.location(KEY), ClosestMatch.unknownMessage("role", name, roleNames)));
       }
     }
-    List<String> clientRoles = clients(drafts, names);
+    List<String> clientRoles = clientRoles(drafts, roleNames);
     List<String> rolePlaceholders = new ArrayList<>();
     int nodesSoFar = 0;
-    for (Draft draft : names.isEmpty() ? List.<Draft>of() : drafts) {
+    for (Draft draft : roleNames.isEmpty() ? List.<Draft>of() : drafts) {
       Placeholders placeholders =
-          new ServerDescriptionParser(draft.keys, draft.services, List.of()).placeholders();
-      rolePlaceholders.addAll(placeholders.ofRole(draft.name, draft.keys.has("member")));
+          new ServerDescriptionParser(draft.fields, draft.services, List.of()).placeholders();
+      rolePlaceholders.addAll(placeholders.ofRole(draft.name, draft.fields.has("member")));
       int count =
-          count(draft, draft.name.equals(clientRoles.getFirst()))
+          nodeCount(draft, draft.name.equals(clientRoles.getFirst()))
               .orElse(Math.max(1, draft.services.size()));
       Deployment.nodeNames(nodesSoFar + 1, count).stream()
           .flatMap(placeholders::ofNode)
@@ -104,14 +106,14 @@ record RoleParser(
     List<RoleDescription> roles = new ArrayList<>();
     int firstNodeNumber = 1;
     for (Draft draft : drafts) {
-      OptionalInt requestedCount = count(draft, draft.name.equals(clientRoles.getFirst()));
+      OptionalInt requestedCount = nodeCount(draft, draft.name.equals(clientRoles.getFirst()));
       List<ComposeService> services = compose.instances(draft.services, requestedCount);
       int count = draft.services.isEmpty() ? requestedCount.orElse(1) : services.size();
       if (count < requestedCount.orElse(0) && !draft.name.isEmpty()) {
         throw new IllegalArgumentException(
             "%s: the role %s cannot have %d nodes, since its services have only %d"
                 .formatted(
-                    draft.keys.place(ComposeSelectionParser.NODES),
+                    draft.fields.location(ComposeSelectionParser.NODES),
                     draft.name,
                     requestedCount.orElse(0),
                     count));
@@ -125,7 +127,7 @@ record RoleParser(
               draft.use,
               clientRoles.contains(draft.name),
               hasLeader(draft, clientRoles));
-      roles.add(describe(draft, role, services, rolePlaceholders, names));
+      roles.add(buildRole(draft, role, services, rolePlaceholders, roleNames));
       firstNodeNumber += count;
     }
     return roles;
@@ -143,19 +145,21 @@ record RoleParser(
         drafts.stream().flatMap(draft -> draft.services.stream()).toList();
     for (Draft draft : drafts) {
       if (draft.services.stream().anyMatch(service -> Collections.frequency(chosen, service) > 1)) {
-        throw draft.keys.error(
+        throw draft.fields.error(
             ComposeSelectionParser.NODES, "has a service that is named twice; keep it in one role");
       }
     }
     for (String other : compose.unselectedServices(chosen)) {
-      YamlFields keys = withOnlyKeys(root, HELPER_INHERITED_KEYS);
+      YamlFields helperFields = withOnlyKeys(root, HELPER_INHERITED_KEYS);
       if (rolesSection.has(other)) {
         throw rolesSection.error(
             other,
             "is also the name of a service that is in no role; add that to a role, or rename this"
                 + " one");
       }
-      drafts.add(new Draft(other, keys, NodeRole.Use.HELPER, compose.services(keys, other)));
+      drafts.add(
+          new Draft(
+              other, helperFields, NodeRole.Use.HELPER, compose.services(helperFields, other)));
     }
     return drafts;
   }
@@ -164,39 +168,40 @@ record RoleParser(
     if (!name.matches("[A-Za-z0-9][\\w.-]*") || List.of("env", "var").contains(name)) {
       throw rolesSection.error(name, "is not a name for a role; use letters, digits and -");
     }
-    YamlFields roleKeys = keys(rolesSection, name);
-    Optional<String> joined = roleKeys.string(JOINS);
-    if (joined.isPresent()
-        && (rolesSection.node(joined.get()).isEmpty()
-            || keys(rolesSection, joined.get()).has(JOINS))) {
-      throw roleKeys.error(
-          JOINS, "is '" + joined.get() + "'; name the role whose spare nodes these are");
+    YamlFields roleFields = ownFields(rolesSection, name);
+    Optional<String> spareFor = roleFields.string(JOINS);
+    if (spareFor.isPresent()
+        && (rolesSection.node(spareFor.get()).isEmpty()
+            || ownFields(rolesSection, spareFor.get()).has(JOINS))) {
+      throw roleFields.error(
+          JOINS, "is '" + spareFor.get() + "'; name the role whose spare nodes these are");
     }
     boolean isHelper =
-        roleKeys.flag(ONCE)
-            || (roleKeys.node(FaultCommandParser.KEY).orElse(null) instanceof YamlNode.Scalar faults
+        roleFields.flag(ONCE)
+            || (roleFields.node(FaultCommandParser.KEY).orElse(null)
+                    instanceof YamlNode.Scalar faults
                 && faults.text().equals("none"));
-    YamlFields inheritedKeys = withOnlyKeys(root, isHelper ? HELPER_INHERITED_KEYS : SERVER_KEYS);
-    if (joined.isPresent()) {
-      inheritedKeys =
-          StoreVersionParser.combined(
-              inheritedKeys, withOnlyKeys(keys(rolesSection, joined.get()), SERVER_KEYS));
+    YamlFields inherited = withOnlyKeys(root, isHelper ? HELPER_INHERITED_KEYS : SERVER_KEYS);
+    if (spareFor.isPresent()) {
+      inherited =
+          StoreVersionParser.merge(
+              inherited, withOnlyKeys(ownFields(rolesSection, spareFor.get()), SERVER_KEYS));
     }
-    YamlFields keys = StoreVersionParser.combined(inheritedKeys, roleKeys);
+    YamlFields merged = StoreVersionParser.merge(inherited, roleFields);
     return new Draft(
         name,
-        keys,
-        joined.isPresent()
+        merged,
+        spareFor.isPresent()
             ? NodeRole.Use.SPARE
             : isHelper ? NodeRole.Use.HELPER : NodeRole.Use.SERVER,
-        compose.services(keys, name));
+        compose.services(merged, name));
   }
 
   /**
    * The keys that a role sets itself. A role that runs the compose service of the same name needs
    * no keys.
    */
-  private static YamlFields keys(YamlFields rolesSection, String name) {
+  private static YamlFields ownFields(YamlFields rolesSection, String name) {
     YamlNode node = rolesSection.node(name).orElseThrow();
     YamlFields keys =
         rolesSection.section(
@@ -209,32 +214,32 @@ record RoleParser(
   }
 
   private static YamlFields withOnlyKeys(YamlFields fields, List<String> keysToKeep) {
-    Map<String, YamlNode.Entry> keys = new LinkedHashMap<>(fields.mapping().keys());
-    keys.keySet().retainAll(keysToKeep);
+    Map<String, YamlNode.Entry> entries = new LinkedHashMap<>(fields.mapping().entries());
+    entries.keySet().retainAll(keysToKeep);
     return new YamlFields(
         fields.file(),
-        new YamlNode.Mapping(fields.mapping().line(), keys),
+        new YamlNode.Mapping(fields.mapping().line(), entries),
         fields.unknownKeyMessage());
   }
 
   /** The roles that clients talk to. */
-  private List<String> clients(List<Draft> drafts, List<String> names) {
-    List<String> named = StoreDescriptionParser.validatedNames(root, CLIENTS, "role", names);
+  private List<String> clientRoles(List<Draft> drafts, List<String> roleNames) {
+    List<String> explicit = StoreDescriptionParser.validatedNames(root, CLIENTS, "role", roleNames);
     List<String> servers =
         drafts.stream().filter(draft -> draft.use == NodeRole.Use.SERVER).map(Draft::name).toList();
     if (servers.isEmpty()) {
       throw root.error(KEY, "has no role of servers, only helpers; add one");
     }
-    if (named.isEmpty() && servers.size() > 1) {
+    if (explicit.isEmpty() && servers.size() > 1) {
       throw root.error(
           KEY,
           "needs 'clients', the role that clients talk to: one of " + String.join(", ", servers));
     }
     if (drafts.stream()
-        .anyMatch(draft -> draft.use == NodeRole.Use.SPARE && named.contains(draft.name))) {
+        .anyMatch(draft -> draft.use == NodeRole.Use.SPARE && explicit.contains(draft.name))) {
       throw root.error(CLIENTS, "has a role of spare nodes; name the role that they join");
     }
-    return named.isEmpty() ? servers : named;
+    return explicit.isEmpty() ? servers : explicit;
   }
 
   /**
@@ -242,14 +247,14 @@ record RoleParser(
    *
    * @param isDefault whether a count given without a role name applies to this role
    */
-  private OptionalInt count(Draft draft, boolean isDefault) {
+  private OptionalInt nodeCount(Draft draft, boolean isDefault) {
     Optional<Attachment> attached =
-        new ServerDescriptionParser(draft.keys, draft.services, List.of()).attachment();
+        new ServerDescriptionParser(draft.fields, draft.services, List.of()).attachment();
     if (attached.isPresent() && !draft.name.isEmpty()) {
       return OptionalInt.of(attached.get().count());
     }
     Optional<String> countInFile =
-        draft.keys.matching(COUNT, "\\d{1,2}", "use a number up to " + NODES_MAX);
+        draft.fields.stringMatching(COUNT, "\\d{1,2}", "use a number up to " + NODES_MAX);
     Optional<Integer> count =
         Optional.ofNullable(counts.get(draft.name))
             .or(() -> Optional.ofNullable(counts.get("")).filter(any -> isDefault))
@@ -261,7 +266,8 @@ record RoleParser(
     if (count.get() < minCount || count.get() > NODES_MAX) {
       throw new IllegalArgumentException(
           "%s: the role %s needs %d to %d nodes, not %d"
-              .formatted(draft.keys.place(COUNT), draft.name, minCount, NODES_MAX, count.get()));
+              .formatted(
+                  draft.fields.location(COUNT), draft.name, minCount, NODES_MAX, count.get()));
     }
     return OptionalInt.of(count.get());
   }
@@ -272,44 +278,44 @@ record RoleParser(
    */
   private boolean hasLeader(Draft draft, List<String> clientRoles) {
     return draft.use == NodeRole.Use.SERVER
-        && (draft.keys.has("leads")
+        && (draft.fields.has("leads")
             || (draft.name.equals(clientRoles.getFirst())
-                && ServerLogFormatParser.format(root)
+                && ServerLogFormatParser.parseFormat(root)
                     .filter(ServerLogFormat::hasRoles)
                     .isPresent()));
   }
 
-  private RoleDescription describe(
+  private RoleDescription buildRole(
       Draft draft,
       NodeRole role,
       List<ComposeService> services,
       List<String> rolePlaceholders,
-      List<String> names) {
-    YamlFields keys = draft.keys;
+      List<String> roleNames) {
+    YamlFields fields = draft.fields;
     ServerDescriptionParser server =
-        new ServerDescriptionParser(keys, draft.services, rolePlaceholders);
+        new ServerDescriptionParser(fields, draft.services, rolePlaceholders);
     Placeholders placeholders = server.placeholders();
     boolean isJob =
-        keys.flag(ONCE)
+        fields.flag(ONCE)
             || services.stream()
                 .anyMatch(it -> compose.compose().orElseThrow().isAwaitedJob(it.name()));
     RoleDescription.Requests requests =
         new RoleDescription.Requests(
-            ready(keys, placeholders),
-            context.requestParser().statusRequest(keys, "leads", placeholders.ofServer()),
-            context.requestParser().members(keys, placeholders),
+            readyRequest(fields, placeholders),
+            context.requestParser().statusRequest(fields, "leads", placeholders.ofServer()),
+            context.requestParser().members(fields, placeholders),
             draft.use == NodeRole.Use.HELPER
                 ? Map.of()
-                : new FaultCommandParser(keys, placeholders.ofServer()).faults());
+                : new FaultCommandParser(fields, placeholders.ofServer()).faults());
     return new RoleDescription(
         role,
-        keys,
+        fields,
         new RoleDescription.Start(
-            StoreDescriptionParser.validatedNames(keys, AFTER, "role", names),
-            keys.string(JOINS),
+            StoreDescriptionParser.validatedNames(fields, AFTER, "role", roleNames),
+            fields.string(JOINS),
             isJob && draft.use == NodeRole.Use.HELPER,
             server.attachment()),
-        new StoreVersionParser(keys, context, services, rolePlaceholders).versions(),
+        new StoreVersionParser(fields, context, services, rolePlaceholders).versions(),
         services,
         requests);
   }
@@ -318,8 +324,8 @@ record RoleParser(
    * Parses the request {@code ready}, which may also appear under {@code start}. It may list all
    * members, to create the cluster.
    */
-  private Optional<RequestDescription> ready(YamlFields keys, Placeholders placeholders) {
-    for (YamlFields start : keys.sections("start")) {
+  private Optional<RequestDescription> readyRequest(YamlFields fields, Placeholders placeholders) {
+    for (YamlFields start : fields.sections("start")) {
       start.requireKnownKeys(
           "within", "head-start", "ready", StoreVersionParser.INITIAL_VERSIONS_KEY);
       Optional<RequestDescription> ready =
@@ -328,6 +334,6 @@ record RoleParser(
         return ready;
       }
     }
-    return context.requestParser().statusRequest(keys, "ready", placeholders.ofCommand(true));
+    return context.requestParser().statusRequest(fields, "ready", placeholders.ofCommand(true));
   }
 }

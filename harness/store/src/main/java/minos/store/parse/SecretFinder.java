@@ -64,7 +64,7 @@ final class SecretFinder {
    *
    * @param text the whole file; its comments are searched, since they are stored, too
    */
-  static Secrets in(
+  static Secrets findIn(
       String text, YamlNode root, List<ComposeService> services, List<FileTemplate> templates) {
     SecretFinder finder = new SecretFinder();
     finder.search("", root);
@@ -78,7 +78,7 @@ final class SecretFinder {
               service.program().command().orElse(List.of()),
               service.program().entrypoint().orElse(List.of()),
               service.start().healthCheck())
-          .forEach(words -> finder.search("", String.join(" ", words)));
+          .forEach(argv -> finder.search("", String.join(" ", argv)));
     }
     return new Secrets(finder.secrets);
   }
@@ -88,7 +88,7 @@ final class SecretFinder {
       case YamlNode.Scalar scalar -> search(key, scalar.text());
       case YamlNode.Sequence sequence -> sequence.elements().forEach(each -> search("", each));
       case YamlNode.Mapping mapping ->
-          mapping.keys().forEach((name, entry) -> search(name, entry.value()));
+          mapping.entries().forEach((name, entry) -> search(name, entry.value()));
     }
   }
 

@@ -100,11 +100,11 @@ final class ServerDescriptionParser {
    *
    * @param hasImage whether the servers have an image, which makes the command optional
    */
-  ServerDescription description(DescriptionContext context, boolean hasImage) {
+  ServerDescription parse(DescriptionContext context, boolean hasImage) {
     Optional<TextTemplate> member = Placeholders.template(root, "member", placeholders.ofServer());
     List<String> knownPlaceholders = placeholders.ofCommand(member.isPresent());
     if (!hasImage && !isAttached() && root.elements("command").size() < 2) {
-      String unused = root.required("command", "./store --port {client} --data {data}");
+      String unused = root.requiredString("command", "./store --port {client} --data {data}");
     }
     List<List<TextTemplate>> commands =
         root.strings("command").stream()
@@ -124,7 +124,7 @@ final class ServerDescriptionParser {
         member,
         new ServerFiles(
             logs(),
-            data(),
+            dataFolders(),
             storedFiles(),
             new FileTemplateParser(context, knownPlaceholders).parse(root, hasImage)),
         startDuration("within", isAttached() ? DEFAULT_ATTACH_TIMEOUT : DEFAULT_START_TIMEOUT),
@@ -142,13 +142,13 @@ final class ServerDescriptionParser {
     YamlFields section = root.firstSection("restart");
     section.requireKnownKeys("expected");
     return Optional.of(
-        section.pattern("expected", section.required("expected", "lost the quorum"), 0));
+        section.pattern("expected", section.requiredString("expected", "lost the quorum"), 0));
   }
 
   private MachineSetup machine(DescriptionContext context) {
-    List<String> copy =
+    List<String> filesToCopy =
         root.strings("copy").equals(List.of("none")) ? List.of() : root.strings("copy");
-    for (String name : copy) {
+    for (String name : filesToCopy) {
       if (name.startsWith("/")
           || List.of(name.split("/", -1)).contains("..")
           || !Files.exists(context.folder().resolve(name))) {
@@ -160,13 +160,13 @@ final class ServerDescriptionParser {
     Optional<TextTemplate> on = Optional.empty();
     for (YamlFields power : root.sections("power")) {
       power.requireKnownKeys("off", "on");
-      String unused = power.required("off", "virsh destroy {host}");
+      String unused = power.requiredString("off", "virsh destroy {host}");
       List<String> knownPlaceholders = List.of(MachineSetup.HOST, "id", "address");
       off = Placeholders.template(power, "off", knownPlaceholders);
       on = Placeholders.template(power, "on", knownPlaceholders);
     }
     return new MachineSetup(
-        root.node("copy").map(any -> copy), root.string("install").orElse(""), off, on);
+        root.node("copy").map(any -> filesToCopy), root.string("install").orElse(""), off, on);
   }
 
   /** Parses ports: a name, {@code {peer: optional}} or {@code {client: 6379}}. */
@@ -174,7 +174,7 @@ final class ServerDescriptionParser {
     List<ServerPort> ports = new ArrayList<>();
     for (YamlNode each : root.elements("ports")) {
       if (each instanceof YamlNode.Mapping mapping) {
-        for (Map.Entry<String, YamlNode.Entry> port : mapping.keys().entrySet()) {
+        for (Map.Entry<String, YamlNode.Entry> port : mapping.entries().entrySet()) {
           ports.add(port(root, port.getKey(), port.getValue().value(), ports));
         }
       } else if (!each.text().isEmpty()) {
@@ -252,14 +252,14 @@ final class ServerDescriptionParser {
         for (String pattern : section.strings(kind.label())) {
           stored
               .computeIfAbsent(kind, any -> new ArrayList<>())
-              .add(pattern(section, kind.label(), pattern));
+              .add(parseGlob(section, kind.label(), pattern));
         }
       }
     }
     return stored;
   }
 
-  private TextTemplate pattern(YamlFields section, String key, String text) {
+  private TextTemplate parseGlob(YamlFields section, String key, String text) {
     TextTemplate pattern =
         Placeholders.validatedTemplate(section, key, text, placeholders.ofServer());
     if (!text.startsWith("{data}/") && !text.startsWith("/")) {
@@ -274,17 +274,17 @@ final class ServerDescriptionParser {
     return pattern;
   }
 
-  private List<String> data() {
+  private List<String> dataFolders() {
     String advice = "use a folder in the container, such as /var/lib/store";
-    return root.allMatching("data", "(/[^/{}:\\x00]+)+/?", advice).stream()
+    return root.stringsMatching("data", "(/[^/{}:\\x00]+)+/?", advice).stream()
         .map(folder -> Path.of(folder).toString())
         .distinct()
         .toList();
   }
 
   private Duration startDuration(String key, Duration defaultValue) {
-    List<YamlFields> parts = root.sections("start");
-    return parts.isEmpty() ? defaultValue : duration(parts.getFirst(), key, defaultValue);
+    List<YamlFields> sections = root.sections("start");
+    return sections.isEmpty() ? defaultValue : duration(sections.getFirst(), key, defaultValue);
   }
 
   static Duration duration(YamlFields section, String key, Duration defaultValue) {
@@ -298,7 +298,7 @@ final class ServerDescriptionParser {
 
   static boolean isAlways(YamlFields section, String key, String defaultValue) {
     return section
-        .matching(key, "always|never", "use 'always' or 'never'")
+        .stringMatching(key, "always|never", "use 'always' or 'never'")
         .orElse(defaultValue)
         .equals("always");
   }

@@ -26,7 +26,7 @@ final class ServerLogFormatParser {
   private ServerLogFormatParser() {}
 
   /** The format; empty if the file does not define it. */
-  static Optional<ServerLogFormat> format(YamlFields root) {
+  static Optional<ServerLogFormat> parseFormat(YamlFields root) {
     if (!root.has(KEY)) {
       return Optional.empty();
     }
@@ -62,7 +62,7 @@ final class ServerLogFormatParser {
                 LEADER, section.string(LEADER).orElse("(?i)^(leader|master|primary)$"), 0)));
   }
 
-  static LogLines lines(YamlFields root) {
+  static LogLines parseLogLines(YamlFields root) {
     return new LogLines(
         patterns(root, TRIGGERS), patterns(root, FORBIDDEN), patterns(root, REQUIRED));
   }

@@ -36,7 +36,7 @@ import minos.yaml.YamlParser;
 
 /** Parses a store description; reports each mistake with its line and how to correct it. */
 public final class StoreDescriptionParser {
-  private static final String NAME = "[\\p{L}\\p{N}][\\p{L}\\p{N} ._-]{0,59}";
+  private static final String NAME_REGEX = "[\\p{L}\\p{N}][\\p{L}\\p{N} ._-]{0,59}";
   private static final String SETUP = "setup";
   private static final List<String> KEYS =
       Stream.of(
@@ -85,11 +85,11 @@ public final class StoreDescriptionParser {
    *     impossible
    */
   public static StoreDescription read(String file, String text, Path folder, StoreChoices choices) {
-    String needs = "a store description needs 'command', 'read' and 'write'";
+    String hint = "a store description needs 'command', 'read' and 'write'";
     YamlFields root =
         YamlFields.of(
             file,
-            YamlParser.read(file, text, needs),
+            YamlParser.read(file, text, hint),
             "the file",
             StoreDescriptionParser::unknownKeyMessage);
     return new StoreDescriptionParser(root, folder, choices).description(text);
@@ -114,11 +114,11 @@ public final class StoreDescriptionParser {
     return read(source.file(), source.text(), source.folder(), choices);
   }
 
-  private static String unknownKeyMessage(String word, Collection<String> known) {
-    return ClosestMatch.of(word, known)
-        .map(match -> "unknown key '%s'; did you mean '%s'?".formatted(word, match))
+  private static String unknownKeyMessage(String key, Collection<String> known) {
+    return ClosestMatch.of(key, known)
+        .map(match -> "unknown key '%s'; did you mean '%s'?".formatted(key, match))
         .orElseGet(
-            () -> "unknown key '%s'; known keys: %s".formatted(word, String.join(", ", known)));
+            () -> "unknown key '%s'; known keys: %s".formatted(key, String.join(", ", known)));
   }
 
   private StoreDescription description(String text) {
@@ -135,7 +135,7 @@ public final class StoreDescriptionParser {
             text,
             context.folder(),
             context.variables().values(),
-            SecretFinder.in(text, root.mapping(), services, templates));
+            SecretFinder.findIn(text, root.mapping(), services, templates));
     StoreClients clients =
         new ClientDescriptionParser(
                 root, context, placeholders(role -> role.role().servesClients()))
@@ -150,14 +150,14 @@ public final class StoreDescriptionParser {
             promises,
             setup(),
             new StoreProfile(
-                ServerLogFormatParser.format(root),
-                ServerLogFormatParser.lines(root),
+                ServerLogFormatParser.parseFormat(root),
+                ServerLogFormatParser.parseLogLines(root),
                 clients.connection().timeout(),
                 clients.stateRequest(),
                 promises.staleReads(),
                 promises.survivesEmptyDisk()),
             ServerDescriptionParser.duration(root, "takeover", Cluster.USUAL_TAKEOVER),
-            compose.leftOut(services),
+            compose.unusedParts(services),
             new StoreDescription.SuiteSettings(
                 Quarantine.inDescription(root, context.storeName()),
                 context.variables().variedVariables()));
@@ -217,7 +217,7 @@ public final class StoreDescriptionParser {
               .anyMatch(role -> role.name().equals(name) && role.server().member().isPresent());
       steps.add(
           new SetupStep(
-              step.place(),
+              step.location(),
               name,
               step.flag("each"),
               context
@@ -232,7 +232,7 @@ public final class StoreDescriptionParser {
   private void requireWorkload(StoreDescription store) {
     StoreWorkloads workloads = new StoreWorkloads(store);
     // Check the most common workload first, since checking the others takes time.
-    if (workloads.canRun("read-write") || workloads.names().findAny().isPresent()) {
+    if (workloads.canRun("read-write") || workloads.runnableNames().findAny().isPresent()) {
       return;
     }
     Optional<String> unconfined = workloads.unconfinedReasons().findFirst();
@@ -245,9 +245,10 @@ public final class StoreDescriptionParser {
           "has too few operations for any workload; add some, such as read and write, or define"
               + " 'workloads' of your own");
     }
-    String needed = store.clients().operations().contains("read") ? "write" : "read";
+    String missingOp = store.clients().operations().contains("read") ? "write" : "read";
     throw root.error(
-        "'%s' is missing; add '%s:' with 'http:' or 'command:' below it".formatted(needed, needed));
+        "'%s' is missing; add '%s:' with 'http:' or 'command:' below it"
+            .formatted(missingOp, missingOp));
   }
 
   private boolean isAttached() {
@@ -270,14 +271,14 @@ public final class StoreDescriptionParser {
     if (rolesWithMembers.size() > 1) {
       throw rolesWithMembers
           .get(1)
-          .keys()
+          .yaml()
           .error(
               RequestDescriptionParser.MEMBERS,
               "applies to several roles; keep it in the one whose members change");
     }
     List<List<String>> versions =
         roles.stream()
-            .filter(role -> role.versions().areSeveral())
+            .filter(role -> role.versions().canUpgrade())
             .map(role -> role.versions().all().stream().map(StoreVersion::name).toList())
             .distinct()
             .toList();
@@ -286,10 +287,10 @@ public final class StoreDescriptionParser {
           RoleParser.KEY, "has roles with different 'versions'; give them the same names");
     }
     for (RoleDescription role : roles) {
-      if (role.start().joins().isPresent()
+      if (role.start().spareFor().isPresent()
           && rolesWithMembers.stream()
-              .noneMatch(it -> role.start().joins().get().equals(it.name()))) {
-        throw role.keys()
+              .noneMatch(it -> role.start().spareFor().get().equals(it.name()))) {
+        throw role.yaml()
             .error(
                 "joins", "names a role without 'members', which says how a node joins; add that");
       }
@@ -306,7 +307,8 @@ public final class StoreDescriptionParser {
 
   /** The given name, or the file name without its extension. */
   private static String name(YamlFields root) {
-    return root.matching("name", NAME, "use up to 60 letters, digits, spaces, dots, - and _")
+    return root.stringMatching(
+            "name", NAME_REGEX, "use up to 60 letters, digits, spaces, dots, - and _")
         .orElseGet(
             () -> Path.of(root.file()).getFileName().toString().replaceFirst("\\.[^.]*$", ""));
   }
@@ -314,13 +316,13 @@ public final class StoreDescriptionParser {
   /**
    * Returns the values of a key, and checks that each is a known name.
    *
-   * @param what the kind of name for error messages, such as {@code role}
+   * @param kind the kind of name for error messages, such as {@code role}
    */
   static List<String> validatedNames(
-      YamlFields section, String key, String what, List<String> known) {
+      YamlFields section, String key, String kind, List<String> known) {
     for (String name : section.strings(key)) {
       if (!known.contains(name)) {
-        throw section.error(key, "has an " + ClosestMatch.unknownMessage(what, name, known));
+        throw section.error(key, "has an " + ClosestMatch.unknownMessage(kind, name, known));
       }
     }
     return section.strings(key);

@@ -47,15 +47,15 @@ record StoreVersionParser(
     }
     YamlFields section = root.section("versions");
     List<StoreVersion> versions = new ArrayList<>();
-    for (Map.Entry<String, YamlNode.Entry> each : section.mapping().keys().entrySet()) {
+    for (Map.Entry<String, YamlNode.Entry> each : section.mapping().entries().entrySet()) {
       String name = each.getKey();
       if (!NAME.matcher(name).matches()) {
         throw section.error(name, "is not a name of letters, digits, dots, - and _");
       }
-      YamlFields versionKeys = root.section(name, keys(each.getValue().value()));
+      YamlFields versionKeys = root.section(name, asMapping(each.getValue().value()));
       versionKeys.requireKnownKeys(PER_VERSION_KEYS);
       String image = hasImage(versionKeys) ? store + "-" + name : store;
-      versions.add(version(name, combined(root, versionKeys), image));
+      versions.add(version(name, merge(root, versionKeys), image));
     }
     if (versions.size() < 2) {
       throw root.error("versions", "needs at least two versions, the oldest first");
@@ -66,17 +66,17 @@ record StoreVersionParser(
         ServerDescriptionParser.isAlways(root, "downgrade", "always"));
   }
 
-  private StoreVersion version(String name, YamlFields keys, String image) {
-    Optional<StoreImage> ownImage = image(keys, image, context.folder());
+  private StoreVersion version(String name, YamlFields fields, String image) {
+    Optional<StoreImage> ownImage = image(fields, image, context.folder());
     return new StoreVersion(
         name,
-        new ServerDescriptionParser(keys, services, rolePlaceholders)
-            .description(context, ownImage.isPresent() || !services.isEmpty()),
+        new ServerDescriptionParser(fields, services, rolePlaceholders)
+            .parse(context, ownImage.isPresent() || !services.isEmpty()),
         ownImage);
   }
 
-  /** Returns the keys of a version; a single value is its command. */
-  private static YamlNode keys(YamlNode version) {
+  /** Expands a scalar version to a mapping with {@code command}. */
+  private static YamlNode asMapping(YamlNode version) {
     return version.text().isEmpty()
         ? version
         : new YamlNode.Mapping(
@@ -88,28 +88,28 @@ record StoreVersionParser(
   }
 
   /**
-   * Combines outer keys with those of a version or a role, which take precedence; the environment
-   * variables of both apply.
+   * Merges a version's or role's settings over the outer settings; environment variables are merged
+   * by name.
    */
-  static YamlFields combined(YamlFields root, YamlFields overrides) {
-    Map<String, YamlNode.Entry> keys = new LinkedHashMap<>(root.mapping().keys());
+  static YamlFields merge(YamlFields root, YamlFields overrides) {
+    Map<String, YamlNode.Entry> entries = new LinkedHashMap<>(root.mapping().entries());
     if (hasImage(overrides)) {
-      IMAGE_KEYS.forEach(keys::remove);
+      IMAGE_KEYS.forEach(entries::remove);
     }
-    keys.putAll(overrides.mapping().keys());
+    entries.putAll(overrides.mapping().entries());
     Map<String, YamlNode.Entry> variables = new LinkedHashMap<>();
     for (YamlFields fields : List.of(root, overrides)) {
       for (YamlFields section : fields.sections(ENVIRONMENT)) {
-        variables.putAll(section.mapping().keys());
+        variables.putAll(section.mapping().entries());
       }
     }
     if (!variables.isEmpty()) {
       int line = overrides.line(ENVIRONMENT);
-      keys.put(ENVIRONMENT, new YamlNode.Entry(line, new YamlNode.Mapping(line, variables)));
+      entries.put(ENVIRONMENT, new YamlNode.Entry(line, new YamlNode.Mapping(line, variables)));
     }
     return new YamlFields(
         root.file(),
-        new YamlNode.Mapping(overrides.mapping().line(), keys),
+        new YamlNode.Mapping(overrides.mapping().line(), entries),
         root.unknownKeyMessage());
   }
 
@@ -136,13 +136,13 @@ record StoreVersionParser(
     if (image.isPresent() && build.isPresent()) {
       throw root.error("build", "and 'image' exclude each other; keep one");
     }
-    String place = root.place(build.isPresent() ? "build" : "image");
+    String place = root.location(build.isPresent() ? "build" : "image");
     Optional<StoreImage> built =
         build
             .or(() -> image)
             .map(folder::resolve)
             .filter(context -> Files.isRegularFile(context.resolve(ImageBuild.DOCKERFILE)))
-            .map(context -> StoreImage.built(store, new ImageBuild(context), place));
+            .map(context -> StoreImage.fromBuild(store, new ImageBuild(context), place));
     if (build.isPresent() && built.isEmpty()) {
       throw root.error("build", "is '" + build.get() + "', a folder without a Dockerfile");
     }

@@ -7,18 +7,18 @@ import java.util.regex.Pattern;
  * A pattern for answers, which matches if all its conditions are met.
  *
  * @param status HTTP status or exit code
- * @param has must be found in the answer
- * @param lacks must not be found in the answer
+ * @param required must be found in the answer
+ * @param forbidden must not be found in the answer
  */
 public record AnswerPattern(
-    Optional<Integer> status, Optional<Pattern> has, Optional<Pattern> lacks) {
+    Optional<Integer> status, Optional<Pattern> required, Optional<Pattern> forbidden) {
   boolean matches(RequestResult.Answer answer) {
     return status.map(it -> it == answer.status()).orElse(true)
-        && has.map(answer::contains).orElse(true)
-        && !lacks.map(answer::contains).orElse(false);
+        && required.map(answer::contains).orElse(true)
+        && !forbidden.map(answer::contains).orElse(false);
   }
 
-  boolean needsText() {
-    return has.isPresent() || lacks.isPresent();
+  boolean needsBody() {
+    return required.isPresent() || forbidden.isPresent();
   }
 }

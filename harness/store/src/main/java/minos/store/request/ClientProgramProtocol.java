@@ -21,8 +21,8 @@ public final class ClientProgramProtocol {
 
   /** The client program sent an invalid line. */
   public static final class Malformed extends Exception {
-    public Malformed(String what) {
-      super(what);
+    public Malformed(String message) {
+      super(message);
     }
   }
 
@@ -51,13 +51,13 @@ public final class ClientProgramProtocol {
       return switch (StoreOperations.resultKind(op)) {
         case NONE -> op.value();
         case NUMBER, LIST -> toHistoryValue(value);
-        case JSON, OPTIONAL -> value.isMissingNode() ? op.value() : UserProgram.value(value);
+        case JSON, OPTIONAL -> value.isMissingNode() ? op.value() : UserProgram.toValue(value);
       };
     }
   }
 
   /** Encodes a request: {@code {"id":2,"f":"cas","key":3,"value":[7,8]}}. */
-  public static String request(long id, Op op) {
+  public static String encodeRequest(long id, Op op) {
     ObjectNode line = JSON.createObjectNode().put("id", id).put("f", StoreOperations.name(op));
     for (String field : EXTRA_FIELDS) {
       if (op.extra().containsKey(field)) {
@@ -110,7 +110,7 @@ public final class ClientProgramProtocol {
   }
 
   /** Converts the elements of an array to values for the history. */
-  static List<@Nullable Object> list(JsonNode array) {
+  static List<@Nullable Object> toHistoryList(JsonNode array) {
     return array
         .valueStream()
         .<@Nullable Object>map(ClientProgramProtocol::toHistoryValue)
@@ -119,7 +119,7 @@ public final class ClientProgramProtocol {
 
   private static @Nullable Object toHistoryValue(JsonNode value) {
     if (value.isArray()) {
-      return list(value);
+      return toHistoryList(value);
     }
     if (value.isTextual() && value.textValue().matches("-?\\d{1,18}")) {
       return Long.valueOf(value.textValue());

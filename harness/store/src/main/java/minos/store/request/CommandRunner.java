@@ -27,11 +27,12 @@ record CommandRunner(Path folder) {
   private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(2);
 
   /** Runs a command in a folder; after the time limit, kills it with its child processes. */
-  RequestResult run(List<String> words, Duration timeout) {
+  RequestResult run(List<String> argv, Duration timeout) {
     Process process;
     try {
       process =
-          ProcessGroups.start(StoreCommandFactory.of(words, folder, OrphanProcessKiller.labels()));
+          ProcessGroups.start(
+              StoreCommandFactory.of(argv, folder, OrphanProcessKiller.markerVariables()));
     } catch (IOException e) {
       return new RequestResult.NotSent(String.valueOf(e.getMessage()));
     }
@@ -41,7 +42,7 @@ record CommandRunner(Path folder) {
       CompletableFuture<String> stderr = readAsync(process.getErrorStream());
       if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         if (stdout.isCompletedExceptionally()) {
-          return failure(stdout.exceptionNow()); // It has ignored that its output was closed.
+          return failure(stdout.exceptionNow()); // The command ignored its closed stdout.
         }
         return new RequestResult.NoAnswer(RequestSender.timeoutMessage(timeout));
       }

@@ -8,13 +8,13 @@ import java.util.function.UnaryOperator;
 import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the keys of operations that have them in their value, such as transactions. Pure. */
+/** Finds keys embedded in an operation's value, as in transactions. Pure. */
 public final class KeysInValues {
   private KeysInValues() {}
 
   /** Whether the value of an invocation names all objects that it touches. */
   public static boolean hasKeysInValue(Op op) {
-    String object = StoreOperations.object(op);
+    String object = StoreOperations.objectKind(op);
     return switch (op.f()) {
       case "txn", "send", "send-commit", "send-abort", "poll" ->
           StoreOperations.BUILT_IN_OBJECTS.contains(object);
@@ -26,7 +26,7 @@ public final class KeysInValues {
 
   /** Whether the operation reads all accounts of a bank, so that only its result names the keys. */
   public static boolean readsAllAccounts(Op op) {
-    return op.f().equals("read") && StoreOperations.object(op).equals("bank");
+    return op.f().equals("read") && StoreOperations.objectKind(op).equals("bank");
   }
 
   /** Replaces each key in the value or in the result of an operation. */

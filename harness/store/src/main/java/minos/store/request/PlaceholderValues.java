@@ -17,33 +17,30 @@ public record PlaceholderValues(Map<String, String> scalars, Map<String, List<St
    * {@code members...}, and by the given separator for {@code members|;}.
    */
   public Map<String, String> asStrings() {
-    Map<String, String> texts = new HashMap<>();
+    Map<String, String> strings = new HashMap<>();
     lists.forEach((name, list) -> {
-      texts.put(name, String.join(",", list));
-      texts.put(name + Placeholders.SPREAD_SUFFIX, String.join(" ", list));
+      strings.put(name, String.join(",", list));
+      strings.put(name + Placeholders.SPREAD_SUFFIX, String.join(" ", list));
       TextTemplate.SEPARATORS
           .chars()
           .mapToObj(Character::toString)
-          .forEach(separator -> texts.put(name + "|" + separator, String.join(separator, list)));
+          .forEach(separator -> strings.put(name + "|" + separator, String.join(separator, list)));
     });
-    texts.putAll(scalars);
-    return texts;
+    strings.putAll(scalars);
+    return strings;
   }
 
-  /**
-   * Fills in the words of a command; a word such as {@code {members...}} expands to one word per
-   * server.
-   */
-  public List<String> fillWords(List<TextTemplate> templates) {
-    Map<String, String> texts = asStrings();
+  /** Fills in a command's arguments; {@code {members...}} expands to one argument per server. */
+  public List<String> fillArgv(List<TextTemplate> templates) {
+    Map<String, String> strings = asStrings();
     return templates.stream()
-        .flatMap(word ->
+        .flatMap(argument ->
             lists.entrySet().stream()
                 .filter(list ->
-                    word.text().equals("{" + list.getKey() + Placeholders.SPREAD_SUFFIX + "}"))
+                    argument.text().equals("{" + list.getKey() + Placeholders.SPREAD_SUFFIX + "}"))
                 .findFirst()
                 .map(list -> list.getValue().stream())
-                .orElseGet(() -> Stream.of(word.fill(texts))))
+                .orElseGet(() -> Stream.of(argument.fill(strings))))
         .toList();
   }
 }

@@ -30,12 +30,12 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
   public static final String OTHERS = "others";
 
   /**
-   * The suffix for lists of servers: makes one word for each server, instead of one word with
+   * The suffix that expands a server list to one argument per server, instead of joining it by
    * commas.
    */
   public static final String SPREAD_SUFFIX = "...";
 
-  /** The placeholder for a number that is the same whenever a request is repeated. */
+  /** The placeholder for an id that stays the same across retries. */
   public static final String REQUEST_ID = "request-id";
 
   /** The suffix for ports through which Minos relays the connections of other servers. */
@@ -56,11 +56,11 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
    * @throws MalformedYamlException if a port has the name of another placeholder
    */
   public static Placeholders of(List<ServerPort> ports, YamlFields root) {
-    Set<String> taken = new HashSet<>(SERVER_PLACEHOLDERS);
-    taken.addAll(List.of(MEMBERS, OTHERS, "key", "value", "old", "new", "owner"));
+    Set<String> reserved = new HashSet<>(SERVER_PLACEHOLDERS);
+    reserved.addAll(List.of(MEMBERS, OTHERS, "key", "value", "old", "new", "owner"));
     List<String> names = ports.stream().map(ServerPort::name).toList();
     for (String port : names) {
-      if (!port.matches("[a-z][a-z0-9-]*") || !taken.add(port)) {
+      if (!port.matches("[a-z][a-z0-9-]*") || !reserved.add(port)) {
         throw root.error(
             "ports",
             "has '" + port + "'; use a unique name of lowercase letters, such as 'client'");
@@ -99,7 +99,7 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
     return names;
   }
 
-  /** The placeholders that refer to one server and, if allowed, to the others. */
+  /** The placeholders allowed in a command; member lists only if {@code hasMembers}. */
   public List<String> ofCommand(boolean hasMembers) {
     List<String> names = ofServer();
     names.add(INDEX);
@@ -141,33 +141,33 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
     values.put("number", String.valueOf(server.number()));
     values.put("address", server.address());
     values.put(IP, server.ip());
-    values.put(DATA, server.data().toString());
+    values.put(DATA, server.dataFolder().toString());
     server.ports().forEach((port, number) -> values.put(port, String.valueOf(number)));
     server
-        .links()
+        .relayPorts()
         .forEach((port, number) -> values.put(port + LINK_SUFFIX, String.valueOf(number)));
     return values;
   }
 
   /** Splits a command into words, and checks its placeholders. */
   public static List<TextTemplate> parseCommand(
-      YamlFields section, String key, String text, List<String> known) {
-    List<String> split;
+      YamlFields section, String key, String text, List<String> knownNames) {
+    List<String> argv;
     try {
-      split = CommandSplitter.of(text);
+      argv = CommandSplitter.of(text);
     } catch (IllegalArgumentException e) {
       throw section.error(key, "is not a command: " + e.getMessage());
     }
-    validatedTemplate(section, key, text, known);
-    return IntStream.range(0, split.size())
-        .mapToObj(at ->
-            new TextTemplate(split.get(at), ShellQuoting.isNextWordScript(split.subList(0, at))))
+    validatedTemplate(section, key, text, knownNames);
+    return IntStream.range(0, argv.size())
+        .mapToObj(
+            i -> new TextTemplate(argv.get(i), ShellQuoting.expectsScript(argv.subList(0, i))))
         .toList();
   }
 
   public static Optional<TextTemplate> template(
-      YamlFields section, String key, List<String> known) {
-    return section.string(key).map(text -> validatedTemplate(section, key, text, known));
+      YamlFields section, String key, List<String> knownNames) {
+    return section.string(key).map(text -> validatedTemplate(section, key, text, knownNames));
   }
 
   /** Replaces {@code {env.NAME}} in a string that has no other placeholders, such as a password. */
@@ -182,9 +182,9 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
 
   /** Returns the value of a key as a template; throws if it contains an unknown placeholder. */
   public static TextTemplate validatedTemplate(
-      YamlFields section, String key, String text, List<String> known) {
+      YamlFields section, String key, String text, List<String> knownNames) {
     TextTemplate template = new TextTemplate(text);
-    Optional<String> mistake = mistake(template, known);
+    Optional<String> mistake = findError(template, knownNames);
     if (mistake.isPresent()) {
       throw section.error(key, mistake.get());
     }
@@ -194,31 +194,32 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
   /**
    * Describes what is wrong with the placeholders of a template, as a phrase to append to its name.
    */
-  public static Optional<String> mistake(TextTemplate text, List<String> known) {
-    return text.missingVariable()
+  public static Optional<String> findError(TextTemplate template, List<String> knownNames) {
+    return template
+        .missingVariable()
         .or(() ->
-            text.placeholders().stream()
-                .filter(
-                    placeholder -> !known.contains(placeholder) && !isForeign(placeholder, known))
+            template.placeholders().stream()
+                .filter(placeholder ->
+                    !knownNames.contains(placeholder) && !isLiteral(placeholder, knownNames))
                 .findFirst()
                 .map(placeholder ->
                     "has the unknown placeholder {%s}; %s"
-                        .formatted(placeholder, advice(placeholder, known))));
+                        .formatted(placeholder, advice(placeholder, knownNames))));
   }
 
   /**
-   * Whether a name with dots has nothing in common with any placeholder, as {@code {sys.argv}} in a
+   * Whether a dotted name shares no segment with any placeholder, like {@code {sys.argv}} in a
    * script.
    */
-  private static boolean isForeign(String placeholder, List<String> known) {
+  private static boolean isLiteral(String placeholder, List<String> knownNames) {
     List<String> parts = List.of(placeholder.split("\\."));
     return parts.size() > 1
-        && Stream.concat(known.stream(), Stream.of(MEMBERS, ALL_SUFFIX, LINK_SUFFIX))
+        && Stream.concat(knownNames.stream(), Stream.of(MEMBERS, ALL_SUFFIX, LINK_SUFFIX))
             .flatMap(name -> Stream.of(name.split("\\.")))
             .noneMatch(parts::contains);
   }
 
-  private static String advice(String placeholder, List<String> known) {
+  private static String advice(String placeholder, List<String> knownNames) {
     if (placeholder.endsWith("." + MEMBERS)) {
       return "it needs a role of that name with the key 'member'";
     }
@@ -230,12 +231,12 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
         || placeholder.equals(FIRST)) {
       return "'member:' defines how the command names another server";
     }
-    List<String> alike =
-        known.stream()
+    List<String> similar =
+        knownNames.stream()
             .filter(name ->
                 name.contains(".") == placeholder.contains(".") && !name.endsWith(SPREAD_SUFFIX))
             .toList();
     return "known here: {%s}; ports must be listed in 'ports:'"
-        .formatted(String.join("}, {", alike));
+        .formatted(String.join("}, {", similar));
   }
 }

@@ -5,8 +5,8 @@ import minos.generate.Generator.Invocation;
 import minos.history.Op;
 
 /**
- * The workloads whose readers have positions. Minos tracks the positions, so that the store gets
- * stateless requests.
+ * The workloads that read from an offset or revision. Minos tracks these positions, so that
+ * requests are stateless.
  */
 public final class ReaderPositions {
   public static final String LOG_WORKLOAD = "kafka";

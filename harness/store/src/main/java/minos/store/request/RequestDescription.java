@@ -54,10 +54,11 @@ public record RequestDescription(
       if (!pointer.text().contains(VALUE)) {
         return findInJson(JSON.readTree(answer), key);
       }
-      String form = pointer.with(Map.of("key", String.valueOf(key))).text();
-      String group = form.endsWith(VALUE) ? "\\E(.*)\\Q" : "\\E(.*?)\\Q";
-      Matcher found = Pattern.compile(Pattern.quote(form).replace(VALUE, group)).matcher(answer);
-      return found.find() ? TextNode.valueOf(found.group(1).strip()) : JSON.missingNode();
+      String template = pointer.with(Map.of("key", String.valueOf(key))).text();
+      String group = template.endsWith(VALUE) ? "\\E(.*)\\Q" : "\\E(.*?)\\Q";
+      Matcher matcher =
+          Pattern.compile(Pattern.quote(template).replace(VALUE, group)).matcher(answer);
+      return matcher.find() ? TextNode.valueOf(matcher.group(1).strip()) : JSON.missingNode();
     }
 
     JsonNode findInJson(JsonNode answer, @Nullable Object key) {
@@ -73,7 +74,7 @@ public record RequestDescription(
   }
 
   /** Whether the answer says that the operation succeeded, or that the key is absent. */
-  boolean isUnderstood(RequestResult.Answer answer) {
+  boolean isOkOrAbsent(RequestResult.Answer answer) {
     return isOk(answer) || anyMatches(absent, answer);
   }
 
@@ -121,11 +122,11 @@ public record RequestDescription(
   /** Whether the answer matches {@code fail}, and matches {@code absent} only by its status. */
   private boolean isAmbiguous(RequestResult.Answer answer) {
     return anyMatches(fail, answer)
-        && absent.stream().noneMatch(it -> it.needsText() && it.matches(answer));
+        && absent.stream().noneMatch(it -> it.needsBody() && it.matches(answer));
   }
 
   /** Whether the store gives the same answer for an absent key as when it cannot serve. */
-  public boolean hidesAbsence() {
+  public boolean failsIfAbsent() {
     return absent.stream().anyMatch(fail::contains);
   }
 
@@ -149,10 +150,10 @@ public record RequestDescription(
   private @Nullable Object result(Op op, String text) throws JsonProcessingException {
     return switch (StoreOperations.resultKind(op)) {
       case NONE -> op.value();
-      case NUMBER -> read(op.key(), text);
-      case LIST -> list(op, text);
-      case JSON -> json(op, text);
-      case OPTIONAL -> text.isBlank() ? op.value() : json(op, text);
+      case NUMBER -> parseScalar(op.key(), text);
+      case LIST -> parseList(op, text);
+      case JSON -> parseJson(op, text);
+      case OPTIONAL -> text.isBlank() ? op.value() : parseJson(op, text);
     };
   }
 
@@ -160,35 +161,35 @@ public record RequestDescription(
    * Parses a JSON result. An answer that is not JSON, such as {@code OK}, becomes a string, unless
    * {@code value} names a part of it.
    */
-  private @Nullable Object json(Op op, String text) throws JsonProcessingException {
-    JsonNode whole;
+  private @Nullable Object parseJson(Op op, String text) throws JsonProcessingException {
+    JsonNode root;
     try {
-      whole = JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(text);
+      root = JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(text);
     } catch (JsonProcessingException e) {
       if (valueLocator.isPresent()) {
         throw e;
       }
       return text.strip();
     }
-    JsonNode found = valueLocator.map(locator -> locator.findInJson(whole, op.key())).orElse(whole);
-    if (found.isMissingNode()) {
+    JsonNode located = valueLocator.map(locator -> locator.findInJson(root, op.key())).orElse(root);
+    if (located.isMissingNode()) {
       throw new IllegalArgumentException("no value");
     }
     return valueLocator.filter(ValueLocator::base64).isPresent()
-        ? number(Base64Text.decode(found.asText()))
-        : UserProgram.value(found);
+        ? number(Base64Text.decode(located.asText()))
+        : UserProgram.toValue(located);
   }
 
-  private Object list(Op op, String text) throws JsonProcessingException {
-    JsonNode whole = JSON.readTree(text);
-    JsonNode found = valueLocator.map(locator -> locator.findInJson(whole, op.key())).orElse(whole);
-    if (op.f().equals("read") && (text.isBlank() || whole.isNull() || found.isNull())) {
+  private Object parseList(Op op, String text) throws JsonProcessingException {
+    JsonNode root = JSON.readTree(text);
+    JsonNode located = valueLocator.map(locator -> locator.findInJson(root, op.key())).orElse(root);
+    if (op.f().equals("read") && (text.isBlank() || root.isNull() || located.isNull())) {
       return List.of(); // The key is absent.
     }
-    if (!found.isArray()) {
+    if (!located.isArray()) {
       throw new IllegalArgumentException("no list");
     }
-    return ClientProgramProtocol.list(found);
+    return ClientProgramProtocol.toHistoryList(located);
   }
 
   /**
@@ -199,29 +200,31 @@ public record RequestDescription(
    *
    * @throws IllegalArgumentException if the answer has no value
    */
-  private @Nullable Object read(@Nullable Object key, String text) throws JsonProcessingException {
-    String whole = unquoted(text.strip());
-    if (valueLocator.isEmpty() || number(whole) == null) {
-      return number(whole);
+  private @Nullable Object parseScalar(@Nullable Object key, String text)
+      throws JsonProcessingException {
+    String body = unquoted(text.strip());
+    if (valueLocator.isEmpty() || number(body) == null) {
+      return number(body);
     }
-    JsonNode found = valueLocator.get().findInText(text, key);
-    if (found.isMissingNode() || found.isContainerNode()) {
+    JsonNode located = valueLocator.get().findInText(text, key);
+    if (located.isMissingNode() || located.isContainerNode()) {
       throw new IllegalArgumentException("no value");
     }
-    return found.isNull()
+    return located.isNull()
         ? null
-        : number(valueLocator.get().base64() ? Base64Text.decode(found.asText()) : found.asText());
+        : number(
+            valueLocator.get().base64() ? Base64Text.decode(located.asText()) : located.asText());
   }
 
   /** The term that the request {@code leads} shows; empty if the server does not lead. */
-  public OptionalLong term(RequestResult response) {
+  public OptionalLong leaderTerm(RequestResult response) {
     return isOk(response) ? OptionalLong.of(number(response)) : OptionalLong.empty();
   }
 
   /** Whether the outcome of an operation depends on more than the status of the answer. */
-  boolean needsText(RequestResult.Answer answer) {
+  boolean needsBody(RequestResult.Answer answer) {
     return (returnsValue && isOk(answer) && !anyMatches(absent, answer))
-        || patterns().anyMatch(AnswerPattern::needsText);
+        || patterns().anyMatch(AnswerPattern::needsBody);
   }
 
   /** Returns the number at {@code value} in the answer; 0 if there is none. */
@@ -229,7 +232,7 @@ public record RequestDescription(
     try {
       return response instanceof RequestResult.Answer answer
               && valueLocator.isPresent()
-              && read(null, answer.text()) instanceof Long number
+              && parseScalar(null, answer.text()) instanceof Long number
           ? number
           : 0;
     } catch (JsonProcessingException | IllegalArgumentException e) {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 public sealed interface RequestResult {
   int QUOTED_CHARS_MAX = 300;
 
-  default String inWords() {
+  default String describe() {
     return switch (this) {
       case NotSent(String why) -> why;
       case NoAnswer(String why) -> why;
@@ -24,10 +24,10 @@ public sealed interface RequestResult {
    * @param status the HTTP or gRPC status, or the exit code of a command
    * @param text the body of the response, or standard output
    * @param errors the standard error of a command, or the name and message of a gRPC status
-   * @param unframedFrom the URI of the request if the response stated no length, and so may be cut
+   * @param unframedUri the URI of the request if the response stated no length, and so may be cut
    *     off
    */
-  record Answer(int status, String text, String errors, Optional<URI> unframedFrom)
+  record Answer(int status, String text, String errors, Optional<URI> unframedUri)
       implements RequestResult {
     public Answer(int status, String text, String errors) {
       this(status, text, errors, Optional.empty());
@@ -61,6 +61,6 @@ public sealed interface RequestResult {
   /** There was no answer, so the request may have taken effect. */
   record NoAnswer(String why) implements RequestResult {}
 
-  /** There was an answer, which Minos has not read to its end. */
+  /** The answer was too large to read to its end. */
   record TooLarge(String why) implements RequestResult {}
 }

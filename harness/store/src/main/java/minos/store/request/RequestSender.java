@@ -61,9 +61,9 @@ public final class RequestSender implements AutoCloseable {
    *
    * @param timeout the timeout; commands get at least {@link #COMMAND_TIMEOUT_MIN}
    */
-  public RequestResult ask(
+  public RequestResult sendOnce(
       RequestTemplate request, Map<String, String> placeholders, Duration timeout) {
-    return ask(request, placeholders, timeout, status -> false, new ExchangeLog(0));
+    return sendOnce(request, placeholders, timeout, status -> false, new ExchangeLog(0));
   }
 
   /**
@@ -71,7 +71,7 @@ public final class RequestSender implements AutoCloseable {
    *
    * @param followsRedirect decides whether to follow a redirect with status 301 or 302
    */
-  private RequestResult ask(
+  private RequestResult sendOnce(
       RequestTemplate request,
       Map<String, String> placeholders,
       Duration timeout,
@@ -81,28 +81,28 @@ public final class RequestSender implements AutoCloseable {
       case RequestTemplate.Http call -> send(call, placeholders, timeout, followsRedirect, log);
       case RequestTemplate.Grpc call -> send(call, placeholders, timeout, log);
       case RequestTemplate.Command command -> {
-        List<String> words = command.words().stream().map(word -> word.fill(placeholders)).toList();
-        log.recordCommand(words);
-        yield run(
-            words, timeout.compareTo(COMMAND_TIMEOUT_MIN) > 0 ? timeout : COMMAND_TIMEOUT_MIN);
+        List<String> argv =
+            command.argv().stream().map(argument -> argument.fill(placeholders)).toList();
+        log.recordCommand(argv);
+        yield run(argv, timeout.compareTo(COMMAND_TIMEOUT_MIN) > 0 ? timeout : COMMAND_TIMEOUT_MIN);
       }
     };
   }
 
   /**
-   * Sends the request of an operation, and makes sure that the answer is complete. An answer that
-   * states no length ends with its connection, so a kill can turn {@code 123} into {@code 12}, or
-   * into nothing, which would mean that the key is absent. Such an answer counts as complete if the
-   * server is still up afterwards. To test that, a read is repeated; its two answers are not
-   * compared, since the first may be the violation.
+   * Sends an operation's request, and verifies that the answer is complete. An answer without a
+   * length ends at EOF, so a kill can truncate {@code 123} to {@code 12}, or to nothing, which
+   * looks like an absent key. Such an answer counts as complete if the server is still up
+   * afterwards. A read tests that by repeating itself; the two answers are not compared, since the
+   * first may be the violation.
    */
-  public RequestResult askForCompleteAnswer(
+  public RequestResult sendAndVerify(
       RequestDescription call,
       Map<String, String> placeholders,
       Duration timeout,
       ExchangeLog log) {
     RequestResult result =
-        ask(call.request(), placeholders, timeout, status -> !call.definesStatus(status), log);
+        sendOnce(call.request(), placeholders, timeout, status -> !call.definesStatus(status), log);
     if (!(result instanceof RequestResult.Answer answer)) {
       return result;
     }
@@ -112,14 +112,14 @@ public final class RequestSender implements AutoCloseable {
         call.request() instanceof RequestTemplate.Command
             && !call.mayChangeState()
             && answer.text().isBlank();
-    if ((answer.unframedFrom().isEmpty() && !isEmptyCommandRead) || !call.needsText(answer)) {
+    if ((answer.unframedUri().isEmpty() && !isEmptyCommandRead) || !call.needsBody(answer)) {
       return result;
     }
     boolean isComplete =
         call.mayChangeState()
-            ? staysUp(answer.unframedFrom().orElseThrow())
-            : ask(call.request(), placeholders, timeout) instanceof RequestResult.Answer again
-                && (!isEmptyCommandRead || call.isUnderstood(again));
+            ? staysUp(answer.unframedUri().orElseThrow())
+            : sendOnce(call.request(), placeholders, timeout) instanceof RequestResult.Answer retry
+                && (!isEmptyCommandRead || call.isOkOrAbsent(retry));
     return isComplete
         ? answer
         : new RequestResult.NoAnswer("the response states no length, and may have been cut off");
@@ -224,7 +224,10 @@ public final class RequestSender implements AutoCloseable {
   private static HttpClientPool.Request request(
       RequestTemplate.Http call, URI uri, Optional<String> body, Map<String, String> placeholders) {
     return new HttpClientPool.Request(
-        call.method(), uri, withRequestId(call.headersWith(body.orElse("")), placeholders), body);
+        call.method(),
+        uri,
+        withRequestId(call.headersForBody(body.orElse("")), placeholders),
+        body);
   }
 
   private static Map<String, String> withRequestId(
@@ -236,10 +239,7 @@ public final class RequestSender implements AutoCloseable {
     return filled;
   }
 
-  /**
-   * Returns the target of a redirect after which the request may be sent again, because the first
-   * server did nothing.
-   */
+  /** Returns the redirect target if resending is safe, because the first server did nothing. */
   private static Optional<URI> redirectTarget(
       HttpClientPool.Response response, URI from, IntPredicate followsRedirect) {
     return switch (response.status()) {
@@ -259,8 +259,8 @@ public final class RequestSender implements AutoCloseable {
   }
 
   /** Runs a command in the folder of the description. */
-  public RequestResult run(List<String> words, Duration limit) {
-    return commands.run(words, limit);
+  public RequestResult run(List<String> argv, Duration timeout) {
+    return commands.run(argv, timeout);
   }
 
   @Override

@@ -15,11 +15,8 @@ public sealed interface RequestTemplate {
   /** The templates in the request that identify the server. */
   List<TextTemplate> destination();
 
-  /**
-   * Whether it contains an id by which the store recognizes a repeated request, so that it can be
-   * sent again without taking effect twice.
-   */
-  default boolean isRepeatable() {
+  /** Whether the request has an id by which the store deduplicates retries. */
+  default boolean isRetryable() {
     return contains(Placeholders.REQUEST_ID);
   }
 
@@ -85,7 +82,7 @@ public sealed interface RequestTemplate {
      * Returns all headers of a request with this body, including the content type of JSON, which
      * many servers need.
      */
-    public Map<String, String> headersWith(String text) {
+    public Map<String, String> headersForBody(String text) {
       Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
       if (text.startsWith("{") || text.startsWith("[")) {
         all.put("Content-Type", "application/json");
@@ -116,10 +113,10 @@ public sealed interface RequestTemplate {
   }
 
   /** A request that is a command line of the store's own client. */
-  record Command(List<TextTemplate> words) implements RequestTemplate {
+  record Command(List<TextTemplate> argv) implements RequestTemplate {
     @Override
     public List<TextTemplate> destination() {
-      return words;
+      return argv;
     }
   }
 }

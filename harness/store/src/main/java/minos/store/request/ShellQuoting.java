@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Puts values into shell scripts so that the shell takes them as they are. */
+/** Quotes values so that a shell reads them literally. */
 final class ShellQuoting {
   private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w./:=,@%+-]+");
   private static final Pattern SHELL = Pattern.compile("(.*/)?(ba|da|a|k|z)?sh");
@@ -13,11 +13,11 @@ final class ShellQuoting {
 
   private ShellQuoting() {}
 
-  /** Whether the word after these is a script, as after {@code sh -c} or {@code bash -e -c}. */
-  static boolean isNextWordScript(List<String> words) {
-    return !words.isEmpty()
-        && words.getLast().matches("-[a-z]*c[a-z]*")
-        && words.reversed().stream()
+  /** Whether the next argument is a script, as after {@code sh -c} or {@code bash -e -c}. */
+  static boolean expectsScript(List<String> argv) {
+    return !argv.isEmpty()
+        && argv.getLast().matches("-[a-z]*c[a-z]*")
+        && argv.reversed().stream()
             .dropWhile(word -> word.startsWith("-") || word.equals("pipefail"))
             .limit(1)
             .anyMatch(SHELL.asMatchPredicate());
@@ -33,11 +33,11 @@ final class ShellQuoting {
     if (NEEDS_NO_QUOTES.matcher(value).matches()) {
       return value;
     }
-    String inSingle = value.replace("'", "'\\''");
+    String escaped = value.replace("'", "'\\''");
     return switch (openQuote(before)) {
-      case '\'' -> inSingle;
+      case '\'' -> escaped;
       case '"' -> value.replaceAll("[\"\\\\$`]", "\\\\$0");
-      default -> "'" + inSingle + "'";
+      default -> "'" + escaped + "'";
     };
   }
 
@@ -48,14 +48,14 @@ final class ShellQuoting {
   private static char openQuote(String script) {
     Deque<Character> enclosingQuotes = new ArrayDeque<>();
     char quote = NO_QUOTE;
-    for (int at = 0; at < script.length(); at++) {
-      char character = script.charAt(at);
+    for (int i = 0; i < script.length(); i++) {
+      char character = script.charAt(i);
       if (character == quote && quote != NO_QUOTE) {
         quote = NO_QUOTE;
       } else if (character == '\\' && quote != '\'') {
-        at++;
+        i++;
       } else if (character == '('
-          && (quote == NO_QUOTE || (quote == '"' && script.startsWith("$", at - 1)))) {
+          && (quote == NO_QUOTE || (quote == '"' && script.startsWith("$", i - 1)))) {
         enclosingQuotes.push(quote);
         quote = NO_QUOTE;
       } else if (quote == NO_QUOTE && character == ')' && !enclosingQuotes.isEmpty()) {

@@ -26,20 +26,20 @@ public final class StoreCommandFactory {
    *
    * @param folder the folder of the description
    */
-  public static LocalProgram of(List<String> words, Path folder, Map<String, String> environment) {
+  public static LocalProgram of(List<String> argv, Path folder, Map<String, String> environment) {
     Path programs = folder.resolve(PROGRAMS_FOLDER).toAbsolutePath();
     if (!Files.isDirectory(programs)) {
-      return new LocalProgram(words, folder, environment);
+      return new LocalProgram(argv, folder, environment);
     }
     Map<String, String> variables = new TreeMap<>();
     variables.put(PATH, programs + File.pathSeparator + System.getenv().getOrDefault(PATH, ""));
     variables.putAll(environment);
     // Java looks for a program on its own PATH, not on that of the new process.
-    List<String> resolvedWords = new ArrayList<>(words);
-    if (!words.isEmpty() && !words.getFirst().contains("/")) {
-      Path program = programs.resolve(words.getFirst());
-      resolvedWords.set(0, Files.isExecutable(program) ? program.toString() : words.getFirst());
+    List<String> resolvedArgv = new ArrayList<>(argv);
+    if (!argv.isEmpty() && !argv.getFirst().contains("/")) {
+      Path program = programs.resolve(argv.getFirst());
+      resolvedArgv.set(0, Files.isExecutable(program) ? program.toString() : argv.getFirst());
     }
-    return new LocalProgram(resolvedWords, folder, variables);
+    return new LocalProgram(resolvedArgv, folder, variables);
   }
 }

@@ -9,9 +9,7 @@ import minos.cluster.Client.Completion;
 import minos.history.Op;
 import minos.run.OperationEffect;
 
-/**
- * What the name of an operation means for the clients of a described store. Any name is allowed.
- */
+/** Classifies operations by name for the clients of a described store. Any name is allowed. */
 public final class StoreOperations {
   /** The operations whose requests may appear at the top level of a description. */
   public static final List<String> TOP_LEVEL =
@@ -38,7 +36,7 @@ public final class StoreOperations {
           "log",
           "watched");
 
-  private static final Set<String> WITHOUT_RESULT =
+  private static final Set<String> VOID_OPS =
       Set.of(
           "write",
           "cas",
@@ -50,7 +48,7 @@ public final class StoreOperations {
           "transfer",
           "insert",
           "send-abort");
-  private static final Set<String> WITH_NUMBER = Set.of("read", "dequeue", "acquire", "send");
+  private static final Set<String> NUMERIC_OPS = Set.of("read", "dequeue", "acquire", "send");
 
   private StoreOperations() {}
 
@@ -69,11 +67,11 @@ public final class StoreOperations {
   }
 
   /**
-   * The name in descriptions and client programs; {@code get} and {@code put} of Minos are {@code
-   * read} and {@code write}.
+   * The name in descriptions and client programs: {@code get} becomes {@code read}, and {@code put}
+   * becomes {@code write}.
    */
   public static String name(Op op) {
-    if (!BUILT_IN_OBJECTS.contains(object(op))) {
+    if (!BUILT_IN_OBJECTS.contains(objectKind(op))) {
       return op.f();
     }
     return switch (op.f()) {
@@ -84,7 +82,7 @@ public final class StoreOperations {
   }
 
   /** The kind of object that an operation is about. */
-  public static String object(Op op) {
+  public static String objectKind(Op op) {
     String defaultObject =
         switch (op.f()) {
           case "send", "send-commit", "send-abort", "poll" -> "log";
@@ -102,19 +100,19 @@ public final class StoreOperations {
   }
 
   public static boolean mayHaveResult(String name) {
-    return !WITHOUT_RESULT.contains(name);
+    return !VOID_OPS.contains(name);
   }
 
   public static ResultKind resultKind(Op op) {
     String name = name(op);
-    String object = object(op);
+    String object = objectKind(op);
     if (name.equals(Client.STATE)) {
       return ResultKind.JSON;
     }
     if (!BUILT_IN_OBJECTS.contains(object)) {
       return ResultKind.OPTIONAL;
     }
-    if (WITHOUT_RESULT.contains(name)) {
+    if (VOID_OPS.contains(name)) {
       return ResultKind.NONE;
     }
     return switch (name + " " + object) {
@@ -128,7 +126,7 @@ public final class StoreOperations {
           ResultKind.LIST;
       case "read bank", "read monotonic", "inc monotonic", "poll log", "generate id" ->
           ResultKind.JSON;
-      default -> WITH_NUMBER.contains(name) ? ResultKind.NUMBER : ResultKind.OPTIONAL;
+      default -> NUMERIC_OPS.contains(name) ? ResultKind.NUMBER : ResultKind.OPTIONAL;
     };
   }
 

@@ -64,21 +64,18 @@ public record TextTemplate(String text, boolean isScript) {
    */
   public Set<String> placeholders() {
     return names()
-        .filter(name -> !isVariable(name))
+        .filter(name -> !isEnvVariable(name))
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  /** The variables of the environment that the text names and that are set, with their values. */
+  /** The referenced environment variables that are set, with their values. */
   public Map<String, String> environment() {
     return variables()
         .filter(name -> System.getenv(name) != null)
         .collect(Collectors.toMap(name -> name, System::getenv));
   }
 
-  /**
-   * Names the first environment variable in the template that is not set, as the end of an error
-   * message.
-   */
+  /** An error fragment that names the first unset environment variable. */
   Optional<String> missingVariable() {
     return variables()
         .filter(name -> System.getenv(name) == null)
@@ -88,7 +85,7 @@ public record TextTemplate(String text, boolean isScript) {
 
   private Stream<String> variables() {
     return names()
-        .filter(TextTemplate::isVariable)
+        .filter(TextTemplate::isEnvVariable)
         .map(name -> name.substring(ENVIRONMENT_PREFIX.length()))
         .distinct();
   }
@@ -101,7 +98,7 @@ public record TextTemplate(String text, boolean isScript) {
     return MATCH_CACHE.computeIfAbsent(text, any -> PLACEHOLDER.matcher(text).results().toList());
   }
 
-  private static boolean isVariable(String name) {
+  private static boolean isEnvVariable(String name) {
     return name.startsWith(ENVIRONMENT_PREFIX)
         && !name.equals("env.link")
         && !name.equals("env...");
@@ -121,10 +118,10 @@ public record TextTemplate(String text, boolean isScript) {
    * Fills in only environment variables, for strings in which other braces have no special meaning.
    */
   String fillEnvironment() {
-    return fillOnly(TextTemplate::isVariable, Map.of());
+    return fillOnly(TextTemplate::isEnvVariable, Map.of());
   }
 
-  /** A copy in which the placeholders with these values are filled in, and all others remain. */
+  /** A copy with only the given placeholders filled in. */
   public TextTemplate with(Map<String, String> values) {
     return new TextTemplate(fillOnly(values::containsKey, values), isScript);
   }
@@ -144,10 +141,10 @@ public record TextTemplate(String text, boolean isScript) {
   private String replacement(MatchResult match, Map<String, String> values) {
     String name = match.group(1);
     String value =
-        isVariable(name)
+        isEnvVariable(name)
             ? System.getenv(name.substring(ENVIRONMENT_PREFIX.length()))
             : values.get(name);
-    if (value == null && name.contains(".") && !isVariable(name)) {
+    if (value == null && name.contains(".") && !isEnvVariable(name)) {
       return match.group(); // Not a placeholder, such as {sys.argv} in a script.
     }
     if (value == null) {
@@ -155,13 +152,15 @@ public record TextTemplate(String text, boolean isScript) {
     }
     String modifier = match.group(2);
     String encoded =
-        modifier == null ? value : values.getOrDefault(name + modifier, converted(value, modifier));
+        modifier == null
+            ? value
+            : values.getOrDefault(name + modifier, applyModifier(value, modifier));
     return isScript && (!SERVER_LIST_NAME.matcher(name).matches() || "|;".equals(modifier))
         ? ShellQuoting.quote(encoded, text.substring(0, match.start()))
         : encoded;
   }
 
-  private static String converted(String value, String modifier) {
+  private static String applyModifier(String value, String modifier) {
     if (modifier.equals(BASE64)) {
       return Base64Text.encode(value);
     }

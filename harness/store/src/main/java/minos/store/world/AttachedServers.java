@@ -22,7 +22,7 @@ import minos.local.MachineLoad;
 
 /** Servers that Minos knows only by their addresses, and assumes to be running. */
 record AttachedServers(List<ServerLocation> locations) implements Servers, Network {
-  private static FaultNotInjected refused() {
+  private static FaultNotInjected unsupported() {
     return new FaultNotInjected("Minos only connects to attached servers");
   }
 
@@ -34,12 +34,12 @@ record AttachedServers(List<ServerLocation> locations) implements Servers, Netwo
 
     @Override
     public void kill() throws FaultNotInjected {
-      throw refused();
+      throw unsupported();
     }
 
     @Override
     public void pause() throws FaultNotInjected {
-      throw refused();
+      throw unsupported();
     }
 
     @Override
@@ -75,7 +75,7 @@ record AttachedServers(List<ServerLocation> locations) implements Servers, Netwo
 
   @Override
   public Evidence drop(Grudge grudge) throws FaultNotInjected {
-    throw refused();
+    throw unsupported();
   }
 
   @Override

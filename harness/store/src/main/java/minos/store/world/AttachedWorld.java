@@ -16,7 +16,7 @@ import minos.store.description.RoleDescription;
 import minos.store.description.StoreDescription;
 import minos.time.Time;
 
-/** Connects to servers that are running, and can do nothing else to them. */
+/** Connects to already running servers, without controlling them. */
 public final class AttachedWorld implements StoreWorld {
   @Override
   public World world() {
@@ -25,7 +25,7 @@ public final class AttachedWorld implements StoreWorld {
 
   @Override
   public boolean canRun(StoreDescription store) {
-    return store.attached().orElse(null) instanceof Attachment.Addresses;
+    return store.attachment().orElse(null) instanceof Attachment.Addresses;
   }
 
   @Override
@@ -35,12 +35,12 @@ public final class AttachedWorld implements StoreWorld {
 
   /** Never, since the faults of one run would affect the other runs. */
   @Override
-  public boolean runsSideBySide(StoreDescription store) {
+  public boolean canRunInParallel(StoreDescription store) {
     return false;
   }
 
   @Override
-  public Map<Capability, String> lacks(Optional<StoreDescription> store) {
+  public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
     return Capabilities.allMissingExcept(
         List.of(),
         "Minos only connects to attached servers; define it in 'faults', or name their machines"

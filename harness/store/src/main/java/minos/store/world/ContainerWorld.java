@@ -45,51 +45,51 @@ public final class ContainerWorld implements StoreWorld {
   }
 
   @Override
-  public Optional<String> unavailable() {
+  public Optional<String> unavailableReason() {
     return ContainerCluster.unavailable(ToolsImage.NAME);
   }
 
   @Override
-  public Map<Capability, String> lacks(Optional<StoreDescription> store) {
-    Map<Capability, String> lacks = EngineFaultLimits.of(ToolsImage.NAME);
-    lacks.putAll(ALWAYS_UNAVAILABLE);
+  public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
+    Map<Capability, String> missing = EngineFaultLimits.of(ToolsImage.NAME);
+    missing.putAll(ALWAYS_UNAVAILABLE);
     Optional<String> clockLibraryObstacle = store.flatMap(ServerContainerSpecs::clockObstacle);
-    EngineFaultLimits.add(lacks, clockLibraryObstacle, Capability.CLOCK_RATE);
-    EngineFaultLimits.add(
-        lacks,
+    EngineFaultLimits.markUnavailable(missing, clockLibraryObstacle, Capability.CLOCK_RATE);
+    EngineFaultLimits.markUnavailable(
+        missing,
         clockLibraryObstacle.flatMap(why ->
             VolumeAccessCheck.obstacle().or(VdsoClock::obstacle).map(more -> why + "; " + more)),
         Capability.CLOCK_WALL);
     Optional<String> diskObstacle = Containers.diskObstacle();
-    EngineFaultLimits.add(
-        lacks,
+    EngineFaultLimits.markUnavailable(
+        missing,
         diskObstacle,
         Capability.POWER_LOSS,
         Capability.TORN_WRITES,
         Capability.DISK_TROUBLE,
         Capability.DISK_SLOW);
     // A power loss at a system call needs the same disk support.
-    lacks.remove(Capability.SYSTEM_CALLS);
-    EngineFaultLimits.add(
-        lacks,
-        diskObstacle.or(() -> SupervisorProbe.here().filesObstacle()),
+    missing.remove(Capability.SYSTEM_CALLS);
+    EngineFaultLimits.markUnavailable(
+        missing,
+        diskObstacle.or(() -> SupervisorProbe.local().filesObstacle()),
         Capability.SYSTEM_CALLS);
-    return lacks;
+    return missing;
   }
 
   @Override
-  public Map<Capability, String> means() {
+  public Map<Capability, String> faultMechanisms() {
     return Kernel.of(ToolsImage.NAME).means();
   }
 
   @Override
-  public List<String> removeLeftovers(List<BrokenOff> broken) throws ClusterFailed {
-    return ContainerCluster.removeLeftovers(broken);
+  public List<String> removeLeftovers(List<BrokenOff> abandonedRuns) throws ClusterFailed {
+    return ContainerCluster.removeLeftovers(abandonedRuns);
   }
 
   /** Only without fixed addresses, since an address can be in only one network at a time. */
   @Override
-  public boolean runsSideBySide(StoreDescription store) {
+  public boolean canRunInParallel(StoreDescription store) {
     return store.roles().stream()
         .flatMap(role -> role.services().stream())
         .allMatch(service -> service.network().address().isEmpty());
@@ -107,7 +107,7 @@ public final class ContainerWorld implements StoreWorld {
             engine -> {
               specs.set(
                   new ServerContainerSpecs(
-                      effectiveStore, setup, images(effectiveStore, setup, engine)));
+                      effectiveStore, setup, ensureImages(effectiveStore, setup, engine)));
               return specs.get().layout();
             },
             time);
@@ -125,7 +125,7 @@ public final class ContainerWorld implements StoreWorld {
         (node, version) -> containers.replace(specs.get().container(node, version, addresses)));
   }
 
-  private static VersionImages images(StoreDescription store, Setup setup, Engine engine)
+  private static VersionImages ensureImages(StoreDescription store, Setup setup, Engine engine)
       throws ClusterFailed {
     ToolsImage.ensure(engine, line -> LOG.info("{}", line));
     VersionImages images = VersionImages.ensure(store, setup, engine);
@@ -142,12 +142,13 @@ public final class ContainerWorld implements StoreWorld {
   }
 
   @Override
-  public ClusterFailed explain(ClusterFailed failure, StoreDescription store, Setup setup) {
+  public ClusterFailed explainFailure(ClusterFailed failure, StoreDescription store, Setup setup) {
     String message = String.valueOf(failure.getMessage());
-    Matcher node = NODE_FAILED.matcher(message);
-    return node.lookingAt() && setup.nodes().contains(node.group(1))
+    Matcher matcher = NODE_FAILED.matcher(message);
+    return matcher.lookingAt() && setup.nodes().contains(matcher.group(1))
         ? new ClusterFailed(
-            store.roleOf(node.group(1)).placeOfServer(node.group(1)) + ": " + message, failure)
+            store.roleOf(matcher.group(1)).placeOfServer(matcher.group(1)) + ": " + message,
+            failure)
         : failure;
   }
 }

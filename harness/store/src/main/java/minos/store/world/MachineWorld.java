@@ -50,31 +50,31 @@ public final class MachineWorld implements StoreWorld {
   }
 
   @Override
-  public Optional<String> unavailable() {
+  public Optional<String> unavailableReason() {
     return Machines.unavailableReason();
   }
 
   @Override
-  public boolean runsSideBySide(StoreDescription store) {
+  public boolean canRunInParallel(StoreDescription store) {
     return false;
   }
 
   @Override
-  public Map<Capability, String> lacks(Optional<StoreDescription> store) {
-    boolean isAttached = store.flatMap(StoreDescription::attached).isPresent();
-    Map<Capability, String> lacks = RemoteServers.alwaysUnavailableFaults(isAttached, "machines");
-    lacks.remove(Capability.CLOCK_WALL);
+  public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
+    boolean isAttached = store.flatMap(StoreDescription::attachment).isPresent();
+    Map<Capability, String> missing = RemoteServers.alwaysUnavailableFaults(isAttached, "machines");
+    missing.remove(Capability.CLOCK_WALL);
     if (!isAttached) {
-      lacks.put(
+      missing.put(
           Capability.POWER_LOSS,
           "it needs 'power', with the commands that switch a machine off and on");
       if (store.stream()
           .flatMap(it -> it.faultTargetRoles().stream())
           .allMatch(role -> role.server().machine().powerOff().isPresent())) {
-        lacks.remove(Capability.POWER_LOSS);
+        missing.remove(Capability.POWER_LOSS);
       }
     }
-    return lacks;
+    return missing;
   }
 
   @Override
@@ -83,7 +83,7 @@ public final class MachineWorld implements StoreWorld {
     Machines machines =
         Machines.connect(setup.nodes(), setup.deployment().hosts(), time, setup.progress());
     try {
-      return store.attached().isPresent()
+      return store.attachment().isPresent()
           ? attach(store, setup, machines)
           : install(store, setup, machines);
     } catch (FaultNotInjected | ClusterFailed | RuntimeException e) {
@@ -96,7 +96,7 @@ public final class MachineWorld implements StoreWorld {
       throws ClusterFailed {
     List<ServerLocation> servers = AttachedWorld.locations(store, setup);
     for (ServerLocation server : servers) {
-      if (!machines.node(server.node()).host().owns(server.address())) {
+      if (!machines.node(server.node()).host().hasAddress(server.address())) {
         throw new ClusterFailed(
             "%s: %s is not an address of %s; give --hosts in the order of 'attach'"
                 .formatted(
@@ -105,7 +105,7 @@ public final class MachineWorld implements StoreWorld {
                     machines.destination(server.node())));
       }
     }
-    machines.findProcesses(servers);
+    machines.attachProcesses(servers);
     return new PreparedServers(
         machines, new ClusterPlaceholders(store, servers, servers), Upgrade.NONE);
   }
@@ -119,7 +119,7 @@ public final class MachineWorld implements StoreWorld {
       Map<String, Integer> ports = role.portNumbers(node, ServerContainerSpecs.FIRST_PORT);
       String address = machines.node(node).host().address();
       internalLocations.add(
-          role.location(node, internalLocations.size() + 1, address, Machines.DATA, ports));
+          role.location(node, internalLocations.size() + 1, address, Machines.DATA_FOLDER, ports));
     }
     for (RoleDescription role : store.roles()) {
       machines.install(
@@ -128,22 +128,22 @@ public final class MachineWorld implements StoreWorld {
           role.server().program().refusesRoot(),
           setup.progress());
     }
-    ClusterPlaceholders cluster =
+    ClusterPlaceholders placeholders =
         new ClusterPlaceholders(
             store, internalLocations, machines.toClientLocations(internalLocations));
     Upgrade selectVersion =
         (node, version) ->
             machines.configure(
                 node,
-                launch(version.server(), cluster, node),
+                serverLaunch(version.server(), placeholders, node),
                 version.server().program().refusesRoot());
     for (String node : setup.nodes()) {
-      machines.requireFreePorts(node, cluster.internal(node).ports().values());
+      machines.requireFreePorts(node, placeholders.internal(node).ports().values());
       selectVersion.prepare(node, store.roleOf(node).initialVersion(node));
-      power(cluster, node, machines.destination(node))
+      powerSwitch(placeholders, node, machines.destination(node))
           .ifPresent(power -> machines.configure(node, power));
     }
-    return new PreparedServers(machines, cluster, selectVersion);
+    return new PreparedServers(machines, placeholders, selectVersion);
   }
 
   private static MachineInstallation installation(StoreDescription store, RoleDescription role)
@@ -168,14 +168,15 @@ public final class MachineWorld implements StoreWorld {
     }
   }
 
-  private static ServerLaunch launch(
-      ServerDescription server, ClusterPlaceholders cluster, String node) throws FaultNotInjected {
-    PlaceholderValues values = cluster.ofServer(node);
-    ServerLocation location = cluster.internal(node);
+  private static ServerLaunch serverLaunch(
+      ServerDescription server, ClusterPlaceholders placeholders, String node)
+      throws FaultNotInjected {
+    PlaceholderValues values = placeholders.ofServer(node);
+    ServerLocation location = placeholders.internal(node);
     List<ServerFile> files = new ArrayList<>();
     for (FileTemplate template : server.files().templates()) {
-      ServerFile file = template.file(location.data(), values);
-      if (!file.path().startsWith(location.data())) {
+      ServerFile file = template.file(location.dataFolder(), values);
+      if (!file.path().startsWith(location.dataFolder())) {
         throw new FaultNotInjected(
             "only containers can have the file " + file.path() + "; name one in {data}");
       }
@@ -184,28 +185,29 @@ public final class MachineWorld implements StoreWorld {
     return new ServerLaunch(
         "",
         server.withPrepareScript(
-            server.commandWords(values), values, server.machine().powerOff().isPresent()),
+            server.argv(values), values, server.machine().powerOff().isPresent()),
         server.environment(values),
         files,
-        location.data(),
+        location.dataFolder(),
         server.logs(location),
-        server.files().layout(location));
+        server.files().kindMatcher(location));
   }
 
-  private static Optional<PowerSwitch> power(
-      ClusterPlaceholders cluster, String node, String host) {
-    MachineSetup machine = cluster.store().roleOf(node).server().machine();
+  private static Optional<PowerSwitch> powerSwitch(
+      ClusterPlaceholders placeholders, String node, String host) {
+    MachineSetup machine = placeholders.store().roleOf(node).server().machine();
     Map<String, String> values =
-        Map.of(MachineSetup.HOST, host, "id", node, "address", cluster.internal(node).address());
-    Function<TextTemplate, LocalProgram> command =
-        text ->
+        Map.of(
+            MachineSetup.HOST, host, "id", node, "address", placeholders.internal(node).address());
+    Function<TextTemplate, LocalProgram> toProgram =
+        script ->
             StoreCommandFactory.of(
-                    List.of("sh", "-c", text.asScript().fill(values)),
-                    cluster.store().source().folder(),
+                    List.of("sh", "-c", script.asScript().fill(values)),
+                    placeholders.store().source().folder(),
                     Map.of())
                 .detached();
     return machine
         .powerOff()
-        .map(off -> new PowerSwitch(command.apply(off), machine.powerOn().map(command)));
+        .map(off -> new PowerSwitch(toProgram.apply(off), machine.powerOn().map(toProgram)));
   }
 }

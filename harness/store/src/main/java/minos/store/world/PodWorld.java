@@ -51,34 +51,34 @@ public final class PodWorld implements StoreWorld {
 
   @Override
   public boolean canRun(StoreDescription store) {
-    return store.attached().orElse(null) instanceof Attachment.SelectedPods
+    return store.attachment().orElse(null) instanceof Attachment.SelectedPods
         || StoreWorld.super.canRun(store);
   }
 
   @Override
-  public Optional<String> unavailable() {
+  public Optional<String> unavailableReason() {
     return Kubectl.unavailableReason();
   }
 
   @Override
-  public boolean runsSideBySide(StoreDescription store) {
-    return store.attached().isEmpty();
+  public boolean canRunInParallel(StoreDescription store) {
+    return store.attachment().isEmpty();
   }
 
   @Override
-  public Map<Capability, String> lacks(Optional<StoreDescription> store) {
-    return Pods.lacks(store.flatMap(StoreDescription::attached).isPresent());
+  public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
+    return Pods.unavailableFaults(store.flatMap(StoreDescription::attachment).isPresent());
   }
 
   @Override
-  public List<String> removeLeftovers(List<BrokenOff> broken) {
+  public List<String> removeLeftovers(List<BrokenOff> abandonedRuns) {
     return OwnNamespace.removeLeftovers();
   }
 
   @Override
   public PreparedServers prepare(StoreDescription store, Setup setup, Time time)
       throws ClusterFailed {
-    if (store.attached().isPresent()) {
+    if (store.attachment().isPresent()) {
       return attach(store, setup, time);
     }
     String imageOverride = setup.deployment().image();
@@ -90,7 +90,7 @@ public final class PodWorld implements StoreWorld {
     Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
     Pods.Launcher launcher =
         (node, addresses) ->
-            launch(
+            serverLaunch(
                 specs.container(
                     node,
                     upgraded.getOrDefault(node, effectiveStore.roleOf(node).initialVersion(node)),
@@ -98,7 +98,7 @@ public final class PodWorld implements StoreWorld {
     List<PodSpec> podSpecs = new ArrayList<>();
     for (String node : setup.nodes()) {
       podSpecs.add(
-          pod(
+          podSpec(
               specs
                   .container(node, effectiveStore.roleOf(node).initialVersion(node), Map.of())
                   .spec()));
@@ -120,7 +120,7 @@ public final class PodWorld implements StoreWorld {
         });
   }
 
-  private static PodSpec pod(NodeSpec container) throws ClusterFailed {
+  private static PodSpec podSpec(NodeSpec container) throws ClusterFailed {
     ContainerSettings settings = container.settings();
     if (!settings.user().matches("|\\d{1,9}(:\\d{1,9})?")) {
       throw new ClusterFailed(
@@ -137,11 +137,12 @@ public final class PodWorld implements StoreWorld {
         settings.workingFolder());
   }
 
-  private static ServerLaunch launch(ContainerLayout.Container container) throws FaultNotInjected {
+  private static ServerLaunch serverLaunch(ContainerLayout.Container container)
+      throws FaultNotInjected {
     NodeSpec spec = container.spec();
     List<ServerFile> files = new ArrayList<>();
     for (Map.Entry<String, String> mount : spec.settings().readOnly().entrySet()) {
-      files.addAll(copies(Path.of(mount.getValue()), Path.of(mount.getKey())));
+      files.addAll(mountedFiles(Path.of(mount.getValue()), Path.of(mount.getKey())));
     }
     files.addAll(container.files());
     return new ServerLaunch(
@@ -154,8 +155,8 @@ public final class PodWorld implements StoreWorld {
         spec.layout()::is);
   }
 
-  /** A pod gets copies of what a compose file mounts from this machine. */
-  private static List<ServerFile> copies(Path source, Path target) throws FaultNotInjected {
+  /** The files that a compose file mounts from this machine; a pod gets copies. */
+  private static List<ServerFile> mountedFiles(Path source, Path target) throws FaultNotInjected {
     try (Stream<Path> all = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
       List<Path> files = all.filter(Files::isRegularFile).limit(MOUNTED_FILES_MAX + 1).toList();
       if (files.size() > MOUNTED_FILES_MAX) {
@@ -197,7 +198,7 @@ public final class PodWorld implements StoreWorld {
                 Path.of("/"),
                 role.portNumbers(node, 0)));
       }
-      pods.findProcesses(internalLocations);
+      pods.attachProcesses(internalLocations);
       return new PreparedServers(
           pods,
           new ClusterPlaceholders(

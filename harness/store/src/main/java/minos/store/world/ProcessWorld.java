@@ -53,7 +53,7 @@ public final class ProcessWorld implements StoreWorld {
   }
 
   @Override
-  public boolean runsSideBySide(StoreDescription store) {
+  public boolean canRunInParallel(StoreDescription store) {
     return store.roles().stream()
         .flatMap(role -> role.server().ports().stream())
         .allMatch(port ->
@@ -63,37 +63,37 @@ public final class ProcessWorld implements StoreWorld {
   }
 
   @Override
-  public Map<Capability, String> lacks(Optional<StoreDescription> store) {
-    Map<Capability, String> lacks = ProgramSystemUnderTest.unavailableForPrograms("exec");
-    lacks.remove(Capability.KILL_FOR_GOOD);
-    lacks.remove(Capability.DISK_ROT);
-    lacks.remove(Capability.WIPE_RESTART);
-    lacks.remove(Capability.HELD_DATA);
-    lacks.remove(Capability.CLOCK_WALL);
-    VdsoClock.obstacle().ifPresent(why -> lacks.put(Capability.CLOCK_WALL, why));
-    lacks.put(Capability.CLOCK_RATE, "the rate of a clock can be changed only in containers");
-    lacks.keySet().removeAll(ServerSupervisors.FILE_FAULTS);
-    SupervisorProbe.here()
+  public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
+    Map<Capability, String> missing = ProgramSystemUnderTest.unavailableForPrograms("exec");
+    missing.remove(Capability.KILL_FOR_GOOD);
+    missing.remove(Capability.DISK_ROT);
+    missing.remove(Capability.WIPE_RESTART);
+    missing.remove(Capability.HELD_DATA);
+    missing.remove(Capability.CLOCK_WALL);
+    VdsoClock.obstacle().ifPresent(why -> missing.put(Capability.CLOCK_WALL, why));
+    missing.put(Capability.CLOCK_RATE, "the rate of a clock can be changed only in containers");
+    missing.keySet().removeAll(ServerSupervisors.FILE_FAULTS);
+    SupervisorProbe.local()
         .filesObstacle()
-        .ifPresent(why -> ServerSupervisors.FILE_FAULTS.forEach(disk -> lacks.put(disk, why)));
-    lacks.put(Capability.PACKETS_DUPLICATE, "TCP discards duplicates");
-    lacks.put(
+        .ifPresent(why -> ServerSupervisors.FILE_FAULTS.forEach(fault -> missing.put(fault, why)));
+    missing.put(Capability.PACKETS_DUPLICATE, "TCP discards duplicates");
+    missing.put(
         Capability.PARTITION_CLIENT, "clients connect to the servers directly, not through Minos");
     store
-        .filter(it -> it.roles().stream().noneMatch(role -> role.server().hasLinks()))
+        .filter(it -> it.roles().stream().noneMatch(role -> role.server().usesRelays()))
         .flatMap(it ->
             (it.hasPeers()
-                    ? SupervisorProbe.here().connectObstacle()
+                    ? SupervisorProbe.local().connectObstacle()
                     : Optional.of("its servers do not know one another"))
                 .map(why -> it.source().file() + " has no {PORT.link}, and " + why))
         .or(RelayedServers::whyUnsupported)
         .ifPresent(
-            why -> ServerSupervisors.RELAY_FAULTS.forEach(network -> lacks.put(network, why)));
-    return lacks;
+            why -> ServerSupervisors.RELAY_FAULTS.forEach(network -> missing.put(network, why)));
+    return missing;
   }
 
   @Override
-  public List<String> removeLeftovers(List<BrokenOff> broken) {
+  public List<String> removeLeftovers(List<BrokenOff> abandonedRuns) {
     return OrphanProcessKiller.killOrphans();
   }
 
@@ -112,16 +112,16 @@ public final class ProcessWorld implements StoreWorld {
                   upgraded.getOrDefault(node, role.initialVersion(node)).server();
               return new ServerPlan(
                   server.ports(),
-                  (location, all) ->
+                  (location, locations) ->
                       prepareLaunch(
                           server,
                           location,
-                          new ClusterPlaceholders(store, all, all).ofServer(node)),
+                          new ClusterPlaceholders(store, locations, locations).ofServer(node)),
                   server::logs,
-                  server.files()::layout,
+                  server.files()::kindMatcher,
                   server.startLimit(),
-                  server.restarts(),
-                  server.hasLinks());
+                  server.autoRestarts(),
+                  server.usesRelays());
             });
     return new PreparedServers(
         servers,
@@ -142,8 +142,8 @@ public final class ProcessWorld implements StoreWorld {
       ServerDescription server, ServerLocation location, PlaceholderValues values)
       throws IOException {
     for (FileTemplate template : server.files().templates()) {
-      Path file = location.data().resolve(template.target());
-      if (!file.startsWith(location.data())) {
+      Path file = location.dataFolder().resolve(template.target());
+      if (!file.startsWith(location.dataFolder())) {
         throw new IOException(
             "only containers can have the file "
                 + file
@@ -158,8 +158,8 @@ public final class ProcessWorld implements StoreWorld {
   }
 
   /**
-   * Does not wait, since already released descriptions may describe stores that elect a leader only
-   * on the first request.
+   * False for compatibility: existing descriptions may be of stores that elect a leader only on the
+   * first request.
    */
   @Override
   public boolean waitsForLeader() {
@@ -167,7 +167,7 @@ public final class ProcessWorld implements StoreWorld {
   }
 
   @Override
-  public ClusterFailed explain(ClusterFailed failure, StoreDescription store, Setup setup) {
+  public ClusterFailed explainFailure(ClusterFailed failure, StoreDescription store, Setup setup) {
     List<String> program = setup.deployment().program();
     String name = program.isEmpty() ? setup.deployment().system() : String.join(" ", program);
     return new ClusterFailed(

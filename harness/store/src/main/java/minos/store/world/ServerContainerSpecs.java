@@ -42,11 +42,11 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             service(node)
                 .flatMap(it -> it.network().address())
                 .ifPresent(address -> fixedAddresses.put(node, address)));
-    String first = store.mainRole().nodes().getFirst();
+    String firstNode = store.mainRole().nodes().getFirst();
     return new ContainerLayout(
         new ContainerSpec(
             setup.run(),
-            images.image(first, initialVersion(first)).name(),
+            images.image(firstNode, initialVersion(firstNode)).name(),
             setup.nodes().stream()
                 .map(node -> container(node, initialVersion(node), Map.of()).spec())
                 .toList(),
@@ -83,31 +83,32 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     ImageDefaults image = images.defaultsOf(node, version);
     ServerDescription description = version.server();
     ServerLocation server = location(node, version, addresses);
-    List<ServerLocation> all =
+    List<ServerLocation> allServers =
         locations(addresses).stream()
             .map(each -> each.node().equals(node) ? server : each)
             .toList();
-    PlaceholderValues values = new ClusterPlaceholders(store, all, all).ofServer(node);
+    PlaceholderValues values =
+        new ClusterPlaceholders(store, allServers, allServers).ofServer(node);
     Optional<ComposeContainer> composeContainer =
         service(node).map(service -> new ComposeContainer(service, image));
     Map<String, String> environment = new TreeMap<>();
     composeContainer.ifPresent(it -> environment.putAll(it.service().program().environment()));
     environment.putAll(description.environment(values));
-    List<String> data = dataFolders(node, image);
+    List<String> dataPaths = dataFolders(node, image);
     List<ServerFile> files =
-        new ArrayList<>(composeContainer.map(it -> it.copies(data)).orElse(List.of()));
-    description.files().templates().forEach(it -> files.add(it.file(server.data(), values)));
+        new ArrayList<>(composeContainer.map(it -> it.filesToCopy(dataPaths)).orElse(List.of()));
+    description.files().templates().forEach(it -> files.add(it.file(server.dataFolder(), values)));
     ContainerSettings settings =
         composeContainer
-            .map(it -> it.settings(data, files))
+            .map(it -> it.settings(dataPaths, files))
             .orElse(ContainerSettings.NONE)
-            .withMoreData(data.subList(1, data.size()))
+            .withMoreData(dataPaths.subList(1, dataPaths.size()))
             .withImage(images.image(node, version).name());
-    // A kept cluster would outlive its supervisors, and could then write nothing.
-    boolean watchesCalls = needs(node, Capability.SYSTEM_CALLS) && !setup.keep();
-    settings = watchesCalls ? settings.withWatchedCalls() : settings;
+    // With --keep, the cluster would outlive its supervisors, and its writes would fail.
+    boolean watchesSyscalls = needs(node, Capability.SYSTEM_CALLS) && !setup.keep();
+    settings = watchesSyscalls ? settings.withWatchedCalls() : settings;
     boolean hasOwnDisk =
-        watchesCalls
+        watchesSyscalls
             || needs(
                 node,
                 Capability.POWER_LOSS,
@@ -121,9 +122,9 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
                 command(composeContainer, image, description, values), values, hasOwnDisk),
             environment,
             List.copyOf(server.ports().values()),
-            server.data().toString(),
+            server.dataFolder().toString(),
             description.logs(server).stream().map(FileGlob::text).toList(),
-            description.files().layout(server)::test,
+            description.files().kindMatcher(server)::test,
             hasOwnDisk ? DISK_MEGABYTES : 0);
     boolean loadsFaketime =
         needs(node, Capability.CLOCK_WALL, Capability.CLOCK_RATE)
@@ -146,16 +147,16 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
       ServerDescription description,
       PlaceholderValues values) {
     if (store.hasRoles() && !description.program().command().isEmpty()) {
-      return description.commandWords(values);
+      return description.argv(values);
     }
-    List<String> arguments = values.fillWords(description.program().arguments());
+    List<String> arguments = values.fillArgv(description.program().arguments());
     return composeContainer
         .filter(ComposeContainer::hasOwnCommand)
         .map(it -> Stream.concat(it.command().stream(), arguments.stream()).toList())
         .orElseGet(() ->
             image.startsServer()
                 ? image.withArguments(arguments).command()
-                : description.commandWords(values));
+                : description.argv(values));
   }
 
   private Optional<ComposeService> service(String node) {
@@ -164,7 +165,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
 
   /** The folders that disk faults affect; the first one is {@code {data}}. */
   private List<String> dataFolders(String node, ImageDefaults image) {
-    List<String> configuredFolders = store.roleOf(node).server().files().data();
+    List<String> configuredFolders = store.roleOf(node).server().files().dataFolders();
     if (!configuredFolders.isEmpty()) {
       return configuredFolders;
     }
@@ -195,7 +196,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   /**
-   * The ports of a node by name; all nodes may have the same ones, since each container has its own
+   * A node's ports by name. Nodes may use the same numbers, since each container has its own
    * network.
    */
   private Map<String, Integer> ports(String node) {
@@ -209,8 +210,8 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   /**
-   * Maps a port of the role's first service, which the description names, to the port at the same
-   * position in another service.
+   * Maps a port of the role's first service (as given in the description) to the port at the same
+   * index in another service.
    */
   private static int correspondingPort(int port, ComposeService first, ComposeService service) {
     int index = first.network().ports().indexOf(port);
@@ -218,10 +219,10 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
     return index >= 0 && index < servicePorts.size() ? servicePorts.get(index) : port;
   }
 
-  private ServerLocation location(String node, String data) {
+  private ServerLocation location(String node, String dataPath) {
     return store
         .roleOf(node)
-        .location(node, setup.nodes().indexOf(node) + 1, node, Path.of(data), ports(node));
+        .location(node, setup.nodes().indexOf(node) + 1, node, Path.of(dataPath), ports(node));
   }
 
   /** The servers, with the addresses at which this machine reaches them. */

@@ -19,7 +19,7 @@ import minos.time.Time;
 /** A world in which the servers of a described store can run. Found by {@link ServiceLoader}. */
 public interface StoreWorld {
   /** The servers that a world has prepared; none has been started yet. */
-  record PreparedServers(Servers servers, ClusterPlaceholders cluster, Upgrade upgrade) {}
+  record PreparedServers(Servers servers, ClusterPlaceholders placeholders, Upgrade upgrade) {}
 
   /** Prepares a server, which must be down, for its start with another version. */
   interface Upgrade {
@@ -52,19 +52,19 @@ public interface StoreWorld {
     return world().runsImages() ? "'image' or 'build'" : "'command'";
   }
 
-  /** Whether a description has what its servers need here. */
+  /** Whether the description has the keys that this world needs. */
   default boolean canRun(StoreDescription store) {
     return store.roles().stream()
         .allMatch(role -> world().runsImages() ? role.hasImage() : role.hasCommand());
   }
 
   /** See {@link minos.cluster.SystemUnderTest#unavailable}. */
-  default Optional<String> unavailable() {
+  default Optional<String> unavailableReason() {
     return Optional.empty();
   }
 
   /** Whether two clusters of the store can run at the same time. */
-  default boolean runsSideBySide(StoreDescription store) {
+  default boolean canRunInParallel(StoreDescription store) {
     return true;
   }
 
@@ -74,10 +74,10 @@ public interface StoreWorld {
    *
    * @param store empty for the limits that apply to every store
    */
-  Map<Capability, String> lacks(Optional<StoreDescription> store);
+  Map<Capability, String> unavailableFaults(Optional<StoreDescription> store);
 
   /** See {@link minos.cluster.SystemUnderTest#means}. */
-  default Map<Capability, String> means() {
+  default Map<Capability, String> faultMechanisms() {
     return Map.of();
   }
 
@@ -86,21 +86,21 @@ public interface StoreWorld {
     return List.of();
   }
 
-  /** Prepares the servers, or throws after removing all that it has made. */
+  /** Prepares the servers; on failure, cleans up and throws. */
   PreparedServers prepare(StoreDescription store, Setup setup, Time time) throws ClusterFailed;
 
-  /** The world in which to try a failed start again, if this one may have caused the failure. */
+  /** The world in which to retry a failed start, if this world may have caused the failure. */
   default Optional<StoreWorld> fallback(Servers failed, ClusterFailed failure) {
     return Optional.empty();
   }
 
-  /** Whether a store with the request {@code leads} is ready only once that request succeeds. */
+  /** Whether readiness requires the store's {@code leads} request, if defined, to succeed. */
   default boolean waitsForLeader() {
     return true;
   }
 
-  /** Adds to a start failure the part of the description that it concerns. */
-  default ClusterFailed explain(ClusterFailed failure, StoreDescription store, Setup setup) {
+  /** Adds the relevant part of the description to a start failure. */
+  default ClusterFailed explainFailure(ClusterFailed failure, StoreDescription store, Setup setup) {
     return failure;
   }
 }

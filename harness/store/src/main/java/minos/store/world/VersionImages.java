@@ -22,7 +22,7 @@ import minos.store.description.StoreVersion;
  */
 record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults) {
 
-  /** Builds or pulls the images, unless the engine has them. */
+  /** Builds or pulls the images that Docker lacks. */
   static VersionImages ensure(StoreDescription store, Setup setup, Engine engine)
       throws ClusterFailed {
     VersionImages images = new VersionImages(store, new TreeMap<>());
@@ -34,7 +34,7 @@ record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults
               : List.of(role.initialVersion(node))) {
         StoreImage image = images.image(node, version);
         if (!images.defaults.containsKey(image.name())) {
-          images.defaults.put(image.name(), image.ensure(engine, setup.progress()));
+          images.defaults.put(image.name(), image.buildOrPull(engine, setup.progress()));
         }
       }
     }

@@ -195,7 +195,7 @@ class DescribedStoreMembersTest {
           public void start(String node) {}
 
           @Override
-          public boolean serves(String node) {
+          public boolean isServing(String node) {
             return true;
           }
 
@@ -212,9 +212,9 @@ class DescribedStoreMembersTest {
         server.node(),
         server.number(),
         server.node(),
-        server.data(),
+        server.dataFolder(),
         server.ports(),
-        server.links(),
+        server.relayPorts(),
         Set.of());
   }
 

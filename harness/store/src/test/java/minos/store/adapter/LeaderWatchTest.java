@@ -32,10 +32,11 @@ class LeaderWatchTest {
             "n2", status(12, 13, 3),
             "n3", status(13, 13, 3),
             "n4", new RequestResult.NoAnswer("timeout"));
-    RequestDescription leads = etcd().mainRole().requests().leads().orElseThrow();
+    RequestDescription leads = etcd().mainRole().requests().leaderCheck().orElseThrow();
 
     try (LeaderWatch watch =
-        watch(node -> leads.term(answers.getOrDefault(node, new RequestResult.NotSent(""))))) {
+        watch(
+            node -> leads.leaderTerm(answers.getOrDefault(node, new RequestResult.NotSent(""))))) {
       assertEquals(List.of("n3", "n1"), watch.leaders());
     }
   }

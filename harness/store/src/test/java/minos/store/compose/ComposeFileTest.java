@@ -245,7 +245,7 @@ class ComposeFileTest {
   void gives_a_container_its_own_copies_of_the_files_that_it_may_write_to() throws Exception {
     ComposeContainer container =
         container("volumes: ['./store.conf:/etc/store.conf', './store.env:/etc/env:ro']");
-    List<ServerFile> copies = container.copies(List.of());
+    List<ServerFile> copies = container.filesToCopy(List.of());
 
     assertEquals(
         List.of(Path.of("/etc/store.conf")), copies.stream().map(ServerFile::path).toList());

@@ -44,7 +44,8 @@ class RedisPrefixTest {
                 "attach: ['127.0.0.1:1']\nclient: {redis: '{address}:{client}'}",
                 Path.of("."),
                 StoreChoices.NONE));
-    List<Op> ops = workloads.names().flatMap(name -> workloads.operations(name).stream()).toList();
+    List<Op> ops =
+        workloads.runnableNames().flatMap(name -> workloads.sampleOps(name).stream()).toList();
 
     assertFalse(ops.isEmpty());
     for (Op op : ops) {

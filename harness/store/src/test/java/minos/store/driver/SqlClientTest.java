@@ -144,7 +144,7 @@ class SqlClientTest {
     "strict-serializable, 8"
   })
   void runs_transactions_at_the_promised_level(String promised, int level) {
-    assertEquals(level, SqlConnection.level(Isolation.named(promised).orElseThrow()));
+    assertEquals(level, SqlConnection.jdbcLevel(Isolation.named(promised).orElseThrow()));
   }
 
   @Test

@@ -109,7 +109,7 @@ class GrpcRequestTest {
     ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(name);
     for (String method : methods) {
       service.addMethod(
-          MethodDescriptor.newBuilder(GrpcConnection.BYTES, GrpcConnection.BYTES)
+          MethodDescriptor.newBuilder(GrpcConnection.RAW_MARSHALLER, GrpcConnection.RAW_MARSHALLER)
               .setFullMethodName(name + "/" + method)
               .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
               .build(),
@@ -162,7 +162,7 @@ class GrpcRequestTest {
 
   private RequestResult send(RequestDescription call) {
     try (RequestSender sender = new RequestSender(folder, Optional.empty())) {
-      return sender.askForCompleteAnswer(
+      return sender.sendAndVerify(
           call,
           Map.of("key", "k", "value", "18446744073709551615"),
           Duration.ofSeconds(30),
@@ -187,7 +187,7 @@ class GrpcRequestTest {
         answered 0: {"key":"aw==","value":"18446744073709551615","notLeader":false,"ttl":0,"levels":{"a":"ALL"},"at":"2027-01-01T00:00:00Z"}\
         """,
         send(parse(proto, method, "headers: 'then: %s', body: '%s'".formatted(then, body)))
-            .inWords());
+            .describe());
   }
 
   @ParameterizedTest
@@ -252,7 +252,7 @@ class GrpcRequestTest {
     assertEquals(
         "answered 0: {\"on\":false}",
         send(parse("proto: kv.proto", "Echo", "headers: 'then: OK', body: '{\"on\": false}'"))
-            .inWords());
+            .describe());
   }
 
   @ParameterizedTest

@@ -100,9 +100,9 @@ class TlsSettingsTest {
             Map.of());
     try (RequestSender sender =
         new RequestSender(folder, Optional.of(settings(trusted, own, name)))) {
-      RequestResult result = sender.ask(request, Map.of(), Duration.ofSeconds(20));
+      RequestResult result = sender.sendOnce(request, Map.of(), Duration.ofSeconds(20));
 
-      assertEquals(succeeds, result instanceof RequestResult.Answer, result::inWords);
+      assertEquals(succeeds, result instanceof RequestResult.Answer, result::describe);
     }
   }
 

@@ -38,10 +38,10 @@ class DescriptionRulesTest {
         IntStream.rangeClosed(1, 3).mapToObj(DescriptionRulesTest::server).toList();
     ClusterPlaceholders cluster = new ClusterPlaceholders(store, all, all);
 
-    assertEquals(List.of("first"), store.mainRole().server().commandWords(cluster.ofServer("n1")));
+    assertEquals(List.of("first"), store.mainRole().server().argv(cluster.ofServer("n1")));
     assertEquals(
         List.of("kv", "2", "n1,101;n2,102;n3,103", "101"),
-        store.mainRole().server().commandWords(cluster.ofServer("n3")));
+        store.mainRole().server().argv(cluster.ofServer("n3")));
   }
 
   @Test

@@ -122,7 +122,7 @@ class RoleParserTest {
     assertTrue(store.role("init").start().isJob());
     assertEquals(
         List.of(List.of(), List.of("n4"), List.of()),
-        StartOrder.of(store).stream().map(StartOrder.Stage::healthy).toList());
+        StartOrder.of(store).stream().map(StartOrder.Stage::awaitHealthy).toList());
   }
 
   @ParameterizedTest(name = "{2}")
@@ -190,7 +190,6 @@ class RoleParserTest {
   }
 
   private static String command(ClusterPlaceholders cluster, String node) {
-    return String.join(
-        " ", cluster.store().roleOf(node).server().commandWords(cluster.ofServer(node)));
+    return String.join(" ", cluster.store().roleOf(node).server().argv(cluster.ofServer(node)));
   }
 }

@@ -90,7 +90,7 @@ class StoreDescriptionParserTest {
     assertEquals(
         List.of(program.toString(), "101"),
         server.command(values(store, 1, List.of(site(1)))).commandLine());
-    assertEquals(List.of("kv", "101"), server.commandWords(values(store, 1, List.of(site(1)))));
+    assertEquals(List.of("kv", "101"), server.argv(values(store, 1, List.of(site(1)))));
   }
 
   @Test
@@ -119,8 +119,8 @@ class StoreDescriptionParserTest {
             .command(values(store, 1, List.of(site(1), site(2))))
             .environment());
     assertEquals(Duration.ofSeconds(90), store.mainRole().server().startLimit());
-    assertTrue(store.mainRole().server().restarts());
-    assertTrue(store.mainRole().requests().ready().isPresent());
+    assertTrue(store.mainRole().server().autoRestarts());
+    assertTrue(store.mainRole().requests().readyCheck().isPresent());
     assertEquals(
         List.of(
             new ServerPort("client"),

@@ -99,7 +99,7 @@ class RequestSenderTest {
   private static RequestResult post(int port) {
     TextTemplate url = new TextTemplate("http://127.0.0.1:" + port + "/add?value=1");
     try (RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
-      return sender.ask(
+      return sender.sendOnce(
           new RequestTemplate.Http("POST", url, Optional.empty(), Map.of()), Map.of(), PATIENCE);
     }
   }

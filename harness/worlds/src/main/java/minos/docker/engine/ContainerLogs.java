@@ -32,7 +32,7 @@ public final class ContainerLogs {
 
   private ContainerLogs() {}
 
-  /** Output and errors of a container; empty if the engine has removed it, or is about to. */
+  /** A container's stdout and stderr; empty if the container is removed or being removed. */
   public static String readAll(Engine engine, String container) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     copy(engine, container, false, text::writeBytes);
@@ -40,8 +40,8 @@ public final class ContainerLogs {
   }
 
   /**
-   * Passes on the lines that a container has written since its latest start, and later ones until
-   * it ends. Does not wait.
+   * Streams a container's output lines to the listener, from its latest start until it exits. Does
+   * not block.
    */
   public static void follow(Engine engine, String container, Consumer<String> listener) {
     String started =
@@ -58,14 +58,14 @@ public final class ContainerLogs {
           try {
             copy(logs, lines::add);
           } catch (RuntimeException e) {
-            // The engine has gone, which the run notices by itself.
+            // The engine is gone; the run detects that elsewhere.
           }
         });
   }
 
   /**
-   * The last lines of the output: one line for each character that {@link #lastOutput} needs, which
-   * is always enough.
+   * The last {@code TAIL_LENGTH} lines of output; {@link #lastOutput} needs only that many
+   * characters.
    */
   public static String tail(Engine engine, String container) {
     ByteArrayOutputStream tail = new ByteArrayOutputStream();
@@ -100,8 +100,8 @@ public final class ContainerLogs {
   }
 
   /**
-   * Writes the output of a container to a file, and the time at which the engine received each part
-   * to another file beside it.
+   * Writes a container's output to a file, and the engine's timestamp of each frame to a sibling
+   * file.
    */
   private static final class TimedLog implements AutoCloseable {
     private final OutputStream log;
@@ -114,21 +114,22 @@ public final class ContainerLogs {
     }
 
     void add(byte[] frame) {
-      int space = 0;
-      while (space < frame.length && frame[space] != ' ') {
-        space++;
+      int spaceIndex = 0;
+      while (spaceIndex < frame.length && frame[spaceIndex] != ' ') {
+        spaceIndex++;
       }
       try {
-        addWithoutTimestamp(frame, space);
+        addWithoutTimestamp(frame, spaceIndex);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
 
-    private void addWithoutTimestamp(byte[] frame, int space) throws IOException {
+    private void addWithoutTimestamp(byte[] frame, int spaceIndex) throws IOException {
       try {
-        Instant received = Instant.parse(new String(frame, 0, space, StandardCharsets.US_ASCII));
-        int textStart = Math.min(space + 1, frame.length);
+        Instant received =
+            Instant.parse(new String(frame, 0, spaceIndex, StandardCharsets.US_ASCII));
+        int textStart = Math.min(spaceIndex + 1, frame.length);
         log.write(frame, textStart, frame.length - textStart);
         size += frame.length - textStart;
         times.recordSize(size, received);
@@ -146,7 +147,7 @@ public final class ContainerLogs {
   }
 
   /**
-   * Passes on output and errors, in the order in which the engine received them; nothing if the
+   * Copies stdout and stderr in the order in which the engine received them; nothing if the
    * container is being removed.
    */
   private static void copy(
@@ -158,14 +159,14 @@ public final class ContainerLogs {
     try {
       logs.withStdOut(true).withStdErr(true).exec(payloadsTo(sink)).awaitCompletion();
     } catch (ConflictException | NotFoundException e) {
-      // The engine gives no logs of a container that it removes.
+      // The container is removed or being removed.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while reading logs", e);
     }
   }
 
-  /** Passes on the bytes that the engine sends of a container's or a command's output. */
+  /** A callback that passes the payload of each output frame to the sink. */
   public static ResultCallback.Adapter<Frame> payloadsTo(Consumer<byte[]> sink) {
     return new ResultCallback.Adapter<>() {
       @Override

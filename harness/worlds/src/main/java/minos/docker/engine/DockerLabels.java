@@ -15,19 +15,19 @@ public final class DockerLabels {
   /** The label of clusters that the user wants to keep. */
   public static final String KEPT = "minos.kept";
 
-  /** The label of containers with a {@link minos.host.disk.LoopDisk}. */
+  /** Marks containers with a {@link minos.host.disk.LoopDisk}. */
   public static final String DISK = "minos.disk";
 
-  /** The label of volumes with the file of a {@link minos.host.disk.LoopDisk}. */
+  /** Marks volumes that hold a {@link minos.host.disk.LoopDisk} backing file. */
   public static final String DISK_FILE = "minos.disk-file";
 
   /**
-   * The label of nodes whose image has no tools for network faults; its value is the id of the
-   * container that holds their network.
+   * Marks nodes whose image has no tools for network faults; the value is the id of the sidecar
+   * that owns their network namespace.
    */
   public static final String NETWORK = "minos.network";
 
-  /** The label of images with a hash of the files that they were built from. */
+  /** An image label; the value is a hash of the image's source files. */
   public static final String FINGERPRINT = "minos.fingerprint";
 
   private DockerLabels() {}

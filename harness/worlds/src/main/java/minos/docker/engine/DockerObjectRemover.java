@@ -23,7 +23,7 @@ public record DockerObjectRemover(Engine engine) {
             engine.client().removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec());
   }
 
-  /** Removes a volume; if it contains the file of a {@link LoopDisk}, releases that first. */
+  /** Removes a volume; if it backs a {@link LoopDisk}, releases the disk first. */
   public boolean removeVolume(String name) {
     return tryRemove(
         "volume " + name,
@@ -31,13 +31,13 @@ public record DockerObjectRemover(Engine engine) {
           InspectVolumeResponse volume = engine.client().inspectVolumeCmd(name).exec();
           Map<String, String> labels = volume.getLabels();
           if (labels != null && labels.containsKey(DockerLabels.DISK_FILE)) {
-            release(Path.of(volume.getMountpoint()));
+            releaseDisk(Path.of(volume.getMountpoint()));
           }
           engine.client().removeVolumeCmd(name).exec();
         });
   }
 
-  private static void release(Path folder) {
+  private static void releaseDisk(Path folder) {
     try {
       LoopDisk.release(folder);
     } catch (ClusterFailed e) {
@@ -49,7 +49,7 @@ public record DockerObjectRemover(Engine engine) {
     return tryRemove("network " + name, () -> engine.client().removeNetworkCmd(name).exec());
   }
 
-  private static boolean tryRemove(String what, Runnable removal) {
+  private static boolean tryRemove(String description, Runnable removal) {
     try {
       removal.run();
       return true;
@@ -60,7 +60,7 @@ public record DockerObjectRemover(Engine engine) {
           && String.valueOf(e.getMessage()).contains("already in progress")) {
         return true; // The engine is removing it already.
       }
-      LOG.warn("{} was not removed: {}", what, Engine.reason(e));
+      LOG.warn("{} was not removed: {}", description, Engine.reason(e));
       return false;
     }
   }

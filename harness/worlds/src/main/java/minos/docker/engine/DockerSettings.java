@@ -28,14 +28,14 @@ public record DockerSettings(Map<String, String> environment) {
   private static final int PORT = 2375;
   private static final int TLS_PORT = 2376;
 
-  private String variable(String name) {
+  private String envVariable(String name) {
     return environment.getOrDefault(name, "");
   }
 
   private Path configFolder() {
-    return variable("DOCKER_CONFIG").isEmpty()
+    return envVariable("DOCKER_CONFIG").isEmpty()
         ? Path.of(environment.getOrDefault("HOME", "/root"), ".docker")
-        : Path.of(variable("DOCKER_CONFIG"));
+        : Path.of(envVariable("DOCKER_CONFIG"));
   }
 
   /**
@@ -43,12 +43,12 @@ public record DockerSettings(Map<String, String> environment) {
    * engine, any other sockets that exist.
    */
   public List<TransportConfig> engines() {
-    if (variable("DOCKER_HOST").startsWith(SshTunnel.SCHEME + ":")) {
+    if (envVariable("DOCKER_HOST").startsWith(SshTunnel.SCHEME + ":")) {
       // Testcontainers does not support ssh endpoints.
       return List.of(
-          TransportConfig.builder().dockerHost(URI.create(variable("DOCKER_HOST"))).build());
+          TransportConfig.builder().dockerHost(URI.create(envVariable("DOCKER_HOST"))).build());
     }
-    if (!variable("DOCKER_TLS_VERIFY").isEmpty()) {
+    if (!envVariable("DOCKER_TLS_VERIFY").isEmpty()) {
       // Unlike the docker command, the Java client has no default certificate path.
       System.setProperty("DOCKER_CERT_PATH", certificateFolder());
     }
@@ -82,9 +82,9 @@ public record DockerSettings(Map<String, String> environment) {
 
   /** The folder with the TLS certificates. */
   String certificateFolder() {
-    return variable("DOCKER_CERT_PATH").isEmpty()
+    return envVariable("DOCKER_CERT_PATH").isEmpty()
         ? configFolder().toString()
-        : variable("DOCKER_CERT_PATH");
+        : envVariable("DOCKER_CERT_PATH");
   }
 
   /** Adds Docker's default port to a TCP endpoint without a port. */
@@ -92,7 +92,7 @@ public record DockerSettings(Map<String, String> environment) {
     if (!"tcp".equals(endpoint.getScheme()) || endpoint.getPort() >= 0) {
       return endpoint;
     }
-    int port = variable("DOCKER_TLS_VERIFY").isEmpty() ? PORT : TLS_PORT;
+    int port = envVariable("DOCKER_TLS_VERIFY").isEmpty() ? PORT : TLS_PORT;
     return URI.create("tcp://" + endpoint.getHost() + ":" + port);
   }
 
@@ -101,12 +101,12 @@ public record DockerSettings(Map<String, String> environment) {
    * it.
    */
   public Optional<String> missingContext() {
-    if (!variable("DOCKER_HOST").isEmpty()) {
+    if (!envVariable("DOCKER_HOST").isEmpty()) {
       return Optional.empty();
     }
     String context =
-        variable("DOCKER_CONTEXT").isEmpty() ? currentContext() : variable("DOCKER_CONTEXT");
-    boolean known =
+        envVariable("DOCKER_CONTEXT").isEmpty() ? currentContext() : envVariable("DOCKER_CONTEXT");
+    boolean exists =
         context.isEmpty()
             || context.equals("default")
             || Files.exists(
@@ -114,7 +114,7 @@ public record DockerSettings(Map<String, String> environment) {
                     .resolve("contexts/meta")
                     .resolve(HexFormat.of().formatHex(Sha256.of(context)))
                     .resolve("meta.json"));
-    return known ? Optional.empty() : Optional.of(context);
+    return exists ? Optional.empty() : Optional.of(context);
   }
 
   private String currentContext() {

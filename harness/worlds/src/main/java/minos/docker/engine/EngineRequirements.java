@@ -15,7 +15,7 @@ public final class EngineRequirements {
    * but can neither list nor pause their processes, so that no kill or pause can be proven.
    */
   public static Optional<String> whyUnusable(Engine engine) {
-    return whyUnusable(driver(engine));
+    return whyUnusable(cgroupDriver(engine));
   }
 
   static Optional<String> whyUnusable(String cgroupDriver) {
@@ -26,7 +26,7 @@ public final class EngineRequirements {
         : Optional.empty();
   }
 
-  private static String driver(Engine engine) {
+  private static String cgroupDriver(Engine engine) {
     try {
       return String.valueOf(engine.client().infoCmd().exec().getCGroupDriver());
     } catch (DockerException e) {

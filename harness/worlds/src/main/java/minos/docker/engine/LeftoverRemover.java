@@ -59,7 +59,7 @@ public final class LeftoverRemover {
   /** Finds all resources whose Minos process has ended. */
   public static List<Leftover> find(Engine engine) throws ClusterFailed {
     List<Leftover> leftovers = new ArrayList<>(findByLabels(engine, LeftoverRemover::isAbandoned));
-    TemporaryFolders.abandoned()
+    TemporaryFolders.findAbandoned()
         .forEach(folder -> leftovers.add(new Leftover(Kind.FOLDER, folder.toString(), "build")));
     return List.copyOf(leftovers);
   }
@@ -77,17 +77,17 @@ public final class LeftoverRemover {
    * Removes all resources whose Minos process has ended, and checks the result.
    *
    * @return the removed leftovers
-   * @throws ClusterFailed if any of it is still there
+   * @throws ClusterFailed if any leftover remains
    */
   public static List<Leftover> remove(Engine engine) throws ClusterFailed {
     List<Leftover> leftovers = find(engine);
-    DockerObjectRemover removal = new DockerObjectRemover(engine);
+    DockerObjectRemover remover = new DockerObjectRemover(engine);
     for (Leftover leftover : leftovers) {
       LOG.info("removing {} of killed run {}", leftover, leftover.run());
       switch (leftover.kind()) {
-        case CONTAINER -> removal.removeContainer(leftover.name());
-        case VOLUME -> removal.removeVolume(leftover.name());
-        case NETWORK -> removal.removeNetwork(leftover.name());
+        case CONTAINER -> remover.removeContainer(leftover.name());
+        case VOLUME -> remover.removeVolume(leftover.name());
+        case NETWORK -> remover.removeNetwork(leftover.name());
         case FOLDER -> Folders.deleteTemporary(Path.of(leftover.name()));
       }
     }
@@ -128,19 +128,20 @@ public final class LeftoverRemover {
             run.getKey()
                 + ": "
                 + run.getValue().entrySet().stream()
-                    .map(kind -> counted(kind.getKey(), kind.getValue()))
+                    .map(kind -> formatCount(kind.getKey(), kind.getValue()))
                     .collect(joining(", ")))
         .toList();
   }
 
-  private static String counted(Kind kind, long count) {
+  private static String formatCount(Kind kind, long count) {
     return count + " " + kind.name().toLowerCase(Locale.ROOT) + (count == 1 ? "" : "s");
   }
 
   static boolean isAbandoned(Map<String, String> labels) {
     Optional<OwnerProcess> owner =
         Optional.ofNullable(labels.get(DockerLabels.OWNER)).flatMap(OwnerProcess::parse);
-    return !labels.containsKey(DockerLabels.KEPT) && owner.filter(OwnerProcess::isGone).isPresent();
+    return !labels.containsKey(DockerLabels.KEPT)
+        && owner.filter(OwnerProcess::hasExited).isPresent();
   }
 
   private static List<Leftover> findByLabels(
@@ -155,7 +156,7 @@ public final class LeftoverRemover {
               .withLabelFilter(List.of(OWN_LABEL_FILTER))
               .exec()) {
         String name = container.getNames()[0].replaceFirst("^/", "");
-        add(leftovers, labelFilter, Kind.CONTAINER, name, container.getLabels());
+        addIfMatching(leftovers, labelFilter, Kind.CONTAINER, name, container.getLabels());
       }
       var volumes =
           engine
@@ -166,7 +167,8 @@ public final class LeftoverRemover {
               .getVolumes();
       if (volumes != null) {
         volumes.forEach(volume ->
-            add(leftovers, labelFilter, Kind.VOLUME, volume.getName(), volume.getLabels()));
+            addIfMatching(
+                leftovers, labelFilter, Kind.VOLUME, volume.getName(), volume.getLabels()));
       }
       engine
           .client()
@@ -174,14 +176,15 @@ public final class LeftoverRemover {
           .withFilter("label", List.of(OWN_LABEL_FILTER))
           .exec()
           .forEach(network ->
-              add(leftovers, labelFilter, Kind.NETWORK, network.getName(), network.getLabels()));
+              addIfMatching(
+                  leftovers, labelFilter, Kind.NETWORK, network.getName(), network.getLabels()));
     } catch (DockerException e) {
       throw new ClusterFailed("cannot list the containers of Docker: " + Engine.reason(e), e);
     }
     return List.copyOf(leftovers);
   }
 
-  private static void add(
+  private static void addIfMatching(
       List<Leftover> leftovers,
       Predicate<Map<String, String>> labelFilter,
       Kind kind,

@@ -22,7 +22,7 @@ import minos.local.LocalProgram;
 public record SshTunnel(Process ssh, URI socket, String host) {
   public static final String SCHEME = "ssh";
 
-  private static final String READY = "minos-tunnel-ready";
+  private static final String READY_MARKER = "minos-tunnel-ready";
   private static final String DEFAULT_SOCKET = "/var/run/docker.sock";
   private static final String HOSTNAME_PREFIX = "hostname ";
   private static final Duration CONFIG_LOOKUP_TIMEOUT = Duration.ofSeconds(10);
@@ -31,32 +31,32 @@ public record SshTunnel(Process ssh, URI socket, String host) {
   /**
    * Opens a tunnel, or returns the open one.
    *
-   * @param engine {@code ssh://[user@]host[:port][/path/to/docker.sock]}
+   * @param endpoint {@code ssh://[user@]host[:port][/path/to/docker.sock]}
    * @throws IOException if ssh is missing or fails; the message is its last output
    */
-  public static synchronized SshTunnel to(URI engine) throws IOException {
-    SshTunnel tunnel = OPEN_TUNNELS.get(engine);
+  public static synchronized SshTunnel to(URI endpoint) throws IOException {
+    SshTunnel tunnel = OPEN_TUNNELS.get(endpoint);
     if (tunnel == null || !tunnel.ssh.isAlive()) {
-      tunnel = open(engine);
-      OPEN_TUNNELS.put(engine, tunnel);
+      tunnel = open(endpoint);
+      OPEN_TUNNELS.put(endpoint, tunnel);
     }
     return tunnel;
   }
 
-  private static SshTunnel open(URI engine) throws IOException {
-    if (engine.getHost() == null) {
+  private static SshTunnel open(URI endpoint) throws IOException {
+    if (endpoint.getHost() == null) {
       throw new IOException("must be ssh://[user@]host[:port]");
     }
     Path folder = Files.createTempDirectory("minos-ssh-");
     Path socket = folder.resolve("docker.sock");
     folder.toFile().deleteOnExit();
     socket.toFile().deleteOnExit(); // files are deleted in reverse order of registration
-    Process ssh = LocalProgram.of(sshCommand(engine, socket)).detached().start();
+    Process ssh = LocalProgram.of(sshCommand(endpoint, socket)).detached().start();
     List<String> outputLines = new ArrayList<>();
     BufferedReader output = ssh.inputReader();
     for (String line = output.readLine(); line != null; line = output.readLine()) {
-      if (line.equals(READY)) {
-        return new SshTunnel(ssh, URI.create("unix://" + socket), host(engine));
+      if (line.equals(READY_MARKER)) {
+        return new SshTunnel(ssh, URI.create("unix://" + socket), host(endpoint));
       }
       outputLines.add(line.strip());
     }
@@ -65,8 +65,8 @@ public record SshTunnel(Process ssh, URI socket, String host) {
   }
 
   /** Resolves an alias of the user's ssh settings. */
-  private static String host(URI engine) {
-    String destination = SCHEME + "://" + engine.getRawAuthority();
+  private static String host(URI endpoint) {
+    String destination = SCHEME + "://" + endpoint.getRawAuthority();
     return LocalProgram.of("ssh", "-G", destination)
         .run(CONFIG_LOOKUP_TIMEOUT)
         .output()
@@ -74,14 +74,14 @@ public record SshTunnel(Process ssh, URI socket, String host) {
         .filter(line -> line.startsWith(HOSTNAME_PREFIX))
         .map(line -> line.substring(HOSTNAME_PREFIX.length()))
         .findFirst()
-        .orElse(engine.getHost());
+        .orElse(endpoint.getHost());
   }
 
   /**
    * The command that starts ssh, without prompts: nobody would answer them in an unattended run.
    */
-  static List<String> sshCommand(URI engine, Path socket) {
-    String remoteSocket = engine.getPath().length() > 1 ? engine.getPath() : DEFAULT_SOCKET;
+  static List<String> sshCommand(URI endpoint, Path socket) {
+    String remoteSocket = endpoint.getPath().length() > 1 ? endpoint.getPath() : DEFAULT_SOCKET;
     return List.of(
         "ssh",
         "-T",
@@ -90,7 +90,7 @@ public record SshTunnel(Process ssh, URI socket, String host) {
         "-oServerAliveInterval=10",
         "-oExitOnForwardFailure=yes",
         "-L" + socket + ":" + remoteSocket,
-        SCHEME + "://" + engine.getRawAuthority(),
-        "echo " + READY + "; cat >/dev/null");
+        SCHEME + "://" + endpoint.getRawAuthority(),
+        "echo " + READY_MARKER + "; cat >/dev/null");
   }
 }

@@ -16,7 +16,7 @@ import minos.local.OwnerProcess;
  */
 public final class TemporaryFolders {
   private static final String SUFFIX_SEPARATOR = "+";
-  private static final Pattern NAME = Pattern.compile("minos-[a-z]+-(\\d+@\\d+@.+)\\+\\d+");
+  private static final Pattern NAME_PATTERN = Pattern.compile("minos-[a-z]+-(\\d+@\\d+@.+)\\+\\d+");
 
   private TemporaryFolders() {}
 
@@ -30,7 +30,7 @@ public final class TemporaryFolders {
   }
 
   /** Folders whose process has ended without removing them. */
-  static List<Path> abandoned() {
+  static List<Path> findAbandoned() {
     Path parent = Path.of(System.getProperty("java.io.tmpdir"));
     try (Stream<Path> folders = Files.list(parent)) {
       return folders.filter(TemporaryFolders::isAbandoned).sorted().toList();
@@ -40,8 +40,8 @@ public final class TemporaryFolders {
   }
 
   private static boolean isAbandoned(Path folder) {
-    Matcher name = NAME.matcher(folder.getFileName().toString());
+    Matcher name = NAME_PATTERN.matcher(folder.getFileName().toString());
     return name.matches()
-        && OwnerProcess.parse(name.group(1)).filter(OwnerProcess::isGone).isPresent();
+        && OwnerProcess.parse(name.group(1)).filter(OwnerProcess::hasExited).isPresent();
   }
 }

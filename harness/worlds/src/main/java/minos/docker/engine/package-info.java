@@ -1,5 +1,5 @@
 /**
- * Finds the engine, and reads, labels and removes what it holds. Read {@link
+ * Finds the Docker engine, and reads, labels and removes its objects. Read {@link
  * minos.docker.engine.DockerSettings} first.
  */
 @NullMarked

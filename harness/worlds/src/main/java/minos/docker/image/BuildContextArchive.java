@@ -11,18 +11,18 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
- * Packs the files from which Minos builds an image into an archive that the engine can read.
+ * Packs the build context of an image into a tar archive.
  *
  * <p>The archive is not compressed: the Docker client would spend seconds compressing a Java
  * runtime, only to send it over a local socket.
  */
 public final class BuildContextArchive {
-  private static final int EXECUTABLE = 0755;
-  private static final int READABLE = 0644;
+  private static final int EXECUTABLE_MODE = 0755;
+  private static final int REGULAR_MODE = 0644;
 
   private BuildContextArchive() {}
 
-  /** Writes all files below a folder, with their links and whether they can be executed. */
+  /** Archives all files below a folder, preserving symlinks and executable bits. */
   public static void write(Path folder, Path archive) throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.walk(folder)) {
@@ -47,7 +47,7 @@ public final class BuildContextArchive {
     } else {
       TarArchiveEntry entry = new TarArchiveEntry(name);
       entry.setSize(Files.size(file));
-      entry.setMode(Files.isExecutable(file) ? EXECUTABLE : READABLE);
+      entry.setMode(Files.isExecutable(file) ? EXECUTABLE_MODE : REGULAR_MODE);
       tar.putArchiveEntry(entry);
       Files.copy(file, tar);
     }

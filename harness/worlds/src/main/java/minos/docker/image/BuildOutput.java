@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /** Collects the output of an image build, to explain its failure. */
 public final class BuildOutput {
-  /** The colour with which an engine marks the standard error of a command. */
+  /** The ANSI code with which the engine marks a command's stderr. */
   private static final String RED = "\u001b[91m";
 
   private static final int LINES_MAX = 2;
@@ -14,15 +14,15 @@ public final class BuildOutput {
   private final StringBuilder stderr = new StringBuilder();
 
   /** Adds output: a line, a part of one, or several. */
-  public void add(String piece) {
-    if (piece.startsWith("Step ")) {
+  public void add(String chunk) {
+    if (chunk.startsWith("Step ")) {
       stdout.setLength(0);
       stderr.setLength(0);
     }
-    (piece.startsWith(RED) ? stderr : stdout).append(stripColours(piece));
+    (chunk.startsWith(RED) ? stderr : stdout).append(stripColours(chunk));
   }
 
-  /** The last error lines of the last step, or its last line, joined; empty if it had no output. */
+  /** The last stderr lines of the last step, joined, or else its last stdout line; may be empty. */
   public String lastOutput() {
     List<String> lines = lines(stderr).toList();
     if (lines.isEmpty()) {
@@ -39,7 +39,7 @@ public final class BuildOutput {
         .filter(line -> !line.isEmpty());
   }
 
-  /** Removes the codes for colours. */
+  /** Removes ANSI colour codes. */
   public static String stripColours(String text) {
     return text.replaceAll("\u001b\\[[\\d;]*m", "");
   }

@@ -29,7 +29,7 @@ public final class BuiltImages {
     String build() throws ClusterFailed;
   }
 
-  private record BuildState(Optional<String> id, List<String> files) {}
+  private record BuildState(Optional<String> id, List<String> fileStats) {}
 
   /**
    * Builds an image, unless this process has built it from the same files.
@@ -42,16 +42,16 @@ public final class BuiltImages {
     AtomicReference<BuildState> lastBuild =
         BY_NAME.computeIfAbsent(name, any -> new AtomicReference<>());
     synchronized (lastBuild) {
-      Optional<List<String>> files = files(context);
-      if (files.isEmpty()
-          || !new BuildState(currentId.get(), files.get()).equals(lastBuild.get())) {
-        lastBuild.set(new BuildState(Optional.of(builder.build()), files.orElse(List.of())));
+      Optional<List<String>> fileStats = fileStats(context);
+      if (fileStats.isEmpty()
+          || !new BuildState(currentId.get(), fileStats.get()).equals(lastBuild.get())) {
+        lastBuild.set(new BuildState(Optional.of(builder.build()), fileStats.orElse(List.of())));
       }
     }
   }
 
-  /** The name, size and time of each file; empty if some cannot be read. */
-  private static Optional<List<String>> files(Path context) {
+  /** The path, size and mtime of each file; empty on an I/O error. */
+  private static Optional<List<String>> fileStats(Path context) {
     try (Stream<Path> all = Files.walk(context)) {
       return Optional.of(
           all.map(Path::toFile)

@@ -8,11 +8,11 @@ import minos.docker.Engine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The defaults of an image: the command of its containers, and the folder of their data.
+ * The default command and data folders of an image.
  *
- * @param entrypoint first words of the command
- * @param arguments further words of the command
- * @param volumes folders whose files outlive a container; may be empty
+ * @param entrypoint the image's ENTRYPOINT
+ * @param arguments the image's CMD
+ * @param volumes the image's VOLUME folders; may be empty
  */
 public record ImageDefaults(List<String> entrypoint, List<String> arguments, List<String> volumes) {
 
@@ -26,8 +26,8 @@ public record ImageDefaults(List<String> entrypoint, List<String> arguments, Lis
     }
     Map<String, ?> volumes = config.getVolumes();
     return new ImageDefaults(
-        words(config.getEntrypoint()),
-        words(config.getCmd()),
+        listOrEmpty(config.getEntrypoint()),
+        listOrEmpty(config.getCmd()),
         volumes == null ? List.of() : List.copyOf(volumes.keySet()));
   }
 
@@ -53,7 +53,7 @@ public record ImageDefaults(List<String> entrypoint, List<String> arguments, Lis
     return command().stream().anyMatch(word -> !SHELLS.contains(word));
   }
 
-  private static List<String> words(String @Nullable [] command) {
+  private static List<String> listOrEmpty(String @Nullable [] command) {
     return command == null ? List.of() : List.of(command);
   }
 }

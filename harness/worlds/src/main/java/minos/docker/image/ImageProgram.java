@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param engine the engine that has the image
  * @param container a container created from the image, and never started
- * @param path the folders in the image's PATH
+ * @param searchPath the folders in the image's PATH
  */
-public record ImageProgram(Engine engine, String container, List<String> path) {
+public record ImageProgram(Engine engine, String container, List<String> searchPath) {
   private static final Map<String, Optional<String>> OBSTACLE_CACHE = new ConcurrentHashMap<>();
-  private static final int LINKS_MAX = 8;
+  private static final int SYMLINKS_MAX = 8;
   private static final int BYTES_MAX = 1 << 29;
 
-  /** The beginning of the data that the Go compiler writes into each program. */
+  /** The magic bytes of the build info in every Go binary. */
   private static final String GO_BUILD_MARKER = "\u00ff Go buildinf:";
 
   private static final String ELF_MAGIC = "\u007fELF";
@@ -50,53 +50,53 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
         return Optional.empty();
       }
       ImageDefaults defaults = ImageDefaults.of(engine, image);
-      List<String> words = defaults.startsServer() ? defaults.command() : command;
-      List<String> first = words.stream().limit(2).toList();
+      List<String> argv = defaults.startsServer() ? defaults.command() : command;
+      List<String> argvPrefix = argv.stream().limit(2).toList();
       return OBSTACLE_CACHE.computeIfAbsent(
-          id.get() + " " + first,
+          id.get() + " " + argvPrefix,
           unused ->
-              serverExecutable(first, name -> read(engine, image, name))
+              serverExecutable(argvPrefix, name -> readProgram(engine, image, name))
                   .flatMap(ImageProgram::obstacle));
     } catch (ClusterFailed | DockerException e) {
-      return Optional.empty(); // the start of the cluster reports it
+      return Optional.empty(); // starting the cluster reports the error
     }
   }
 
   /**
-   * Returns the content of the server's executable. A script may end by starting its argument, as
-   * in {@code docker-entrypoint.sh mongod}.
+   * Returns the content of the server's executable. A wrapper script may exec its argument, as in
+   * {@code docker-entrypoint.sh mongod}.
    */
   static Optional<String> serverExecutable(
       List<String> command, Function<String, Optional<String>> fileReader) {
-    Optional<String> first = command.stream().findFirst().flatMap(fileReader);
-    return first
+    Optional<String> firstFile = command.stream().findFirst().flatMap(fileReader);
+    return firstFile
         .filter(file -> file.startsWith(ELF_MAGIC) || command.size() == 1)
-        .or(() -> first.flatMap(script -> fileReader.apply(command.get(1))));
+        .or(() -> firstFile.flatMap(script -> fileReader.apply(command.get(1))));
   }
 
-  /** Finds out from the program file whether libfaketime can change its clock. */
-  static Optional<String> obstacle(String program) {
-    if (!program.startsWith(ELF_MAGIC)) {
+  /** Why libfaketime cannot work with this executable, judged by its content; may be empty. */
+  static Optional<String> obstacle(String content) {
+    if (!content.startsWith(ELF_MAGIC)) {
       return Optional.empty(); // a script
     }
-    if (program.contains(GO_BUILD_MARKER)) {
+    if (content.contains(GO_BUILD_MARKER)) {
       return Optional.of(
           "its server is written in Go, which reads the clock of the kernel directly");
     }
-    if (program.contains("/ld-musl-")) {
+    if (content.contains("/ld-musl-")) {
       return Optional.of(
           "its server uses the C library musl, with which libfaketime does not work");
     }
-    if (program.contains("tcmalloc_internal") || program.contains("tcmalloc/internal/")) {
+    if (content.contains("tcmalloc_internal") || content.contains("tcmalloc/internal/")) {
       // TCMalloc's first allocation calls poll, in which libfaketime allocates.
       return Optional.of("its server has TCMalloc, which libfaketime deadlocks");
     }
-    return program.contains("/ld-linux")
+    return content.contains("/ld-linux")
         ? Optional.empty()
         : Optional.of("its server is linked statically, so libfaketime cannot be loaded");
   }
 
-  private static Optional<String> read(Engine engine, String image, String name) {
+  private static Optional<String> readProgram(Engine engine, String image, String name) {
     String container =
         engine
             .client()
@@ -107,10 +107,10 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
             .getId();
     try {
       ContainerConfig config = engine.client().inspectImageCmd(image).exec().getConfig();
-      ImageProgram program = new ImageProgram(engine, container, path(config));
+      ImageProgram program = new ImageProgram(engine, container, searchPath(config));
       return name.startsWith("/")
           ? program.readFile(name)
-          : program.path().stream()
+          : program.searchPath().stream()
               .flatMap(folder -> program.readFile(folder + "/" + name).stream())
               .findFirst();
     } finally {
@@ -118,7 +118,7 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
     }
   }
 
-  private static List<String> path(@Nullable ContainerConfig config) {
+  private static List<String> searchPath(@Nullable ContainerConfig config) {
     String[] environment = config == null ? null : config.getEnv();
     return Arrays.stream(environment == null ? new String[0] : environment)
         .filter(variable -> variable.startsWith("PATH="))
@@ -126,10 +126,10 @@ public record ImageProgram(Engine engine, String container, List<String> path) {
         .toList();
   }
 
-  /** The bytes of a file as characters; follows links. */
+  /** Reads a file as Latin-1; follows symlinks. */
   private Optional<String> readFile(String name) {
     String currentPath = name;
-    for (int link = 0; link < LINKS_MAX; link++) {
+    for (int link = 0; link < SYMLINKS_MAX; link++) {
       try (InputStream stream =
               engine.client().copyArchiveFromContainerCmd(container, currentPath).exec();
           TarArchiveInputStream tar = new TarArchiveInputStream(stream)) {

@@ -16,8 +16,8 @@ import minos.docker.Engine;
 import minos.docker.Images;
 
 /**
- * Pulls images from a registry. Detects within seconds that no registry can be reached, for which
- * an engine may take minutes.
+ * Pulls images from a registry. Detects an unreachable registry within seconds; the engine may take
+ * minutes.
  */
 public final class ImagePuller {
   private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(5);
@@ -57,8 +57,8 @@ public final class ImagePuller {
   }
 
   /**
-   * Pulls an image with a time limit after the first response of the registry; returns the error,
-   * if any.
+   * Pulls an image; the time limit starts at the registry's first response. Returns the error, if
+   * any.
    */
   private static Optional<String> pull(
       Engine engine, String image, PullCallback callback, Duration limit) {
@@ -78,7 +78,7 @@ public final class ImagePuller {
     }
   }
 
-  /** A pull with its progress; all layers of an image are pulled concurrently. */
+  /** Tracks the progress of a pull; layers are downloaded concurrently. */
   private static final class PullCallback extends ResultCallback.Adapter<PullResponseItem> {
     private final CountDownLatch firstResponse = new CountDownLatch(1);
     private final Map<String, ProgressDetail> layers = new ConcurrentHashMap<>();

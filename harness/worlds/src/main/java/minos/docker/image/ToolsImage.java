@@ -53,27 +53,27 @@ public final class ToolsImage {
    */
   public static void ensure(Engine engine, Consumer<String> log) throws ClusterFailed {
     String launcher = BundledText.of(ServerClocks.class, ServerClocks.LAUNCHER);
-    String clocks = BundledText.of(ServerClocks.class, ServerClocks.PRINT_CLOCKS_SCRIPT);
+    String clocksScript = BundledText.of(ServerClocks.class, ServerClocks.PRINT_CLOCKS_SCRIPT);
     Images.ensure(
         engine,
         NAME,
-        DOCKERFILE + Integer.toHexString((launcher + clocks).hashCode()),
+        DOCKERFILE + Integer.toHexString((launcher + clocksScript).hashCode()),
         folder -> {
           Files.writeString(folder.resolve("Dockerfile"), DOCKERFILE);
           Files.writeString(folder.resolve(ServerClocks.LAUNCHER), launcher);
-          Files.writeString(folder.resolve(ServerClocks.PRINT_CLOCKS_SCRIPT), clocks);
+          Files.writeString(folder.resolve(ServerClocks.PRINT_CLOCKS_SCRIPT), clocksScript);
         },
         log);
   }
 
   /** The command that creates an idle container, in which Minos later runs its tools. */
   public static CreateContainerCmd idleContainerCommand(
-      Engine engine, Map<String, String> labels, HostConfig host) {
+      Engine engine, Map<String, String> labels, HostConfig hostConfig) {
     return engine
         .client()
         .createContainerCmd(NAME)
         .withLabels(labels)
         .withEntrypoint("sleep", "infinity")
-        .withHostConfig(host);
+        .withHostConfig(hostConfig);
   }
 }

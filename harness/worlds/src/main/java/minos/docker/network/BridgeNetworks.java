@@ -34,23 +34,23 @@ public final class BridgeNetworks {
   public static Subnet createInFreeSubnet(
       Engine engine, Collection<String> fixedAddresses, NetworkCreator creator)
       throws ClusterFailed {
-    String refusal = "all subnets of Minos are in use; remove unused Docker networks";
+    String lastError = "all subnets of Minos are in use; remove unused Docker networks";
     for (Subnet subnet :
         fixedAddresses.isEmpty()
-            ? Subnet.free(usedSubnets(engine))
+            ? Subnet.freeSubnets(usedSubnets(engine))
             : List.of(subnetContaining(fixedAddresses, usedSubnets(engine)))) {
       try {
         creator.createIn(subnet);
         return subnet;
       } catch (DockerException e) {
-        refusal = Engine.reason(e);
+        lastError = Engine.reason(e);
         // Another run has taken the subnet meanwhile: try the next one.
-        if (!refusal.contains("overlap")) {
-          throw new ClusterFailed(EngineErrorExplainer.explain(refusal), e);
+        if (!lastError.contains("overlap")) {
+          throw new ClusterFailed(EngineErrorExplainer.explain(lastError), e);
         }
       }
     }
-    throw new ClusterFailed("Docker cannot create a network: " + refusal);
+    throw new ClusterFailed("Docker cannot create a network: " + lastError);
   }
 
   private static Subnet subnetContaining(

@@ -40,23 +40,23 @@ import minos.time.Polling;
  */
 public final class ContainerAddressingProbe {
   private static final int PORT = 7000;
-  private static final Duration START_LIMIT = Duration.ofSeconds(15);
-  private static final Duration ANSWER_LIMIT = Duration.ofMillis(1500);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration REPLY_TIMEOUT = Duration.ofMillis(1500);
   private static final String LOOPBACK = "127.0.0.1";
   private static final String READY = "ready";
 
-  /** Finds the id of the container in which Minos runs, in the list of its mounts. */
+  /** Matches the id of Minos's own container in /proc/self/mountinfo. */
   private static final Pattern OWN_CONTAINER =
       Pattern.compile("/[a-z-]*containers/([0-9a-f]{64})/");
 
-  private static final AtomicInteger PROBES = new AtomicInteger();
+  private static final AtomicInteger PROBE_COUNT = new AtomicInteger();
 
   private final Engine engine;
 
   /** The unique name of the test network, which the test server also sends as its reply. */
   private final String name =
       "minos-probe-%08x-%d"
-          .formatted(OwnerProcess.self().label().hashCode(), PROBES.incrementAndGet());
+          .formatted(OwnerProcess.self().label().hashCode(), PROBE_COUNT.incrementAndGet());
 
   public ContainerAddressingProbe(Engine engine) {
     this.engine = engine;
@@ -68,7 +68,8 @@ public final class ContainerAddressingProbe {
           BridgeNetworks.createInFreeSubnet(
               engine,
               List.of(),
-              free -> BridgeNetworks.create(engine, name, free, DockerLabels.of("probe")));
+              candidate ->
+                  BridgeNetworks.create(engine, name, candidate, DockerLabels.of("probe")));
       return isBridgeLocal(subnet.gateway()) ? ContainerReachability.DIRECT : probeWithContainer();
     } catch (DockerException e) {
       throw new ClusterFailed("cannot find out how to reach containers: " + Engine.reason(e), e);
@@ -84,26 +85,26 @@ public final class ContainerAddressingProbe {
   private boolean isBridgeLocal(String gateway) {
     String id = engine.client().inspectNetworkCmd().withNetworkId(name).exec().getId();
     try {
-      NetworkInterface found = NetworkInterface.getByInetAddress(Subnet.inetAddress(gateway));
-      return found != null && found.getName().equals("br-" + id.substring(0, 12));
+      NetworkInterface device = NetworkInterface.getByInetAddress(Subnet.inetAddress(gateway));
+      return device != null && device.getName().equals("br-" + id.substring(0, 12));
     } catch (SocketException e) {
       return false;
     }
   }
 
   private ContainerReachability probeWithContainer() throws ClusterFailed {
-    List<String> hosts = hosts();
+    List<String> hosts = candidateHosts();
     Optional<String> image =
         Images.id(engine, Images.BASE).or(() -> Images.built(engine).stream().findFirst());
     if (image.isEmpty()) {
       return new ContainerReachability(
           hosts.getFirst()); // without an image to try, assume the usual case
     }
-    String container = create(image.get(), serverScript(name));
+    String container = createContainer(image.get(), serverScript(name));
     try {
       engine.client().startContainerCmd(container).exec();
       if (!Polling.until(
-          START_LIMIT, () -> ContainerLogs.readAll(engine, container).contains(READY))) {
+          START_TIMEOUT, () -> ContainerLogs.readAll(engine, container).contains(READY))) {
         throw new ClusterFailed(
             "cannot start a test container: " + ContainerLogs.readAll(engine, container));
       }
@@ -123,7 +124,7 @@ public final class ContainerAddressingProbe {
         .formatted(PORT, READY, reply);
   }
 
-  private String create(String image, String program) {
+  private String createContainer(String image, String program) {
     return engine
         .client()
         .createContainerCmd(image)
@@ -175,8 +176,8 @@ public final class ContainerAddressingProbe {
 
   private static boolean repliesWith(InetSocketAddress address, String reply) {
     try (Socket socket = new Socket()) {
-      socket.connect(address, (int) ANSWER_LIMIT.toMillis());
-      socket.setSoTimeout((int) ANSWER_LIMIT.toMillis());
+      socket.connect(address, (int) REPLY_TIMEOUT.toMillis());
+      socket.setSoTimeout((int) REPLY_TIMEOUT.toMillis());
       byte[] received = socket.getInputStream().readNBytes(reply.length());
       return new String(received, StandardCharsets.UTF_8).equals(reply);
     } catch (IOException e) {
@@ -188,7 +189,7 @@ public final class ContainerAddressingProbe {
    * Possible hosts of published ports: this machine or, if Minos runs in a container of that
    * engine, the gateway of its network.
    */
-  private List<String> hosts() {
+  private List<String> candidateHosts() {
     try {
       Matcher ownContainer =
           OWN_CONTAINER.matcher(Files.readString(Path.of("/proc/self/mountinfo")));

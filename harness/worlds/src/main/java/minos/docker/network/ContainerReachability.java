@@ -26,29 +26,29 @@ public record ContainerReachability(String host) {
    */
   public static ContainerReachability of(Engine engine) throws ClusterFailed {
     String endpoint = engine.endpoint().toString();
-    ContainerReachability known = CACHE_BY_ENDPOINT.get(endpoint);
-    if (known != null) {
-      return known;
+    ContainerReachability cached = CACHE_BY_ENDPOINT.get(endpoint);
+    if (cached != null) {
+      return cached;
     }
     Optional<String> remoteHost = engine.farHost();
-    ContainerReachability found =
+    ContainerReachability detected =
         remoteHost.isPresent()
             ? new ContainerReachability(remoteHost.get())
             : new ContainerAddressingProbe(engine).probe();
-    CACHE_BY_ENDPOINT.put(endpoint, found);
-    return found;
+    CACHE_BY_ENDPOINT.put(endpoint, detected);
+    return detected;
   }
 
   public boolean isDirect() {
     return host.isEmpty();
   }
 
-  /** The network interface of the Docker host for published ports; empty for all. */
-  public String interfaceFor(Engine engine) {
+  /** The address to which published ports are bound; empty for all interfaces. */
+  public String bindAddress(Engine engine) {
     return engine.farHost().isPresent() ? "" : host;
   }
 
-  /** Describes the way to the containers in words. */
+  /** Describes the route, for messages. */
   @Override
   public String toString() {
     return isDirect() ? "at their own addresses" : "at published ports of " + host;

@@ -16,16 +16,17 @@ public final class PublishedPorts {
   /**
    * Returns the published port for one of a node's ports.
    *
-   * @param address the node's address, in a subnet from {@link minos.docker.network.Subnet#free}
-   * @param perNode the largest number of client ports that any node of the cluster has
-   * @param position the index of the port among this node's ports
+   * @param address the node's address, in a subnet from {@link
+   *     minos.docker.network.Subnet#freeSubnets}
+   * @param portsPerNode the largest number of client ports that any node of the cluster has
+   * @param portIndex the index of the port among this node's ports
    */
-  public static int of(String address, int perNode, int position) {
+  public static int of(String address, int portsPerNode, int portIndex) {
     List<String> octets = List.of(address.split("\\.", -1));
     int network = Integer.parseInt(octets.get(2));
     int node = Integer.parseInt(octets.get(3)) - FIRST_NODE_OCTET;
-    int offset = node * perNode + position;
-    if (position < 0 || offset >= PORTS_PER_NETWORK) {
+    int offset = node * portsPerNode + portIndex;
+    if (portIndex < 0 || offset >= PORTS_PER_NETWORK) {
       throw new IllegalArgumentException("no port to publish for " + address);
     }
     return FIRST_PORT + network * PORTS_PER_NETWORK + offset;

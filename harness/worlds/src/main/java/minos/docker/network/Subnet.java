@@ -8,15 +8,15 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A range of IPv4 addresses.
+ * An IPv4 CIDR block.
  *
- * @param bits the network's address as an unsigned 32-bit number, host part zero
- * @param prefix number of leading bits that are the network's
+ * @param bits the network address as an unsigned 32-bit number, host part zero
+ * @param prefix the prefix length
  */
 public record Subnet(long bits, int prefix) {
   private static final int FIRST_NODE_OCTET = 2;
-  private static final int CANDIDATES = 256;
-  private static final int PREFIX = 24;
+  private static final int SUBNET_COUNT = 256;
+  private static final int PREFIX_LENGTH = 24;
 
   /** Parses an IPv4 subnet such as {@code 10.1.2.0/24}; empty for anything else. */
   static Optional<Subnet> parse(String text) {
@@ -39,13 +39,13 @@ public record Subnet(long bits, int prefix) {
   }
 
   /**
-   * The subnets that are not in use, out of 256 with 254 addresses each, in a part of 10.0.0.0/8
-   * that neither Docker nor common routers use by default.
+   * The unused /24 subnets of 10.213.0.0/16, a range that neither Docker nor common routers use by
+   * default.
    */
-  static List<Subnet> free(List<Subnet> taken) {
-    return LongStream.range(0, CANDIDATES)
-        .mapToObj(thirdOctet -> new Subnet(10L << 24 | 213L << 16 | thirdOctet << 8, PREFIX))
-        .filter(candidate -> taken.stream().noneMatch(candidate::overlaps))
+  static List<Subnet> freeSubnets(List<Subnet> usedSubnets) {
+    return LongStream.range(0, SUBNET_COUNT)
+        .mapToObj(thirdOctet -> new Subnet(10L << 24 | 213L << 16 | thirdOctet << 8, PREFIX_LENGTH))
+        .filter(candidate -> usedSubnets.stream().noneMatch(candidate::overlaps))
         .toList();
   }
 
@@ -72,7 +72,7 @@ public record Subnet(long bits, int prefix) {
   }
 
   static Subnet of(String nodeAddress) {
-    return parse(nodeAddress + "/" + PREFIX)
+    return parse(nodeAddress + "/" + PREFIX_LENGTH)
         .orElseThrow(() -> new IllegalArgumentException("not an IPv4 address: " + nodeAddress));
   }
 

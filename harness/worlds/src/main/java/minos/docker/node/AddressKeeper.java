@@ -34,7 +34,7 @@ public final class AddressKeeper {
   private final Map<String, String> addresses = new HashMap<>();
 
   /** Starts a container. */
-  interface Start {
+  interface Starter {
     void run() throws FaultNotInjected;
   }
 
@@ -69,17 +69,20 @@ public final class AddressKeeper {
    * Starts a container while placeholder containers occupy all free addresses below its original
    * address.
    */
-  synchronized void restart(String node, String container, Start start) throws FaultNotInjected {
+  synchronized void restart(String node, String container, Starter starter)
+      throws FaultNotInjected {
     List<String> placeholders = new ArrayList<>();
     try {
-      for (long free = isFixed(container) ? 0 : countFreeBelow(originalAddress(container));
-          free > 0;
-          free--) {
-        HostConfig host = HostConfig.newHostConfig().withNetworkMode(network);
-        placeholders.add(ToolsImage.idleContainerCommand(engine, labels, host).exec().getId());
+      for (long freeCount =
+              hasFixedAddress(container) ? 0 : countFreeBelow(originalAddress(container));
+          freeCount > 0;
+          freeCount--) {
+        HostConfig hostConfig = HostConfig.newHostConfig().withNetworkMode(network);
+        placeholders.add(
+            ToolsImage.idleContainerCommand(engine, labels, hostConfig).exec().getId());
         engine.client().startContainerCmd(placeholders.getLast()).exec();
       }
-      start.run();
+      starter.run();
       String newAddress = addressIn(network, container);
       if (!newAddress.isEmpty() && !newAddress.equals(originalAddress(container))) {
         throw new FaultNotInjected(
@@ -94,7 +97,7 @@ public final class AddressKeeper {
   }
 
   /** Whether the container's creator has chosen its address, as compose files can. */
-  private boolean isFixed(String container) {
+  private boolean hasFixedAddress(String container) {
     return Optional.ofNullable(networks(container).get(network))
         .map(ContainerNetwork::getIpamConfig)
         .map(ContainerNetwork.Ipam::getIpv4Address)
@@ -104,7 +107,7 @@ public final class AddressKeeper {
 
   private long countFreeBelow(String address) {
     var state = engine.client().inspectNetworkCmd().withNetworkId(network).exec();
-    List<Long> used =
+    List<Long> usedAddresses =
         state.getContainers().values().stream()
             .map(it -> String.valueOf(it.getIpv4Address()))
             .filter(it -> it.contains("."))
@@ -119,7 +122,7 @@ public final class AddressKeeper {
             .findFirst()
             .orElse(Subnet.toNumber(address));
     return LongStream.range(first, Subnet.toNumber(address))
-        .filter(it -> !used.contains(it))
+        .filter(it -> !usedAddresses.contains(it))
         .limit(PLACEHOLDERS_MAX)
         .count();
   }
@@ -128,8 +131,8 @@ public final class AddressKeeper {
    * The container's address in a network; empty if the container is down, or not in that network.
    */
   private String addressIn(String name, String container) {
-    ContainerNetwork found = networks(container).get(name);
-    return found == null ? "" : Objects.requireNonNullElse(found.getIpAddress(), "");
+    ContainerNetwork endpoint = networks(container).get(name);
+    return endpoint == null ? "" : Objects.requireNonNullElse(endpoint.getIpAddress(), "");
   }
 
   private Map<String, ContainerNetwork> networks(String container) {

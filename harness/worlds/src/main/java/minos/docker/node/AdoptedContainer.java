@@ -16,17 +16,17 @@ import minos.host.ServerProcess.Signal;
 import minos.time.Polling;
 
 /**
- * A container that somebody else has created. It has neither the tools nor the permission to change
- * its network, so a tools container joins its network namespace after each start.
+ * A container that Minos did not create. It has neither the tools nor the permission to change its
+ * network, so a tools container joins its network namespace after each start.
  */
 public final class AdoptedContainer implements ServerProcess {
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
   private final ContainerHost host;
-  private final AddressKeeper addresses;
+  private final AddressKeeper addressKeeper;
 
   /**
-   * Until its tools have started for the first time, the container counts as down, like any new
+   * False until the first {@link #start}; until then the container counts as down, like any new
    * node.
    */
   private volatile boolean isAdopted;
@@ -34,20 +34,20 @@ public final class AdoptedContainer implements ServerProcess {
   /**
    * Wraps a running container.
    *
-   * @param tools the id of the container from {@link #createTools}
+   * @param toolsId the id of the container from {@link #createTools}
    */
   public AdoptedContainer(
-      Engine engine, String name, String id, String tools, AddressKeeper addresses) {
-    this.addresses = addresses;
+      Engine engine, String name, String id, String toolsId, AddressKeeper addressKeeper) {
+    this.addressKeeper = addressKeeper;
     this.host =
         new ContainerHost(
             engine,
             new NodeShell(engine),
             name,
-            addresses.originalAddress(id),
+            addressKeeper.originalAddress(id),
             new ContainerProcesses(engine, id, name, Optional.empty()),
             new ContainerProcesses(
-                engine, tools, "the network tools of " + name, Optional.empty()));
+                engine, toolsId, "the network tools of " + name, Optional.empty()));
   }
 
   /** Creates the tools container for a container, and returns the new id. */
@@ -74,13 +74,13 @@ public final class AdoptedContainer implements ServerProcess {
       Polling.until(EXIT_TIMEOUT, host.tools()::hasEnded);
     }
     if (isAdopted) {
-      addresses.restart(host.name(), host.server().id(), host.server()::start);
+      addressKeeper.restart(host.name(), host.server().id(), host.server()::start);
     }
     isAdopted = true;
     try {
       host.tools().start();
     } catch (FaultNotInjected e) {
-      if (!hasEnded()) { // otherwise the node reports its exit, which says more
+      if (!hasEnded()) { // otherwise the node's exit is the more useful error
         throw e;
       }
     }

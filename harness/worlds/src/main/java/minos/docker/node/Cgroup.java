@@ -29,13 +29,13 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   private record CgroupFile(String v1File, String v2File) {}
 
   private static final String FOLDER = "sys/fs/cgroup/";
-  private static final CgroupFile CPU = new CgroupFile("cpu/cpu.cfs_quota_us", "cpu.max");
-  private static final CgroupFile MEMORY =
+  private static final CgroupFile CPU_QUOTA = new CgroupFile("cpu/cpu.cfs_quota_us", "cpu.max");
+  private static final CgroupFile MEMORY_LIMIT =
       new CgroupFile("memory/memory.limit_in_bytes", "memory.max");
   private static final CgroupFile MEMORY_USAGE =
       new CgroupFile("memory/memory.usage_in_bytes", "memory.current");
 
-  /** Cgroups of version 1 report more than this if there is no limit. */
+  /** cgroup v1 reports a larger value if there is no limit. */
   private static final long UNLIMITED_THRESHOLD = 1L << 60;
 
   /**
@@ -71,7 +71,7 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
     if (quota == NO_LIMIT && isDown()) {
       return evidenceWhileDown();
     }
-    String actual = readValue(CPU);
+    String actual = readValue(CPU_QUOTA);
     if (parseLimit(actual) != quota) {
       throw new FaultNotInjected(
           node.name() + ": its cgroup has cpu quota " + actual + ", not " + quota);
@@ -95,7 +95,7 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
     if (limit == NO_LIMIT && isDown()) {
       return evidenceWhileDown();
     }
-    String actual = readValue(MEMORY);
+    String actual = readValue(MEMORY_LIMIT);
     // The kernel counts in pages.
     if (Math.abs(parseLimit(actual) - limit) > 4096) {
       throw new FaultNotInjected(
@@ -124,25 +124,25 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
     return number > UNLIMITED_THRESHOLD ? NO_LIMIT : number;
   }
 
-  private String readValue(CgroupFile value) throws FaultNotInjected {
-    String text = node.host().outlivesServer() ? readFromHost(value) : readByShell(value);
+  private String readValue(CgroupFile file) throws FaultNotInjected {
+    String text = node.host().outlivesServer() ? readFromHost(file) : readByShell(file);
     if (!text.matches("max|-?[0-9]{1,19}")) {
       throw new FaultNotInjected(node.name() + ": cannot read its cgroup: " + text);
     }
     return text;
   }
 
-  private String readByShell(CgroupFile value) throws FaultNotInjected {
+  private String readByShell(CgroupFile file) throws FaultNotInjected {
     String script =
         "cat /%1$s%2$s 2>/dev/null || cut -d' ' -f1 /%1$s%3$s"
-            .formatted(FOLDER, value.v1File, value.v2File);
+            .formatted(FOLDER, file.v1File, file.v2File);
     return node.host().run(script).output().strip();
   }
 
-  /** Reads a value through the node's process, which only root on the Docker host can do. */
-  private String readFromHost(CgroupFile value) throws FaultNotInjected {
+  /** Reads a value through /proc/PID/root, which needs root on the Docker host. */
+  private String readFromHost(CgroupFile file) throws FaultNotInjected {
     Path root = node.rootFolder();
-    for (String name : List.of(value.v1File, value.v2File)) {
+    for (String name : List.of(file.v1File, file.v2File)) {
       try {
         return Files.readString(root.resolve(FOLDER + name)).strip().split(" ", 2)[0];
       } catch (NoSuchFileException e) {
@@ -151,15 +151,15 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
         return "only root on the Docker host can (" + e + ")";
       }
     }
-    return "no file " + value.v2File;
+    return "no file " + file.v2File;
   }
 
-  private void update(String what, UnaryOperator<UpdateContainerCmd> change)
+  private void update(String resource, UnaryOperator<UpdateContainerCmd> change)
       throws FaultNotInjected {
     try {
       change.apply(engine.client().updateContainerCmd(node.id())).exec();
     } catch (RuntimeException e) {
-      throw new FaultNotInjected(node.name() + ": " + what + ": " + Engine.reason(e), e);
+      throw new FaultNotInjected(node.name() + ": " + resource + ": " + Engine.reason(e), e);
     }
   }
 }

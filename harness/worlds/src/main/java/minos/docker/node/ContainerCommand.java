@@ -26,9 +26,9 @@ final class ContainerCommand {
    * @return the command's exit code, with its output and errors
    */
   static CommandResult run(Engine engine, String container, Duration timeout, String... command) {
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    ByteArrayOutputStream outputBytes = new ByteArrayOutputStream();
     try {
-      String exec =
+      String execId =
           engine
               .client()
               .execCreateCmd(container)
@@ -38,18 +38,18 @@ final class ContainerCommand {
               .exec()
               .getId();
       boolean ended;
-      try (var output = ContainerLogs.payloadsTo(printed::writeBytes)) {
+      try (var callback = ContainerLogs.payloadsTo(outputBytes::writeBytes)) {
         ended =
             engine
                 .client()
-                .execStartCmd(exec)
-                .exec(output)
+                .execStartCmd(execId)
+                .exec(callback)
                 .awaitCompletion(timeout.toMillis(), TimeUnit.MILLISECONDS);
       }
-      Long exit = engine.client().inspectExecCmd(exec).exec().getExitCodeLong();
+      Long exit = engine.client().inspectExecCmd(execId).exec().getExitCodeLong();
       return new CommandResult(
           !ended || exit == null ? CommandResult.TIMED_OUT : exit.intValue(),
-          printed.toString(StandardCharsets.UTF_8));
+          outputBytes.toString(StandardCharsets.UTF_8));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new CommandResult(CommandResult.TIMED_OUT, "interrupted");

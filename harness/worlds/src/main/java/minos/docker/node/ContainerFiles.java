@@ -29,8 +29,8 @@ record ContainerFiles(Engine engine, String container) {
       TarArchiveEntry entry = new TarArchiveEntry(file.path().toString());
       entry.setSize(bytes.length);
       entry.setMode(file.isExecutable() ? EXECUTABLE_MODE : REGULAR_MODE);
-      entry.setUserId(owner.user());
-      entry.setGroupId(owner.group());
+      entry.setUserId(owner.uid());
+      entry.setGroupId(owner.gid());
       tar.putArchiveEntry(entry);
       tar.write(bytes);
       tar.closeArchiveEntry();

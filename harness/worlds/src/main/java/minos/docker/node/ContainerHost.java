@@ -20,8 +20,8 @@ import minos.local.CommandResult;
 /**
  * A container as the host of its server.
  *
- * @param tools the container with bash and iptables: the server's own container, a sidecar that
- *     holds its network and runs as long as the cluster, or a container that joins its network
+ * @param tools the container with bash and iptables: the server's own, a long-lived sidecar that
+ *     owns its network namespace, or a container that joins that namespace
  */
 record ContainerHost(
     Engine engine,
@@ -76,17 +76,17 @@ record ContainerHost(
   }
 
   @Override
-  public CommandResult runBesideServer(Duration limit, String... words) {
-    return ContainerCommand.run(engine, server.id(), limit, words);
+  public CommandResult runBesideServer(Duration timeout, String... command) {
+    return ContainerCommand.run(engine, server.id(), timeout, command);
   }
 
   @Override
-  public void launch(List<String> words) throws FaultNotInjected {
+  public void launch(List<String> command) throws FaultNotInjected {
     try {
-      shell.launch(tools.id(), words);
+      shell.launch(tools.id(), command);
     } catch (RuntimeException e) {
       throw new FaultNotInjected(
-          name + ": " + words.getFirst() + " does not start: " + Engine.reason(e), e);
+          name + ": " + command.getFirst() + " does not start: " + Engine.reason(e), e);
     }
   }
 

@@ -33,14 +33,15 @@ public record ContainerLayout(
 
   /** The addresses in the order of the nodes. */
   Map<String, String> addresses(Subnet subnet) {
-    Iterator<String> free =
+    Iterator<String> freeAddresses =
         subnet.nodeAddresses(spec.nodes().size()).stream()
             .filter(address -> !fixedAddresses.containsValue(address))
             .iterator();
     Map<String, String> addresses = new LinkedHashMap<>();
     for (NodeSpec node : spec.nodes()) {
       addresses.put(
-          node.name(), Objects.requireNonNullElseGet(fixedAddresses.get(node.name()), free::next));
+          node.name(),
+          Objects.requireNonNullElseGet(fixedAddresses.get(node.name()), freeAddresses::next));
     }
     return addresses;
   }

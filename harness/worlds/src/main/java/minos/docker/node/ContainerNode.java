@@ -24,7 +24,7 @@ import minos.host.syscall.CallStriker;
 import minos.host.syscall.ContainerSupervisor;
 import minos.host.syscall.Supervisor;
 
-/** A node in a container, with the faults that need the engine: limits, and files in volumes. */
+/** A node in a container. Adds the faults that need Docker: resource limits and file damage. */
 public final class ContainerNode extends HostNode {
   private final Engine engine;
   private final ContainerProcesses processes;
@@ -34,7 +34,7 @@ public final class ContainerNode extends HostNode {
   private volatile List<ServerFile> files = List.of();
   private volatile boolean hasCopiedFiles;
   private Optional<Supervisor> supervisor = Optional.empty();
-  private Optional<SystemCalls> calls = Optional.empty();
+  private Optional<SystemCalls> syscalls = Optional.empty();
 
   ContainerNode(Engine engine, ContainerHost host, ContainerSpec.NodeSpec spec) {
     super(host, host.server());
@@ -44,7 +44,7 @@ public final class ContainerNode extends HostNode {
     this.spec = spec;
   }
 
-  /** Sets the files for its current container. */
+  /** Sets the files to copy into the container. */
   public void setFiles(List<ServerFile> newFiles) {
     files = newFiles;
   }
@@ -78,7 +78,7 @@ public final class ContainerNode extends HostNode {
   /**
    * Enables faults at system calls, before the first start, if the container was created for them.
    */
-  public void watchCalls(CallKinds kinds) {
+  public void watchSyscalls(CallKinds kinds) {
     if (spec.settings().watchedCalls()) {
       List<PathMatcher> logs =
           spec.files().stream().map(log -> new FileGlob(log).matcher()).toList();
@@ -88,7 +88,7 @@ public final class ContainerNode extends HostNode {
                   Path.of(spec.dataPath()),
                   file -> logs.stream().anyMatch(log -> log.matches(file)),
                   kinds));
-      calls = supervisor.map(it -> new CallStriker(this, it, this::losePower));
+      syscalls = supervisor.map(it -> new CallStriker(this, it, this::losePower));
     }
   }
 
@@ -112,11 +112,11 @@ public final class ContainerNode extends HostNode {
 
   @Override
   public Optional<SystemCalls> systemCalls() {
-    return calls;
+    return syscalls;
   }
 
   /** Stops supervising the server's system calls, which fail from then on. */
-  public void unwatchCalls() {
+  public void unwatchSyscalls() {
     supervisor.ifPresent(Supervisor::close);
   }
 
@@ -129,9 +129,9 @@ public final class ContainerNode extends HostNode {
   }
 
   /** Replaces the container of this node, which must be down; {@link #start} starts the new one. */
-  void replaceContainer(String container, ContainerSpec.NodeSpec other) {
+  void replaceContainer(String container, ContainerSpec.NodeSpec newSpec) {
     processes.replaceContainer(container);
-    spec = other;
+    spec = newSpec;
   }
 
   /** Enables disk faults, if the container was created with disks of its own and is running. */
@@ -160,7 +160,7 @@ public final class ContainerNode extends HostNode {
   }
 
   @Override
-  public List<Long> localProcesses() throws FaultNotInjected {
+  public List<Long> localPids() throws FaultNotInjected {
     long pid = processes.pid();
     return ProcessHandle.of(pid).filter(any -> NodeShell.ownsLocalPid(id(), pid)).stream()
         .flatMap(first -> Stream.concat(Stream.of(first), first.descendants()))
@@ -168,13 +168,13 @@ public final class ContainerNode extends HostNode {
         .toList();
   }
 
-  /** The files of its container, as the Docker host sees them. */
+  /** The container's root, as a path on the Docker host. */
   Path rootFolder() throws FaultNotInjected {
     return Path.of("/proc", String.valueOf(processes.pid()), "root");
   }
 
   /** The node's first data folder, if the current user can read it on this machine. */
-  public Optional<Path> readableData() {
+  public Optional<Path> readableDataFolder() {
     try {
       return Optional.of(HostDataFolders.of(engine, this).firstEntry().getValue())
           .filter(Files::isReadable);
@@ -183,7 +183,7 @@ public final class ContainerNode extends HostNode {
     }
   }
 
-  /** Copies its output since its first start, and the files that its spec names. */
+  /** Copies the node's output across all restarts, and the files named in its spec. */
   public void collectLogs(Path folder) throws IOException {
     try {
       ContainerLogs.collect(engine, processes.allIds(), spec.files(), folder);

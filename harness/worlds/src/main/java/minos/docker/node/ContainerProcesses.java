@@ -31,13 +31,13 @@ import minos.time.WallClock;
 
 /** The processes of one container. */
 final class ContainerProcesses implements ServerProcess {
-  private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
 
   private final Engine engine;
   private final String name;
-  private final Optional<ContainerProcesses> network;
+  private final Optional<ContainerProcesses> networkOwner;
 
   /** The ids of the containers that have been replaced, oldest first. */
   private final List<String> replacedIds = new CopyOnWriteArrayList<>();
@@ -51,14 +51,15 @@ final class ContainerProcesses implements ServerProcess {
    *
    * @param id the container's id
    * @param name the node's name, for messages
-   * @param network the container whose network this container joins; empty if it has its own
+   * @param networkOwner the container whose network this container joins; empty if it has its own
    *     network
    */
-  ContainerProcesses(Engine engine, String id, String name, Optional<ContainerProcesses> network) {
+  ContainerProcesses(
+      Engine engine, String id, String name, Optional<ContainerProcesses> networkOwner) {
     this.engine = engine;
     this.id = id;
     this.name = name;
-    this.network = network;
+    this.networkOwner = networkOwner;
   }
 
   String id() {
@@ -66,7 +67,7 @@ final class ContainerProcesses implements ServerProcess {
   }
 
   boolean joinsNetwork() {
-    return network.isPresent();
+    return networkOwner.isPresent();
   }
 
   /** The ids of all containers so far, the current one last. */
@@ -81,8 +82,8 @@ final class ContainerProcesses implements ServerProcess {
 
   @Override
   public void start() throws FaultNotInjected {
-    if (network.isPresent() && network.get().hasEnded()) {
-      network.get().start();
+    if (networkOwner.isPresent() && networkOwner.get().hasEnded()) {
+      networkOwner.get().start();
     }
     try {
       engine.client().startContainerCmd(id).exec();
@@ -147,15 +148,15 @@ final class ContainerProcesses implements ServerProcess {
         : State.RUNNING;
   }
 
-  /** The id of the first process on the Docker host; 0 if the container is down. */
+  /** The host pid of the container's main process; 0 if it is down. */
   long pid() throws FaultNotInjected {
-    long known = lastPid;
+    long pid = lastPid;
     // Asking the engine takes 5 ms, or 100 on a busy machine; the process table is faster.
-    if (!NodeShell.ownsLocalPid(id, known)) {
-      known = pidByEngine();
-      lastPid = known;
+    if (!NodeShell.ownsLocalPid(id, pid)) {
+      pid = pidFromEngine();
+      lastPid = pid;
     }
-    return known;
+    return pid;
   }
 
   /**
@@ -164,10 +165,10 @@ final class ContainerProcesses implements ServerProcess {
    */
   @Override
   public boolean hasEnded() throws FaultNotInjected {
-    return pidByEngine() == 0;
+    return pidFromEngine() == 0;
   }
 
-  private long pidByEngine() throws FaultNotInjected {
+  private long pidFromEngine() throws FaultNotInjected {
     try {
       ContainerState state = engine.client().inspectContainerCmd(id).exec().getState();
       Long pid = Boolean.TRUE.equals(state.getRunning()) ? state.getPidLong() : null;
@@ -186,7 +187,7 @@ final class ContainerProcesses implements ServerProcess {
   }
 
   @Override
-  public boolean hasSucceeded() {
+  public boolean exitedCleanly() {
     return exitCode().equals(Optional.of(0L));
   }
 
@@ -236,7 +237,7 @@ final class ContainerProcesses implements ServerProcess {
     } catch (ConflictException e) {
       return List.of();
     } catch (RuntimeException e) {
-      // While a container ends, the engine may answer with an error of its runtime.
+      // While a container exits, the engine may return a container runtime error.
       if (Polling.until(EXIT_TIMEOUT, this::hasEnded)) {
         return List.of();
       }
@@ -245,7 +246,7 @@ final class ContainerProcesses implements ServerProcess {
     }
   }
 
-  /** The engine signals only the first process, not its descendants. */
+  /** The engine signals only the main process, not its descendants. */
   @Override
   public void signal(Signal signal) throws FaultNotInjected {
     if (signal == Signal.CONT) {
@@ -267,14 +268,15 @@ final class ContainerProcesses implements ServerProcess {
     }
   }
 
-  /** Sends a signal to all descendants of the first process; works only on the Docker host. */
+  /** Sends a signal to all descendants of the main process; works only on the Docker host. */
   private void signalDescendants(Signal signal) throws FaultNotInjected {
     long pid = pid();
     if (NodeShell.ownsLocalPid(id, pid)) {
       ProcessHandle.of(pid).stream()
           .flatMap(ProcessHandle::descendants)
           .forEach(process ->
-              LocalProgram.of("kill", "-" + signal, Long.toString(process.pid())).run(KILL_LIMIT));
+              LocalProgram.of("kill", "-" + signal, Long.toString(process.pid()))
+                  .run(KILL_TIMEOUT));
     }
   }
 }

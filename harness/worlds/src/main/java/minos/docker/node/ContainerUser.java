@@ -9,10 +9,10 @@ import minos.docker.Engine;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * The user and group ids with which the server of a container runs. The engine can look them up
- * when it copies a file, but looks on the Docker host instead of in the container.
+ * The uid and gid of a container's server. The engine can resolve them when it copies a file, but
+ * uses the Docker host's users instead of the container's.
  */
-record ContainerUser(long user, long group) {
+record ContainerUser(long uid, long gid) {
   static final ContainerUser ROOT = new ContainerUser(0, 0);
 
   static ContainerUser of(Engine engine, String container) throws IOException {
@@ -26,11 +26,11 @@ record ContainerUser(long user, long group) {
     try (TarArchiveInputStream tar =
         new TarArchiveInputStream(
             engine.client().copyArchiveFromContainerCmd(container, "/etc/passwd").exec())) {
-      String users =
+      String passwd =
           tar.getNextEntry() == null ? "" : new String(tar.readAllBytes(), StandardCharsets.UTF_8);
       Matcher line =
           Pattern.compile("(?m)^" + Pattern.quote(name) + ":[^:]*:(\\d{1,10}):(\\d{1,10}):")
-              .matcher(users);
+              .matcher(passwd);
       return line.find()
           ? new ContainerUser(Long.parseLong(line.group(1)), Long.parseLong(line.group(2)))
           : ROOT;

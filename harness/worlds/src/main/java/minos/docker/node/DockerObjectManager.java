@@ -129,30 +129,30 @@ public final class DockerObjectManager {
     String address = Objects.requireNonNull(addresses.get(node.name()));
     try {
       Optional<String> sidecar = Optional.empty();
-      HostConfig host = network(node, addresses, address);
+      HostConfig hostConfig = network(node, addresses, address);
       List<Bind> binds = new ArrayList<>(createToolsVolume(node, name, nodeLabels));
-      host.withBinds(binds);
-      CreateContainerCmd create = engine.client().createContainerCmd(image(node));
+      hostConfig.withBinds(binds);
+      CreateContainerCmd command = engine.client().createContainerCmd(image(node));
       if (spec.hasTools()) {
-        configureAddress(create, node, address, host);
+        configureAddress(command, node, address, hostConfig);
       } else {
-        String sidecarId = createSidecar(node, address, host, nodeLabels);
+        String sidecarId = createSidecar(node, address, hostConfig, nodeLabels);
         sidecar = Optional.of(sidecarId);
         nodeLabels.put(DockerLabels.NETWORK, sidecarId);
-        host = HostConfig.newHostConfig().withNetworkMode("container:" + sidecarId);
+        hostConfig = HostConfig.newHostConfig().withNetworkMode("container:" + sidecarId);
       }
-      for (int at = 0; at < node.dataPaths().size(); at++) {
-        String volume = at == 0 ? name : name + "-data" + (at + 1);
+      for (int i = 0; i < node.dataPaths().size(); i++) {
+        String volume = i == 0 ? name : name + "-data" + (i + 1);
         createDataVolume(node, volume, nodeLabels);
-        binds.add(new Bind(volume, new Volume(node.dataPaths().get(at))));
+        binds.add(new Bind(volume, new Volume(node.dataPaths().get(i))));
       }
       node.settings()
           .readOnly()
           .forEach(
               (target, source) -> binds.add(new Bind(source, new Volume(target), AccessMode.ro)));
-      create.withName(name).withLabels(nodeLabels).withHostConfig(host.withBinds(binds));
-      ServerStartConfigurer.configure(node, create);
-      String id = createTracked(containers, () -> create.exec().getId());
+      command.withName(name).withLabels(nodeLabels).withHostConfig(hostConfig.withBinds(binds));
+      ServerStartConfigurer.configure(node, command);
+      String id = createTracked(containers, () -> command.exec().getId());
       return new ContainerNode(
           engine, ContainerHost.of(engine, shell, node.name(), address, id, sidecar), node);
     } catch (DockerException e) {
@@ -171,9 +171,9 @@ public final class DockerObjectManager {
       return List.of();
     }
     String tools = name + "-tools";
-    CreateVolumeCmd create =
+    CreateVolumeCmd command =
         engine.client().createVolumeCmd().withName(tools).withLabels(nodeLabels);
-    createTracked(volumes, () -> create.exec().getName());
+    createTracked(volumes, () -> command.exec().getName());
     return List.of(new Bind(tools, new Volume(ServerClocks.FOLDER)));
   }
 
@@ -186,34 +186,35 @@ public final class DockerObjectManager {
    * Creates another container for a node that is down. It has the same network and the same
    * volumes, with the data at the path that its spec names.
    */
-  public void replace(ContainerNode node, NodeSpec next) throws ClusterFailed {
+  public void replace(ContainerNode node, NodeSpec newSpec) throws ClusterFailed {
     try {
-      InspectContainerResponse last = engine.client().inspectContainerCmd(node.id()).exec();
-      HostConfig host = Objects.requireNonNull(last.getHostConfig());
+      InspectContainerResponse previous = engine.client().inspectContainerCmd(node.id()).exec();
+      HostConfig hostConfig = Objects.requireNonNull(previous.getHostConfig());
       List<Bind> binds =
-          Arrays.stream(host.getBinds())
-              .map(bind -> isData(bind, node.spec()) ? dataAt(next.dataPath(), bind) : bind)
+          Arrays.stream(hostConfig.getBinds())
+              .map(bind ->
+                  isDataVolume(bind, node.spec()) ? mountedAt(newSpec.dataPath(), bind) : bind)
               .toList();
-      CreateContainerCmd create =
+      CreateContainerCmd command =
           engine
               .client()
-              .createContainerCmd(image(next))
-              .withName(spec.containerName(next) + "-" + replacements.incrementAndGet())
-              .withLabels(last.getConfig().getLabels())
-              .withHostConfig(host.withBinds(binds));
-      ServerStartConfigurer.configure(next, create);
-      node.replaceContainer(createTracked(containers, () -> create.exec().getId()), next);
+              .createContainerCmd(image(newSpec))
+              .withName(spec.containerName(newSpec) + "-" + replacements.incrementAndGet())
+              .withLabels(previous.getConfig().getLabels())
+              .withHostConfig(hostConfig.withBinds(binds));
+      ServerStartConfigurer.configure(newSpec, command);
+      node.replaceContainer(createTracked(containers, () -> command.exec().getId()), newSpec);
     } catch (DockerException e) {
       throw new ClusterFailed(
           node.name() + ": " + EngineErrorExplainer.explain(Engine.reason(e)), e);
     }
   }
 
-  private static boolean isData(Bind bind, NodeSpec node) {
+  private static boolean isDataVolume(Bind bind, NodeSpec node) {
     return bind.getVolume().getPath().equals(node.dataPath());
   }
 
-  private static Bind dataAt(String path, Bind bind) {
+  private static Bind mountedAt(String path, Bind bind) {
     return new Bind(bind.getPath(), new Volume(path), bind.getAccessMode());
   }
 
@@ -226,28 +227,28 @@ public final class DockerObjectManager {
   }
 
   private static void configureAddress(
-      CreateContainerCmd create, NodeSpec node, String address, HostConfig host) {
-    create
+      CreateContainerCmd command, NodeSpec node, String address, HostConfig hostConfig) {
+    command
         .withHostName(node.settings().hostNames().stream().findFirst().orElse(node.name()))
         .withIpv4Address(address)
-        .withExposedPorts(host.getPortBindings().getBindings().keySet().stream().toList());
+        .withExposedPorts(hostConfig.getPortBindings().getBindings().keySet().stream().toList());
   }
 
-  /** Creates a container that holds the network of a node whose image has no bash and iptables. */
+  /** Creates the sidecar that owns the network namespace if the image lacks bash and iptables. */
   private String createSidecar(
-      NodeSpec node, String address, HostConfig host, Map<String, String> labels)
+      NodeSpec node, String address, HostConfig hostConfig, Map<String, String> labels)
       throws ClusterFailed {
     Map<String, String> sidecarLabels = new HashMap<>(labels);
     sidecarLabels.remove(DockerLabels.NODE);
-    CreateContainerCmd create =
-        ToolsImage.idleContainerCommand(engine, sidecarLabels, host)
+    CreateContainerCmd command =
+        ToolsImage.idleContainerCommand(engine, sidecarLabels, hostConfig)
             .withName(spec.containerName(node) + "-network");
-    configureAddress(create, node, address, host);
-    return createTracked(containers, () -> create.exec().getId());
+    configureAddress(command, node, address, hostConfig);
+    return createTracked(containers, () -> command.exec().getId());
   }
 
   private List<PortBinding> portBindings(NodeSpec node, String address) {
-    String bindAddress = reachability.interfaceFor(engine);
+    String bindAddress = reachability.bindAddress(engine);
     return node.ports().stream()
         .map(port -> {
           int published =
@@ -263,25 +264,25 @@ public final class DockerObjectManager {
 
   private void createDataVolume(NodeSpec node, String name, Map<String, String> nodeLabels)
       throws ClusterFailed {
-    CreateVolumeCmd create =
+    CreateVolumeCmd command =
         engine.client().createVolumeCmd().withName(name).withLabels(nodeLabels);
     if (node.diskMegabytes() > 0) {
-      create.withDriverOpts(
+      command.withDriverOpts(
           Map.of(
               "type",
               "ext4",
               "device",
               createLoopDevice(node, name + LoopDisk.IMAGE_VOLUME_SUFFIX, nodeLabels)));
     }
-    createTracked(volumes, () -> create.exec().getName());
+    createTracked(volumes, () -> command.exec().getName());
   }
 
   private String createLoopDevice(NodeSpec node, String name, Map<String, String> nodeLabels)
       throws ClusterFailed {
     Map<String, String> labels = new HashMap<>(nodeLabels);
     labels.put(DockerLabels.DISK_FILE, "1");
-    CreateVolumeCmd create = engine.client().createVolumeCmd().withName(name).withLabels(labels);
-    createTracked(volumes, () -> create.exec().getName());
+    CreateVolumeCmd command = engine.client().createVolumeCmd().withName(name).withLabels(labels);
+    createTracked(volumes, () -> command.exec().getName());
     String folder = engine.client().inspectVolumeCmd(name).exec().getMountpoint();
     return LoopDisk.createFileSystem(Path.of(folder), node.diskMegabytes());
   }

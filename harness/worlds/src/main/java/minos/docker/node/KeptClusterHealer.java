@@ -35,9 +35,10 @@ public record KeptClusterHealer(Engine engine, BrokenOff run) {
     KeptClusterHealer healer = new KeptClusterHealer(engine, run);
     List<String> lines = new ArrayList<>();
     try {
-      for (List<Container> node : healer.containers().values()) {
-        String healed = healer.healNode(healer.node(node.getLast())) + upgradeNote(node);
-        lines.add("healed in the kept cluster of " + run.run() + ": " + healed);
+      for (List<Container> nodeContainers : healer.containersByNode().values()) {
+        String summary =
+            healer.healNode(healer.toNode(nodeContainers.getLast())) + upgradeNote(nodeContainers);
+        lines.add("healed in the kept cluster of " + run.run() + ": " + summary);
       }
       return lines;
     } catch (DockerException e) {
@@ -51,7 +52,7 @@ public record KeptClusterHealer(Engine engine, BrokenOff run) {
    * The containers of each node, oldest first. An upgraded node has several, of which only the last
    * one is in use.
    */
-  private Map<String, List<Container>> containers() {
+  private Map<String, List<Container>> containersByNode() {
     return engine
         .client()
         .listContainersCmd()
@@ -69,22 +70,23 @@ public record KeptClusterHealer(Engine engine, BrokenOff run) {
   }
 
   /** Describes an upgrade that healing does not undo, since not every store can be downgraded. */
-  private static String upgradeNote(List<Container> node) {
-    Container last = node.getLast();
-    return node.size() == 1
+  private static String upgradeNote(List<Container> containers) {
+    Container last = containers.getLast();
+    return containers.size() == 1
         ? ""
         : "; its upgrade is not undone: it still runs image %s in container %s"
             .formatted(last.getImage(), last.getNames()[0].substring(1));
   }
 
-  private ContainerNode node(Container container) {
+  private ContainerNode toNode(Container container) {
     String name = container.getLabels().getOrDefault(DockerLabels.NODE, "");
-    Optional<String> network = Optional.ofNullable(container.getLabels().get(DockerLabels.NETWORK));
+    Optional<String> sidecarId =
+        Optional.ofNullable(container.getLabels().get(DockerLabels.NETWORK));
     ContainerSpec.NodeSpec spec =
         new ContainerSpec.NodeSpec(name, List.of(), Map.of(), List.of(), "", List.of());
     boolean ownDisk = container.getLabels().containsKey(DockerLabels.DISK);
     ContainerHost host =
-        ContainerHost.of(engine, new NodeShell(engine), name, "", container.getId(), network);
+        ContainerHost.of(engine, new NodeShell(engine), name, "", container.getId(), sidecarId);
     return new ContainerNode(engine, host, ownDisk ? spec.onOwnDisk(1) : spec);
   }
 

@@ -49,7 +49,7 @@ public final class NodeShell {
    * Runs a script and waits for it to exit.
    *
    * @param container the container's id
-   * @param pid the id of its first process on the Docker host
+   * @param pid the host pid of its main process
    */
   CommandResult run(String container, long pid, String script) {
     return mayUseNsenter && ownsLocalPid(container, pid)
@@ -69,21 +69,19 @@ public final class NodeShell {
     }
   }
 
-  /**
-   * Starts a program in the container without waiting for its end; it ends when the container ends.
-   */
-  void launch(String container, List<String> words) {
-    String exec =
+  /** Starts a program in the container, detached; it exits with the container. */
+  void launch(String container, List<String> command) {
+    String execId =
         engine
             .client()
             .execCreateCmd(container)
-            .withCmd(words.toArray(String[]::new))
+            .withCmd(command.toArray(String[]::new))
             .exec()
             .getId();
     try {
       engine
           .client()
-          .execStartCmd(exec)
+          .execStartCmd(execId)
           .withDetach(true)
           .exec(new ResultCallback.Adapter<Frame>())
           .awaitCompletion(TIMEOUT.toSeconds(), TimeUnit.SECONDS);

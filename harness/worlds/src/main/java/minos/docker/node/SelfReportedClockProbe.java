@@ -11,16 +11,18 @@ import minos.time.WallClock;
 public record SelfReportedClockProbe(NodeControl control, Time time) implements ClockProbe {
   @Override
   public Reading read(long waitMillis) throws FaultNotInjected {
-    long before = WallClock.now().toEpochMilli();
+    long beforeMillis = WallClock.now().toEpochMilli();
     Clocks first = control.clocks();
-    long offset = first.wallMillis() - (before + WallClock.now().toEpochMilli()) / 2;
+    long offset = first.wallMillis() - (beforeMillis + WallClock.now().toEpochMilli()) / 2;
     if (waitMillis == 0) {
       return new Reading(offset, 1, 0);
     }
-    long began = time.nanos();
+    long startNanos = time.nanos();
     Clocks second = control.clocksAfter(waitMillis);
-    double waited = time.nanos() - began;
+    double waitedNanos = time.nanos() - startNanos;
     return new Reading(
-        offset, (second.monotonicNanos() - first.monotonicNanos()) / waited, waited / 1e6);
+        offset,
+        (second.monotonicNanos() - first.monotonicNanos()) / waitedNanos,
+        waitedNanos / 1e6);
   }
 }

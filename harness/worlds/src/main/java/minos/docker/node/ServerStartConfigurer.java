@@ -19,7 +19,7 @@ final class ServerStartConfigurer {
   private ServerStartConfigurer() {}
 
   /** Sets the server's command, environment, user and working folder. */
-  static void configure(NodeSpec node, CreateContainerCmd create) {
+  static void configure(NodeSpec node, CreateContainerCmd createCmd) {
     Map<String, String> environment = new LinkedHashMap<>(node.environment());
     List<String> command = node.command();
     if (!command.isEmpty() && node.settings().settableClocks()) {
@@ -34,20 +34,20 @@ final class ServerStartConfigurer {
           tool("perl")
               .withArguments(ContainerSupervisor.perlArguments(SUPERVISOR_SOCKET, command))
               .commandLine();
-      environment.put(Supervisor.QUIET_PERL, "0");
+      environment.put(Supervisor.PERL_BADLANG, "0");
     }
-    create.withEnv(
+    createCmd.withEnv(
         environment.entrySet().stream()
             .map(entry -> entry.getKey() + "=" + entry.getValue())
             .toList());
     if (!command.isEmpty()) {
-      create.withEntrypoint(command);
+      createCmd.withEntrypoint(command);
     }
     if (!node.settings().user().isEmpty()) {
-      create.withUser(node.settings().user());
+      createCmd.withUser(node.settings().user());
     }
     if (!node.settings().workingFolder().isEmpty()) {
-      create.withWorkingDir(node.settings().workingFolder());
+      createCmd.withWorkingDir(node.settings().workingFolder());
     }
   }
 

@@ -44,13 +44,13 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
   }
 
   private void runDebootstrap(Path root) throws ClusterFailed {
-    List<String> words =
+    List<String> argv =
         new ArrayList<>(List.of("debootstrap", "--variant=minbase", "--include=" + PACKAGES));
-    words.addAll(List.of(DEBIAN_RELEASE, root.toString()));
+    argv.addAll(List.of(DEBIAN_RELEASE, root.toString()));
     // Without a mirror, as on other distributions, debootstrap uses its default.
-    mirror().ifPresent(words::add);
-    progress.accept(String.join(" ", words) + ", log file " + log);
-    LocalProgram command = LocalProgram.of(words);
+    mirror().ifPresent(argv::add);
+    progress.accept(String.join(" ", argv) + ", log file " + log);
+    LocalProgram command = LocalProgram.of(argv);
     String proxy = aptProxy();
     if (!proxy.isEmpty()) {
       command = command.withEnvironment("http_proxy", proxy).withEnvironment("https_proxy", proxy);
@@ -65,7 +65,7 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
             apt("--print-uris", "update"),
             apt("indextargets", "--format", DebianMirror.ORIGIN_FORMAT))
         .filter(
-            uri -> uri.matches("(https?|file|ftp):.*")); // debootstrap knows no other scheme of apt
+            uri -> uri.matches("(https?|file|ftp):.*")); // debootstrap supports only these schemes
   }
 
   private static List<String> apt(String... arguments) {

@@ -15,35 +15,36 @@ import minos.time.Time;
 
 /** Starts Docker's daemon so that it outlives Minos. */
 record DockerDaemon(Time time, Consumer<String> progress, Path log) {
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Path PID_FILE = Path.of("/var/run/docker.pid");
 
   /** Starts the daemon and waits until it responds. */
   Engine start() throws ClusterFailed {
-    Optional<Engine> running = connect();
+    Optional<Engine> running = tryConnect();
     if (running.isPresent()) {
       return running.get();
     }
-    long began = time.nanos();
+    long startNanos = time.nanos();
     if (Files.isDirectory(Path.of("/run/systemd/system"))) {
       progress.accept("starting the docker service");
-      LocalProgram.of("systemctl", "start", "docker").runWithLog(START_LIMIT, log);
+      LocalProgram.of("systemctl", "start", "docker").runWithLog(START_TIMEOUT, log);
     } else {
       removeStalePidFile();
       progress.accept("starting dockerd, log file " + log);
-      // A session of its own, so that it survives Ctrl-C and the end of Minos.
-      LocalProgram.of("setsid", "--fork", "dockerd").runWithLog(START_LIMIT, log);
+      // Use a new session, so that dockerd survives Ctrl-C and Minos's exit.
+      LocalProgram.of("setsid", "--fork", "dockerd").runWithLog(START_TIMEOUT, log);
     }
     AtomicReference<Optional<Engine>> engine = new AtomicReference<>(Optional.empty());
-    if (!Polling.until(START_LIMIT, () -> engine.updateAndGet(none -> connect()).isPresent())) {
+    if (!Polling.until(
+        START_TIMEOUT, () -> engine.updateAndGet(none -> tryConnect()).isPresent())) {
       throw new ClusterFailed(
           "dockerd does not respond after %d s, see %s"
-              .formatted((time.nanos() - began) / 1_000_000_000, log));
+              .formatted((time.nanos() - startNanos) / 1_000_000_000, log));
     }
     return engine.get().orElseThrow();
   }
 
-  private static Optional<Engine> connect() {
+  private static Optional<Engine> tryConnect() {
     try {
       return Optional.of(Engine.connect());
     } catch (ClusterFailed e) {
@@ -57,13 +58,13 @@ record DockerDaemon(Time time, Consumer<String> progress, Path log) {
       if (!Files.exists(PID_FILE)) {
         return;
       }
-      String text = Files.readString(PID_FILE).strip();
-      if (text.matches("\\d{1,9}") && isDaemon(Long.parseLong(text))) {
-        progress.accept("dockerd is already running as process " + text);
+      String pidString = Files.readString(PID_FILE).strip();
+      if (pidString.matches("\\d{1,9}") && isDaemon(Long.parseLong(pidString))) {
+        progress.accept("dockerd is already running as process " + pidString);
         return;
       }
       Files.delete(PID_FILE);
-      progress.accept("removed " + PID_FILE + ", because no dockerd has process id " + text);
+      progress.accept("removed " + PID_FILE + ", because no dockerd has process id " + pidString);
     } catch (IOException e) {
       throw new ClusterFailed("cannot read or remove " + PID_FILE + ": " + e.getMessage(), e);
     }

@@ -18,7 +18,7 @@ import minos.time.Time;
  * already.
  */
 public final class DockerInstaller {
-  private static final Duration INSTALL_LIMIT = Duration.ofMinutes(10);
+  private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(10);
 
   private final Time time;
   private final Consumer<String> progress;
@@ -63,22 +63,22 @@ public final class DockerInstaller {
   private void ensureBaseImage(Engine engine) throws ClusterFailed {
     if (Images.id(engine, Images.BASE).isPresent()) {
       reportProgress("base image " + Images.BASE + " is available");
-    } else if (!pull(engine)) {
+    } else if (!tryPull(engine)) {
       requireRootAndApt("the base image");
       install("debootstrap", "debootstrap");
       new BaseImageBootstrap(log, this::reportProgress).createImage(engine);
     }
   }
 
-  private static void requireRootAndApt(String what) throws ClusterFailed {
-    boolean apt = LocalProgram.find("apt-get").isPresent();
-    boolean root = "root".equals(System.getProperty("user.name"));
-    if (!apt || !root) {
+  private static void requireRootAndApt(String component) throws ClusterFailed {
+    boolean hasApt = LocalProgram.find("apt-get").isPresent();
+    boolean isRoot = "root".equals(System.getProperty("user.name"));
+    if (!hasApt || !isRoot) {
       throw new ClusterFailed(
           "cannot install %s: %s. Do it manually: install Docker, start it, docker pull %s"
               .formatted(
-                  what,
-                  apt
+                  component,
+                  hasApt
                       ? "needs root (sudo " + MinosCommandName.get() + " doctor --fix)"
                       : "apt-get is missing",
                   Images.BASE));
@@ -95,19 +95,19 @@ public final class DockerInstaller {
         LocalProgram.of("apt-get").withEnvironment("DEBIAN_FRONTEND", "noninteractive");
     LocalProgram install =
         apt.withArguments("install", "-y", "--no-install-recommends").withArguments(packages);
-    if (install.runWithLog(INSTALL_LIMIT, log).succeeded()) {
+    if (install.runWithLog(INSTALL_TIMEOUT, log).succeeded()) {
       return;
     }
     reportProgress("updating the package lists first");
     // Some package sources may be unreachable; the second install shows whether that matters.
-    apt.withArguments("update").runWithLog(INSTALL_LIMIT, log);
-    if (!install.runWithLog(INSTALL_LIMIT, log).succeeded()) {
+    apt.withArguments("update").runWithLog(INSTALL_TIMEOUT, log);
+    if (!install.runWithLog(INSTALL_TIMEOUT, log).succeeded()) {
       throw new ClusterFailed(
           "apt-get install " + String.join(" ", packages) + " failed, see " + log);
     }
   }
 
-  private boolean pull(Engine engine) {
+  private boolean tryPull(Engine engine) {
     reportProgress("pulling " + Images.BASE);
     try {
       ImagePuller.ensure(engine, Images.BASE, StartProgress.NONE);

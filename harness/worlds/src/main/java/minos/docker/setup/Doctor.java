@@ -31,21 +31,21 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
      * @return the actions taken, one line each
      * @throws ClusterFailed if something could not be removed
      */
-    List<String> clear() throws ClusterFailed;
+    List<String> run() throws ClusterFailed;
   }
 
   /**
    * Checks everything, and returns whether runs in containers are possible. Changes nothing except
    * for removing the leftovers of killed runs.
    */
-  public boolean examine() {
-    listener.accept(jdk());
-    boolean containers = checkContainers();
-    listener.accept(browser());
-    return containers;
+  public boolean checkAll() {
+    listener.accept(checkJdk());
+    boolean canRunContainers = checkContainers();
+    listener.accept(checkBrowser());
+    return canRunContainers;
   }
 
-  private static DoctorFinding jdk() {
+  private static DoctorFinding checkJdk() {
     return DoctorFinding.ok("JDK", Runtime.version() + " in " + System.getProperty("java.home"));
   }
 
@@ -58,18 +58,19 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
                   .formatted(
                       engine.version(), engine.apiVersion(), engine.kernel(), engine.endpoint())));
       checkLeftovers(engine);
-      Optional<String> unmet = EngineRequirements.whyUnusable(engine);
-      unmet.ifPresent(why ->
+      Optional<String> obstacle = EngineRequirements.whyUnusable(engine);
+      obstacle.ifPresent(why ->
           listener.accept(
               DoctorFinding.missing(
                   "processes", why, "use cgroup v2, or a Docker engine that runs as root")));
-      return checkImages(engine) && unmet.isEmpty();
+      return checkImages(engine) && obstacle.isEmpty();
     } catch (ClusterFailed e) {
       listener.accept(
           DoctorFinding.missing("Docker engine", String.valueOf(e.getMessage()), FIX_COMMAND));
-      for (String what : List.of("leftovers", "base image", "node image", "route to containers")) {
+      for (String subject :
+          List.of("leftovers", "base image", "node image", "route to containers")) {
         listener.accept(
-            DoctorFinding.unknown(what, "not tested, because no Docker engine responds", ""));
+            DoctorFinding.unknown(subject, "not tested, because no Docker engine responds", ""));
       }
       FaultSupportProbe.untestedFindings("not tested, because no Docker engine responds")
           .forEach(listener);
@@ -87,8 +88,8 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
 
   private DoctorFinding removeLeftovers() {
     try {
-      List<String> done = cleanup.clear();
-      return DoctorFinding.ok("leftovers", done.isEmpty() ? "none" : String.join("; ", done));
+      List<String> actions = cleanup.run();
+      return DoctorFinding.ok("leftovers", actions.isEmpty() ? "none" : String.join("; ", actions));
     } catch (ClusterFailed e) {
       return DoctorFinding.missing(
           "leftovers", String.valueOf(e.getMessage()), "remove it manually");
@@ -97,30 +98,31 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
 
   private boolean checkImages(Engine engine) {
     Optional<String> base = Images.id(engine, Images.BASE);
-    List<String> built = Images.built(engine);
+    List<String> builtImages = Images.built(engine);
     DoctorFinding baseImage =
         base.map(id -> DoctorFinding.ok("base image", Images.BASE + " " + Images.shortId(id)))
-            .orElseGet(() -> absentBase(engine));
+            .orElseGet(() -> missingBaseImage(engine));
     listener.accept(baseImage);
     listener.accept(
-        built.isEmpty()
+        builtImages.isEmpty()
             ? DoctorFinding.unknown(
                 "node image", "not built", "the first " + MinosCommandName.get() + " run builds it")
-            : DoctorFinding.ok("node image", String.join(", ", built)));
-    List<String> probed = built.isEmpty() ? base.map(id -> Images.BASE).stream().toList() : built;
-    DoctorFinding reachability = reachability(engine);
+            : DoctorFinding.ok("node image", String.join(", ", builtImages)));
+    List<String> probeImages =
+        builtImages.isEmpty() ? base.map(id -> Images.BASE).stream().toList() : builtImages;
+    DoctorFinding reachability = checkReachability(engine);
     listener.accept(reachability);
-    if (probed.isEmpty()) {
+    if (probeImages.isEmpty()) {
       FaultSupportProbe.untestedFindings("not tested, because there is no image").forEach(listener);
       return baseImage.status() == DoctorFinding.Status.UNKNOWN;
     }
-    List<DoctorFinding> findings = FaultSupportProbe.ofFirstUsable(engine, probed);
+    List<DoctorFinding> findings = FaultSupportProbe.probeFirstUsable(engine, probeImages);
     findings.forEach(listener);
     return FaultSupportProbe.supportsPartitions(findings)
         && reachability.status() == DoctorFinding.Status.OK;
   }
 
-  private static DoctorFinding absentBase(Engine engine) {
+  private static DoctorFinding missingBaseImage(Engine engine) {
     return ImagePuller.obstacle(engine, Images.BASE)
         .map(why ->
             DoctorFinding.missing(
@@ -134,21 +136,22 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
                 "the first " + MinosCommandName.get() + " run pulls it"));
   }
 
-  private static DoctorFinding reachability(Engine engine) {
-    String what = "route to containers";
+  private static DoctorFinding checkReachability(Engine engine) {
+    String subject = "route to containers";
     try {
-      return DoctorFinding.ok(what, "clients reach containers " + ContainerReachability.of(engine));
+      return DoctorFinding.ok(
+          subject, "clients reach containers " + ContainerReachability.of(engine));
     } catch (ClusterFailed e) {
       return DoctorFinding.missing(
-          what, String.valueOf(e.getMessage()), "run Minos on the Docker host");
+          subject, String.valueOf(e.getMessage()), "run Minos on the Docker host");
     }
   }
 
-  private static DoctorFinding browser() {
+  private static DoctorFinding checkBrowser() {
     return Stream.of("chromium", "chromium-browser", "google-chrome", "firefox")
         .flatMap(program -> LocalProgram.find(program).stream())
         .findFirst()
-        .map(found -> DoctorFinding.ok("browser", found + ", to view report.html"))
+        .map(path -> DoctorFinding.ok("browser", path + ", to view report.html"))
         .orElseGet(() ->
             DoctorFinding.missing("browser", "none found", "only needed to view report.html"));
   }

@@ -3,12 +3,12 @@ package minos.docker.setup;
 import java.util.Locale;
 
 /**
- * One thing that {@code minos doctor} has checked on this machine.
+ * The result of one check by {@code minos doctor}.
  *
  * @param remedy what to do; empty if nothing is missing
  */
-public record DoctorFinding(Status status, String what, String detail, String remedy) {
-  /** Whether the thing is available; UNKNOWN if that could not be checked. */
+public record DoctorFinding(Status status, String subject, String detail, String remedy) {
+  /** Whether the subject is available; UNKNOWN if it could not be checked. */
   public enum Status {
     OK,
     MISSING,
@@ -19,15 +19,15 @@ public record DoctorFinding(Status status, String what, String detail, String re
     }
   }
 
-  static DoctorFinding ok(String what, String detail) {
-    return new DoctorFinding(Status.OK, what, detail, "");
+  static DoctorFinding ok(String subject, String detail) {
+    return new DoctorFinding(Status.OK, subject, detail, "");
   }
 
-  static DoctorFinding missing(String what, String detail, String remedy) {
-    return new DoctorFinding(Status.MISSING, what, detail, remedy);
+  static DoctorFinding missing(String subject, String detail, String remedy) {
+    return new DoctorFinding(Status.MISSING, subject, detail, remedy);
   }
 
-  static DoctorFinding unknown(String what, String detail, String remedy) {
-    return new DoctorFinding(Status.UNKNOWN, what, detail, remedy);
+  static DoctorFinding unknown(String subject, String detail, String remedy) {
+    return new DoctorFinding(Status.UNKNOWN, subject, detail, remedy);
   }
 }

@@ -13,7 +13,7 @@ final class FaultSupportProbe {
   private static final String IPTABLES = "iptables in a container";
 
   /** A feature to test: its name, a command that uses it, and advice if it is missing. */
-  private record Feature(String key, String what, String command, String remedy) {}
+  private record Feature(String key, String label, String command, String remedy) {}
 
   private static final List<Feature> FEATURES =
       List.of(
@@ -52,7 +52,7 @@ final class FaultSupportProbe {
    * @param images at least one
    * @return the findings for the first image that supports partitions, or else for the last image
    */
-  static List<DoctorFinding> ofFirstUsable(Engine engine, List<String> images) {
+  static List<DoctorFinding> probeFirstUsable(Engine engine, List<String> images) {
     List<DoctorFinding> findings = List.of();
     for (String image : images) {
       findings = of(engine, image);
@@ -65,7 +65,7 @@ final class FaultSupportProbe {
 
   static List<DoctorFinding> of(Engine engine, String image) {
     try {
-      return read(OneShotContainer.run(engine, image, script()), image);
+      return parse(OneShotContainer.run(engine, image, script()), image);
     } catch (ClusterFailed e) {
       return untestedFindings(String.valueOf(e.getMessage()));
     }
@@ -73,7 +73,7 @@ final class FaultSupportProbe {
 
   static List<DoctorFinding> untestedFindings(String why) {
     return FEATURES.stream()
-        .map(feature -> DoctorFinding.unknown(feature.what(), why, ""))
+        .map(feature -> DoctorFinding.unknown(feature.label(), why, ""))
         .toList();
   }
 
@@ -83,7 +83,7 @@ final class FaultSupportProbe {
    */
   static boolean supportsPartitions(List<DoctorFinding> findings) {
     return findings.stream()
-        .anyMatch(f -> f.what().equals(IPTABLES) && f.status() == DoctorFinding.Status.OK);
+        .anyMatch(f -> f.subject().equals(IPTABLES) && f.status() == DoctorFinding.Status.OK);
   }
 
   static String script() {
@@ -97,12 +97,12 @@ final class FaultSupportProbe {
   }
 
   /**
-   * Parses the output of the script: a line for each fault, {@code KEY ok} or {@code KEY EXIT
-   * WORDS}.
+   * Parses the script's output: one line per feature, {@code KEY ok} or {@code KEY EXIT_CODE
+   * MESSAGE}.
    */
-  static List<DoctorFinding> read(String answer, String image) {
+  static List<DoctorFinding> parse(String output, String image) {
     Map<String, String> byKey =
-        answer
+        output
             .lines()
             .map(line -> line.split(" ", 2))
             .filter(parts -> parts.length == 2)
@@ -112,22 +112,22 @@ final class FaultSupportProbe {
         .toList();
   }
 
-  private static DoctorFinding finding(Feature feature, String answer, String image) {
-    if (answer.equals("ok")) {
-      return DoctorFinding.ok(feature.what(), "works in " + image);
+  private static DoctorFinding finding(Feature feature, String output, String image) {
+    if (output.equals("ok")) {
+      return DoctorFinding.ok(feature.label(), "works in " + image);
     }
-    if (answer.isEmpty()) {
-      return DoctorFinding.unknown(feature.what(), "no output from a container of " + image, "");
+    if (output.isEmpty()) {
+      return DoctorFinding.unknown(feature.label(), "no output from a container of " + image, "");
     }
-    if (answer.startsWith("127 ") || feature.key().equals("faketime")) {
+    if (output.startsWith("127 ") || feature.key().equals("faketime")) {
       return DoctorFinding.unknown(
-          feature.what(),
+          feature.label(),
           "not in " + image,
           "the node image contains it; the first "
               + MinosCommandName.get()
               + " run builds that image");
     }
     return DoctorFinding.missing(
-        feature.what(), answer.replaceAll("^\\d+ ", "").strip(), feature.remedy());
+        feature.label(), output.replaceAll("^\\d+ ", "").strip(), feature.remedy());
   }
 }

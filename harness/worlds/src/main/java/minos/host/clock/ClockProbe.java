@@ -14,10 +14,10 @@ public interface ClockProbe {
   /**
    * Verifies that the server itself, and not only this probe, sees the changed clocks.
    *
-   * @param setting sets the node's clocks once more, to the true time
+   * @param setter sets the node's clocks once more, to the true time
    * @throws FaultNotInjected with the reason why the clocks cannot be changed
    */
-  default void requireEffect(ClockSetter setting) throws FaultNotInjected {}
+  default void requireEffect(ClockSetter setter) throws FaultNotInjected {}
 
   /** A task that sets the clocks of the node. */
   interface ClockSetter {
@@ -25,11 +25,11 @@ public interface ClockProbe {
   }
 
   /**
-   * The clocks of a node, as read twice.
+   * The result of reading a node's clocks twice.
    *
    * @param offsetMillis how far the wall clock is ahead of the true time
-   * @param rate how fast the monotonic clock ran during the wait; 1 is right
-   * @param waitedMillis how long the wait took in true time
+   * @param rate how fast the monotonic clock ran during the wait; 1 is normal
+   * @param waitedMillis the true duration of the wait
    */
   record Reading(long offsetMillis, double rate, double waitedMillis) {}
 }

@@ -32,10 +32,10 @@ final class ClockShiftCode {
     this.startAddress = startAddress;
     code.putLong(0).putLong(MARKER);
     this.shiftedTimeAddress = currentAddress();
-    addShiftedTime(readingAddress);
-    addClockGettime();
-    addGettimeofday();
-    addTime();
+    emitShiftedTime(readingAddress);
+    emitClockGettime();
+    emitGettimeofday();
+    emitTime();
   }
 
   byte[] bytes() {
@@ -57,59 +57,59 @@ final class ClockShiftCode {
   }
 
   /** Returns seconds in rax and nanoseconds in rdx; keeps r8. */
-  private void addShiftedTime(long readingAddress) {
-    add("488d7424f0"); // lea rsi, [rsp-16]
-    add("31ff"); // xor edi, edi: CLOCK_REALTIME
-    add("b8e4000000 0f05"); // system call clock_gettime
-    add("48690600ca9a3b"); // imul rax, [rsi], 10^9
-    add("48034608"); // add rax, [rsi+8]
-    add("48b9").putLong(startAddress); // mov rcx, address of the offset
-    add("480301"); // add rax, [rcx]
-    add("48a3").putLong(readingAddress); // mov [reading], rax
-    add("31d2 b900ca9a3b 48f7f1"); // divide by 10^9
-    add("c3"); // ret
+  private void emitShiftedTime(long readingAddress) {
+    emit("488d7424f0"); // lea rsi, [rsp-16]
+    emit("31ff"); // xor edi, edi: CLOCK_REALTIME
+    emit("b8e4000000 0f05"); // system call clock_gettime
+    emit("48690600ca9a3b"); // imul rax, [rsi], 10^9
+    emit("48034608"); // add rax, [rsi+8]
+    emit("48b9").putLong(startAddress); // mov rcx, address of the offset
+    emit("480301"); // add rax, [rcx]
+    emit("48a3").putLong(readingAddress); // mov [reading], rax
+    emit("31d2 b900ca9a3b 48f7f1"); // divide by 10^9
+    emit("c3"); // ret
   }
 
-  private void addClockGettime() {
+  private void emitClockGettime() {
     functions.put("__vdso_clock_gettime", currentAddress());
-    add("85ff 740d"); // if the clock is CLOCK_REALTIME,
-    add("83ff05 7408"); // or CLOCK_REALTIME_COARSE, skip the next line
-    add("b8e4000000 0f05 c3"); // return the system call clock_gettime
-    add("4989f0"); // mov r8, rsi
+    emit("85ff 740d"); // if the clock is CLOCK_REALTIME,
+    emit("83ff05 7408"); // or CLOCK_REALTIME_COARSE, skip the next line
+    emit("b8e4000000 0f05 c3"); // return the system call clock_gettime
+    emit("4989f0"); // mov r8, rsi
     callShiftedTime();
-    add("498900 49895008"); // mov [r8], rax; mov [r8+8], rdx
-    add("31c0 c3"); // return 0
+    emit("498900 49895008"); // mov [r8], rax; mov [r8+8], rdx
+    emit("31c0 c3"); // return 0
   }
 
-  private void addGettimeofday() {
+  private void emitGettimeofday() {
     functions.put("__vdso_gettimeofday", currentAddress());
-    add("4989f8"); // mov r8, rdi
-    add("b860000000 0f05"); // system call gettimeofday, for the time zone
-    add("4d85c0 7501 c3"); // return if r8 is null
+    emit("4989f8"); // mov r8, rdi
+    emit("b860000000 0f05"); // system call gettimeofday, for the time zone
+    emit("4d85c0 7501 c3"); // return if r8 is null
     callShiftedTime();
-    add("498900"); // mov [r8], rax
-    add("89d0 31d2 b9e8030000 f7f1"); // divide edx by 1000
-    add("49894008"); // mov [r8+8], rax
-    add("31c0 c3"); // return 0
+    emit("498900"); // mov [r8], rax
+    emit("89d0 31d2 b9e8030000 f7f1"); // divide edx by 1000
+    emit("49894008"); // mov [r8+8], rax
+    emit("31c0 c3"); // return 0
   }
 
-  private void addTime() {
+  private void emitTime() {
     functions.put("__vdso_time", currentAddress());
-    add("4989f8"); // mov r8, rdi
+    emit("4989f8"); // mov r8, rdi
     callShiftedTime();
-    add("4d85c0 7403 498900"); // mov [r8], rax, unless r8 is null
-    add("c3"); // ret
+    emit("4d85c0 7403 498900"); // mov [r8], rax, unless r8 is null
+    emit("c3"); // ret
   }
 
   private void callShiftedTime() {
-    add("e8").putInt(Math.toIntExact(shiftedTimeAddress - (currentAddress() + Integer.BYTES)));
+    emit("e8").putInt(Math.toIntExact(shiftedTimeAddress - (currentAddress() + Integer.BYTES)));
   }
 
   private long currentAddress() {
     return startAddress + code.position();
   }
 
-  private ByteBuffer add(String hex) {
+  private ByteBuffer emit(String hex) {
     return code.put(HexFormat.of().parseHex(hex.replace(" ", "")));
   }
 }

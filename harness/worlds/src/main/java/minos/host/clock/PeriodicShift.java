@@ -4,14 +4,14 @@ import java.time.Duration;
 import minos.cluster.FaultNotInjected;
 import minos.time.Polling;
 
-/** Sets a clock to two offsets in turn, until it is ended. */
+/** Alternates a clock between two offsets until stopped. */
 public final class PeriodicShift {
   private final Thread thread;
-  private volatile boolean isOver;
+  private volatile boolean isStopped;
 
   /** Sets the offset of a wall clock. */
   public interface Shift {
-    void shiftBy(long millis) throws FaultNotInjected;
+    void setOffset(long millis) throws FaultNotInjected;
   }
 
   public PeriodicShift(long periodMillis, long firstMillis, long secondMillis, Shift shift) {
@@ -22,16 +22,16 @@ public final class PeriodicShift {
 
   private void run(Duration period, long firstMillis, long secondMillis, Shift shift) {
     try {
-      for (boolean isFirst = true; !Polling.until(period, () -> isOver); isFirst = !isFirst) {
-        shift.shiftBy(isFirst ? firstMillis : secondMillis);
+      for (boolean isFirst = true; !Polling.until(period, () -> isStopped); isFirst = !isFirst) {
+        shift.setOffset(isFirst ? firstMillis : secondMillis);
       }
     } catch (FaultNotInjected e) {
       // The node is down; its clock is checked again at the end of the fault.
     }
   }
 
-  public void end() {
-    isOver = true;
+  public void stop() {
+    isStopped = true;
     try {
       thread.join();
     } catch (InterruptedException e) {

@@ -13,7 +13,7 @@ import minos.time.Polling;
  * the same preloaded library and setting.
  */
 public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
-  private static final Duration EFFECT_LIMIT = Duration.ofSeconds(5);
+  private static final Duration EFFECT_TIMEOUT = Duration.ofSeconds(5);
 
   private static final String READ_CLOCKS_COMMAND =
       "sh %1$s/%2$s sh %1$s/%3$s "
@@ -34,23 +34,23 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
   @Override
   public Reading read(long waitMillis) throws FaultNotInjected {
     String output = node.run(READ_CLOCKS_COMMAND + waitMillis / 1000.0).output();
-    double[] clocks = numbers(CLOCKS, output);
+    double[] clocks = parseNumbers(CLOCKS, output);
     long offset = Math.round((clocks[1] - (clocks[0] + clocks[2]) / 2) / 1000);
     if (waitMillis == 0) {
       return new Reading(offset, 1, 0);
     }
-    double[] rate = numbers(RATE, output);
-    double[] timer = numbers(TIMER, output);
+    double[] rate = parseNumbers(RATE, output);
+    double[] timer = parseNumbers(TIMER, output);
     return new Reading(offset, rate[0] / rate[1], (timer[1] - timer[0]) / 1000);
   }
 
-  private double[] numbers(Pattern line, String output) throws FaultNotInjected {
-    Matcher found = line.matcher(output);
-    if (!found.find()) {
+  private double[] parseNumbers(Pattern line, String output) throws FaultNotInjected {
+    Matcher matcher = line.matcher(output);
+    if (!matcher.find()) {
       throw new FaultNotInjected(node.name() + ": its clocks cannot be read: " + output.strip());
     }
-    return IntStream.rangeClosed(1, found.groupCount())
-        .mapToDouble(i -> Double.parseDouble(found.group(i)))
+    return IntStream.rangeClosed(1, matcher.groupCount())
+        .mapToDouble(i -> Double.parseDouble(matcher.group(i)))
         .toArray();
   }
 
@@ -59,15 +59,15 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
    * clocks cannot be changed.
    */
   @Override
-  public void requireEffect(ClockSetter setting) throws FaultNotInjected {
+  public void requireEffect(ClockSetter setter) throws FaultNotInjected {
     String refusalReason =
         node.run("cat " + ServerClocks.FOLDER + "/refused 2>/dev/null").output().strip();
     if (!refusalReason.isEmpty()) {
       throw new FaultNotInjected(
           node.name() + ": its clocks cannot be changed, because " + refusalReason);
     }
-    setting.apply();
-    if (!Polling.until(EFFECT_LIMIT, this::wasClockFileRead) && recordsAccess()) {
+    setter.apply();
+    if (!Polling.until(EFFECT_TIMEOUT, this::wasClockFileRead) && recordsAtime()) {
       throw new FaultNotInjected(
           node.name()
               + ": its clocks cannot be changed, because its server does not read them through the"
@@ -83,7 +83,7 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
    * Whether the file system records access times, tested by letting the probe itself read the
    * clock.
    */
-  private boolean recordsAccess() throws FaultNotInjected {
+  private boolean recordsAtime() throws FaultNotInjected {
     Reading ignored = read(0);
     return wasClockFileRead();
   }

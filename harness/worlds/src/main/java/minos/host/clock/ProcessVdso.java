@@ -92,7 +92,7 @@ final class ProcessVdso implements AutoCloseable {
     if (header.getInt(0) != ELF_MAGIC || header.getShort(18) != ELF_X86_64) {
       throw new IOException("it is no program for x86-64");
     }
-    if (!Arrays.equals(bytes(codeAddress, zeros.length), zeros)) {
+    if (!Arrays.equals(readBytes(codeAddress, zeros.length), zeros)) {
       throw new IOException("the vDSO of this kernel has no room for more code");
     }
     write(codeAddress, zeros);
@@ -106,13 +106,13 @@ final class ProcessVdso implements AutoCloseable {
   private void patch() throws IOException {
     requirePatchable();
     Map<String, Long> symbols = symbols();
-    ClockShiftCode shift = new ClockShiftCode(codeAddress, readingAddress);
-    write(codeAddress, shift.bytes());
-    for (Map.Entry<String, Long> replacement : shift.functions().entrySet()) {
+    ClockShiftCode code = new ClockShiftCode(codeAddress, readingAddress);
+    write(codeAddress, code.bytes());
+    for (Map.Entry<String, Long> replacement : code.functions().entrySet()) {
       Long function = symbols.get(replacement.getKey());
       if (function != null) {
-        byte[] first = bytes(function, Long.BYTES);
-        write(function, ClockShiftCode.jump(first, function, replacement.getValue()));
+        byte[] prologue = readBytes(function, Long.BYTES);
+        write(function, ClockShiftCode.jump(prologue, function, replacement.getValue()));
       }
     }
   }
@@ -121,7 +121,7 @@ final class ProcessVdso implements AutoCloseable {
    * The addresses of the vDSO's functions, by name. The numeric literals are offsets of ELF fields.
    */
   private Map<String, Long> symbols() throws IOException {
-    byte[] image = bytes(vdso.start(), Math.toIntExact(vdso.end() - vdso.start()));
+    byte[] image = readBytes(vdso.start(), Math.toIntExact(vdso.end() - vdso.start()));
     ByteBuffer elf = ByteBuffer.wrap(image).order(ByteOrder.LITTLE_ENDIAN);
     String text = new String(image, StandardCharsets.ISO_8859_1);
     int sections = elf.getInt(40);
@@ -129,12 +129,15 @@ final class ProcessVdso implements AutoCloseable {
     for (int number = 0; number < elf.getShort(60); number++) {
       int section = sections + number * SECTION_BYTES;
       if (elf.getInt(section + 4) == SHT_DYNSYM) {
-        int names = elf.getInt(sections + elf.getInt(section + 40) * SECTION_BYTES + 24);
-        int first = elf.getInt(section + 24);
-        for (int at = first; at < first + elf.getInt(section + 32); at += SYMBOL_BYTES) {
-          int name = names + elf.getInt(at);
+        int stringTable = elf.getInt(sections + elf.getInt(section + 40) * SECTION_BYTES + 24);
+        int symbolTable = elf.getInt(section + 24);
+        for (int symbol = symbolTable;
+            symbol < symbolTable + elf.getInt(section + 32);
+            symbol += SYMBOL_BYTES) {
+          int nameOffset = stringTable + elf.getInt(symbol);
           symbols.put(
-              text.substring(name, text.indexOf(0, name)), vdso.start() + elf.getLong(at + 8));
+              text.substring(nameOffset, text.indexOf(0, nameOffset)),
+              vdso.start() + elf.getLong(symbol + 8));
         }
       }
     }
@@ -142,10 +145,10 @@ final class ProcessVdso implements AutoCloseable {
   }
 
   private ByteBuffer read(long address, int length) throws IOException {
-    return ByteBuffer.wrap(bytes(address, length)).order(ByteOrder.LITTLE_ENDIAN);
+    return ByteBuffer.wrap(readBytes(address, length)).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  private byte[] bytes(long address, int length) throws IOException {
+  private byte[] readBytes(long address, int length) throws IOException {
     byte[] bytes = new byte[length];
     memory.seek(address);
     memory.readFully(bytes);

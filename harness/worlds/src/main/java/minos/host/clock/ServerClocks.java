@@ -35,9 +35,8 @@ public final class ServerClocks implements NodeClock {
   private static final String CLOCK_FILE = "clock";
 
   /**
-   * Starts a program with libfaketime: its timers follow the true monotonic clock if the wall clock
-   * jumps, but the changed clock if the rate is changed. Otherwise timers never expire, or expire
-   * at once.
+   * Starts a program with libfaketime. The monotonic clock is faked only for a rate change, not for
+   * a jump; otherwise timers would never expire, or expire at once.
    */
   private static final String INLINE_LAUNCH_SCRIPT =
       """
@@ -79,9 +78,9 @@ public final class ServerClocks implements NodeClock {
 
   /** Wraps the command of a server so that its clocks can be set. */
   public static List<String> withFaketime(List<String> command) {
-    List<String> words = new ArrayList<>(List.of("/bin/bash", "-c", INLINE_LAUNCH_SCRIPT, "minos"));
-    words.addAll(command);
-    return words;
+    List<String> argv = new ArrayList<>(List.of("/bin/bash", "-c", INLINE_LAUNCH_SCRIPT, "minos"));
+    argv.addAll(command);
+    return argv;
   }
 
   /** Resets the clocks of a node that is down, for its next start. */
@@ -93,7 +92,7 @@ public final class ServerClocks implements NodeClock {
 
   @Override
   public synchronized Evidence set(ClockSetting setting) throws FaultNotInjected {
-    strobe.ifPresent(PeriodicShift::end);
+    strobe.ifPresent(PeriodicShift::stop);
     strobe = Optional.empty();
     return switch (setting) {
       case ClockSetting.Right() -> {
@@ -134,40 +133,41 @@ public final class ServerClocks implements NodeClock {
    */
   private void jump(long millis) throws FaultNotInjected {
     if (hasChangedRate) {
-      restart(offset(millis));
+      restart(formatOffset(millis));
       hasChangedRate = false;
     } else {
       writeOffset(millis);
     }
   }
 
-  private static String offset(long millis) {
+  private static String formatOffset(long millis) {
     return String.format(Locale.ROOT, "%+.3f", millis / 1000.0);
   }
 
   private void writeOffset(long millis) throws FaultNotInjected {
-    String text = offset(millis);
+    String faketimeSpec = formatOffset(millis);
     String file = FOLDER + "/" + CLOCK_FILE;
-    CommandResult written =
-        node.host().run("echo '" + text + "' > " + file + ".new && mv " + file + ".new " + file);
-    if (!written.succeeded()) {
+    CommandResult result =
+        node.host()
+            .run("echo '" + faketimeSpec + "' > " + file + ".new && mv " + file + ".new " + file);
+    if (!result.succeeded()) {
       throw new FaultNotInjected(
-          node.name() + ": cannot set its clock: " + written.output().strip());
+          node.name() + ": cannot set its clock: " + result.output().strip());
     }
   }
 
-  private void restart(String text) throws FaultNotInjected {
+  private void restart(String faketimeSpec) throws FaultNotInjected {
     if (node.state() != Node.State.GONE) {
       node.kill();
     }
-    node.host().writeFile(FOLDER, CLOCK_FILE, text + "\n");
+    node.host().writeFile(FOLDER, CLOCK_FILE, faketimeSpec + "\n");
     node.start();
-    if (!Polling.until(RESTART_TIMEOUT, this::answers)) {
+    if (!Polling.until(RESTART_TIMEOUT, this::isResponsive)) {
       throw new FaultNotInjected(node.name() + " does not respond since its clock was set");
     }
   }
 
-  private boolean answers() {
+  private boolean isResponsive() {
     try {
       ClockProbe.Reading ignored = probe.read(0);
       return true;

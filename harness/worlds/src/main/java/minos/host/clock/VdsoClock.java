@@ -22,7 +22,7 @@ import minos.time.WallClock;
  * reaches programs that cannot load libfaketime, such as those in Go; it cannot change the rate.
  */
 public final class VdsoClock implements NodeClock {
-  private static final Duration READ_LIMIT = Duration.ofSeconds(5);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration DEADLINE_SAMPLING_TIME = Duration.ofMillis(300);
   private static final long TOLERANCE_MILLIS = 100;
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -35,13 +35,13 @@ public final class VdsoClock implements NodeClock {
 
   private final String node;
   private final Processes processes;
-  private Optional<PeriodicShift> periodic = Optional.empty();
+  private Optional<PeriodicShift> periodicShift = Optional.empty();
   private volatile String lastError = "";
 
   /** Finds the processes of a server. */
   public interface Processes {
     /** Their ids on this machine; empty if the server is down, or runs on another machine. */
-    List<Long> ids() throws FaultNotInjected;
+    List<Long> pids() throws FaultNotInjected;
   }
 
   public VdsoClock(String node, Processes processes) {
@@ -51,8 +51,8 @@ public final class VdsoClock implements NodeClock {
 
   /** Why no clock can be shifted on this machine, in one line; empty if one can. */
   public static Optional<String> obstacle() {
-    try (ProcessVdso own = new ProcessVdso(ProcessHandle.current().pid())) {
-      own.requirePatchable();
+    try (ProcessVdso vdso = new ProcessVdso(ProcessHandle.current().pid())) {
+      vdso.requirePatchable();
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(
@@ -71,7 +71,7 @@ public final class VdsoClock implements NodeClock {
     long unused = awaitReading();
     if (Polling.until(
         DEADLINE_SAMPLING_TIME,
-        () -> processes.ids().stream().anyMatch(VdsoClock::hasWallClockDeadline))) {
+        () -> processes.pids().stream().anyMatch(VdsoClock::hasWallClockDeadline))) {
       throw new FaultNotInjected(
           node
               + ": a shifted wall clock would break the timers of its server, which the kernel ends"
@@ -98,19 +98,19 @@ public final class VdsoClock implements NodeClock {
 
   @Override
   public synchronized Evidence set(ClockSetting setting) throws FaultNotInjected {
-    periodic.ifPresent(PeriodicShift::end);
-    periodic = Optional.empty();
+    periodicShift.ifPresent(PeriodicShift::stop);
+    periodicShift = Optional.empty();
     return switch (setting) {
       case ClockSetting.Right() ->
           Evidence.of("%s: wall clock set right; processes: %d".formatted(node, shift(0)));
       case ClockSetting.Jump(long millis) -> {
         String observation = shiftAndVerify(millis);
-        periodic = Optional.of(new PeriodicShift(RENEWAL_MILLIS, millis, millis, this::shift));
+        periodicShift = Optional.of(new PeriodicShift(RENEWAL_MILLIS, millis, millis, this::shift));
         yield Evidence.of(observation);
       }
       case ClockSetting.Strobe(long millis, long period) -> {
         String observation = shiftAndVerify(millis);
-        periodic = Optional.of(new PeriodicShift(period, 0, millis, this::shift));
+        periodicShift = Optional.of(new PeriodicShift(period, 0, millis, this::shift));
         yield Evidence.of(
             "%s, and back to the right time, every %d ms".formatted(observation, period));
       }
@@ -122,17 +122,17 @@ public final class VdsoClock implements NodeClock {
   private String shiftAndVerify(long millis) throws FaultNotInjected {
     shift(millis);
     long from = now();
-    long read = awaitReading();
+    long reading = awaitReading();
     long to = now();
-    if (read - millis < from - TOLERANCE_MILLIS || read - millis > to + TOLERANCE_MILLIS) {
+    if (reading - millis < from - TOLERANCE_MILLIS || reading - millis > to + TOLERANCE_MILLIS) {
       throw new FaultNotInjected(
-          "%s has a clock offset of %+d ms, not %+d ms".formatted(node, read - to, millis));
+          "%s has a clock offset of %+d ms, not %+d ms".formatted(node, reading - to, millis));
     }
     return "%s: wall clock %+d ms; the server read %s between %s and %s"
         .formatted(
             node,
             millis,
-            Instant.ofEpochMilli(read),
+            Instant.ofEpochMilli(reading),
             Instant.ofEpochMilli(from),
             Instant.ofEpochMilli(to));
   }
@@ -147,7 +147,7 @@ public final class VdsoClock implements NodeClock {
    * is not, and has the true time.
    */
   private boolean isPatched() throws FaultNotInjected {
-    for (long pid : processes.ids()) {
+    for (long pid : processes.pids()) {
       try (ProcessVdso vdso = new ProcessVdso(pid)) {
         if (vdso.isPatched()) {
           return true;
@@ -159,21 +159,21 @@ public final class VdsoClock implements NodeClock {
     return false;
   }
 
-  /** Waits until the server reads its wall clock, and returns what it got, in milliseconds. */
+  /** Waits until the server reads its wall clock, and returns that reading in milliseconds. */
   private long awaitReading() throws FaultNotInjected {
     long ignored = consumeReading();
     AtomicLong nanos = new AtomicLong();
-    if (!Polling.until(READ_LIMIT, () -> nanos.addAndGet(consumeReading()) != 0)) {
+    if (!Polling.until(READ_TIMEOUT, () -> nanos.addAndGet(consumeReading()) != 0)) {
       throw new FaultNotInjected(
           "%s: its server did not read the wall clock within %d s%s"
-              .formatted(node, READ_LIMIT.toSeconds(), lastError));
+              .formatted(node, READ_TIMEOUT.toSeconds(), lastError));
     }
     return nanos.get() / NANOS_PER_MILLI;
   }
 
   private long consumeReading() throws FaultNotInjected {
     long latest = 0;
-    for (long pid : processes.ids()) {
+    for (long pid : processes.pids()) {
       try (ProcessVdso vdso = new ProcessVdso(pid)) {
         latest = Math.max(latest, vdso.consumeReading());
       } catch (IOException e) {
@@ -186,7 +186,7 @@ public final class VdsoClock implements NodeClock {
   /** Applies an offset to all processes of the server, and returns how many were shifted. */
   private int shift(long millis) throws FaultNotInjected {
     int shifted = 0;
-    for (long pid : processes.ids()) {
+    for (long pid : processes.pids()) {
       try (ProcessVdso vdso = new ProcessVdso(pid)) {
         vdso.shift(millis * NANOS_PER_MILLI);
         shifted++;

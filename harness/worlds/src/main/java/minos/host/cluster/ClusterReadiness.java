@@ -15,42 +15,42 @@ import minos.time.Attempt;
 import minos.time.Polling;
 import minos.time.Time;
 
-/** Waits until servers that are running serve clients. */
+/** Waits until running servers are ready for clients. */
 public record ClusterReadiness(Servers servers, Time time, StartProgress progress) {
   /**
-   * Caps the extra wait on an overloaded machine, as a multiple of the limit: a user who expects a
-   * start within a second does not want to wait for minutes.
+   * Caps the extra wait on an overloaded machine, as a multiple of the timeout, so that a timeout
+   * of a second does not become minutes.
    */
   private static final int SLOWDOWN_MAX = 5;
 
   /** Waits for something during the start. */
   public interface Wait {
-    /** Returns false if the limit has passed. */
-    boolean atMost(Duration limit) throws ClusterFailed;
+    /** Returns false on timeout. */
+    boolean atMost(Duration timeout) throws ClusterFailed;
   }
 
   /**
-   * Waits up to a limit, and longer if the machine turns out to be overloaded.
+   * Waits up to a timeout, and longer if the machine is overloaded.
    *
-   * @return empty on success; after a timeout, a phrase that says how long it waited
+   * @return empty on success; otherwise a message that says how long it waited
    */
   public static Optional<String> awaitAllowingForLoad(
-      Duration limit, Supplier<Optional<MachineLoad>> load, Wait wait) throws ClusterFailed {
-    if (wait.atMost(limit)) {
+      Duration timeout, Supplier<Optional<MachineLoad>> load, Wait wait) throws ClusterFailed {
+    if (wait.atMost(timeout)) {
       return Optional.empty();
     }
     Optional<MachineLoad> heavyLoad = load.get().filter(MachineLoad::isHeavy);
     Duration extraTime =
         heavyLoad
             .map(it ->
-                Collections.min(List.of(it.extraStartTime(), limit.multipliedBy(SLOWDOWN_MAX))))
+                Collections.min(List.of(it.extraStartTime(), timeout.multipliedBy(SLOWDOWN_MAX))))
             .orElse(Duration.ZERO);
     return wait.atMost(extraTime)
         ? Optional.empty()
         : Optional.of(
             "%d s after the start%s"
                 .formatted(
-                    limit.plus(extraTime).toSeconds(),
+                    timeout.plus(extraTime).toSeconds(),
                     heavyLoad.map(it -> " (the machine is overloaded: " + it + ")").orElse("")));
   }
 
@@ -78,20 +78,20 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
    * @return see {@link #awaitAllowingForLoad}
    */
   public Optional<String> await(
-      String step, Duration limit, Polling.Condition<ClusterFailed> isDone) throws ClusterFailed {
+      String step, Duration timeout, Polling.Condition<ClusterFailed> isDone) throws ClusterFailed {
     progress.at(step, "");
-    return awaitAllowingForLoad(limit, servers::load, longest -> holdsWithin(longest, isDone));
+    return awaitAllowingForLoad(timeout, servers::load, maxWait -> pollUntil(maxWait, isDone));
   }
 
   /** Polls a condition, and meanwhile runs the event loop, which watches and restarts servers. */
-  private boolean holdsWithin(Duration limit, Polling.Condition<ClusterFailed> isDone)
+  private boolean pollUntil(Duration timeout, Polling.Condition<ClusterFailed> isDone)
       throws ClusterFailed {
     AtomicBoolean abandoned = new AtomicBoolean();
-    List<Attempt<Boolean>> polled = new ArrayList<>();
+    List<Attempt<Boolean>> results = new ArrayList<>();
     time.offload(
         () ->
             Polling.untilAnswered(
-                limit,
+                timeout,
                 () -> {
                   if (abandoned.get() || isDone.holds()) {
                     return true;
@@ -99,12 +99,12 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
                   servers.requireRunning();
                   return false;
                 }),
-        polled::add);
+        results::add);
     try {
-      time.runUntil(() -> !polled.isEmpty());
+      time.runUntil(() -> !results.isEmpty());
     } finally {
       abandoned.set(true);
     }
-    return polled.getFirst().orThrow(ClusterFailed.class);
+    return results.getFirst().orThrow(ClusterFailed.class);
   }
 }

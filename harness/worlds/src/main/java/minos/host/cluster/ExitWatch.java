@@ -8,8 +8,8 @@ import minos.time.Attempt;
 import minos.time.Time;
 
 /**
- * Looks once a second for nodes that have exited without an injected fault, and restarts them if
- * the store has a supervisor that would.
+ * Polls once a second for nodes that exited without an injected fault, and restarts them if the
+ * store's supervisor would.
  */
 final class ExitWatch {
   private static final long POLL_INTERVAL_NANOS = 1_000_000_000;
@@ -40,10 +40,7 @@ final class ExitWatch {
     time.after(POLL_INTERVAL_NANOS, () -> time.offload(this::poll, this::onPollResult));
   }
 
-  /**
-   * Whether all nodes have exited and stay down. Returns the result of the last poll, so that it is
-   * quick.
-   */
+  /** Whether all nodes had exited permanently at the last poll. Does not block. */
   boolean areAllGone() {
     return allGone;
   }

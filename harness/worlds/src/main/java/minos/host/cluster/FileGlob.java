@@ -29,10 +29,7 @@ public record FileGlob(String text) {
     return FileSystems.getDefault().getPathMatcher("glob:" + Path.of(text));
   }
 
-  /**
-   * The path of the copy of a file, relative to the innermost folder that contains all matching
-   * files.
-   */
+  /** A file's path relative to the innermost folder that contains all matching files. */
   public Path relativeCopyPath(Path file) {
     return root().equals(file) ? file.getFileName() : root().relativize(file);
   }

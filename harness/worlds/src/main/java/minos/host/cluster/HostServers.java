@@ -29,10 +29,10 @@ import minos.local.MachineLoad;
 import minos.time.Time;
 
 /**
- * Servers that each run on a {@link Host}, with all faults of processes, network and clocks. A
- * world adds how they are described and removed.
+ * Servers that each run on a {@link Host}, with process, network and clock faults. Subclasses add
+ * description and removal.
  *
- * @param <N> the nodes of the world
+ * @param <N> the world's node type
  */
 public abstract class HostServers<N extends HostNode> implements Servers {
   protected final List<N> nodes;
@@ -117,7 +117,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   @Override
   public void ready(Predicate<String> restarts) {
-    nodes.forEach(node -> node.ownDisk().ifPresent(LoopDiskSaboteur::beginCounting));
+    nodes.forEach(node -> node.ownDisk().ifPresent(LoopDiskSaboteur::startCountingWrites));
     exitWatch = Optional.of(new ExitWatch(List.copyOf(nodes), time, restarts));
     exitWatch.get().schedulePoll();
   }
@@ -129,27 +129,27 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   @Override
   public Map<Capability, String> prepareClocks(List<String> names) {
-    List<N> chosen = names.stream().map(this::node).toList();
-    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+    List<N> targets = names.stream().map(this::node).toList();
+    Map<Capability, String> unavailable = new EnumMap<>(Capability.class);
     try {
-      proveClocks(chosen);
+      proveClocks(targets);
     } catch (FaultNotInjected faketimeFailure) {
-      lacks.put(Capability.CLOCK_RATE, String.valueOf(faketimeFailure.getMessage()));
+      unavailable.put(Capability.CLOCK_RATE, String.valueOf(faketimeFailure.getMessage()));
       try {
-        ParallelTasks.map(chosen, FaultNotInjected.class, HostServers::useVdsoClock);
+        ParallelTasks.map(targets, FaultNotInjected.class, HostServers::useVdsoClock);
       } catch (FaultNotInjected e) {
-        lacks.put(Capability.CLOCK_WALL, String.valueOf(e.getMessage()));
+        unavailable.put(Capability.CLOCK_WALL, String.valueOf(e.getMessage()));
       }
     }
-    return lacks;
+    return unavailable;
   }
 
   private static VdsoClock useVdsoClock(HostNode node) throws FaultNotInjected {
-    if (node.localProcesses().isEmpty()) {
+    if (node.localPids().isEmpty()) {
       throw new FaultNotInjected(
           node.name() + " cannot load libfaketime, and runs on another machine");
     }
-    VdsoClock clock = new VdsoClock(node.name(), node::localProcesses);
+    VdsoClock clock = new VdsoClock(node.name(), node::localPids);
     clock.selfTest();
     node.use(clock);
     return clock;
@@ -160,8 +160,8 @@ public abstract class HostServers<N extends HostNode> implements Servers {
     proveClocks(nodes);
   }
 
-  private void proveClocks(List<N> chosen) throws FaultNotInjected {
-    for (HostNode node : chosen) {
+  private void proveClocks(List<N> targets) throws FaultNotInjected {
+    for (HostNode node : targets) {
       NodeClock unused = node.clock(); // fails for a node without settable clocks
     }
     ParallelTasks.map(List.copyOf(clocks.values()), FaultNotInjected.class, ServerClocks::selfTest);
@@ -174,20 +174,20 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   @Override
   public List<ServerExit> exits() {
-    List<ServerExit> deaths = new ArrayList<>();
+    List<ServerExit> exits = new ArrayList<>();
     for (HostNode node : nodes) {
       try {
-        node.firstUnexpectedExit().ifPresent(deaths::add);
+        node.firstUnexpectedExit().ifPresent(exits::add);
       } catch (FaultNotInjected e) {
-        deaths.add(
+        exits.add(
             ServerExit.fromSentence(
                 node.name() + " does not report whether it is running: " + e.getMessage()));
       }
     }
-    return deaths;
+    return exits;
   }
 
-  /** Finds out what a kill leaves on the disk of every node. */
+  /** Queries each node's disk kind (what survives a kill). */
   public void learnDisks() throws FaultNotInjected {
     ParallelTasks.map(nodes, FaultNotInjected.class, HostNode::queryDiskKind);
   }
@@ -208,7 +208,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   public String run(String node, String script) throws FaultNotInjected {
     CommandResult result = node(node).host().run(script);
     if (!result.succeeded()) {
-      throw new FaultNotInjected(node + ": " + result.failure());
+      throw new FaultNotInjected(node + ": " + result.failureMessage());
     }
     return result.output();
   }

@@ -15,8 +15,8 @@ public record ListeningPorts(SortedMap<Integer, Set<String>> addresses) {
   static final String ANY = "0.0.0.0";
 
   public boolean accepts(String address, int port) {
-    Set<String> open = addresses.getOrDefault(port, Set.of());
-    return open.contains(ANY) || open.contains(address);
+    Set<String> boundAddresses = addresses.getOrDefault(port, Set.of());
+    return boundAddresses.contains(ANY) || boundAddresses.contains(address);
   }
 
   /**
@@ -26,11 +26,11 @@ public record ListeningPorts(SortedMap<Integer, Set<String>> addresses) {
   @Override
   public String toString() {
     return addresses.entrySet().stream()
-        .flatMap(port -> port.getValue().stream().sorted().map(address -> text(address, port)))
+        .flatMap(port -> port.getValue().stream().sorted().map(address -> format(address, port)))
         .collect(Collectors.joining(", "));
   }
 
-  private static String text(String address, Map.Entry<Integer, ?> port) {
+  private static String format(String address, Map.Entry<Integer, ?> port) {
     return address.equals(ANY) ? port.getKey().toString() : address + ":" + port.getKey();
   }
 }

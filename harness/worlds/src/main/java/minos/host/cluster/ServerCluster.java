@@ -26,11 +26,11 @@ import minos.cluster.StartProgress;
 import minos.cluster.StoreEvent;
 import minos.time.Time;
 
-/** A cluster of real servers: what a world provides, together with what is known of the store. */
+/** A cluster of real servers: a world's {@link Servers} plus a {@link StoreAdapter}. */
 public class ServerCluster implements Cluster {
   private final Servers servers;
   private final StoreAdapter store;
-  private final Map<Capability, String> lacks = new EnumMap<>(Capability.class);
+  private final Map<Capability, String> unavailableFaults = new EnumMap<>(Capability.class);
 
   /**
    * Waits until the servers are ready; removes them if that fails.
@@ -46,8 +46,8 @@ public class ServerCluster implements Cluster {
       store = adapter.get();
       opened = Optional.of(store);
       new ClusterReadiness(servers, time, progress).await(store);
-      lacks.putAll(store.lacks());
-      lacks.putAll(servers.lacks());
+      unavailableFaults.putAll(store.lacks());
+      unavailableFaults.putAll(servers.lacks());
     } catch (ClusterFailed | RuntimeException e) {
       opened.ifPresent(StoreAdapter::close);
       servers.remove();
@@ -147,7 +147,7 @@ public class ServerCluster implements Cluster {
 
   @Override
   public Map<Capability, String> lacks() {
-    return lacks;
+    return unavailableFaults;
   }
 
   @Override

@@ -21,10 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param address the server's address; on this machine a loopback address, different for each
  *     server if the operating system allows that
  * @param ip the numeric form of the address, which may be a host name
- * @param data the data folder, initially empty; kept across restarts
+ * @param dataFolder the data folder, initially empty; kept across restarts
  * @param ports the ports on which the server listens, by name; unique to this node
- * @param links the ports, on this address and on 127.0.0.1, through which Minos relays other nodes
- *     to the server's ports
+ * @param relayPorts the ports, on this address and on 127.0.0.1, through which Minos relays other
+ *     nodes to the server's ports
  * @param optionalPorts the names of the ports on which the server need not listen
  * @param localhostOnlyPorts the names of the ports on which it listens only at 127.0.0.1; known
  *     once it has started
@@ -34,9 +34,9 @@ public record ServerLocation(
     int number,
     String address,
     String ip,
-    Path data,
+    Path dataFolder,
     Map<String, Integer> ports,
-    Map<String, Integer> links,
+    Map<String, Integer> relayPorts,
     Set<String> optionalPorts,
     Set<String> localhostOnlyPorts) {
   public static final String LOCALHOST = "127.0.0.1";
@@ -46,25 +46,33 @@ public record ServerLocation(
       String node,
       int number,
       String address,
-      Path data,
+      Path dataFolder,
       Map<String, Integer> ports,
-      Map<String, Integer> links,
+      Map<String, Integer> relayPorts,
       Set<String> optionalPorts) {
     this(
         node,
         number,
         address,
         address,
-        data,
+        dataFolder,
         ports,
-        links,
+        relayPorts,
         optionalPorts,
         ConcurrentHashMap.newKeySet());
   }
 
-  public ServerLocation withIp(String other) {
+  public ServerLocation withIp(String newIp) {
     return new ServerLocation(
-        node, number, address, other, data, ports, links, optionalPorts, localhostOnlyPorts);
+        node,
+        number,
+        address,
+        newIp,
+        dataFolder,
+        ports,
+        relayPorts,
+        optionalPorts,
+        localhostOnlyPorts);
   }
 
   /**
@@ -77,7 +85,7 @@ public record ServerLocation(
     return names.stream().anyMatch(localhostOnlyPorts::contains) ? LOCALHOST : address;
   }
 
-  /** Remembers where the server listens after a start, since its next version may differ. */
+  /** Records where the server listens after each start; an upgrade may change that. */
   public void recordListeningPorts(ListeningPorts listening) {
     ports.forEach((name, port) -> {
       boolean isLocal = listening.accepts(LOCALHOST, port) && !listening.accepts(address, port);
@@ -86,7 +94,7 @@ public record ServerLocation(
   }
 
   /** The required ports on which the server does not listen yet. */
-  public List<String> silentPorts() {
+  public List<String> closedPorts() {
     return ports.entrySet().stream()
         .filter(port -> !optionalPorts.contains(port.getKey()) && !isOpen(port.getValue(), false))
         .map(port -> port.getKey() + " (" + port.getValue() + ")")
@@ -96,13 +104,13 @@ public record ServerLocation(
   /**
    * The names of the required ports that accept connections.
    *
-   * @param atOwnAddress ports for which 127.0.0.1 does not count, since the server listens at its
-   *     own address, and something else may have the same port there
+   * @param ownAddressOnly ports to probe only at the server's own address, since another process
+   *     may use the same port on 127.0.0.1
    */
-  public List<String> openPorts(Set<String> atOwnAddress) {
+  public List<String> openPorts(Set<String> ownAddressOnly) {
     return ports.entrySet().stream()
         .filter(port -> !optionalPorts.contains(port.getKey()))
-        .filter(port -> isOpen(port.getValue(), atOwnAddress.contains(port.getKey())))
+        .filter(port -> isOpen(port.getValue(), ownAddressOnly.contains(port.getKey())))
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -110,11 +118,11 @@ public record ServerLocation(
   /**
    * Whether a port accepts connections.
    *
-   * @param atOwnAddress whether to try only the server's own address, and not 127.0.0.1
+   * @param ownAddressOnly whether to try only the server's own address, and not 127.0.0.1
    */
-  private boolean isOpen(int port, boolean atOwnAddress) {
+  private boolean isOpen(int port, boolean ownAddressOnly) {
     try {
-      (atOwnAddress ? connect(LOCALHOST, address, port) : connect(LOCALHOST, port)).close();
+      (ownAddressOnly ? connect(LOCALHOST, address, port) : connect(LOCALHOST, port)).close();
       return true;
     } catch (IOException e) {
       return false;
@@ -133,7 +141,7 @@ public record ServerLocation(
     } catch (IOException e) {
       // Only a server behind the relay may have ignored the address that it was given.
       if (address.startsWith("127.")
-          && !links.equals(ports)
+          && !relayPorts.equals(ports)
           && !(e instanceof SocketTimeoutException)) {
         return connect(sourceAddress, LOCALHOST, port);
       }
@@ -160,7 +168,7 @@ public record ServerLocation(
 
   /** Finds where clients on this machine reach a port of a node. */
   public interface Route<E extends Exception> {
-    InetSocketAddress to(String node, int port) throws E;
+    InetSocketAddress resolve(String node, int port) throws E;
   }
 
   /** The same server, as this machine reaches it. */
@@ -168,11 +176,11 @@ public record ServerLocation(
     Map<String, Integer> externalPorts = new LinkedHashMap<>();
     String host = address;
     for (Map.Entry<String, Integer> port : ports.entrySet()) {
-      InetSocketAddress target = route.to(node, port.getValue());
+      InetSocketAddress target = route.resolve(node, port.getValue());
       externalPorts.put(port.getKey(), target.getPort());
       host = target.getAddress().getHostAddress();
     }
     return new ServerLocation(
-        node, number, host, data, externalPorts, externalPorts, optionalPorts);
+        node, number, host, dataFolder, externalPorts, externalPorts, optionalPorts);
   }
 }

@@ -36,13 +36,14 @@ public record ServerPort(
   /**
    * The port's number on a node; empty if Minos may choose it.
    *
-   * @param earlier the numbers of the node's earlier ports, by name
+   * @param earlierPorts the numbers of the node's earlier ports, by name
    */
-  public OptionalInt numberAt(int node, Map<String, Integer> earlier) {
-    if (node <= numbersByNode.size()) {
-      return OptionalInt.of(numbersByNode.get(node - 1));
+  public OptionalInt numberAt(int nodeNumber, Map<String, Integer> earlierPorts) {
+    if (nodeNumber <= numbersByNode.size()) {
+      return OptionalInt.of(numbersByNode.get(nodeNumber - 1));
     }
-    int baseNumber = base.equals(NODE_NUMBER_BASE) ? node : earlier.getOrDefault(base, 0);
+    int baseNumber =
+        base.equals(NODE_NUMBER_BASE) ? nodeNumber : earlierPorts.getOrDefault(base, 0);
     return number.stream().map(offset -> baseNumber + offset).findFirst();
   }
 }

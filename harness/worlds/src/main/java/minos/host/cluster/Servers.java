@@ -16,14 +16,14 @@ import minos.host.Host;
 import minos.host.ServerNode;
 import minos.local.MachineLoad;
 
-/** The servers of one cluster: all that a world provides. It knows nothing of the store. */
+/** The servers of one cluster, as provided by a world; independent of the store. */
 public interface Servers extends ServerHealth, AutoCloseable {
   List<Node> nodes();
 
   ServerNode node(String name);
 
   /**
-   * Starts some servers for the first time, all at once; they may not serve yet when this returns.
+   * Starts the named servers concurrently, for the first time; they may not be ready on return.
    * Called on the event loop.
    */
   void start(List<String> nodes, StartProgress progress) throws ClusterFailed;
@@ -43,11 +43,11 @@ public interface Servers extends ServerHealth, AutoCloseable {
   /**
    * The required ports on which a server does not listen yet.
    *
-   * @param inside the server as other servers reach it
-   * @param fromHere the server as this machine reaches it
+   * @param internal the server as other servers reach it
+   * @param external the server as this machine reaches it
    */
-  default List<String> silentPorts(ServerLocation inside, ServerLocation fromHere) {
-    return fromHere.silentPorts();
+  default List<String> silentPorts(ServerLocation internal, ServerLocation external) {
+    return external.closedPorts();
   }
 
   /**
@@ -81,9 +81,9 @@ public interface Servers extends ServerHealth, AutoCloseable {
   /**
    * Called once when the store is ready.
    *
-   * @param restarts the nodes that are restarted from now on if they exit by themselves
+   * @param shouldRestart the nodes that are restarted from now on if they exit by themselves
    */
-  default void ready(Predicate<String> restarts) {}
+  default void ready(Predicate<String> shouldRestart) {}
 
   /**
    * Tests the clocks of some nodes and their timers, while clients send requests.
@@ -108,7 +108,7 @@ public interface Servers extends ServerHealth, AutoCloseable {
     return List.of();
   }
 
-  /** Removes everything, even if the user wants to keep it, because the start has failed. */
+  /** Removes everything after a failed start, even if the cluster was to be kept. */
   default void remove() {
     close();
   }

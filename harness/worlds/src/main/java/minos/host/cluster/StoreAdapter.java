@@ -16,7 +16,7 @@ import minos.cluster.capability.EventSource;
 import minos.cluster.capability.LeaderSource;
 import minos.cluster.capability.StoreFaults;
 
-/** What Minos needs to know of a store to use its {@link Servers}, in any world. */
+/** The store-specific logic for using {@link Servers}, in any world. */
 public interface StoreAdapter
     extends ClientSource, LeaderSource, EventSource, StoreFaults, AutoCloseable {
   /** Whether a supervisor of the store restarts a server that exits. */

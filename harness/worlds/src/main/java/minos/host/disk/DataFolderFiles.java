@@ -23,8 +23,8 @@ public record DataFolderFiles(
     BiPredicate<StoredFiles.Kind, String> layout,
     boolean areLoopDisks)
     implements StoredFiles {
-  private interface Work<T> {
-    T on(VolumeFiles files, String nameInFolder) throws FaultNotInjected;
+  private interface FolderAction<T> {
+    T apply(VolumeFiles files, String nameInFolder) throws FaultNotInjected;
   }
 
   /**
@@ -32,7 +32,7 @@ public record DataFolderFiles(
    *
    * @param name a file name, or the prefix of a folder
    */
-  private <T> T inFolderOf(String name, Work<T> work) throws FaultNotInjected {
+  private <T> T inFolderOf(String name, FolderAction<T> action) throws FaultNotInjected {
     String prefix =
         folders.keySet().stream()
             .filter(name::startsWith)
@@ -40,7 +40,7 @@ public record DataFolderFiles(
             .orElseThrow();
     LoopDisk.Access<T> access =
         folder ->
-            work.on(
+            action.apply(
                 new VolumeFiles(folder, (kind, file) -> layout.test(kind, prefix + file)),
                 name.substring(prefix.length()));
     LoopDisk disk = new LoopDisk(Objects.requireNonNull(folders.get(prefix)));

@@ -45,15 +45,15 @@ record DiskContent(Map<Path, Checksums> files) {
   /** Reads a folder while its server may be running; files that vanish meanwhile are left out. */
   static DiskContent of(Path folder) {
     Map<Path, Checksums> files = new HashMap<>();
-    add(folder, files);
+    scan(folder, files);
     return new DiskContent(files);
   }
 
-  private static void add(Path path, Map<Path, Checksums> files) {
+  private static void scan(Path path, Map<Path, Checksums> files) {
     try {
       if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
         try (Stream<Path> entries = Files.list(path)) {
-          entries.forEach(entry -> add(entry, files));
+          entries.forEach(entry -> scan(entry, files));
         }
       } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
           && !LoopDisk.isMinosFile(path)) {
@@ -90,42 +90,44 @@ record DiskContent(Map<Path, Checksums> files) {
     return (int) sum.getValue();
   }
 
-  /** The number of bytes in the non-blank blocks that differ from an earlier reading. */
-  long writtenSince(DiskContent start) {
-    return sum((path, block) -> {
-      Checksums now = file(path);
-      return now.at(block) == BLANK || now.at(block) == start.file(path).at(block)
+  /** The number of bytes in non-blank blocks that differ from the baseline. */
+  long writtenSince(DiskContent baseline) {
+    return sumOverBlocks((path, block) -> {
+      Checksums current = checksumsOf(path);
+      return current.at(block) == BLANK || current.at(block) == baseline.checksumsOf(path).at(block)
           ? 0
-          : now.bytes(block);
+          : current.bytes(block);
     });
   }
 
   /**
-   * The number of bytes that are missing in a later reading, or have reverted to their content at
-   * the start. Other differences do not count, since the server may have overwritten a block
-   * between the two readings.
+   * The number of bytes that are missing in a later scan, or have reverted to the baseline. Other
+   * differences do not count, since the server may have overwritten a block between the scans.
    */
-  long lostIn(DiskContent later, DiskContent start) {
-    return sum((path, block) -> {
-      Checksums now = file(path);
-      Checksums remaining = later.file(path);
-      if (now.at(block) == BLANK || now.at(block) == remaining.at(block)) {
+  long lostBytes(DiskContent later, DiskContent baseline) {
+    return sumOverBlocks((path, block) -> {
+      Checksums current = checksumsOf(path);
+      Checksums remaining = later.checksumsOf(path);
+      if (current.at(block) == BLANK || current.at(block) == remaining.at(block)) {
         return 0;
       }
       boolean isGone =
-          remaining.at(block) == BLANK || remaining.at(block) == start.file(path).at(block);
-      return isGone ? now.bytes(block) : Math.max(0, now.bytes(block) - remaining.bytes(block));
+          remaining.at(block) == BLANK
+              || remaining.at(block) == baseline.checksumsOf(path).at(block);
+      return isGone
+          ? current.bytes(block)
+          : Math.max(0, current.bytes(block) - remaining.bytes(block));
     });
   }
 
-  private Checksums file(Path path) {
+  private Checksums checksumsOf(Path path) {
     return files.getOrDefault(path, Checksums.NONE);
   }
 
-  private long sum(ToLongBiFunction<Path, Integer> bytes) {
+  private long sumOverBlocks(ToLongBiFunction<Path, Integer> bytes) {
     return files.keySet().stream()
         .flatMapToLong(path ->
-            IntStream.range(0, file(path).blocks.length)
+            IntStream.range(0, checksumsOf(path).blocks.length)
                 .mapToLong(block -> bytes.applyAsLong(path, block)))
         .sum();
   }

@@ -17,8 +17,7 @@ final class DiskWriteCounter {
   }
 
   /**
-   * Excludes the current content from the count: files of the image, and what a server writes when
-   * it starts.
+   * Excludes the current content from the count: the image's files and the server's startup writes.
    */
   void recordBaseline() {
     baseline = DiskContent.of(disk.folder());
@@ -34,8 +33,8 @@ final class DiskWriteCounter {
     return writtenBytes;
   }
 
-  /** The bytes that the disk had at the last count and has no longer; its node must be down. */
+  /** The bytes lost since the last count; the node must be down. */
   long measureLostBytes() throws FaultNotInjected {
-    return disk.withTemporaryMount(folder -> latest.lostIn(DiskContent.of(folder), baseline));
+    return disk.withTemporaryMount(folder -> latest.lostBytes(DiskContent.of(folder), baseline));
   }
 }

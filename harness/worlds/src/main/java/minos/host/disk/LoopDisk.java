@@ -26,9 +26,9 @@ public record LoopDisk(Path folder) {
   public static final String IMAGE_VOLUME_SUFFIX = "-disk";
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
-  private static final String IMAGE = "disk.img";
-  private static final String FILLER = ".minos-filler";
-  static final String PROBE = ".minos-probe";
+  private static final String IMAGE_FILE = "disk.img";
+  private static final String FILLER_FILE = ".minos-filler";
+  static final String PROBE_FILE = ".minos-probe";
   private static final int BLOCK_BYTES = 4096;
   private static final List<String> REQUIRED_PROGRAMS =
       List.of("losetup", "mkfs.ext4", "debugfs", "fallocate", "perl");
@@ -38,7 +38,7 @@ public record LoopDisk(Path folder) {
       "open(my $disk, '<', $ARGV[0]) or die \"$!\"; my $how = pack('L', 2);"
           + " ioctl($disk, 0x8004587d, $how) or die \"$!\"";
 
-  /** Why this machine cannot have such file systems, in one line; empty if it can. */
+  /** Why this machine does not support loop disks, in one line; empty if it does. */
   public static Optional<String> unsupportedReason() {
     return REQUIRED_PROGRAMS.stream()
         .filter(program -> LocalProgram.find(program).isEmpty())
@@ -57,7 +57,7 @@ public record LoopDisk(Path folder) {
    * @return the device to mount
    */
   public static String createFileSystem(Path folder, int megabytes) throws ClusterFailed {
-    String image = folder.resolve(IMAGE).toString();
+    String image = folder.resolve(IMAGE_FILE).toString();
     runOrFail("truncate", "-s", megabytes + "M", image);
     runOrFail("mkfs.ext4", "-q", "-m", "0", image);
     // Some stores start only with an empty folder; the engine then makes the store's user its
@@ -68,7 +68,7 @@ public record LoopDisk(Path folder) {
 
   /** Whether this is the filler or the probe file of Minos. */
   static boolean isMinosFile(Path file) {
-    return file.endsWith(FILLER) || file.endsWith(PROBE);
+    return file.endsWith(FILLER_FILE) || file.endsWith(PROBE_FILE);
   }
 
   /** Releases the loop device of the disk image in a folder, if there is one. */
@@ -79,7 +79,7 @@ public record LoopDisk(Path folder) {
   }
 
   private static List<String> devices(Path folder) throws ClusterFailed {
-    return runOrFail("losetup", "-j", folder.resolve(IMAGE).toString())
+    return runOrFail("losetup", "-j", folder.resolve(IMAGE_FILE).toString())
         .lines()
         .map(line -> line.substring(0, line.indexOf(':')))
         .toList();
@@ -112,7 +112,7 @@ public record LoopDisk(Path folder) {
    */
   String fill() throws FaultNotInjected {
     requireMounted();
-    Path filler = folder.resolve(FILLER);
+    Path filler = folder.resolve(FILLER_FILE);
     try (OutputStream out = Files.newOutputStream(filler)) {
       long freeBytes = Files.getFileStore(folder).getUsableSpace() / BLOCK_BYTES * BLOCK_BYTES;
       // Some space remains, which is then filled block by block.
@@ -188,7 +188,7 @@ public record LoopDisk(Path folder) {
   /** Frees the space that {@link #fill()} has used, if any. */
   void removeFiller() throws FaultNotInjected {
     try {
-      boolean ignored = Files.deleteIfExists(folder.resolve(FILLER));
+      boolean ignored = Files.deleteIfExists(folder.resolve(FILLER_FILE));
     } catch (IOException e) {
       throw new FaultNotInjected(folder + " could not be emptied: " + e.getMessage(), e);
     }
@@ -198,8 +198,8 @@ public record LoopDisk(Path folder) {
   Optional<String> probeWriteError() throws FaultNotInjected {
     requireMounted();
     try {
-      Files.write(folder.resolve(PROBE), new byte[BLOCK_BYTES]);
-      Files.delete(folder.resolve(PROBE));
+      Files.write(folder.resolve(PROBE_FILE), new byte[BLOCK_BYTES]);
+      Files.delete(folder.resolve(PROBE_FILE));
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(String.valueOf(e.getMessage()));

@@ -17,7 +17,7 @@ import minos.cluster.Saboteur;
  * folders.
  */
 public final class LoopDiskSaboteur implements Saboteur {
-  private static final String SLOW = "slow ";
+  private static final String SLOW_PREFIX = "slow ";
 
   private final Node node;
   private final String folders;
@@ -43,18 +43,18 @@ public final class LoopDiskSaboteur implements Saboteur {
   }
 
   @Override
-  public Report obey(String order) throws FaultNotInjected {
-    return switch (order) {
+  public Report obey(String command) throws FaultNotInjected {
+    return switch (command) {
       case "report" -> report();
       case "full" -> fillDisk();
       case "fail" -> failForce();
       case "none" -> desist();
       default -> {
-        if (!order.startsWith(SLOW)) {
+        if (!command.startsWith(SLOW_PREFIX)) {
           throw new FaultNotInjected(
-              node.name() + " does not support '" + order + "', only disk faults");
+              node.name() + " does not support '" + command + "', only disk faults");
         }
-        yield slowForces(Long.parseLong(order.substring(SLOW.length())));
+        yield slowForces(Long.parseLong(command.substring(SLOW_PREFIX.length())));
       }
     };
   }
@@ -85,7 +85,7 @@ public final class LoopDiskSaboteur implements Saboteur {
     return new Report(
         "real",
         "",
-        slowDisks.isEmpty() ? 0 : slowDisks.getFirst().millis(),
+        slowDisks.isEmpty() ? 0 : slowDisks.getFirst().delayMillis(),
         full,
         slowWriteCount,
         failureCount);
@@ -96,16 +96,16 @@ public final class LoopDiskSaboteur implements Saboteur {
     return false;
   }
 
-  public synchronized void beginCounting() {
+  public synchronized void startCountingWrites() {
     counters.forEach(DiskWriteCounter::recordBaseline);
   }
 
   /** See {@link Node#diskUse()}. */
   public synchronized DiskUse measureDiskUse() throws FaultNotInjected {
-    OptionalLong lost = OptionalLong.empty();
+    OptionalLong lostBytes = OptionalLong.empty();
     if (node.state().isGone()) {
       for (DiskWriteCounter counter : counters) {
-        lost = OptionalLong.of(lost.orElse(0) + counter.measureLostBytes());
+        lostBytes = OptionalLong.of(lostBytes.orElse(0) + counter.measureLostBytes());
       }
     } else {
       counters.forEach(DiskWriteCounter::updateCount);
@@ -113,7 +113,7 @@ public final class LoopDiskSaboteur implements Saboteur {
     return new DiskUse(
         folders,
         counters.stream().mapToLong(DiskWriteCounter::writtenBytes).sum(),
-        lost,
+        lostBytes,
         restoredBytes);
   }
 
@@ -124,8 +124,8 @@ public final class LoopDiskSaboteur implements Saboteur {
     shutDown();
   }
 
-  /** Copies the files of a paused server, for {@link #tear}. */
-  public synchronized void rememberFiles() throws FaultNotInjected {
+  /** Copies the files of a paused server, for {@link #tearWrites}. */
+  public synchronized void snapshotFiles() throws FaultNotInjected {
     for (LoopDisk disk : disks) {
       tails.put(disk, UnsyncedTails.of(disk.folder()));
     }
@@ -134,7 +134,7 @@ public final class LoopDiskSaboteur implements Saboteur {
   /**
    * Restores a part of the bytes that the files lost in the power loss; the server must be down.
    */
-  public synchronized void tear() throws FaultNotInjected {
+  public synchronized void tearWrites() throws FaultNotInjected {
     for (Map.Entry<LoopDisk, UnsyncedTails> each : tails.entrySet()) {
       restoredBytes += each.getKey().withTemporaryMount(each.getValue()::tear);
     }

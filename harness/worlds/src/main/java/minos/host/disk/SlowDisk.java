@@ -21,8 +21,8 @@ public final class SlowDisk implements AutoCloseable {
   private static final Pattern DD_SECONDS = Pattern.compile("copied, ([\\d.e-]+) s");
 
   private final Path folder;
-  private final Path probe;
-  private final long millis;
+  private final Path probeFile;
+  private final long delayMillis;
   private final Process process;
   private boolean hadEffect;
 
@@ -30,44 +30,46 @@ public final class SlowDisk implements AutoCloseable {
    * Starts the process that delays writes.
    *
    * @param folder mount point
-   * @param millis how long a write waits on average
+   * @param delayMillis how long a write waits on average
    */
-  SlowDisk(Path folder, long millis) throws FaultNotInjected {
+  SlowDisk(Path folder, long delayMillis) throws FaultNotInjected {
     this.folder = folder;
-    this.millis = millis;
-    this.probe = folder.resolve(LoopDisk.PROBE);
+    this.delayMillis = delayMillis;
+    this.probeFile = folder.resolve(LoopDisk.PROBE_FILE);
     String script = BundledText.of(SlowDisk.class, SCRIPT);
     try {
-      Files.write(probe, new byte[0]); // creating it later would wait before the measurement
+      Files.write(probeFile, new byte[0]); // creating it later would block before the timed write
       this.process =
-          LocalProgram.of("perl", "-e", script, folder.toString(), String.valueOf(millis)).start();
+          LocalProgram.of("perl", "-e", script, folder.toString(), String.valueOf(delayMillis))
+              .start();
     } catch (IOException e) {
       throw new FaultNotInjected(folder + " could not be slowed down: " + e.getMessage(), e);
     }
   }
 
-  long millis() {
-    return millis;
+  long delayMillis() {
+    return delayMillis;
   }
 
   /**
-   * Measures whether a write takes longer than usual now. The process may end after it had an
-   * effect: a power loss shuts the file system down, and it is then mounted anew.
+   * Measures whether a write is slow now. The helper process may exit after it has had an effect,
+   * when a power loss shuts down and remounts the file system.
    *
-   * @throws FaultNotInjected if the process ended without any effect, so that a slow write would
-   *     have another reason
+   * @throws FaultNotInjected if the helper exited without any effect, so that it cannot explain a
+   *     slow write
    */
   boolean probeSlowness() throws FaultNotInjected {
     if (!process.isAlive() && !hadEffect) {
       throw new FaultNotInjected(folder + " could not be slowed down: " + output());
     }
-    CommandResult written =
+    CommandResult result =
         LocalProgram.of(
-                "dd", "if=/dev/zero", "of=" + probe, "bs=4096", "count=1", "conv=fsync,notrunc")
+                "dd", "if=/dev/zero", "of=" + probeFile, "bs=4096", "count=1", "conv=fsync,notrunc")
             .withEnvironment("LC_ALL", "C")
             .run(PROCESS_TIMEOUT);
-    Matcher took = DD_SECONDS.matcher(written.output());
-    boolean isSlow = took.find() && Double.parseDouble(took.group(1)) * 1000 > millis / 2.0;
+    Matcher seconds = DD_SECONDS.matcher(result.output());
+    boolean isSlow =
+        seconds.find() && Double.parseDouble(seconds.group(1)) * 1000 > delayMillis / 2.0;
     hadEffect |= isSlow;
     return isSlow;
   }
@@ -101,7 +103,7 @@ public final class SlowDisk implements AutoCloseable {
   public void close() throws FaultNotInjected {
     stopProcess();
     try {
-      Files.deleteIfExists(probe);
+      Files.deleteIfExists(probeFile);
     } catch (IOException e) {
       // The node is down, and its disk not mounted.
     }

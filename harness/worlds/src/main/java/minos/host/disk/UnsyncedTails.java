@@ -25,7 +25,7 @@ record UnsyncedTails(Map<Path, byte[]> files) {
   private static final int PAGE_BYTES = 4096;
   private static final long FILE_BYTES_MAX = 128L << 20;
 
-  /** The kernel writes older changes to the disk by itself. */
+  /** Kernel writeback has flushed older changes. */
   private static final Duration MAX_UNSYNCED_AGE = Duration.ofSeconds(40);
 
   /**
@@ -34,7 +34,7 @@ record UnsyncedTails(Map<Path, byte[]> files) {
    * @param folder a data folder whose server is not running at the moment
    */
   static UnsyncedTails of(Path folder) throws FaultNotInjected {
-    Instant recently = WallClock.now().minus(MAX_UNSYNCED_AGE);
+    Instant cutoff = WallClock.now().minus(MAX_UNSYNCED_AGE);
     Map<Path, byte[]> files = new TreeMap<>();
     try (Stream<Path> all =
         Files.find(
@@ -43,7 +43,7 @@ record UnsyncedTails(Map<Path, byte[]> files) {
             (file, attributes) ->
                 attributes.isRegularFile()
                     && attributes.size() <= FILE_BYTES_MAX
-                    && attributes.lastModifiedTime().toInstant().isAfter(recently))) {
+                    && attributes.lastModifiedTime().toInstant().isAfter(cutoff))) {
       for (Path file : all.toList()) {
         files.put(folder.relativize(file), Files.readAllBytes(file));
       }
@@ -75,22 +75,24 @@ record UnsyncedTails(Map<Path, byte[]> files) {
 
   private static int tear(Path file, byte[] before) throws IOException {
     byte[] after = Files.readAllBytes(file);
-    int kept = StoredFiles.written(after);
-    int lost = StoredFiles.written(before) - kept;
-    if (lost < 2 || !Arrays.equals(before, 0, kept, after, 0, kept)) {
+    int keptBytes = StoredFiles.written(after);
+    int lostBytes = StoredFiles.written(before) - keptBytes;
+    if (lostBytes < 2 || !Arrays.equals(before, 0, keptBytes, after, 0, keptBytes)) {
       return 0; // the file has lost nothing, or more than its tail
     }
     // Linux writes whole pages.
-    int boundaries = (kept + lost - 1) / PAGE_BYTES - kept / PAGE_BYTES;
+    int boundaries = (keptBytes + lostBytes - 1) / PAGE_BYTES - keptBytes / PAGE_BYTES;
     if (boundaries == 0) {
       return 0;
     }
     int boundaryIndex =
-        Math.floorMod(Arrays.hashCode(Arrays.copyOfRange(before, kept, kept + lost)), boundaries);
-    int restoredLength = (kept / PAGE_BYTES + 1 + boundaryIndex) * PAGE_BYTES - kept;
+        Math.floorMod(
+            Arrays.hashCode(Arrays.copyOfRange(before, keptBytes, keptBytes + lostBytes)),
+            boundaries);
+    int restoredLength = (keptBytes / PAGE_BYTES + 1 + boundaryIndex) * PAGE_BYTES - keptBytes;
     try (RandomAccessFile torn = new RandomAccessFile(file.toFile(), "rw")) {
-      torn.seek(kept);
-      torn.write(before, kept, restoredLength);
+      torn.seek(keptBytes);
+      torn.write(before, keptBytes, restoredLength);
     }
     return restoredLength;
   }

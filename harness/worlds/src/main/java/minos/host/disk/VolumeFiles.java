@@ -34,12 +34,12 @@ public final class VolumeFiles implements StoredFiles {
   }
 
   private interface FileAction<T> {
-    T on(Path file) throws IOException;
+    T apply(Path file) throws IOException;
   }
 
-  private <T> T withFile(String name, FileAction<T> work) throws FaultNotInjected {
+  private <T> T withFile(String name, FileAction<T> action) throws FaultNotInjected {
     try {
-      return work.on(folder.resolve(name));
+      return action.apply(folder.resolve(name));
     } catch (IOException
         | UncheckedIOException e) { // a running node may remove files while they are listed
       throw new FaultNotInjected("file " + name + ": " + e.getMessage(), e);
@@ -98,13 +98,13 @@ public final class VolumeFiles implements StoredFiles {
   /** Deletes all files and leaves an empty folder, which some stores need to start. */
   @Override
   public int wipe() throws FaultNotInjected {
-    int files = names().size();
+    int fileCount = names().size();
     withFile(
         ".",
         ignored -> {
           Folders.deleteUnless(folder, folder::equals);
-          return files;
+          return fileCount;
         });
-    return files;
+    return fileCount;
   }
 }

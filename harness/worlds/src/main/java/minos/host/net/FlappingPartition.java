@@ -13,19 +13,19 @@ import minos.cluster.Grudge;
 final class FlappingPartition implements AutoCloseable {
   /** Activates or deactivates the partition. */
   interface Switch {
-    void setActive(boolean cut) throws FaultNotInjected;
+    void setActive(boolean isActive) throws FaultNotInjected;
   }
 
   private final ScheduledExecutorService scheduler =
       Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
   private final Future<?> toggleTask;
-  private final Switch rules;
+  private final Switch ruleSwitch;
   private final List<String> failures = new ArrayList<>();
-  private boolean cut = true;
+  private boolean isActive = true;
   private int healCount;
 
-  FlappingPartition(Switch rules) {
-    this.rules = rules;
+  FlappingPartition(Switch ruleSwitch) {
+    this.ruleSwitch = ruleSwitch;
     toggleTask =
         scheduler.scheduleAtFixedRate(
             this::toggle, Grudge.FLAP_NANOS, Grudge.FLAP_NANOS, TimeUnit.NANOSECONDS);
@@ -33,15 +33,15 @@ final class FlappingPartition implements AutoCloseable {
 
   private synchronized void toggle() {
     try {
-      rules.setActive(!cut);
-      cut = !cut;
-      healCount += cut ? 0 : 1;
+      ruleSwitch.setActive(!isActive);
+      isActive = !isActive;
+      healCount += isActive ? 0 : 1;
     } catch (FaultNotInjected e) {
       failures.add(String.valueOf(e.getMessage()));
     }
   }
 
-  /** What the partition did, as evidence, with the first error if there was any. */
+  /** Evidence lines: the number of flaps, and the first error, if any. */
   synchronized List<String> observations() {
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -13,8 +13,8 @@ final class HostClock {
 
   private HostClock() {}
 
-  static long parseMicros(String printed) throws FaultNotInjected {
-    String digits = printed.replaceAll("[^0-9]", "");
+  static long parseMicros(String output) throws FaultNotInjected {
+    String digits = output.replaceAll("[^0-9]", "");
     if (digits.isEmpty()) {
       throw new FaultNotInjected(
           "the node's bash is older than version 5 and has no EPOCHREALTIME");

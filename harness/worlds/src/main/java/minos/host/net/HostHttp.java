@@ -13,18 +13,18 @@ import minos.local.CommandResult;
 
 /** Sends HTTP requests to a server from the server's own host, so that no partition blocks them. */
 public record HostHttp(Host host, int port) {
-  private static final Pattern ANSWER =
+  private static final Pattern RESPONSE =
       Pattern.compile("HTTP/1\\.[01] (\\d{3})[^\\n]*\\n.*?\\r?\\n\\r?\\n(.*)", Pattern.DOTALL);
 
   /** The status and the body of a response. */
   public record Response(int status, String body) {
     /** Parses a whole response, including its headers. */
-    static Response read(String text) throws FaultNotInjected {
-      Matcher answer = ANSWER.matcher(text);
-      if (!answer.matches()) {
+    static Response parse(String text) throws FaultNotInjected {
+      Matcher matcher = RESPONSE.matcher(text);
+      if (!matcher.matches()) {
         throw new FaultNotInjected("no HTTP response on the host of the node: " + text.strip());
       }
-      return new Response(Integer.parseInt(answer.group(1)), answer.group(2));
+      return new Response(Integer.parseInt(matcher.group(1)), matcher.group(2));
     }
   }
 
@@ -39,19 +39,19 @@ public record HostHttp(Host host, int port) {
       String method, String path, Map<String, String> headers, String body, Duration timeout)
       throws FaultNotInjected {
     StringBuilder request = new StringBuilder(method + " " + path + " HTTP/1.0\r\n");
-    Map<String, String> all = new TreeMap<>(headers);
-    all.putIfAbsent("Host", host.name());
-    all.put("Content-Length", String.valueOf(body.getBytes(StandardCharsets.UTF_8).length));
-    all.forEach((name, value) -> request.append(name + ": " + value + "\r\n"));
+    Map<String, String> allHeaders = new TreeMap<>(headers);
+    allHeaders.putIfAbsent("Host", host.name());
+    allHeaders.put("Content-Length", String.valueOf(body.getBytes(StandardCharsets.UTF_8).length));
+    allHeaders.forEach((name, value) -> request.append(name + ": " + value + "\r\n"));
     request.append("\r\n").append(body);
     CommandResult result = host.run(script(port, request.toString(), timeout));
     if (!result.succeeded()) {
-      throw new FaultNotInjected(host.name() + ": " + result.failure());
+      throw new FaultNotInjected(host.name() + ": " + result.failureMessage());
     }
-    return Response.read(result.output());
+    return Response.parse(result.output());
   }
 
-  /** The bash script that sends a request to this machine and prints the response. */
+  /** The bash script that sends a request to localhost and prints the response. */
   static String script(int port, String request, Duration timeout) {
     return String.format(
         Locale.ROOT,

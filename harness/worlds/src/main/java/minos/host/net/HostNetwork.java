@@ -41,7 +41,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   private final List<Host> nodes;
   private final Map<String, String> addresses = new TreeMap<>();
   private final Time time;
-  private final HostPacketFaults packets;
+  private final HostPacketFaults packetFaults;
   private final List<String> restartNotes = new ArrayList<>();
   private volatile Grudge activeGrudge = Grudge.NONE;
   private boolean isPartitioned;
@@ -49,12 +49,12 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   public HostNetwork(List<HostNode> servers, Time time) {
     this.cluster = new Peers(servers);
-    this.nodes = cluster.all();
-    this.packets = new HostPacketFaults(cluster);
+    this.nodes = cluster.hosts();
+    this.packetFaults = new HostPacketFaults(cluster);
     this.time = time;
     for (HostNode node : servers) {
       addresses.put(node.name(), node.host().address());
-      node.onStart(this);
+      node.setStartListener(this);
     }
   }
 
@@ -65,7 +65,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   /** A script that removes all rules, queues and relays of Minos, and prints those that remain. */
   public static String removalScript() {
-    // Each script lists all rules, also those that the next one removes.
+    // Discard the early listings: they show rules that a later script removes.
     return "{\n"
         + PartitionScripts.remove()
         + PacketFaultScripts.remove()
@@ -75,10 +75,10 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   }
 
   /** Whether the output of {@link #removalScript} still lists a rule, queue or relay of Minos. */
-  public static boolean hasLeftovers(String printed) {
-    return PartitionScripts.hasLeftovers(printed)
-        || PacketFaultScripts.hasLeftovers(printed)
-        || RelayInsertionScripts.hasLeftovers(printed);
+  public static boolean hasLeftovers(String output) {
+    return PartitionScripts.hasLeftovers(output)
+        || PacketFaultScripts.hasLeftovers(output)
+        || RelayInsertionScripts.hasLeftovers(output);
   }
 
   /** Runs {@link #removalScript} on a host, and verifies the result. */
@@ -86,7 +86,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     Peers.removeRules(host, removalScript(), HostNetwork::hasLeftovers);
   }
 
-  /** Faults that ended while the server was down were not healed on its host. */
+  /** Removes the rules of faults that ended while the server was down. */
   @Override
   public void beforeRestart(Host host) throws FaultNotInjected {
     if (host.outlivesServer()) {
@@ -96,14 +96,14 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   @Override
   public synchronized Evidence drop(Grudge grudge) throws FaultNotInjected {
-    requireKnown(grudge);
-    List<Host> alive = cluster.alive();
+    requireKnownNodes(grudge);
+    List<Host> alive = cluster.liveHosts();
     List<String> observations =
         new ArrayList<>(isPartitioned ? collectFinalEvidence(alive) : List.of());
     activeGrudge = grudge;
     isPartitioned = true;
     observations.add(setRules(alive));
-    observations.addAll(prove(alive));
+    observations.addAll(verifyLinks(alive));
     observations.addAll(describeDownNodes(alive));
     if (grudge.manner() == Grudge.Manner.FLAP) {
       flapping = new FlappingPartition(this::setRulesActive);
@@ -113,18 +113,18 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   /** Activates or deactivates the rules of the current grudge on all running nodes. */
   private void setRulesActive(boolean active) throws FaultNotInjected {
-    String script = active ? PartitionScripts.hook() : PartitionScripts.unhook();
-    Peers.mapInParallel(cluster.alive(), node -> Peers.run(node, script));
+    String script = active ? PartitionScripts.activate() : PartitionScripts.deactivate();
+    Peers.mapInParallel(cluster.liveHosts(), node -> Peers.run(node, script));
   }
 
   @Override
   public synchronized Evidence heal() throws FaultNotInjected {
-    List<Host> alive = cluster.alive();
+    List<Host> alive = cluster.liveHosts();
     List<String> observations =
         new ArrayList<>(isPartitioned ? collectFinalEvidence(alive) : List.of());
     activeGrudge = Grudge.NONE;
     setRules(alive);
-    observations.addAll(prove(alive));
+    observations.addAll(verifyLinks(alive));
     ParallelTasks.forEach(
         alive,
         FaultNotInjected.class,
@@ -137,12 +137,12 @@ public final class HostNetwork implements Network, HostNode.StartListener {
 
   @Override
   public Evidence disturb(Disturbance disturbance) throws FaultNotInjected {
-    return packets.disturb(disturbance);
+    return packetFaults.inject(disturbance);
   }
 
   @Override
   public Evidence calm() throws FaultNotInjected {
-    return packets.heal();
+    return packetFaults.heal();
   }
 
   /**
@@ -156,35 +156,35 @@ public final class HostNetwork implements Network, HostNode.StartListener {
       lines.addAll(flapping.observations());
       flapping = null;
     }
-    lines.addAll(PartitionVerifier.totals(names(alive), counters(alive)));
+    lines.addAll(PartitionVerifier.describeDrops(names(alive), readCounters(alive)));
     lines.addAll(restartNotes);
     restartNotes.clear();
     return lines;
   }
 
-  /** Sets the rules again on a node that has lost them by a restart. */
+  /** Reapplies the rules that a node lost in a restart. */
   @Override
   public synchronized void afterStart(Host node) throws FaultNotInjected {
-    packets.onStart(node);
+    packetFaults.onStart(node);
     if (!node.address().equals(addresses.put(node.name(), node.address()))) {
-      followNewAddress(node);
+      onAddressChange(node);
     }
     if (!isPartitioned) {
       return;
     }
-    long began = time.nanos();
-    Peers.run(node, PartitionScripts.hook() + rulesScript(node));
-    double millis = (time.nanos() - began) / 1e6;
+    long startNanos = time.nanos();
+    Peers.run(node, PartitionScripts.activate() + rulesScript(node));
+    double millis = (time.nanos() - startNanos) / 1e6;
     restartNotes.add(
         "%s restarted during the partition: rules set again after %.0f ms; earlier counts are lost"
             .formatted(node.name(), millis));
   }
 
   /** A deleted pod returns with a new address, so the rules on the other nodes must be updated. */
-  private void followNewAddress(Host moved) throws FaultNotInjected {
-    for (Host other : cluster.alive()) {
+  private void onAddressChange(Host moved) throws FaultNotInjected {
+    for (Host other : cluster.liveHosts()) {
       if (!other.equals(moved)) {
-        packets.onStart(other);
+        packetFaults.onStart(other);
         if (isPartitioned) {
           Peers.run(other, rulesScript(other));
         }
@@ -196,7 +196,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     return activeGrudge.cuts(Grudge.CLIENTS, node) || activeGrudge.cuts(node, Grudge.CLIENTS);
   }
 
-  private void requireKnown(Grudge grudge) throws FaultNotInjected {
+  private void requireKnownNodes(Grudge grudge) throws FaultNotInjected {
     for (Map.Entry<String, Set<String>> entry : grudge.drops().entrySet()) {
       Set<String> sources = new TreeSet<>(entry.getValue());
       sources.remove(Grudge.CLIENTS);
@@ -221,19 +221,21 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    */
   private String setRules(List<Host> alive) throws FaultNotInjected {
     if (!alive.stream().allMatch(Host::sharesClock)) {
-      Peers.mapInParallel(alive, node -> Peers.run(node, PartitionScripts.hook()));
-      long began = time.nanos();
+      Peers.mapInParallel(alive, node -> Peers.run(node, PartitionScripts.activate()));
+      long startNanos = time.nanos();
       Peers.mapInParallel(alive, node -> Peers.run(node, rulesScript(node)));
-      return "rules set on %s within %.1f ms".formatted(names(alive), (time.nanos() - began) / 1e6);
+      return "rules set on %s within %.1f ms"
+          .formatted(names(alive), (time.nanos() - startNanos) / 1e6);
     }
-    List<Long> ready =
-        Peers.mapInParallel(alive, node -> runWithTimestamp(node, PartitionScripts.hook()));
+    List<Long> readyTimes =
+        Peers.mapInParallel(alive, node -> runWithTimestamp(node, PartitionScripts.activate()));
     String barrierScript =
-        HostClock.sleepUntilScript(HostClock.latest(ready) + SHELLS_START_MICROS);
-    List<Long> done =
+        HostClock.sleepUntilScript(HostClock.latest(readyTimes) + SHELLS_START_MICROS);
+    List<Long> doneTimes =
         Peers.mapInParallel(
             alive, node -> runWithTimestamp(node, barrierScript + rulesScript(node)));
-    return "rules set on %s within %.1f ms".formatted(names(alive), HostClock.spreadMillis(done));
+    return "rules set on %s within %.1f ms"
+        .formatted(names(alive), HostClock.spreadMillis(doneTimes));
   }
 
   /** Runs a script, and returns the time at which it ended. */
@@ -245,19 +247,20 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     Set<String> cutOff = activeGrudge.drops().getOrDefault(node.name(), Set.of());
     Set<String> others = new TreeSet<>(addresses.keySet());
     others.remove(node.name());
-    Set<String> dropped =
+    Set<String> droppedSources =
         Stream.concat(
                 cutOff.stream().map(this::address), cluster.secondaryAddresses(cutOff).stream())
             .collect(Collectors.toSet());
-    Set<String> muted =
+    Set<String> droppedTargets =
         activeGrudge.cuts(node.name(), Grudge.CLIENTS)
             ? Set.of(nodes.getFirst().clientAddress())
             : Set.of();
-    return PartitionScripts.set(
-        Stream.concat(peers(node).stream(), cluster.secondaryAddresses(others).stream()).toList(),
-        dropped,
+    return PartitionScripts.setRules(
+        Stream.concat(peerAddresses(node).stream(), cluster.secondaryAddresses(others).stream())
+            .toList(),
+        droppedSources,
         activeGrudge.manner(),
-        muted,
+        droppedTargets,
         node.controlPort());
   }
 
@@ -265,25 +268,27 @@ public final class HostNetwork implements Network, HostNode.StartListener {
    * Sends a packet over every link in both directions, and checks that it passes or is dropped as
    * the grudge says.
    */
-  private List<String> prove(List<Host> alive) throws FaultNotInjected {
+  private List<String> verifyLinks(List<Host> alive) throws FaultNotInjected {
     PartitionVerifier[] last = {PartitionVerifier.NONE};
     boolean proven =
         Polling.until(
             PROOF_TIMEOUT,
             () -> {
               probe(alive);
-              last[0] = PartitionVerifier.of(names(alive), sources(), counters(alive));
-              return last[0].unproven(activeGrudge).isEmpty();
+              last[0] = PartitionVerifier.of(names(alive), sources(), readCounters(alive));
+              return last[0].unprovenLinks(activeGrudge).isEmpty();
             });
     if (!proven) {
-      throw new FaultNotInjected(last[0].failure(activeGrudge));
+      throw new FaultNotInjected(last[0].failureMessage(activeGrudge));
     }
     return last[0].observations(activeGrudge);
   }
 
   private void probe(List<Host> alive) throws FaultNotInjected {
     Peers.mapInParallel(
-        alive, node -> Peers.run(node, PartitionScripts.probe(peers(node), activeGrudge.manner())));
+        alive,
+        node ->
+            Peers.run(node, PartitionScripts.probe(peerAddresses(node), activeGrudge.manner())));
     if (activeGrudge.namesClients()) {
       for (Host node : alive) {
         probeAsClient(node);
@@ -315,23 +320,23 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     return sources;
   }
 
-  private Map<String, Map<String, Counter>> counters(List<Host> alive) throws FaultNotInjected {
-    List<String> printed =
-        Peers.mapInParallel(alive, node -> Peers.run(node, PartitionScripts.read()));
+  private Map<String, Map<String, Counter>> readCounters(List<Host> alive) throws FaultNotInjected {
+    List<String> outputs =
+        Peers.mapInParallel(alive, node -> Peers.run(node, PartitionScripts.readCounters()));
     Map<String, Map<String, Counter>> byNode = new TreeMap<>();
-    for (int i = 0; i < printed.size(); i++) {
+    for (int i = 0; i < outputs.size(); i++) {
       Host node = alive.get(i);
-      byNode.put(node.name(), PartitionScripts.parse(printed.get(i)));
+      byNode.put(node.name(), PartitionScripts.parse(outputs.get(i)));
       if (activeGrudge.cuts(node.name(), Grudge.CLIENTS)) {
         byNode
             .computeIfAbsent(Grudge.CLIENTS, clients -> new TreeMap<>())
-            .put(node.address(), PartitionScripts.parseDropsToClients(printed.get(i)));
+            .put(node.address(), PartitionScripts.parseDropsToClients(outputs.get(i)));
       }
     }
     return byNode;
   }
 
-  private List<String> peers(Host node) {
+  private List<String> peerAddresses(Host node) {
     return sources().entrySet().stream()
         .filter(source -> !source.getKey().equals(node.name()))
         .map(Map.Entry::getValue)

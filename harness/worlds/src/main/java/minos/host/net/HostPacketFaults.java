@@ -12,29 +12,28 @@ import minos.cluster.Trouble;
 import minos.host.Host;
 
 /**
- * Disturbs packets between hosts with iptables and tc(8). The rules are set again when a process
- * restarts.
+ * Injects packet faults with iptables and tc(8). The rules are reapplied when a process restarts.
  */
 final class HostPacketFaults {
   private final Peers cluster;
   private final List<Host> nodes;
   private final HostRelay relay;
   private Optional<Disturbance> activeDisturbance = Optional.empty();
-  private Optional<Boolean> netem = Optional.empty();
+  private Optional<Boolean> netemSupport = Optional.empty();
 
   HostPacketFaults(Peers cluster) {
     this.cluster = cluster;
-    this.nodes = cluster.all();
+    this.nodes = cluster.hosts();
     this.relay = new HostRelay(cluster);
   }
 
-  synchronized Evidence disturb(Disturbance disturbance) throws FaultNotInjected {
-    requireKnown(disturbance);
-    List<Host> alive = cluster.alive();
+  synchronized Evidence inject(Disturbance disturbance) throws FaultNotInjected {
+    requireKnownNodes(disturbance);
+    List<Host> alive = cluster.liveHosts();
     if (HostRelay.isNeededFor(disturbance.trouble(), hasNetem(alive))) {
       List<String> lines = new ArrayList<>();
       lines.add(disturbance + ", made by a relay in each affected node");
-      lines.addAll(relay.disturb(disturbance, alive));
+      lines.addAll(relay.inject(disturbance, alive));
       return new Evidence(List.copyOf(lines));
     }
     activeDisturbance = Optional.of(disturbance);
@@ -61,10 +60,11 @@ final class HostPacketFaults {
   }
 
   synchronized Evidence heal() throws FaultNotInjected {
-    List<Host> alive = cluster.alive();
+    List<Host> alive = cluster.liveHosts();
     List<String> observations = new ArrayList<>(relay.heal(alive));
     for (Host node : alive) {
-      observations.addAll(totals(node, Peers.run(node, PacketFaultScripts.read())));
+      observations.addAll(
+          describeCounters(node, Peers.run(node, PacketFaultScripts.readCounters())));
     }
     activeDisturbance = Optional.empty();
     for (Host node : alive) {
@@ -81,20 +81,20 @@ final class HostPacketFaults {
 
   /** Tries netem inside one of the nodes. */
   private boolean hasNetem(List<Host> alive) throws FaultNotInjected {
-    if (netem.isEmpty() && !alive.isEmpty()) {
-      netem = Optional.of(HostNetwork.hasNetem(alive.getFirst()));
+    if (netemSupport.isEmpty() && !alive.isEmpty()) {
+      netemSupport = Optional.of(HostNetwork.hasNetem(alive.getFirst()));
     }
-    return netem.orElse(false);
+    return netemSupport.orElse(false);
   }
 
   private String applyRules(Host node) throws FaultNotInjected {
     Map<String, Long> amounts = cluster.byDestination(amountsByPeer(node, nodes));
     return activeDisturbance.isEmpty() || amounts.isEmpty()
         ? ""
-        : Peers.run(node, PacketFaultScripts.set(activeDisturbance.get().trouble(), amounts));
+        : Peers.run(node, PacketFaultScripts.setRules(activeDisturbance.get().trouble(), amounts));
   }
 
-  private void requireKnown(Disturbance disturbance) throws FaultNotInjected {
+  private void requireKnownNodes(Disturbance disturbance) throws FaultNotInjected {
     List<String> names = nodes.stream().map(Host::name).toList();
     if (!names.containsAll(disturbance.amounts().keySet())) {
       throw new FaultNotInjected(
@@ -102,8 +102,8 @@ final class HostPacketFaults {
     }
   }
 
-  private static String mechanism(Trouble trouble) {
-    return switch (trouble) {
+  private static String mechanism(Trouble faultType) {
+    return switch (faultType) {
       case LOSS -> "iptables -m statistic at the receiver";
       case DELAY, DUPLICATE, REORDER, CORRUPT -> "tc netem at the sender";
       case HALF_OPEN, HOLD -> "a relay";
@@ -111,10 +111,7 @@ final class HostPacketFaults {
     };
   }
 
-  /**
-   * How strongly to disturb the packets to each peer, by its address; omits peers without a
-   * disturbance.
-   */
+  /** The fault's strength for each peer address; omits unaffected peers. */
   private Map<String, Long> amountsByPeer(Host node, List<Host> peers) {
     Map<String, Long> amounts = new TreeMap<>();
     for (Host peer : peers) {
@@ -128,33 +125,33 @@ final class HostPacketFaults {
   }
 
   /** Reads how many probes were affected; only running nodes receive probes. */
-  private List<String> verifyEffect(Host node, List<Host> alive, Trouble trouble)
+  private List<String> verifyEffect(Host node, List<Host> alive, Trouble faultType)
       throws FaultNotInjected {
     Map<String, Long> amounts = amountsByPeer(node, alive);
     if (amounts.isEmpty()) {
       return List.of();
     }
-    String printed = Peers.run(node, PacketFaultScripts.read());
-    List<String> lines = new ArrayList<>(totals(node, printed));
+    String output = Peers.run(node, PacketFaultScripts.readCounters());
+    List<String> lines = new ArrayList<>(describeCounters(node, output));
     boolean hadEffect =
-        switch (trouble) {
+        switch (faultType) {
           case LOSS ->
-              PacketFaultScripts.parseLosses(printed).values().stream()
+              PacketFaultScripts.parseLosses(output).values().stream()
                   .anyMatch(loss -> loss.dropped() > 0);
-          case RATE -> PacketFaultScripts.parseQueue(printed).overlimits() > 0;
+          case RATE -> PacketFaultScripts.parseQueue(output).overlimits() > 0;
           case DELAY, DUPLICATE, REORDER, CORRUPT, HALF_OPEN, HOLD ->
-              PacketFaultScripts.parseQueue(printed).packets() > 0;
+              PacketFaultScripts.parseQueue(output).packets() > 0;
         };
     if (!hadEffect) {
       throw new FaultNotInjected(
           "%s: no packet was affected by %s: %s%s"
               .formatted(
                   node.name(),
-                  trouble.label(),
-                  printed.strip(),
-                  trouble == Trouble.LOSS ? PartitionScripts.PROBE_HINT : ""));
+                  faultType.label(),
+                  output.strip(),
+                  faultType == Trouble.LOSS ? PartitionScripts.PROBE_HINT : ""));
     }
-    if (trouble == Trouble.DELAY) {
+    if (faultType == Trouble.DELAY) {
       lines.addAll(
           cluster.measureDelays(
               node,
@@ -164,14 +161,14 @@ final class HostPacketFaults {
     return lines;
   }
 
-  private List<String> totals(Host node, String printed) {
+  private List<String> describeCounters(Host node, String output) {
     List<String> lines = new ArrayList<>();
-    PacketFaultScripts.parseLosses(printed)
+    PacketFaultScripts.parseLosses(output)
         .forEach((peer, loss) ->
             lines.add(
                 "%s to %s: %d of %d packets lost"
                     .formatted(cluster.name(peer), node.name(), loss.dropped(), loss.arrived())));
-    PacketFaultScripts.Queue queue = PacketFaultScripts.parseQueue(printed);
+    PacketFaultScripts.QueueStats queue = PacketFaultScripts.parseQueue(output);
     if (!queue.kind().isEmpty()) {
       lines.add(
           "%s: %s handled %d packets, delayed %d times, dropped %d"

@@ -22,7 +22,7 @@ public final class HostRelay {
   public static final String PROCESS_NAME = "minos-relay";
 
   /** Enough connections that at least one is affected. */
-  private static final int PROBES = 40;
+  private static final int PROBE_CONNECTIONS = 40;
 
   /** Time limits of a probe in seconds; the longer ones are for busy machines. */
   private static final List<String> PROBE_TIMEOUTS_SECONDS = List.of("0.5", "2", "8");
@@ -33,20 +33,20 @@ public final class HostRelay {
 
   HostRelay(Peers cluster) {
     this.cluster = cluster;
-    this.nodes = cluster.all();
+    this.nodes = cluster.hosts();
   }
 
   /** Whether this disturbance needs the relay, because the kernel cannot inject it. */
-  static boolean isNeededFor(Trouble trouble, boolean netem) {
-    return switch (trouble) {
+  static boolean isNeededFor(Trouble faultType, boolean hasNetem) {
+    return switch (faultType) {
       case HALF_OPEN -> true;
-      case DELAY, DUPLICATE -> !netem;
+      case DELAY, DUPLICATE -> !hasNetem;
       case LOSS, REORDER, CORRUPT, RATE, HOLD -> false;
     };
   }
 
   /** Starts the relays for a disturbance, and returns evidence from the running nodes. */
-  List<String> disturb(Disturbance disturbance, List<Host> alive) throws FaultNotInjected {
+  List<String> inject(Disturbance disturbance, List<Host> alive) throws FaultNotInjected {
     removeFrom(alive);
     activeDisturbance = Optional.of(disturbance);
     Peers.mapInParallel(alive, this::startRelay);
@@ -68,7 +68,7 @@ public final class HostRelay {
     }
     for (Host node : alive) {
       if (!amountsByPeer(node, nodes).isEmpty()) {
-        lines.addAll(totals(node, Peers.run(node, RelayInsertionScripts.read())));
+        lines.addAll(describeStats(node, Peers.run(node, RelayInsertionScripts.readStats())));
       }
     }
     activeDisturbance = Optional.empty();
@@ -89,31 +89,28 @@ public final class HostRelay {
             amounts,
             amounts.hashCode()));
     Peers.run(node, RelayInsertionScripts.awaitRelay());
-    return Peers.run(node, RelayInsertionScripts.set(amounts.keySet()));
+    return Peers.run(node, RelayInsertionScripts.setRules(amounts.keySet()));
   }
 
   private static List<String> removeFrom(List<Host> alive) throws FaultNotInjected {
     return Peers.mapInParallel(
         alive,
         node -> {
-          String left = Peers.run(node, RelayInsertionScripts.remove());
-          if (RelayInsertionScripts.hasLeftovers(left)) {
+          String remaining = Peers.run(node, RelayInsertionScripts.remove());
+          if (RelayInsertionScripts.hasLeftovers(remaining)) {
             throw new FaultNotInjected(
-                node.name() + " still has a relay of Minos: " + left.strip());
+                node.name() + " still has a relay of Minos: " + remaining.strip());
           }
           return node.name() + ": relay and all rules of Minos removed";
         });
   }
 
-  /**
-   * How strongly to disturb each link of the node, by the address of the peer; omits links without
-   * a disturbance.
-   */
+  /** The fault's strength on each of the node's links, by peer address; omits unaffected links. */
   private Map<String, LinkAmounts> amountsByPeer(Host node, List<Host> peers) {
     Map<String, LinkAmounts> amounts = new TreeMap<>();
     for (Host peer : peers) {
-      long outbound = activeDisturbance.map(all -> all.on(node.name(), peer.name())).orElse(0L);
-      long inbound = activeDisturbance.map(all -> all.on(peer.name(), node.name())).orElse(0L);
+      long outbound = activeDisturbance.map(fault -> fault.on(node.name(), peer.name())).orElse(0L);
+      long inbound = activeDisturbance.map(fault -> fault.on(peer.name(), node.name())).orElse(0L);
       if (outbound + inbound > 0 && !peer.equals(node)) {
         amounts.put(peer.address(), new LinkAmounts(outbound, inbound));
       }
@@ -134,19 +131,19 @@ public final class HostRelay {
           RelayInsertionScripts.roundTrips(amounts.keySet()),
           peer -> amounts.getOrDefault(peer, new LinkAmounts(0, 0)).outbound());
     }
-    String printed = "";
+    String output = "";
     for (String seconds : PROBE_TIMEOUTS_SECONDS) {
       Peers.run(
           node,
           RelayInsertionScripts.probe(
               BundledText.of(HostRelay.class, "probe.pl"),
               amounts.keySet(),
-              PROBES / amounts.size(),
+              PROBE_CONNECTIONS / amounts.size(),
               seconds));
-      printed = Peers.run(node, RelayInsertionScripts.read());
-      if (RelayInsertionScripts.parseStats(printed).values().stream()
+      output = Peers.run(node, RelayInsertionScripts.readStats());
+      if (RelayInsertionScripts.parseStats(output).values().stream()
           .anyMatch(stats -> stats.showsEffectOf(disturbance.trouble()))) {
-        return totals(node, printed);
+        return describeStats(node, output);
       }
     }
     throw new FaultNotInjected(
@@ -154,15 +151,15 @@ public final class HostRelay {
             .formatted(
                 node.name(),
                 disturbance.trouble().label(),
-                printed.strip(),
+                output.strip(),
                 PartitionScripts.PROBE_HINT));
   }
 
-  private List<String> totals(Host node, String printed) {
-    return RelayInsertionScripts.parseStats(printed).entrySet().stream()
-        .map(to ->
+  private List<String> describeStats(Host node, String output) {
+    return RelayInsertionScripts.parseStats(output).entrySet().stream()
+        .map(entry ->
             "%s to %s, by relay: %s"
-                .formatted(node.name(), cluster.name(to.getKey()), to.getValue()))
+                .formatted(node.name(), cluster.name(entry.getKey()), entry.getValue()))
         .toList();
   }
 }

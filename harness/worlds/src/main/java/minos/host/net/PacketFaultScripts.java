@@ -41,21 +41,22 @@ final class PacketFaultScripts {
   private PacketFaultScripts() {}
 
   /** Received and dropped packets of a peer. */
-  record Loss(long arrived, long dropped) {}
+  record LossStats(long arrived, long dropped) {}
 
   /** Counters of a queue; {@code overlimits} counts packets that had to wait or were refused. */
-  record Queue(String kind, long packets, long dropped, long overlimits) {}
+  record QueueStats(String kind, long packets, long dropped, long overlimits) {}
 
   /**
    * Disturbs the packets; replaces the earlier disturbance.
    *
    * @param amounts the strength of the fault for each peer address, in the fault's unit
    */
-  static String set(Trouble trouble, Map<String, Long> amounts) {
-    return "set -e\n" + (trouble == Trouble.LOSS ? loss(amounts) : queue(trouble, amounts));
+  static String setRules(Trouble faultType, Map<String, Long> amounts) {
+    return "set -e\n"
+        + (faultType == Trouble.LOSS ? lossScript(amounts) : qdiscScript(faultType, amounts));
   }
 
-  private static String loss(Map<String, Long> permille) {
+  private static String lossScript(Map<String, Long> permille) {
     String rules =
         permille.entrySet().stream()
             .map(peer ->
@@ -73,7 +74,7 @@ final class PacketFaultScripts {
         .formatted(CHAIN, rules);
   }
 
-  private static String queue(Trouble trouble, Map<String, Long> amounts) {
+  private static String qdiscScript(Trouble faultType, Map<String, Long> amounts) {
     long amount = amounts.values().stream().mapToLong(Long::longValue).max().orElse(0);
     String filters =
         amounts.keySet().stream()
@@ -100,7 +101,7 @@ final class PacketFaultScripts {
             amounts.keySet().iterator().next(),
             ROOT_HANDLE,
             LEAF_HANDLE,
-            leafQdisc(trouble, amount),
+            leafQdisc(faultType, amount),
             filters);
   }
 
@@ -109,22 +110,22 @@ final class PacketFaultScripts {
     return "tc qdisc add dev lo root netem delay 0ms && tc qdisc del dev lo root\n";
   }
 
-  private static String leafQdisc(Trouble trouble, long amount) {
-    return switch (trouble) {
+  private static String leafQdisc(Trouble faultType, long amount) {
+    return switch (faultType) {
       case LOSS -> "netem loss random " + percent(amount);
       case DELAY -> "netem delay %dms %dms".formatted(amount, amount / 5);
       case DUPLICATE -> "netem duplicate " + percent(amount);
       case REORDER -> "netem delay 20ms reorder " + percent(amount);
       case CORRUPT -> "netem corrupt " + percent(amount);
       case HALF_OPEN, HOLD ->
-          throw new IllegalArgumentException(trouble.label() + " needs a relay");
+          throw new IllegalArgumentException(faultType.label() + " needs a relay");
       case RATE -> "tbf rate %dkbit burst 4kb latency 400ms".formatted(amount);
     };
   }
 
-  /** Sends 100 datagrams to each peer; they have a kilobyte each if the links are to be slow. */
-  static String probe(Trouble trouble, Iterable<String> peers) {
-    String format = trouble == Trouble.RATE ? "'%01000d' 0" : "m";
+  /** Sends 100 datagrams to each peer; 1 kB each for a rate limit. */
+  static String probe(Trouble faultType, Iterable<String> peers) {
+    String format = faultType == Trouble.RATE ? "'%01000d' 0" : "m";
     return "for peer in %s; do for i in {1..100}; do printf %s >/dev/udp/$peer/%d; done; done 2>/dev/null || true\n"
         .formatted(String.join(" ", peers), format, PartitionScripts.PROBE_PORT);
   }
@@ -142,11 +143,11 @@ final class PacketFaultScripts {
   }
 
   /** Prints all counters. */
-  static String read() {
+  static String readCounters() {
     return "iptables -w -v -S %s 2>/dev/null || true\ntc -s qdisc show\n".formatted(CHAIN);
   }
 
-  /** Removes everything of Minos, then prints the remaining rules and queues. */
+  /** Removes Minos's rules and queues, then prints the remaining ones. */
   static String remove() {
     return """
     while iptables -w -D INPUT -j %1$s 2>/dev/null; do :; done
@@ -159,36 +160,39 @@ final class PacketFaultScripts {
         .formatted(CHAIN, ROOT_HANDLE);
   }
 
-  static boolean hasLeftovers(String printed) {
-    return printed.contains(CHAIN) || printed.contains("htb " + ROOT_HANDLE);
+  static boolean hasLeftovers(String output) {
+    return output.contains(CHAIN) || output.contains("htb " + ROOT_HANDLE);
   }
 
   /**
-   * Parses the output of {@link #read()}: received and dropped packets for each peer, by its
-   * address.
+   * Parses the output of {@link #readCounters()}: received and dropped packets for each peer, by
+   * its address.
    */
-  static Map<String, Loss> parseLosses(String printed) {
-    Map<String, Loss> losses = new LinkedHashMap<>();
-    Matcher line = COUNTER.matcher(printed);
+  static Map<String, LossStats> parseLosses(String output) {
+    Map<String, LossStats> losses = new LinkedHashMap<>();
+    Matcher line = COUNTER.matcher(output);
     while (line.find()) {
       long packets = Long.parseLong(line.group(2));
-      Loss seen = line.group(3) == null ? new Loss(packets, 0) : new Loss(0, packets);
+      LossStats counts =
+          line.group(3) == null ? new LossStats(packets, 0) : new LossStats(0, packets);
       losses.merge(
-          line.group(1), seen, (a, b) -> new Loss(a.arrived + b.arrived, a.dropped + b.dropped));
+          line.group(1),
+          counts,
+          (a, b) -> new LossStats(a.arrived + b.arrived, a.dropped + b.dropped));
     }
     return losses;
   }
 
   /** Parses the counters of the packet queue. */
-  static Queue parseQueue(String printed) {
-    Matcher queue = QUEUE_STATS.matcher(printed);
+  static QueueStats parseQueue(String output) {
+    Matcher queue = QUEUE_STATS.matcher(output);
     return queue.find()
-        ? new Queue(
+        ? new QueueStats(
             queue.group(1),
             Long.parseLong(queue.group(3)),
             Long.parseLong(queue.group(4)),
             Long.parseLong(queue.group(5)))
-        : new Queue("", 0, 0, 0);
+        : new QueueStats("", 0, 0, 0);
   }
 
   private static String probability(long permille) {

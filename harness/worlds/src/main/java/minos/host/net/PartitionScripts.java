@@ -20,11 +20,13 @@ import minos.cluster.Grudge.Manner;
  * packets. So one packet proves each direction of each link, without waiting for a timeout.
  */
 public final class PartitionScripts {
-  static final String CHAIN = "MINOS-IN";
+  static final String CHAIN_IN = "MINOS-IN";
 
   private static final Pattern COUNTER =
       Pattern.compile(
-          "-A " + CHAIN + " -s ([0-9.]+)(?:/32)?( -p tcp)? -c (\\d+) \\d+(?: -j (DROP|REJECT))?");
+          "-A "
+              + CHAIN_IN
+              + " -s ([0-9.]+)(?:/32)?( -p tcp)? -c (\\d+) \\d+(?: -j (DROP|REJECT))?");
 
   /** The chain that drops the packets of a node to clients. */
   private static final String CHAIN_OUT = "MINOS-OUT";
@@ -35,7 +37,7 @@ public final class PartitionScripts {
   /** The port for probes: the discard port, where no program listens and the kernel responds. */
   static final int PROBE_PORT = 9;
 
-  /** Ends the message about a probe that has not arrived. */
+  /** Advice appended to the error for a lost probe. */
   static final String PROBE_HINT =
       "; the proof needs UDP and TCP to port %d of each node, so allow that in security groups and network policies"
           .formatted(PROBE_PORT);
@@ -51,7 +53,7 @@ public final class PartitionScripts {
       -A %1$s -p ipv6-icmp --icmpv6-type neighbour-solicitation -j RETURN
       -A %1$s -p ipv6-icmp --icmpv6-type neighbour-advertisement -j RETURN
       """
-          .formatted(CHAIN);
+          .formatted(CHAIN_IN);
 
   private PartitionScripts() {}
 
@@ -61,18 +63,19 @@ public final class PartitionScripts {
    * @param packets packets that passed or were dropped
    * @param rejected packets that were answered by a reset
    */
-  record Counter(long packets, boolean drops, long rejected) {
-    Counter(long packets, boolean drops) {
-      this(packets, drops, 0);
+  record Counter(long packets, boolean isDropping, long rejected) {
+    Counter(long packets, boolean isDropping) {
+      this(packets, isDropping, 0);
     }
 
     private Counter plus(Counter other) {
-      return new Counter(packets + other.packets, drops || other.drops, rejected + other.rejected);
+      return new Counter(
+          packets + other.packets, isDropping || other.isDropping, rejected + other.rejected);
     }
   }
 
-  /** Activates the chains, which drop nothing without rules of {@link #set}. Idempotent. */
-  static String hook() {
+  /** Activates the chains, which drop nothing until {@link #setRules} fills them. Idempotent. */
+  static String activate() {
     return eachChain(
         """
         $tables -w -N $2 2>/dev/null
@@ -81,12 +84,12 @@ public final class PartitionScripts {
   }
 
   /** Deactivates the chains, but keeps their rules and counters. */
-  static String unhook() {
+  static String deactivate() {
     return eachChain("while $tables -w -D $1 -j $2 2>/dev/null; do :; done\n");
   }
 
   /**
-   * Runs commands for each chain. The IPv6 chains exist only where {@link #set} was given IPv6
+   * Runs commands for each chain. The IPv6 chains exist only where {@link #setRules} was given IPv6
    * addresses.
    */
   private static String eachChain(String commands) {
@@ -97,7 +100,7 @@ public final class PartitionScripts {
     %3$sdone
     done
     """
-        .formatted(CHAIN, CHAIN_OUT, commands);
+        .formatted(CHAIN_IN, CHAIN_OUT, commands);
   }
 
   /**
@@ -105,21 +108,21 @@ public final class PartitionScripts {
    * by only some of them.
    *
    * @param peers addresses of all other nodes, and of clients if the grudge names them
-   * @param dropped the peers whose packets are dropped
-   * @param muted addresses to which the node's own packets are dropped
+   * @param droppedSources the peers whose packets are dropped
+   * @param droppedTargets addresses to which the node's own packets are dropped
    * @param controlPort see {@link minos.host.Host#controlPort}
    */
-  static String set(
+  static String setRules(
       Collection<String> peers,
-      Set<String> dropped,
+      Set<String> droppedSources,
       Manner manner,
-      Set<String> muted,
+      Set<String> droppedTargets,
       OptionalInt controlPort) {
-    String control =
+    String controlRules =
         controlPort.stream()
             .mapToObj(port ->
                 "-A %s -p tcp --dport %d -j RETURN\n-A %s -p tcp --sport %2$d -j RETURN\n"
-                    .formatted(CHAIN, port, CHAIN_OUT))
+                    .formatted(CHAIN_IN, port, CHAIN_OUT))
             .collect(Collectors.joining());
     Function<Predicate<String>, String> rules =
         family ->
@@ -127,19 +130,22 @@ public final class PartitionScripts {
                     peers.stream()
                         .filter(family)
                         .map(peer ->
-                            dropped.contains(peer) ? dropRules(peer, manner) : rule(peer, "")),
-                    muted.stream()
+                            droppedSources.contains(peer)
+                                ? dropRules(peer, manner)
+                                : rule(peer, "")),
+                    droppedTargets.stream()
                         .filter(family)
                         .map(address -> "-A " + CHAIN_OUT + " -d " + address + " -j DROP\n"))
                 .collect(Collectors.joining());
     String ipv6 = rules.apply(IS_IPV6);
-    return replaceRules("iptables", control + rules.apply(IS_IPV6.negate()))
+    return replaceRules("iptables", controlRules + rules.apply(IS_IPV6.negate()))
         + (ipv6.isEmpty()
             ? ""
-            : replaceRules("ip6tables", NEIGHBOUR_DISCOVERY_RULES + control + ipv6) + hook());
+            : replaceRules("ip6tables", NEIGHBOUR_DISCOVERY_RULES + controlRules + ipv6)
+                + activate());
   }
 
-  private static String replaceRules(String tables, String rules) {
+  private static String replaceRules(String program, String rules) {
     return """
     %s-restore -w --noflush <<'RULES' || exit
     *filter
@@ -148,12 +154,11 @@ public final class PartitionScripts {
     %sCOMMIT
     RULES
     """
-        .formatted(tables, CHAIN, CHAIN_OUT, rules);
+        .formatted(program, CHAIN_IN, CHAIN_OUT, rules);
   }
 
   /**
-   * Returns the rules that drop the packets of a peer; if they reset connections, they let the
-   * peer's own resets pass.
+   * Returns the rules that drop a peer's packets; with REJECT, the peer's RST packets still pass.
    */
   private static String dropRules(String peer, Manner manner) {
     return switch (manner) {
@@ -166,13 +171,13 @@ public final class PartitionScripts {
   }
 
   private static String rule(String peer, String rest) {
-    return "-A " + CHAIN + " -s " + peer + rest + "\n";
+    return "-A " + CHAIN_IN + " -s " + peer + rest + "\n";
   }
 
   /** Prints the counters; nothing if there are no chains of Minos. */
-  public static String read() {
+  public static String readCounters() {
     return "for chain in %s %s; do iptables -w -v -S $chain 2>/dev/null || true; done\n"
-        .formatted(CHAIN, CHAIN_OUT);
+        .formatted(CHAIN_IN, CHAIN_OUT);
   }
 
   /**
@@ -189,28 +194,29 @@ public final class PartitionScripts {
 
   /** Removes the chains, then prints all remaining rules. */
   static String remove() {
-    return unhook()
+    return deactivate()
         + eachChain("$tables -w -F $2 2>/dev/null && $tables -w -X $2\n")
         + "ip6tables -w -S 2>/dev/null; iptables -w -S\n";
   }
 
   /** Whether the output of {@link #remove()} still has a rule of Minos. */
-  static boolean hasLeftovers(String printed) {
-    return printed.contains(CHAIN) || printed.contains(CHAIN_OUT);
+  static boolean hasLeftovers(String output) {
+    return output.contains(CHAIN_IN) || output.contains(CHAIN_OUT);
   }
 
   /**
-   * Parses the output of {@link #read()}: the number of dropped packets from the node to clients.
+   * Parses the output of {@link #readCounters()}: the number of dropped packets from the node to
+   * clients.
    */
-  static Counter parseDropsToClients(String printed) {
-    Matcher line = OUTBOUND_DROP_COUNTER.matcher(printed);
+  static Counter parseDropsToClients(String output) {
+    Matcher line = OUTBOUND_DROP_COUNTER.matcher(output);
     return line.find() ? new Counter(Long.parseLong(line.group(1)), true) : new Counter(0, false);
   }
 
-  /** Parses the output of {@link #read()}: the counters for each peer, by its address. */
-  static Map<String, Counter> parse(String printed) {
+  /** Parses the output of {@link #readCounters()}: the counters for each peer, by its address. */
+  static Map<String, Counter> parse(String output) {
     Map<String, Counter> counters = new LinkedHashMap<>();
-    Matcher line = COUNTER.matcher(printed);
+    Matcher line = COUNTER.matcher(output);
     while (line.find()) {
       long packets = Long.parseLong(line.group(3));
       boolean rejects = "REJECT".equals(line.group(4));

@@ -14,10 +14,10 @@ record PartitionVerifier(List<Direction> directions) {
    * One direction of a link.
    *
    * @param packets packets that arrived at the target since its rules were set
-   * @param dropped whether the target's rule drops them
+   * @param isDropping whether the target's rule drops them
    * @param rejected packets that were answered by a reset
    */
-  record Direction(String source, String target, long packets, boolean dropped, long rejected) {
+  record Direction(String source, String target, long packets, boolean isDropping, long rejected) {
     String label() {
       return source + " to " + target;
     }
@@ -42,7 +42,7 @@ record PartitionVerifier(List<Direction> directions) {
               counters.getOrDefault(target, Map.of()).getOrDefault(address, new Counter(0, false));
           directions.add(
               new Direction(
-                  source, target, counter.packets(), counter.drops(), counter.rejected()));
+                  source, target, counter.packets(), counter.isDropping(), counter.rejected()));
         }
       }
     }
@@ -52,7 +52,11 @@ record PartitionVerifier(List<Direction> directions) {
       if (counter != null) {
         directions.add(
             new Direction(
-                source, Grudge.CLIENTS, counter.packets(), counter.drops(), counter.rejected()));
+                source,
+                Grudge.CLIENTS,
+                counter.packets(),
+                counter.isDropping(),
+                counter.rejected()));
       }
     }
     return new PartitionVerifier(List.copyOf(directions));
@@ -67,7 +71,7 @@ record PartitionVerifier(List<Direction> directions) {
   }
 
   /** The directions of links that are wrongly open or cut, or without proof: one line each. */
-  List<String> unproven(Grudge grudge) {
+  List<String> unprovenLinks(Grudge grudge) {
     return gaps(grudge).stream().map(ProofGap::text).toList();
   }
 
@@ -78,25 +82,26 @@ record PartitionVerifier(List<Direction> directions) {
     List<ProofGap> gaps = new ArrayList<>();
     for (Direction direction : directions) {
       boolean cut = grudge.cuts(direction.source(), direction.target());
-      if (direction.dropped() != cut) {
-        String wrong = cut ? " should be cut but is open" : " is cut but should be open";
-        gaps.add(new ProofGap(direction.label() + wrong, false));
+      if (direction.isDropping() != cut) {
+        String mismatch = cut ? " should be cut but is open" : " is cut but should be open";
+        gaps.add(new ProofGap(direction.label() + mismatch, false));
       } else if (direction.packets() <= 0) {
         gaps.add(new ProofGap(direction.label() + ": no packet arrived", true));
-      } else if (cut && rejects(grudge, direction) && direction.rejected() <= 0) {
+      } else if (cut && expectsResets(grudge, direction) && direction.rejected() <= 0) {
         gaps.add(new ProofGap(direction.label() + ": no connection was reset", true));
       }
     }
     return gaps;
   }
 
-  /** The lines of {@link #unproven} as one message, with the remedy if probes were lost. */
-  String failure(Grudge grudge) {
+  /** The lines of {@link #unprovenLinks} as one message, with the remedy if probes were lost. */
+  String failureMessage(Grudge grudge) {
     boolean lacksProbes = gaps(grudge).stream().anyMatch(ProofGap::lacksProbes);
-    return String.join("; ", unproven(grudge)) + (lacksProbes ? PartitionScripts.PROBE_HINT : "");
+    return String.join("; ", unprovenLinks(grudge))
+        + (lacksProbes ? PartitionScripts.PROBE_HINT : "");
   }
 
-  private static boolean rejects(Grudge grudge, Direction direction) {
+  private static boolean expectsResets(Grudge grudge, Direction direction) {
     return grudge.manner() == Grudge.Manner.REJECT && !direction.source().equals(Grudge.CLIENTS);
   }
 
@@ -107,7 +112,7 @@ record PartitionVerifier(List<Direction> directions) {
     for (Direction direction : directions) {
       if (grudge.cuts(direction.source(), direction.target())) {
         String resets =
-            rejects(grudge, direction) ? ", %d reset".formatted(direction.rejected()) : "";
+            expectsResets(grudge, direction) ? ", %d reset".formatted(direction.rejected()) : "";
         lines.add(
             "%s: %d packets dropped%s".formatted(direction.label(), direction.packets(), resets));
       } else {
@@ -121,9 +126,11 @@ record PartitionVerifier(List<Direction> directions) {
   }
 
   /** The number of packets that each node dropped, one line each. */
-  static List<String> totals(List<String> nodes, Map<String, Map<String, Counter>> counters) {
+  static List<String> describeDrops(
+      List<String> nodes, Map<String, Map<String, Counter>> counters) {
     List<String> lines = new ArrayList<>();
-    nodes.forEach(node -> lines.add(node + " dropped " + dropped(counters, node) + " packets"));
+    nodes.forEach(
+        node -> lines.add(node + " dropped " + droppedCount(counters, node) + " packets"));
     counters
         .getOrDefault(Grudge.CLIENTS, Map.of())
         .forEach((source, counter) ->
@@ -132,9 +139,9 @@ record PartitionVerifier(List<Direction> directions) {
     return lines;
   }
 
-  private static long dropped(Map<String, Map<String, Counter>> counters, String node) {
+  private static long droppedCount(Map<String, Map<String, Counter>> counters, String node) {
     return counters.getOrDefault(node, Map.of()).values().stream()
-        .filter(Counter::drops)
+        .filter(Counter::isDropping)
         .mapToLong(counter -> counter.packets() + counter.rejected())
         .sum();
   }

@@ -20,12 +20,12 @@ import minos.local.CommandResult;
 
 /** The nodes of a cluster as network faults see them. */
 record Peers(List<HostNode> nodes) {
-  List<Host> all() {
+  List<Host> hosts() {
     return nodes.stream().map(HostNode::host).toList();
   }
 
   /** The hosts whose servers are running or paused. */
-  List<Host> alive() throws FaultNotInjected {
+  List<Host> liveHosts() throws FaultNotInjected {
     return ParallelTasks.map(
             nodes,
             FaultNotInjected.class,
@@ -41,11 +41,11 @@ record Peers(List<HostNode> nodes) {
    */
   Set<String> secondaryAddresses(Set<String> names) {
     Map<String, Set<String>> byNode =
-        all().stream().collect(Collectors.toMap(Host::name, Host::allAddresses));
+        hosts().stream().collect(Collectors.toMap(Host::name, Host::allAddresses));
     List<String> usedAddresses =
         Stream.concat(
                 byNode.values().stream().flatMap(Set::stream),
-                all().stream().flatMap(host -> Stream.of(host.address(), host.clientAddress())))
+                hosts().stream().flatMap(host -> Stream.of(host.address(), host.clientAddress())))
             .toList();
     return names.stream()
         .flatMap(name -> byNode.getOrDefault(name, Set.of()).stream())
@@ -56,7 +56,7 @@ record Peers(List<HostNode> nodes) {
   /** Copies the value for each node's address to all of the node's {@link Host#destinations}. */
   <V> Map<String, V> byDestination(Map<String, V> byAddress) {
     Map<String, V> values = new LinkedHashMap<>();
-    for (Host host : all()) {
+    for (Host host : hosts()) {
       V value = byAddress.get(host.address());
       if (value != null) {
         host.destinations().forEach(destination -> values.put(destination, value));
@@ -66,7 +66,7 @@ record Peers(List<HostNode> nodes) {
   }
 
   String name(String address) {
-    return all().stream()
+    return hosts().stream()
         .filter(host -> host.destinations().contains(address))
         .map(Host::name)
         .findFirst()
@@ -77,7 +77,7 @@ record Peers(List<HostNode> nodes) {
   static String run(Host host, String script) throws FaultNotInjected {
     CommandResult result = host.run(script);
     if (!result.succeeded()) {
-      throw new FaultNotInjected(host.name() + ": iptables or tc " + result.failure());
+      throw new FaultNotInjected(host.name() + ": iptables or tc " + result.failureMessage());
     }
     return result.output();
   }
@@ -89,9 +89,9 @@ record Peers(List<HostNode> nodes) {
    */
   static void removeRules(Host host, String script, Predicate<String> hasLeftovers)
       throws FaultNotInjected {
-    String left = run(host, script);
-    if (hasLeftovers.test(left)) {
-      throw new FaultNotInjected(host.name() + " still has rules of Minos: " + left.strip());
+    String remaining = run(host, script);
+    if (hasLeftovers.test(remaining)) {
+      throw new FaultNotInjected(host.name() + " still has rules of Minos: " + remaining.strip());
     }
   }
 
@@ -99,20 +99,20 @@ record Peers(List<HostNode> nodes) {
    * Measures delays from inside a host, and returns them as evidence.
    *
    * @param script prints the address of each peer and the microseconds of a round trip
-   * @param wantedMillis the delay by the address of the peer
+   * @param expectedMillis the delay by the address of the peer
    */
-  List<String> measureDelays(Host host, String script, ToLongFunction<String> wantedMillis)
+  List<String> measureDelays(Host host, String script, ToLongFunction<String> expectedMillis)
       throws FaultNotInjected {
     List<String> lines = new ArrayList<>();
     for (String line : run(host, script).lines().toList()) {
-      String[] words = line.split(" ", 2);
-      double millis = Long.parseLong(words[1]) / 1e3;
-      if (millis < 0.8 * wantedMillis.applyAsLong(words[0])) {
+      String[] fields = line.split(" ", 2);
+      double millis = Long.parseLong(fields[1]) / 1e3;
+      if (millis < 0.8 * expectedMillis.applyAsLong(fields[0])) {
         throw new FaultNotInjected(
             "%s to %s: a round trip took only %.1f ms"
-                .formatted(host.name(), name(words[0]), millis));
+                .formatted(host.name(), name(fields[0]), millis));
       }
-      lines.add("%s to %s and back: %.1f ms".formatted(host.name(), name(words[0]), millis));
+      lines.add("%s to %s and back: %.1f ms".formatted(host.name(), name(fields[0]), millis));
     }
     return lines;
   }

@@ -20,10 +20,7 @@ import minos.cluster.Trouble;
 final class RelayInsertionScripts {
   static final String CHAIN = "MINOS-RELAY";
 
-  /**
-   * The relay's port for connections; the next one is for commands, and both are above the range of
-   * ephemeral ports.
-   */
+  /** The relay's data port; the control port is PORT + 1. Both are above the ephemeral range. */
   private static final int PORT = 65100;
 
   private static final int CONTROL_PORT = PORT + 1;
@@ -32,7 +29,7 @@ final class RelayInsertionScripts {
   private static final String RELAY_SOURCE_PORTS = "61000:64999";
 
   /**
-   * The factor that raises the probability for connections, because a link has fewer connections
+   * Scales a per-packet probability to a per-connection one, since a link has fewer connections
    * than packets.
    */
   private static final int CONNECTION_PROBABILITY_FACTOR = 3;
@@ -60,8 +57,8 @@ final class RelayInsertionScripts {
       long inbound,
       long discardedBytes,
       long silentCloses) {
-    boolean showsEffectOf(Trouble trouble) {
-      return switch (trouble) {
+    boolean showsEffectOf(Trouble faultType) {
+      return switch (faultType) {
         case DELAY -> connections > 0;
         case DUPLICATE -> duplicated > 0;
         case HALF_OPEN -> discardedBytes + silentCloses > 0;
@@ -86,22 +83,22 @@ final class RelayInsertionScripts {
    * @param amountsByPeer amounts by the peer's address
    */
   static List<String> command(
-      String program, Trouble trouble, Map<String, LinkAmounts> amountsByPeer, int seed) {
-    List<String> words =
+      String program, Trouble faultType, Map<String, LinkAmounts> amountsByPeer, int seed) {
+    List<String> argv =
         new ArrayList<>(List.of("perl", "-e", program, String.valueOf(PORT), String.valueOf(seed)));
-    amountsByPeer.forEach((peer, amounts) -> words.add(argument(trouble, peer, amounts)));
-    return words;
+    amountsByPeer.forEach((peer, amounts) -> argv.add(argument(faultType, peer, amounts)));
+    return argv;
   }
 
-  private static String argument(Trouble trouble, String peer, LinkAmounts amounts) {
+  private static String argument(Trouble faultType, String peer, LinkAmounts amounts) {
     long maxAmount = Math.max(amounts.outbound(), amounts.inbound());
-    return switch (trouble) {
+    return switch (faultType) {
       case DELAY -> "%s:%d:0:0:0".formatted(peer, maxAmount);
       case DUPLICATE ->
           "%s:0:%d:0:0".formatted(peer, Math.min(1000, CONNECTION_PROBABILITY_FACTOR * maxAmount));
       case HALF_OPEN -> "%s:0:0:%d:%d".formatted(peer, amounts.outbound(), amounts.inbound());
       case LOSS, REORDER, CORRUPT, RATE, HOLD ->
-          throw new IllegalArgumentException("the relay does not support " + trouble);
+          throw new IllegalArgumentException("the relay does not support " + faultType);
     };
   }
 
@@ -118,16 +115,24 @@ final class RelayInsertionScripts {
   }
 
   /** Redirects all new connections to these peers to the relay. */
-  static String set(Iterable<String> peers) {
+  static String setRules(Iterable<String> peers) {
     StringBuilder nat = new StringBuilder();
     StringBuilder filter = new StringBuilder();
     for (String peer : peers) {
-      String to = "-A " + CHAIN + " -p tcp -d " + peer;
-      nat.append(to).append(" --sport ").append(RELAY_SOURCE_PORTS).append(" -j RETURN\n");
-      nat.append(to).append(" -j REDIRECT --to-ports ").append(PORT).append('\n');
-      filter.append(to).append(" --sport ").append(RELAY_SOURCE_PORTS).append(" -j RETURN\n");
-      filter.append(to).append(" --dport ").append(RELAY_SOURCE_PORTS).append(" -j RETURN\n");
-      filter.append(to).append(" -j REJECT --reject-with tcp-reset\n");
+      String rulePrefix = "-A " + CHAIN + " -p tcp -d " + peer;
+      nat.append(rulePrefix).append(" --sport ").append(RELAY_SOURCE_PORTS).append(" -j RETURN\n");
+      nat.append(rulePrefix).append(" -j REDIRECT --to-ports ").append(PORT).append('\n');
+      filter
+          .append(rulePrefix)
+          .append(" --sport ")
+          .append(RELAY_SOURCE_PORTS)
+          .append(" -j RETURN\n");
+      filter
+          .append(rulePrefix)
+          .append(" --dport ")
+          .append(RELAY_SOURCE_PORTS)
+          .append(" -j RETURN\n");
+      filter.append(rulePrefix).append(" -j REJECT --reject-with tcp-reset\n");
     }
     return """
     set -e
@@ -172,7 +177,7 @@ final class RelayInsertionScripts {
   }
 
   /** Prints all statistics; fails if no relay responds. */
-  static String read() {
+  static String readStats() {
     return controlScript("read");
   }
 
@@ -195,19 +200,19 @@ final class RelayInsertionScripts {
         .formatted(CHAIN, controlScript("end").strip(), PORT);
   }
 
-  private static String controlScript(String word) {
+  private static String controlScript(String command) {
     return "exec 3<>/dev/tcp/127.0.0.1/%d && echo %s >&3 && cat <&3\n"
-        .formatted(CONTROL_PORT, word);
+        .formatted(CONTROL_PORT, command);
   }
 
-  static boolean hasLeftovers(String printed) {
-    return printed.contains(CHAIN);
+  static boolean hasLeftovers(String output) {
+    return output.contains(CHAIN);
   }
 
-  /** Parses the output of {@link #read()}: the statistics for each peer, by its address. */
-  static Map<String, RelayStats> parseStats(String printed) {
+  /** Parses the output of {@link #readStats()}: the statistics for each peer, by its address. */
+  static Map<String, RelayStats> parseStats(String output) {
     Map<String, RelayStats> stats = new LinkedHashMap<>();
-    Matcher line = COUNTS.matcher(printed);
+    Matcher line = COUNTS.matcher(output);
     while (line.find()) {
       long[] counts =
           IntStream.rangeClosed(2, 7).mapToObj(line::group).mapToLong(Long::parseLong).toArray();

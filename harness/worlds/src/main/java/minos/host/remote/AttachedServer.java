@@ -16,7 +16,7 @@ import minos.cluster.FaultNotInjected;
 import minos.local.CommandResult;
 
 /**
- * Finds a server that somebody else runs on a host, and reports which faults would miss it.
+ * Finds an externally managed server on a host, and reports which faults would miss it.
  *
  * @param address the address that clients use; empty for the host's current address
  * @param port the server's first port
@@ -33,15 +33,15 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
   /**
    * Makes the server's process the target of signals; returns why a pause would miss the server.
    */
-  Optional<String> pauseObstacle() throws FaultNotInjected {
-    Optional<Listener> found = attachToListener();
+  Optional<String> attachForPause() throws FaultNotInjected {
+    Optional<Listener> listener = attachToListener();
     // Process 1 ignores the signal.
-    if (found.filter(it -> !it.pid.equals("1")).isEmpty()) {
+    if (listener.filter(it -> !it.pid.equals("1")).isEmpty()) {
       return Optional.of(
           "Minos does not see the process at port %d of %s, or that is process 1; a pod needs shareProcessNamespace"
               .formatted(port, host.name()));
     }
-    return found
+    return listener
         .map(Listener::program)
         .filter(program -> FORWARDERS.contains(program) || PROXIES.matcher(program).matches())
         .map(program -> forwardedPortMessage(port, "belongs to " + program));
@@ -58,10 +58,10 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
         return Optional.of(forwardedPortMessage(each, "is forwarded by a DNAT rule"));
       }
     }
-    Optional<Listener> found = attachToListener();
-    return found.isEmpty()
+    Optional<Listener> listener = attachToListener();
+    return listener.isEmpty()
         ? Optional.of(forwardedPortMessage(port, "belongs to no process there"))
-        : found
+        : listener
             .map(Listener::program)
             .filter(FORWARDERS::contains)
             .map(program -> forwardedPortMessage(port, "belongs to " + program));
@@ -72,7 +72,7 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
         && rule.contains(" -j DNAT")
         && (!rule.matches(".*[^!] -d \\S+/32 .*")
             || Stream.concat(address.stream(), Stream.of(host.address()))
-                .anyMatch(own -> rule.contains(" -d " + own + "/32 ")));
+                .anyMatch(ip -> rule.contains(" -d " + ip + "/32 ")));
   }
 
   private String forwardedPortMessage(int forwardedPort, String reason) {
@@ -85,10 +85,10 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
         addresses().stream()
             .map(each -> "%s:%04X".formatted(each, port))
             .collect(Collectors.joining(" "));
-    CommandResult found = host.run(host.controlCommand("attach " + sockets));
-    String[] words = found.output().strip().split(" ", 2);
-    return found.succeeded() && words.length == 2
-        ? Optional.of(new Listener(words[0], words[1]))
+    CommandResult result = host.run(host.controlCommand("attach " + sockets));
+    String[] fields = result.output().strip().split(" ", 2);
+    return result.succeeded() && fields.length == 2
+        ? Optional.of(new Listener(fields[0], fields[1]))
         : Optional.empty();
   }
 
@@ -105,7 +105,7 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
         all.add(InetAddress.getByName(host.address()));
       }
       return Stream.concat(
-              all.stream().flatMap(AttachedServer::asInProcNet),
+              all.stream().flatMap(AttachedServer::toProcNetHex),
               Stream.of("0".repeat(8), "0".repeat(32)))
           .toList();
     } catch (UnknownHostException e) {
@@ -113,8 +113,8 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
     }
   }
 
-  /** An IPv6 socket can have an IPv4 address, too. */
-  private static Stream<String> asInProcNet(InetAddress address) {
+  /** IPv4 also yields its IPv4-mapped IPv6 form. */
+  private static Stream<String> toProcNetHex(InetAddress address) {
     ByteBuffer words = ByteBuffer.wrap(address.getAddress()).order(ByteOrder.LITTLE_ENDIAN);
     StringBuilder hex = new StringBuilder();
     while (words.hasRemaining()) {

@@ -11,8 +11,8 @@ import minos.text.BundledText;
 import minos.time.Polling;
 
 /**
- * The right to change a host. A guard there heals all faults and removes the server as soon as the
- * lease ends, or Minos has been silent for too long.
+ * An exclusive lease on a host. A watchdog there (the guard) heals all faults and removes the
+ * server when the lease ends or heartbeats stop.
  */
 final class HostLease {
   static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(20);
@@ -24,7 +24,7 @@ final class HostLease {
   private final String name = "lease-" + UniqueNumber.next();
   private final String folder;
   private final ProgramDialogue guard;
-  private volatile boolean isOver;
+  private volatile boolean hasEnded;
 
   /**
    * Acquires the lease and starts the guard.
@@ -34,9 +34,9 @@ final class HostLease {
    */
   HostLease(RemoteAccess access, String folder, boolean keepsData) throws FaultNotInjected {
     this.folder = folder;
-    this.guard = new ProgramDialogue(access.asRoot(RemoteHost.ENVIRONMENT + script(keepsData)));
+    this.guard = new ProgramDialogue(access.asRoot(RemoteHost.SCRIPT_PRELUDE + script(keepsData)));
     ProgramDialogue.Answer answer = guard.await("minos: leased", GUARD_TIMEOUT);
-    if (answer.line().isEmpty()) {
+    if (answer.markerLine().isEmpty()) {
       guard.close();
       throw new FaultNotInjected(answer.lastLine());
     }
@@ -69,7 +69,7 @@ final class HostLease {
   }
 
   private void sendHeartbeats() {
-    while (!isOver && guard.isAlive()) {
+    while (!hasEnded && guard.isAlive()) {
       guard.send("\n");
       Polling.pause(HEARTBEAT_INTERVAL);
     }
@@ -85,21 +85,21 @@ final class HostLease {
       { echo "it has healed itself and removed its server, since it did not hear from Minos"; exit 125; }
     %2$s\
     """
-        .formatted(file(), script);
+        .formatted(pidFile(), script);
   }
 
   /** The file with the process id of the guard. */
-  String file() {
+  String pidFile() {
     return folder + "/" + name;
   }
 
   /** Ends the lease, so that the guard heals the host; returns a message if faults may remain. */
   Optional<String> end() {
-    isOver = true;
-    guard.endInput();
+    hasEnded = true;
+    guard.closeStdin();
     ProgramDialogue.Answer answer = guard.await("minos: ended", GUARD_TIMEOUT);
     guard.close();
-    if (answer.line().isEmpty()) {
+    if (answer.markerLine().isEmpty()) {
       return Optional.of(
           "it does not answer; it heals itself %d s after it last heard from Minos"
               .formatted(HEARTBEAT_TIMEOUT.toSeconds()));
@@ -109,15 +109,15 @@ final class HostLease {
 
   private static Optional<String> firstLeftover(ProgramDialogue.Answer answer) {
     return answer
-        .before()
+        .priorOutput()
         .lines()
         .filter(line -> HostNetwork.hasLeftovers(line) || line.startsWith("minos: "))
         .findFirst();
   }
 
-  /** Forgets a host that is gone. */
+  /** Drops the lease of a dead host. */
   void abandon() {
-    isOver = true;
+    hasEnded = true;
     guard.close();
   }
 }

@@ -25,13 +25,13 @@ public final class ProgramDialogue implements AutoCloseable {
   /**
    * The output up to a marker line.
    *
-   * @param before the output before the marker line
-   * @param line the marker line; empty if the program has ended or the wait timed out
+   * @param priorOutput the output before the marker line
+   * @param markerLine the marker line; empty if the program has ended or the wait timed out
    */
-  public record Answer(String before, Optional<String> line) {
+  public record Answer(String priorOutput, Optional<String> markerLine) {
     /** The last line of the preceding output, for an error message. */
     public String lastLine() {
-      return before.strip().lines().reduce((first, second) -> second).orElse("no answer");
+      return priorOutput.strip().lines().reduce((first, second) -> second).orElse("no answer");
     }
   }
 
@@ -70,7 +70,7 @@ public final class ProgramDialogue implements AutoCloseable {
     }
   }
 
-  public void endInput() {
+  public void closeStdin() {
     try {
       process.getOutputStream().close();
     } catch (IOException e) {
@@ -84,23 +84,25 @@ public final class ProgramDialogue implements AutoCloseable {
    * @param lineTimeout the timeout for each line
    */
   public Answer await(String prefix, Duration lineTimeout) {
-    List<String> before = new ArrayList<>();
+    List<String> priorOutput = new ArrayList<>();
     try {
-      for (Optional<String> line = next(lineTimeout); line.isPresent(); line = next(lineTimeout)) {
+      for (Optional<String> line = nextLine(lineTimeout);
+          line.isPresent();
+          line = nextLine(lineTimeout)) {
         if (line.get().startsWith(prefix)) {
-          return new Answer(String.join("\n", before), line);
+          return new Answer(String.join("\n", priorOutput), line);
         }
-        before.add(line.get());
+        priorOutput.add(line.get());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return new Answer(String.join("\n", before), Optional.empty());
+    return new Answer(String.join("\n", priorOutput), Optional.empty());
   }
 
-  private Optional<String> next(Duration limit) throws InterruptedException {
+  private Optional<String> nextLine(Duration timeout) throws InterruptedException {
     return Objects.requireNonNullElse(
-        lines.poll(limit.toMillis(), TimeUnit.MILLISECONDS), Optional.empty());
+        lines.poll(timeout.toMillis(), TimeUnit.MILLISECONDS), Optional.empty());
   }
 
   @Override

@@ -7,7 +7,7 @@ import minos.local.CommandResult;
 import minos.local.LocalProgram;
 import minos.local.ShellText;
 
-/** Runs commands on a remote host. A world has to provide nothing else for such a host. */
+/** Runs commands on a remote host; the only interface that a world must implement for it. */
 public interface RemoteAccess {
   /**
    * Returns a local command that runs a bash script on the host as root, and forwards its input and
@@ -16,7 +16,7 @@ public interface RemoteAccess {
   LocalProgram asRoot(String script);
 
   /** See {@link minos.host.Host#runBesideServer}. */
-  CommandResult runBesideServer(Duration limit, List<String> words);
+  CommandResult runBesideServer(Duration timeout, List<String> command);
 
   /** Whether the server sees different files and programs than the scripts of {@link #asRoot}. */
   default boolean hasServerContainer() {
@@ -24,7 +24,7 @@ public interface RemoteAccess {
   }
 
   /** Translates a path as the server sees it to the path that scripts must use. */
-  default String pathOf(Path file) {
+  default String scriptPath(Path file) {
     return ShellText.quote(file.toString());
   }
 }

@@ -14,14 +14,14 @@ import minos.host.cluster.FileGlob;
 /**
  * The files of a server on a {@link RemoteHost}.
  *
- * @param scratch a local temporary file for uploads and downloads
+ * @param tempFile a local temporary file for uploads and downloads
  */
-record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implements StoredFiles {
+record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implements StoredFiles {
   private static final long MAX_FILE_BYTES = 256L << 20;
 
   @Override
   public List<String> list(Kind kind) throws FaultNotInjected {
-    return listFilesUnder(launch.data()).stream()
+    return listFilesUnder(launch.dataFolder()).stream()
         .filter(name -> launch.layout().test(kind, name))
         .toList();
   }
@@ -32,14 +32,16 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
    */
   private List<String> listFilesUnder(Path folder) throws FaultNotInjected {
     return host.runOrFail(
-            "find " + host.access().pathOf(folder) + " -type f -printf '%P\\n' 2>/dev/null; true")
+            "find "
+                + host.access().scriptPath(folder)
+                + " -type f -printf '%P\\n' 2>/dev/null; true")
         .lines()
         .sorted()
         .toList();
   }
 
   private String path(String name) {
-    return host.access().pathOf(launch.data().resolve(name));
+    return host.access().scriptPath(launch.dataFolder().resolve(name));
   }
 
   @Override
@@ -48,8 +50,8 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
       throw new FaultNotInjected("file " + name + " has more than 256 MB; leave it out of 'files'");
     }
     // Logs are often preallocated, and then mostly zeros.
-    host.download("gzip -1 <" + path(name), scratch);
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(scratch), 1 << 16)) {
+    host.download("gzip -1 <" + path(name), tempFile);
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(tempFile), 1 << 16)) {
       return in.readAllBytes();
     } catch (IOException e) {
       throw new FaultNotInjected("file " + name + ": " + e.getMessage(), e);
@@ -59,12 +61,12 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
   @Override
   public void write(String name, long position, byte[] bytes) throws FaultNotInjected {
     try {
-      Files.write(scratch, bytes);
+      Files.write(tempFile, bytes);
     } catch (IOException e) {
       throw new FaultNotInjected("file " + name + ": " + e.getMessage(), e);
     }
     host.upload(
-        scratch,
+        tempFile,
         "dd of=%s bs=1M seek=%d oflag=seek_bytes conv=notrunc,fsync status=none"
             .formatted(path(name), position));
   }
@@ -76,9 +78,10 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
 
   @Override
   public int wipe() throws FaultNotInjected {
-    int files = listFilesUnder(launch.data()).size();
-    host.runOrFail("find " + host.access().pathOf(launch.data()) + " -mindepth 1 -delete");
-    return files;
+    int fileCount = listFilesUnder(launch.dataFolder()).size();
+    host.runOrFail(
+        "find " + host.access().scriptPath(launch.dataFolder()) + " -mindepth 1 -delete");
+    return fileCount;
   }
 
   /**
@@ -90,18 +93,18 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
    */
   void uploadLaunchFiles(boolean isNewHost) throws FaultNotInjected {
     for (ServerFile file : launch.files()) {
-      String path = host.access().pathOf(file.path());
-      if ((isNewHost && !file.path().startsWith(launch.data()))
+      String path = host.access().scriptPath(file.path());
+      if ((isNewHost && !file.path().startsWith(launch.dataFolder()))
           || !host.run("test -e " + path).succeeded()) {
         try {
-          Files.write(scratch, file.content().read());
+          Files.write(tempFile, file.content().read());
         } catch (IOException e) {
           throw new FaultNotInjected(
               "%s cannot get the file %s: %s".formatted(host.name(), file.path(), e.getMessage()),
               e);
         }
         host.upload(
-            scratch,
+            tempFile,
             """
             file=%s data=%s
             mkdir -p "${file%%/*}" && cat >"$file" && chmod %s "$file" && sync "$file" || exit
@@ -110,7 +113,7 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
             """
                 .formatted(
                     path,
-                    host.access().pathOf(launch.data()),
+                    host.access().scriptPath(launch.dataFolder()),
                     file.isExecutable() ? "755" : "644"));
       }
     }
@@ -120,13 +123,13 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path scratch) implement
   void collectLogs(Path folder) throws IOException, FaultNotInjected {
     for (FileGlob pattern : launch.logs()) {
       Path root = pattern.root();
-      boolean isFile = host.run("test -f " + host.access().pathOf(root)).succeeded();
+      boolean isFile = host.run("test -f " + host.access().scriptPath(root)).succeeded();
       for (Path file :
           isFile ? List.of(root) : listFilesUnder(root).stream().map(root::resolve).toList()) {
         if (pattern.matches(file)) {
           Path target = folder.resolve(pattern.relativeCopyPath(file));
           Files.createDirectories(target.getParent());
-          host.download("cat " + host.access().pathOf(file), target);
+          host.download("cat " + host.access().scriptPath(file), target);
         }
       }
     }

@@ -21,7 +21,7 @@ import minos.time.WallClock;
  */
 public final class RemoteHost implements Host {
   /** Precedes all scripts; the PATH of a login often lacks the folders with iptables and tc. */
-  public static final String ENVIRONMENT = "export PATH=$PATH:/usr/sbin:/sbin\n";
+  public static final String SCRIPT_PRELUDE = "export PATH=$PATH:/usr/sbin:/sbin\n";
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(10);
@@ -147,10 +147,10 @@ public final class RemoteHost implements Host {
     return run(COMMAND_TIMEOUT, script);
   }
 
-  public CommandResult run(Duration limit, String script) throws FaultNotInjected {
-    Connection open = connection();
+  public CommandResult run(Duration timeout, String script) throws FaultNotInjected {
+    Connection current = connection();
     try {
-      return open.shells.run(limit, open.lease.guarded(script));
+      return current.shells.run(timeout, current.lease.guarded(script));
     } catch (FaultNotInjected e) {
       throw new FaultNotInjected(name + ": " + e.getMessage(), e);
     }
@@ -167,13 +167,13 @@ public final class RemoteHost implements Host {
 
   private String requireSuccess(CommandResult result) throws FaultNotInjected {
     if (!result.succeeded()) {
-      throw new FaultNotInjected(name + ": a command " + result.failure());
+      throw new FaultNotInjected(name + ": a command " + result.failureMessage());
     }
     return result.output();
   }
 
   /** Calls a function of {@code node.sh}. */
-  public String control(String call) throws FaultNotInjected {
+  public String runControl(String call) throws FaultNotInjected {
     return runOrFail(controlCommand(call));
   }
 
@@ -206,12 +206,12 @@ public final class RemoteHost implements Host {
   LocalProgram outputFollower() throws FaultNotInjected {
     return access.asRoot(
         "exec tail -s 0.1 --pid $(<%s) -c +1 -f %s/output"
-            .formatted(connection().lease.file(), folder));
+            .formatted(connection().lease.pidFile(), folder));
   }
 
   @Override
-  public CommandResult runBesideServer(Duration limit, String... words) {
-    return new ServerCommands(this).run(limit, List.of(words));
+  public CommandResult runBesideServer(Duration timeout, String... command) {
+    return new ServerCommands(this).run(timeout, List.of(command));
   }
 
   @Override
@@ -225,23 +225,24 @@ public final class RemoteHost implements Host {
   }
 
   @Override
-  public void launch(List<String> words) throws FaultNotInjected {
-    runOrFail("setsid " + ShellText.quoteAll(words) + " >/dev/null 2>&1 9>&- &");
+  public void launch(List<String> command) throws FaultNotInjected {
+    runOrFail("setsid " + ShellText.quoteAll(command) + " >/dev/null 2>&1 9>&- &");
   }
 
   @Override
-  public void writeFile(String into, String file, String text) throws FaultNotInjected {
+  public void writeFile(String targetFolder, String file, String text) throws FaultNotInjected {
     runOrFail(
-        "printf %%s %s >%s".formatted(ShellText.quote(text), ShellText.quote(into + "/" + file)));
+        "printf %%s %s >%s"
+            .formatted(ShellText.quote(text), ShellText.quote(targetFolder + "/" + file)));
   }
 
   /** Whether this host can open a TCP connection to an address and port. */
-  public boolean reaches(String address, int port) {
+  public boolean canConnectTo(String address, int port) {
     return succeeds("timeout 1 bash -c '</dev/tcp/%s/%d'".formatted(address, port));
   }
 
   /** Whether an address, or a name as this host resolves it, belongs to this host. */
-  public boolean owns(String address) {
+  public boolean hasAddress(String address) {
     return succeeds(
         "ip route get $(getent ahosts %s | sed 's/ .*//;q') | grep -q '^local '"
             .formatted(ShellText.quote(address)));
@@ -260,14 +261,14 @@ public final class RemoteHost implements Host {
    * shortest round trip.
    */
   public long clockOffsetMillis() throws FaultNotInjected {
-    long quickest = Long.MAX_VALUE;
+    long minRoundTrip = Long.MAX_VALUE;
     long offset = 0;
     for (int reading = 0; reading < CLOCK_READINGS; reading++) {
       long before = WallClock.now().toEpochMilli();
       long remoteMillis = Long.parseLong(runOrFail("echo ${EPOCHREALTIME/[.,]/}")) / 1000;
       long roundTripMillis = WallClock.now().toEpochMilli() - before;
-      if (roundTripMillis < quickest) {
-        quickest = roundTripMillis;
+      if (roundTripMillis < minRoundTrip) {
+        minRoundTrip = roundTripMillis;
         offset = remoteMillis - before - roundTripMillis / 2;
       }
     }

@@ -9,12 +9,15 @@ import minos.cluster.Node.State;
 import minos.cluster.StoredFiles;
 import minos.host.HostNode;
 
-/** A node on a {@link RemoteHost}. It is attached unless it is given a {@link ServerLaunch}. */
+/**
+ * A node on a {@link RemoteHost}; externally managed (attached) unless it has a {@link
+ * ServerLaunch}.
+ */
 public class RemoteNode extends HostNode {
-  private final RemoteHost remote;
+  private final RemoteHost remoteHost;
   private final RemoteProcess process;
   private final RemoteOutput output;
-  private final Path scratch;
+  private final Path tempFile;
   private volatile boolean isNewHost;
   private volatile Optional<AttachedServer> attached = Optional.empty();
 
@@ -34,20 +37,20 @@ public class RemoteNode extends HostNode {
   private RemoteNode(
       RemoteHost host, RemoteOutput output, RemoteProcess process, Path localFolder) {
     super(host, process);
-    this.remote = host;
+    this.remoteHost = host;
     this.output = output;
     this.process = process;
-    this.scratch = localFolder.resolve(host.name() + ".file");
+    this.tempFile = localFolder.resolve(host.name() + ".file");
   }
 
   @Override
   public RemoteHost host() {
-    return remote;
+    return remoteHost;
   }
 
   /** See {@link RemoteHost#connect}. */
   public void connect(RemoteHost.Addresses addresses) throws FaultNotInjected {
-    remote.connect(addresses);
+    remoteHost.connect(addresses);
     output.follow();
     isNewHost = true;
   }
@@ -67,7 +70,7 @@ public class RemoteNode extends HostNode {
   @Override
   public void pause() throws FaultNotInjected {
     Optional<String> obstacle =
-        attached.isPresent() ? attached.get().pauseObstacle() : Optional.empty();
+        attached.isPresent() ? attached.get().attachForPause() : Optional.empty();
     if (obstacle.isPresent()) {
       throw new FaultNotInjected(obstacle.get());
     }
@@ -80,14 +83,15 @@ public class RemoteNode extends HostNode {
   }
 
   public boolean isAttached() {
-    return process.launch().isEmpty();
+    return process.launchSpec().isEmpty();
   }
 
   /** Attaches this node to an externally managed server that listens at this address and port. */
   AttachedServer attach(String address, int port) {
     // The address of a pod changes when the pod is deleted.
-    Optional<String> fixed = Optional.of(address).filter(it -> !it.equals(remote.address()));
-    attached = Optional.of(new AttachedServer(remote, fixed, port));
+    Optional<String> fixedAddress =
+        Optional.of(address).filter(it -> !it.equals(remoteHost.address()));
+    attached = Optional.of(new AttachedServer(remoteHost, fixedAddress, port));
     return attached.get();
   }
 
@@ -101,23 +105,23 @@ public class RemoteNode extends HostNode {
 
   @Override
   public boolean hasFile(StoredFiles.Kind kind) throws FaultNotInjected {
-    return remote.isConnected() && !storedFiles().list(kind).isEmpty();
+    return remoteHost.isConnected() && !storedFiles().list(kind).isEmpty();
   }
 
   private RemoteFiles storedFiles() throws FaultNotInjected {
     return new RemoteFiles(
-        remote,
+        remoteHost,
         process
-            .launch()
+            .launchSpec()
             .orElseThrow(() -> new FaultNotInjected("Minos changes no files of attached servers")),
-        scratch);
+        tempFile);
   }
 
   /** Waits until the server's output has arrived, and copies the output and the log files. */
   public void collectLogs(Path folder) throws IOException, FaultNotInjected {
     if (!isAttached()) {
       output.collect(Files.createDirectories(folder));
-      if (remote.isConnected()) {
+      if (remoteHost.isConnected()) {
         storedFiles().collectLogs(folder);
       }
     }
@@ -125,7 +129,7 @@ public class RemoteNode extends HostNode {
 
   /** See {@link RemoteHost#release}. */
   public Optional<String> release() {
-    Optional<String> leftovers = remote.release();
+    Optional<String> leftovers = remoteHost.release();
     try {
       output.close();
     } catch (IOException e) {

@@ -28,9 +28,9 @@ final class RemoteOutput implements AutoCloseable {
 
   private final RemoteHost host;
   private final Path file;
-  private final OutputStream copy;
+  private final OutputStream localCopy;
   private final LogArrivalTimes.Recorder times;
-  private Optional<Process> follower = Optional.empty();
+  private Optional<Process> tailProcess = Optional.empty();
   private LineSplitter lines = new LineSplitter(line -> {});
   private long size;
 
@@ -40,18 +40,18 @@ final class RemoteOutput implements AutoCloseable {
   RemoteOutput(RemoteHost host, Path file) throws IOException {
     this.host = host;
     this.file = file;
-    this.copy = Files.newOutputStream(file);
+    this.localCopy = Files.newOutputStream(file);
     this.times = new LogArrivalTimes.Recorder(file);
   }
 
-  /** Follows the file of the host's current lease. */
+  /** Tails the output file of the current lease. */
   synchronized void follow() throws FaultNotInjected {
-    follower.ifPresent(LocalProgram::kill);
+    tailProcess.ifPresent(LocalProgram::kill);
     startOffset = size;
     try {
       Process process =
           host.outputFollower().builder().redirectError(ProcessBuilder.Redirect.DISCARD).start();
-      follower = Optional.of(process);
+      tailProcess = Optional.of(process);
       Thread.ofPlatform().daemon().name("minos-output").start(() -> read(process));
     } catch (IOException e) {
       throw new FaultNotInjected(host.name() + ": " + e.getMessage(), e);
@@ -65,12 +65,12 @@ final class RemoteOutput implements AutoCloseable {
         add(Arrays.copyOf(buffer, count));
       }
     } catch (IOException e) {
-      // Collecting the log notices that it is incomplete.
+      // collect() detects the incomplete log.
     }
   }
 
   private synchronized void add(byte[] bytes) throws IOException {
-    copy.write(bytes);
+    localCopy.write(bytes);
     size += bytes.length;
     times.recordSize(size, WallClock.now());
     lines.add(bytes);
@@ -86,18 +86,18 @@ final class RemoteOutput implements AutoCloseable {
     }
   }
 
-  private synchronized long received() {
+  private synchronized long receivedBytes() {
     return size - startOffset;
   }
 
   /** Copies the output received so far to a folder, and throws if it is incomplete. */
   void collect(Path folder) throws IOException, FaultNotInjected {
     try {
-      long written =
+      long remoteBytes =
           host.isConnected()
               ? Long.parseLong(host.runOrFail("stat -c %s " + host.folder() + "/output"))
               : 0;
-      if (!Polling.until(CATCH_UP_TIMEOUT, () -> received() >= written)) {
+      if (!Polling.until(CATCH_UP_TIMEOUT, () -> receivedBytes() >= remoteBytes)) {
         throw new FaultNotInjected(host.name() + ": the end of its output has not arrived");
       }
     } finally {
@@ -109,13 +109,15 @@ final class RemoteOutput implements AutoCloseable {
     times.flush();
     Files.copy(file, log, StandardCopyOption.REPLACE_EXISTING);
     Files.copy(
-        LogArrivalTimes.file(file), LogArrivalTimes.file(log), StandardCopyOption.REPLACE_EXISTING);
+        LogArrivalTimes.timesFile(file),
+        LogArrivalTimes.timesFile(log),
+        StandardCopyOption.REPLACE_EXISTING);
   }
 
   @Override
   public synchronized void close() throws IOException {
-    follower.ifPresent(LocalProgram::kill);
+    tailProcess.ifPresent(LocalProgram::kill);
     times.close();
-    copy.close();
+    localCopy.close();
   }
 }

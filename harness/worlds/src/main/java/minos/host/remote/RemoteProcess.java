@@ -13,7 +13,7 @@ import minos.text.CrashReasonFinder;
 final class RemoteProcess implements ServerProcess {
   private final RemoteHost host;
   private final RemoteOutput output;
-  private volatile Optional<ServerLaunch> launch = Optional.empty();
+  private volatile Optional<ServerLaunch> launchSpec = Optional.empty();
 
   RemoteProcess(RemoteHost host, RemoteOutput output) {
     this.host = host;
@@ -21,18 +21,18 @@ final class RemoteProcess implements ServerProcess {
   }
 
   void setLaunch(ServerLaunch next) {
-    launch = Optional.of(next);
+    launchSpec = Optional.of(next);
   }
 
   /** Empty if the server is attached. */
-  Optional<ServerLaunch> launch() {
-    return launch;
+  Optional<ServerLaunch> launchSpec() {
+    return launchSpec;
   }
 
   @Override
   public void start() throws FaultNotInjected {
     ServerLaunch serverLaunch =
-        launch.orElseThrow(
+        launchSpec.orElseThrow(
             () -> new FaultNotInjected(host.name() + " is attached, so Minos cannot start it"));
     // The launch script may contain passwords. In a pod, the server's user must be able to read it.
     host.runOrFail(
@@ -46,7 +46,7 @@ final class RemoteProcess implements ServerProcess {
   @Override
   public void signal(Signal signal) throws FaultNotInjected {
     if (host.isConnected()) {
-      host.control("signal " + signal);
+      host.runControl("signal " + signal);
     }
   }
 
@@ -55,10 +55,10 @@ final class RemoteProcess implements ServerProcess {
     if (!host.isConnected()) {
       return Node.State.GONE;
     }
-    String stateCodes = host.control("state");
+    String stateCodes = host.runControl("state");
     if (stateCodes.isEmpty()) {
-      // Whoever runs an attached server restarts it, and Minos may not see its process at all.
-      return launch.isEmpty() ? Node.State.RUNNING : Node.State.GONE;
+      // An attached server is restarted externally, and its process may be invisible to Minos.
+      return launchSpec.isEmpty() ? Node.State.RUNNING : Node.State.GONE;
     }
     return stateCodes.matches("T+") ? Node.State.PAUSED : Node.State.RUNNING;
   }
@@ -69,7 +69,7 @@ final class RemoteProcess implements ServerProcess {
   }
 
   @Override
-  public boolean hasSucceeded() {
+  public boolean exitedCleanly() {
     return exitCode().equals("0");
   }
 
@@ -79,7 +79,7 @@ final class RemoteProcess implements ServerProcess {
 
   @Override
   public String program() {
-    return launch.map(it -> String.join(" ", it.command())).orElse("");
+    return launchSpec.map(it -> String.join(" ", it.command())).orElse("");
   }
 
   @Override
@@ -94,9 +94,9 @@ final class RemoteProcess implements ServerProcess {
 
   @Override
   public String lastWords() {
-    String last =
+    String reason =
         CrashReasonFinder.reasonIn(outputOrEmpty("tail -c 16384 " + host.folder() + "/output"));
-    return last.isEmpty() ? "none" : last;
+    return reason.isEmpty() ? "none" : reason;
   }
 
   private String outputOrEmpty(String script) {

@@ -76,42 +76,46 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
   /**
    * The faults that are unavailable on all remote hosts, with the reasons.
    *
-   * @param hosts the word for the hosts in messages, such as {@code pods}
+   * @param hostNoun the word for the hosts in messages, such as {@code pods}
    */
-  public static Map<Capability, String> alwaysUnavailableFaults(boolean isAttached, String hosts) {
-    Map<Capability, String> lacks =
+  public static Map<Capability, String> alwaysUnavailableFaults(
+      boolean isAttached, String hostNoun) {
+    Map<Capability, String> unavailable =
         Capabilities.allMissingExcept(
             List.of(Set.copyOf(NETWORK_FAULTS), Set.of(Capability.PAUSE)),
-            "Minos cannot inject it into " + hosts + "; define it in 'faults', or use --in docker");
+            "Minos cannot inject it into "
+                + hostNoun
+                + "; define it in 'faults', or use --in docker");
     if (isAttached) {
       MANAGED_SERVER_FAULTS.forEach(it ->
-          lacks.put(
+          unavailable.put(
               it,
               "Minos neither ends attached servers nor changes their files; define it in"
                   + " 'faults'"));
     } else {
-      lacks.keySet().removeAll(MANAGED_SERVER_FAULTS);
+      unavailable.keySet().removeAll(MANAGED_SERVER_FAULTS);
     }
-    return lacks;
+    return unavailable;
   }
 
   /** Translates server locations to the addresses that this machine must use. */
-  public List<ServerLocation> toClientLocations(List<ServerLocation> inside) throws ClusterFailed {
-    List<ServerLocation> reached = new ArrayList<>();
-    for (ServerLocation server : inside) {
-      reached.add(server.reachedBy(this::address));
+  public List<ServerLocation> toClientLocations(List<ServerLocation> internal)
+      throws ClusterFailed {
+    List<ServerLocation> external = new ArrayList<>();
+    for (ServerLocation server : internal) {
+      external.add(server.reachedBy(this::address));
     }
-    return reached;
+    return external;
   }
 
-  /** Finds the processes of attached servers, and leaves out the faults that would miss them. */
-  public void findProcesses(List<ServerLocation> servers) throws ClusterFailed {
+  /** Finds the processes of attached servers, and disables the faults that would miss them. */
+  public void attachProcesses(List<ServerLocation> servers) throws ClusterFailed {
     try {
       for (ServerLocation server : servers) {
         RemoteNode node = node(server.node());
         Collection<Integer> ports = server.ports().values();
         AttachedServer attached = node.attach(server.address(), ports.iterator().next());
-        attached.pauseObstacle().ifPresent(why -> markUnavailable(why, Capability.PAUSE));
+        attached.attachForPause().ifPresent(why -> markUnavailable(why, Capability.PAUSE));
         // The containers of a pod share its network.
         if (!node.host().access().hasServerContainer()) {
           attached
@@ -147,11 +151,11 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
    * does not.
    */
   @Override
-  public List<String> silentPorts(ServerLocation inside, ServerLocation fromHere) {
-    return inside.ports().entrySet().stream()
+  public List<String> silentPorts(ServerLocation internal, ServerLocation external) {
+    return internal.ports().entrySet().stream()
         .filter(port ->
-            !inside.optionalPorts().contains(port.getKey())
-                && !node(inside.node()).host().reaches(inside.address(), port.getValue()))
+            !internal.optionalPorts().contains(port.getKey())
+                && !node(internal.node()).host().canConnectTo(internal.address(), port.getValue()))
         .map(port -> port.getKey() + " (" + port.getValue() + ")")
         .toList();
   }
@@ -202,6 +206,6 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
     ParallelTasks.forEach(
         nodes,
         RuntimeException.class,
-        node -> node.release().ifPresent(left -> LOG.warn("{}: {}", node.name(), left)));
+        node -> node.release().ifPresent(leftovers -> LOG.warn("{}: {}", node.name(), leftovers)));
   }
 }

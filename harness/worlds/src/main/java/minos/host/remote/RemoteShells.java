@@ -23,8 +23,8 @@ final class RemoteShells implements AutoCloseable {
   private final String endMarker = "minos-" + UniqueNumber.next() + " ";
   private final RemoteAccess access;
   private final Semaphore shellPermits = new Semaphore(SHELLS_MAX, true);
-  private final Deque<ProgramDialogue> idle = new ConcurrentLinkedDeque<>();
-  private final Set<ProgramDialogue> all = ConcurrentHashMap.newKeySet();
+  private final Deque<ProgramDialogue> idleShells = new ConcurrentLinkedDeque<>();
+  private final Set<ProgramDialogue> openShells = ConcurrentHashMap.newKeySet();
 
   RemoteShells(RemoteAccess access) {
     this.access = access;
@@ -35,42 +35,44 @@ final class RemoteShells implements AutoCloseable {
    *
    * @throws FaultNotInjected if no answer came; the script is not repeated, since it may have run
    */
-  CommandResult run(Duration limit, String script) throws FaultNotInjected {
+  CommandResult run(Duration timeout, String script) throws FaultNotInjected {
     shellPermits.acquireUninterruptibly();
     try {
       ProgramDialogue shell = borrowShell();
-      shell.send(Math.max(1, limit.toSeconds()) + "\0" + script + "\0");
-      ProgramDialogue.Answer answer = shell.await(endMarker, limit.plus(ANSWER_DELAY_MAX));
-      if (answer.line().isEmpty()) {
+      shell.send(Math.max(1, timeout.toSeconds()) + "\0" + script + "\0");
+      ProgramDialogue.Answer answer = shell.await(endMarker, timeout.plus(ANSWER_DELAY_MAX));
+      if (answer.markerLine().isEmpty()) {
         shell.close();
-        all.remove(shell);
+        openShells.remove(shell);
         throw new FaultNotInjected(
             "the answer to a command was lost, so it may or may not have run ("
                 + answer.lastLine()
                 + ")");
       }
-      idle.push(shell);
+      idleShells.push(shell);
       return new CommandResult(
-          Integer.parseInt(answer.line().get().substring(endMarker.length())), answer.before());
+          Integer.parseInt(answer.markerLine().get().substring(endMarker.length())),
+          answer.priorOutput());
     } finally {
       shellPermits.release();
     }
   }
 
   private ProgramDialogue borrowShell() throws FaultNotInjected {
-    for (ProgramDialogue shell = idle.poll(); shell != null; shell = idle.poll()) {
+    for (ProgramDialogue shell = idleShells.poll(); shell != null; shell = idleShells.poll()) {
       if (shell.isAlive()) {
         return shell;
       }
-      all.remove(shell);
+      openShells.remove(shell);
     }
-    ProgramDialogue shell = new ProgramDialogue(access.asRoot(RemoteHost.ENVIRONMENT + loop()));
-    all.add(shell);
+    ProgramDialogue shell =
+        new ProgramDialogue(access.asRoot(RemoteHost.SCRIPT_PRELUDE + loopScript()));
+    openShells.add(shell);
     return shell;
   }
 
-  /** Reads pairs of a time limit and a script, each ended by a zero byte. */
-  private String loop() {
+  /** A script that reads and runs NUL-terminated (timeout, script) pairs. */
+  private String loopScript() {
     return """
     while IFS= read -rd '' limit && IFS= read -rd '' script; do
       timeout -k 1 "$limit" bash -c "$script" </dev/null 2>&1
@@ -82,6 +84,6 @@ final class RemoteShells implements AutoCloseable {
 
   @Override
   public void close() {
-    all.forEach(ProgramDialogue::close);
+    openShells.forEach(ProgramDialogue::close);
   }
 }

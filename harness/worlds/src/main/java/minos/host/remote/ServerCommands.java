@@ -18,7 +18,7 @@ record ServerCommands(RemoteHost host) {
   private static final MinosLog LOG = MinosLog.of(ServerCommands.class);
   private static final Duration CONTEXT_TIMEOUT = Duration.ofSeconds(15);
 
-  /** Lets the host end a command first; killing ssh or kubectl would leave it running. */
+  /** Lets the remote timeout fire first; killing ssh or kubectl would leave the command running. */
   private static final Duration ANSWER_DELAY_MAX = Duration.ofSeconds(3);
 
   /** The exit code of a {@link HostLease#guarded} script after the lease has ended. */
@@ -50,16 +50,17 @@ record ServerCommands(RemoteHost host) {
     }
   }
 
-  private List<String> withTimeout(String timeout, List<String> command) throws FaultNotInjected {
+  private List<String> withTimeout(String timeoutCommand, List<String> command)
+      throws FaultNotInjected {
     if (!host.access().hasServerContainer()) {
       // The guard waits for the command, so the command cannot take effect after its heal script.
-      return shell("bash", host.guarded(timeout + " \"$@\" 9<&-; exit"), command);
+      return shell("bash", host.guarded(timeoutCommand + " \"$@\" 9<&-; exit"), command);
     }
     // An image may have neither timeout nor sh.
     return command.getFirst().equals("sh")
         ? shell(
             "sh",
-            "%1$s sh -c : 2>/dev/null && exec %1$s \"$@\"; exec \"$@\"".formatted(timeout),
+            "%1$s sh -c : 2>/dev/null && exec %1$s \"$@\"; exec \"$@\"".formatted(timeoutCommand),
             command)
         : command;
   }
@@ -74,11 +75,11 @@ record ServerCommands(RemoteHost host) {
     if (context.isProgramMissing()) {
       return; // Without a shell there, the commands run on this machine.
     }
-    int mark = context.output().indexOf(CONTEXT_MARK);
-    if (!context.succeeded() || mark < 0) {
-      throw new FaultNotInjected(host.name() + ": its shell " + context.failure());
+    int markIndex = context.output().indexOf(CONTEXT_MARK);
+    if (!context.succeeded() || markIndex < 0) {
+      throw new FaultNotInjected(host.name() + ": its shell " + context.failureMessage());
     }
-    String[] lines = context.output().substring(mark + CONTEXT_MARK.length()).split("\n", 4);
+    String[] lines = context.output().substring(markIndex + CONTEXT_MARK.length()).split("\n", 4);
     String container = host.access().hasServerContainer() ? lines[0] : "";
     if (!host.run(host.controlCommand("root_of " + ShellText.quote(container))).succeeded()) {
       LOG.warn(
@@ -93,14 +94,14 @@ record ServerCommands(RemoteHost host) {
     // The variables may have passwords.
     host.runOrFail(
         "umask 077; mkdir -p %s/heals && printf %%s %s >%s && sync %3$s %1$s/heals"
-            .formatted(host.folder(), ShellText.quote(text), file(script)));
+            .formatted(host.folder(), ShellText.quote(text), healFile(script)));
   }
 
   void removePendingHeal(String script) throws FaultNotInjected {
-    host.runOrFail("rm -f " + file(script));
+    host.runOrFail("rm -f " + healFile(script));
   }
 
-  private String file(String script) {
+  private String healFile(String script) {
     return host.folder() + "/heals/" + HexFormat.of().formatHex(Sha256.of(script));
   }
 }

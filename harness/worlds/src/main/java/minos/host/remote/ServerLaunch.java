@@ -23,7 +23,7 @@ public record ServerLaunch(
     List<String> command,
     Map<String, String> environment,
     List<ServerFile> files,
-    Path data,
+    Path dataFolder,
     List<FileGlob> logs,
     BiPredicate<StoredFiles.Kind, String> layout) {
 

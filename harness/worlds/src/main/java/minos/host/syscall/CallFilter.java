@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * @param allWrites whether to watch writes to all descriptors, not only to {@link HighDescriptors}
  * @param allOpens whether to watch read-only opens, too
  */
-record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allOpens) {
+record CallFilter(Predicate<SystemCall> isWatched, boolean allWrites, boolean allOpens) {
   private static final int LOAD = 0x20;
   private static final int IF_EQUAL = 0x15;
   private static final int IF_AT_LEAST = 0x35;
@@ -28,7 +28,7 @@ record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allO
   private static final int ARCHITECTURE_OFFSET = 4;
   private static final int ARGUMENTS_OFFSET = 16;
 
-  private static final Set<SystemCall> ALSO_ON_SOCKETS =
+  private static final Set<SystemCall> SOCKET_WRITE_CALLS =
       Set.of(SystemCall.WRITE, SystemCall.WRITEV, SystemCall.SENDFILE, SystemCall.SPLICE);
 
   private static final int MAP_SHARED = 1;
@@ -47,7 +47,7 @@ record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allO
     code.add(ALLOW);
     code.add(load(NUMBER_OFFSET));
     for (SystemCall call : SystemCall.values()) {
-      if (call.number >= 0 && watched.test(call)) {
+      if (call.number >= 0 && isWatched.test(call)) {
         List<Instruction> decision = decision(call);
         code.add(new Instruction(IF_EQUAL, 0, decision.size(), call.number));
         code.addAll(decision);
@@ -70,10 +70,10 @@ record CallFilter(Predicate<SystemCall> watched, boolean allWrites, boolean allO
       // A starting server opens thousands of files only to read them.
       return notifyIfAny(
           call == SystemCall.OPEN ? 1 : 2,
-          new Comparison(IF_ANY_BIT, FileCall.WRITE_MODES | FileCall.CREATE));
+          new Comparison(IF_ANY_BIT, FileCall.O_ACCMODE | FileCall.O_CREAT));
     }
-    if (!allWrites && ALSO_ON_SOCKETS.contains(call)) {
-      // A shell moves its files to the standard descriptors, 0 to 2.
+    if (!allWrites && SOCKET_WRITE_CALLS.contains(call)) {
+      // A shell redirects files onto descriptors 0 to 2.
       return notifyIfAny(
           call.targetArgument,
           new Comparison(IF_AT_LEAST, HighDescriptors.FIRST),

@@ -25,23 +25,23 @@ public final class CallKinds {
    */
   private static final int PATTERNS_MAX = 100;
 
-  private static final int FILES_MAX = 1_000;
+  private static final int CACHED_FILES_MAX = 1_000;
 
-  /** How many calls are chosen in a second, if all kinds keep coming. */
-  private static final double CHOICES_PER_SECOND = 4;
+  /** The expected picks per second, if all kinds keep occurring. */
+  private static final double PICKS_PER_SECOND = 4;
 
   /**
-   * How likely an armed fault takes a call that is no routine; an election or a catch-up has about
-   * ten.
+   * The probability that an armed fault picks a non-routine call; an election or catch-up makes
+   * about ten.
    */
   private static final double ARMED_CHANCE = 0.25;
 
-  /** Routine calls are part of a catch-up, too, but other faults also reach them. */
+  /** Lower: routine calls also occur in a catch-up, but other faults cover them. */
   private static final double ARMED_ROUTINE_CHANCE = 0.06;
 
   /**
-   * A kind is routine if a steady leader has made more than one in this many of its calls. A few
-   * are due to elections that Minos noticed late.
+   * A kind is routine if steady-leader calls &gt; all its calls / this. The margin allows for
+   * elections that Minos noticed late.
    */
   private static final int ROUTINE_ONE_IN = 25;
 
@@ -54,24 +54,25 @@ public final class CallKinds {
   private final Set<SystemCalls.Spared> spared = new HashSet<>();
   private final Set<String> hitKinds = new HashSet<>();
 
-  synchronized void countHitsIn(Map<String, Integer> shared) {
-    earlierHits = shared;
+  synchronized void shareHitCounts(Map<String, Integer> sharedHits) {
+    earlierHits = sharedHits;
   }
 
   /**
    * Counts a call, and returns its kind.
    *
-   * @param file within the data folder
-   * @param latest the server's latest call by pattern; is updated
-   * @param isSteady see {@link SystemCalls#setSteady}
+   * @param file relative to the data folder
+   * @param lastCalls the server's last call per pattern; updated here
+   * @param isSteady see {@link SystemCalls#setSteadyLeader}
    */
-  synchronized String count(String call, Path file, Map<String, String> latest, boolean isSteady) {
+  synchronized String count(
+      String call, Path file, Map<String, String> lastCalls, boolean isSteady) {
     String pattern = pattern(file);
-    String before = latest.put(pattern, call);
+    String previousCall = lastCalls.put(pattern, call);
     if (call.equals("create") || call.equals("rename") || call.equals("unlink")) {
-      latest.put(pattern(Objects.requireNonNullElse(file.getParent(), Path.of(""))), call);
+      lastCalls.put(pattern(Objects.requireNonNullElse(file.getParent(), Path.of(""))), call);
     }
-    String kind = call + " " + pattern + (before == null ? "" : " after " + before);
+    String kind = call + " " + pattern + (previousCall == null ? "" : " after " + previousCall);
     counts.merge(kind, 1L, Long::sum);
     if (isSteady) {
       steadyCounts.merge(kind, 1L, Long::sum);
@@ -83,7 +84,7 @@ public final class CallKinds {
    * Caches the pattern: most calls are on the same few files, and the server is blocked meanwhile.
    */
   private String pattern(Path file) {
-    if (patternByFile.size() > FILES_MAX) {
+    if (patternByFile.size() > CACHED_FILES_MAX) {
       patternByFile.clear();
     }
     return patternByFile.computeIfAbsent(file, this::newPattern);
@@ -104,17 +105,17 @@ public final class CallKinds {
    * that the fault has waited.
    */
   synchronized double pickProbability(String kind, CallPoint fault, double waitedSeconds) {
-    double weights = counts.keySet().stream().mapToDouble(each -> weight(each, fault)).sum();
+    double totalWeight = counts.keySet().stream().mapToDouble(each -> weight(each, fault)).sum();
     double secondsPerCall = clock.nanos() / 1e9 / counts.getOrDefault(kind, 1L);
     double waitFactor = 1 + Math.pow(2 * waitedSeconds, 4);
     // Capped below 1, so that the first in a series of rare calls is not always picked.
     return Math.min(
-        0.5, CHOICES_PER_SECOND * secondsPerCall * weight(kind, fault) / weights * waitFactor);
+        0.5, PICKS_PER_SECOND * secondsPerCall * weight(kind, fault) / totalWeight * waitFactor);
   }
 
   /**
-   * How likely an armed fault takes a call. It prefers the kinds that occur only in elections,
-   * catch-ups and recovery, and among them those with few hits.
+   * The probability that an armed fault picks a call. Favours kinds that occur only in elections,
+   * catch-ups and recovery, especially rarely hit ones.
    *
    * @param occurrence 1 for the first call of this kind since the fault was armed
    */
@@ -127,7 +128,7 @@ public final class CallKinds {
     return (isRoutine ? ARMED_ROUTINE_CHANCE : ARMED_CHANCE) * novelty / occurrence;
   }
 
-  /** Hits that are counted under the kind alone apply to every fault at it. */
+  /** This fault's hits on the kind, plus hits recorded for no specific fault. */
   private int hits(String kind, CallPoint fault) {
     return earlierHits.getOrDefault(kind, 0) + earlierHits.getOrDefault(hitKey(kind, fault), 0);
   }
@@ -137,7 +138,7 @@ public final class CallKinds {
   }
 
   private static String hitKey(String kind, CallPoint fault) {
-    return kind + fault.isAfter() + fault.then();
+    return kind + fault.isAfter() + fault.action();
   }
 
   synchronized void recordSpared(SystemCalls.Spared data) {

@@ -39,13 +39,13 @@ final class CallListener implements AutoCloseable {
   private static final int PATH_BYTES = 108;
   private static final short POLLIN = 1;
   private static final int POLL_MILLIS = 200;
-  private static final long RECEIVE = 0xC0502100L;
-  private static final long SEND = 0xC0182101L;
-  private static final long IS_VALID = 0x40082102L;
-  private static final long ADD_DESCRIPTOR = 0x40182103L;
-  private static final int WITH_NUMBER = 1;
-  private static final long SET_FLAGS = 0x40082104L;
-  private static final int CONTINUE = 1;
+  private static final long NOTIF_RECV = 0xC0502100L;
+  private static final long NOTIF_SEND = 0xC0182101L;
+  private static final long NOTIF_ID_VALID = 0x40082102L;
+  private static final long NOTIF_ADDFD = 0x40182103L;
+  private static final int FLAG_SETFD = 1;
+  private static final long NOTIF_SET_FLAGS = 0x40082104L;
+  private static final int FLAG_CONTINUE = 1;
   private static final int EINTR = 4;
 
   /** Since Linux 6.6: caller and supervisor take turns on one processor, which is much faster. */
@@ -69,19 +69,19 @@ final class CallListener implements AutoCloseable {
   /** A thread that waits in a system call. */
   final class Call {
     final SystemCall syscall;
-    final int thread;
+    final int threadId;
     private final long id;
     private final long[] arguments;
 
     private Call(Memory notification) {
       id = notification.getLong(0);
-      thread = notification.getInt(8);
+      threadId = notification.getInt(8);
       syscall = SystemCall.of(notification.getInt(16));
       arguments = notification.getLongArray(32, 6);
     }
 
-    long argument(int position) {
-      return arguments[position];
+    long argument(int argIndex) {
+      return arguments[argIndex];
     }
 
     /** The call's file descriptor argument, if the call takes a descriptor. */
@@ -90,9 +90,9 @@ final class CallListener implements AutoCloseable {
     }
 
     /** Reads the 64-bit integers that an argument points to. */
-    long[] readLongs(int position, int count) throws IOException {
+    long[] readLongs(int argIndex, int count) throws IOException {
       long[] numbers = new long[count];
-      ByteBuffer.wrap(Arrays.copyOf(readMemory(position, 8 * count), 8 * count))
+      ByteBuffer.wrap(Arrays.copyOf(readMemory(argIndex, 8 * count), 8 * count))
           .order(ByteOrder.nativeOrder())
           .asLongBuffer()
           .get(numbers);
@@ -100,19 +100,19 @@ final class CallListener implements AutoCloseable {
     }
 
     /** A file in the thread's folder below {@code /proc}. */
-    Path proc(String name) {
-      return Path.of("/proc/" + thread + "/" + name);
+    Path procFile(String name) {
+      return Path.of("/proc/" + threadId + "/" + name);
     }
 
     /**
      * Reads the caller's memory that an argument points to; returns fewer bytes if the mapped
      * memory ends earlier.
      */
-    byte[] readMemory(int position, int bytes) throws IOException {
-      try (RandomAccessFile memory = new RandomAccessFile(proc("mem").toFile(), "r")) {
-        byte[] read = new byte[bytes];
-        memory.seek(arguments[position]);
-        return Arrays.copyOf(read, Math.max(0, memory.read(read)));
+    byte[] readMemory(int argIndex, int bytes) throws IOException {
+      try (RandomAccessFile memory = new RandomAccessFile(procFile("mem").toFile(), "r")) {
+        byte[] buffer = new byte[bytes];
+        memory.seek(arguments[argIndex]);
+        return Arrays.copyOf(buffer, Math.max(0, memory.read(buffer)));
       }
     }
 
@@ -121,35 +121,35 @@ final class CallListener implements AutoCloseable {
       Memory argument = new Memory(8);
       argument.setLong(0, id);
       synchronized (CallListener.this) {
-        return descriptor >= 0 && Libc.ioctl(descriptor, IS_VALID, argument) == 0;
+        return descriptor >= 0 && Libc.ioctl(descriptor, NOTIF_ID_VALID, argument) == 0;
       }
     }
 
     void proceed() {
-      answer(id, 0, 0, CONTINUE);
+      answer(id, 0, 0, FLAG_CONTINUE);
     }
 
     /** Completes the call without executing it, with 0 or an errno. */
-    void endWith(int error) {
+    void completeWith(int error) {
       answer(id, 0, -error, 0);
     }
 
     /**
      * Completes an open by copying a descriptor of Minos into the caller, and closes the original.
      *
-     * @param number the desired descriptor number; the copy gets the lowest free number if this
+     * @param targetFd the desired descriptor number; the copy gets the lowest free number if this
      *     exceeds the caller's limit
      * @return whether the copy has the desired number
      */
-    boolean endWithCopyOf(int sourceDescriptor, int number, int flags) {
-      int copy = addDescriptor(id, WITH_NUMBER, sourceDescriptor, number, flags);
+    boolean completeWithFd(int sourceDescriptor, int targetFd, int flags) {
+      int copy = addDescriptor(id, FLAG_SETFD, sourceDescriptor, targetFd, flags);
       if (copy < 0) {
         copy = addDescriptor(id, 0, sourceDescriptor, 0, flags);
       }
       int error = copy < 0 ? Native.getLastError() : 0;
       int ignored = Libc.close(sourceDescriptor);
       answer(id, copy, -error, 0);
-      return copy == number;
+      return copy == targetFd;
     }
   }
 
@@ -188,25 +188,25 @@ final class CallListener implements AutoCloseable {
    */
   static List<String> launcherArguments(
       Path socket, byte[] filter, String executable, List<String> command) {
-    List<String> all =
+    List<String> argv =
         new ArrayList<>(
             List.of("-e", LAUNCHER, "--", socket.toString(), SystemCall.LAUNCHER_CALL_NUMBERS));
-    all.addAll(List.of(HexFormat.of().formatHex(filter), executable));
-    all.addAll(command);
-    return all;
+    argv.addAll(List.of(HexFormat.of().formatHex(filter), executable));
+    argv.addAll(command);
+    return argv;
   }
 
   private void listen() {
     try {
       if (awaitReadable()) {
         replaceDescriptor(receiveListener());
-        int ignored = Libc.ioctl(descriptor, SET_FLAGS, new Pointer(SYNC_WAKE_UP));
+        int ignored = Libc.ioctl(descriptor, NOTIF_SET_FLAGS, new Pointer(SYNC_WAKE_UP));
       }
       Memory notification = new Memory(80);
       while (descriptor >= 0 && awaitReadable()) {
         notification.clear();
         // The ioctl fails if a signal has interrupted the caller.
-        if (Libc.ioctl(descriptor, RECEIVE, notification) == 0) {
+        if (Libc.ioctl(descriptor, NOTIF_RECV, notification) == 0) {
           Call call = new Call(notification);
           if (latestId.isPresent() && call.id != latestId.getAsLong() + 1) {
             hasLostCall = true;
@@ -226,12 +226,13 @@ final class CallListener implements AutoCloseable {
    * closed.
    */
   private boolean awaitReadable() {
-    int hungUp = 0x30;
+    int hangUpMask = 0x30;
     pollFd.setInt(0, descriptor);
     pollFd.setShort(4, POLLIN);
     while (!closed) {
       // A signal to Minos makes the listener report a transient error.
-      if (Libc.poll(pollFd, 1, POLL_MILLIS) > 0 && (pollFd.getShort(6) & (POLLIN | hungUp)) != 0) {
+      if (Libc.poll(pollFd, 1, POLL_MILLIS) > 0
+          && (pollFd.getShort(6) & (POLLIN | hangUpMask)) != 0) {
         return (pollFd.getShort(6) & POLLIN) != 0;
       }
     }
@@ -261,14 +262,14 @@ final class CallListener implements AutoCloseable {
     response.setLong(8, result);
     response.setInt(16, error);
     response.setInt(20, flags);
-    int ignored = send(SEND); // An error means that the thread was killed.
+    int ignored = send(NOTIF_SEND); // An error means that the thread was killed.
   }
 
   private synchronized int addDescriptor(
-      long id, int addFlags, int sourceDescriptor, int number, int flags) {
+      long id, int addFlags, int sourceDescriptor, int targetFd, int flags) {
     response.setLong(0, id);
-    response.write(8, new int[] {addFlags, sourceDescriptor, number, flags}, 0, 4);
-    return send(ADD_DESCRIPTOR);
+    response.write(8, new int[] {addFlags, sourceDescriptor, targetFd, flags}, 0, 4);
+    return send(NOTIF_ADDFD);
   }
 
   private int send(long request) {

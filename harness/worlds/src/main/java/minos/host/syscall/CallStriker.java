@@ -18,8 +18,8 @@ import minos.time.RealTime;
 public final class CallStriker implements SystemCalls {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Shorter than the time in which the injection of a fault has to complete. */
-  private static final Duration ARMED_LIMIT = Duration.ofSeconds(40);
+  /** Shorter than the timeout for injecting a fault. */
+  private static final Duration ARMED_TIMEOUT = Duration.ofSeconds(40);
 
   private static final Duration DISARM_POLL = Duration.ofMillis(10);
 
@@ -31,11 +31,11 @@ public final class CallStriker implements SystemCalls {
   private final PowerLoss powerLoss;
   private volatile Optional<CallTrap> holdingTrap = Optional.empty();
   private volatile List<String> seenKinds = List.of();
-  private volatile CompletableFuture<?> start = CompletableFuture.completedFuture(true);
+  private volatile CompletableFuture<?> pendingStart = CompletableFuture.completedFuture(true);
 
   /** Kills the server and discards its unsynced data, without waiting for its threads. */
   public interface PowerLoss {
-    void strike() throws FaultNotInjected;
+    void inject() throws FaultNotInjected;
   }
 
   public CallStriker(Node node, Supervisor supervisor, PowerLoss powerLoss) {
@@ -45,18 +45,19 @@ public final class CallStriker implements SystemCalls {
   }
 
   @Override
-  public Optional<Hit> await(CallPoint wanted, BooleanSupplier isDisarmed) throws FaultNotInjected {
-    boolean restarts = wanted.when() == CallPoint.When.AFTER_RESTART;
+  public Optional<Hit> awaitCall(CallPoint target, BooleanSupplier isDisarmed)
+      throws FaultNotInjected {
+    boolean restarts = target.timing() == CallPoint.Timing.AFTER_RESTART;
     if (restarts) {
-      crashServer(wanted);
+      crashServer(target);
     }
-    CallTrap trap = supervisor.setTrap(wanted);
+    CallTrap trap = supervisor.setTrap(target);
     // Starting a server blocks while one of its threads is held.
-    start = CompletableFuture.runAsync(() -> startIf(restarts), Thread::startVirtualThread);
-    Object unused = CompletableFuture.anyOf(start, trap.triggered).join();
+    pendingStart = CompletableFuture.runAsync(() -> startIf(restarts), Thread::startVirtualThread);
+    Object unused = CompletableFuture.anyOf(pendingStart, trap.triggered).join();
     long deadline =
         RealTime.systemNanos()
-            + (wanted.when() == CallPoint.When.ARMED ? ARMED_LIMIT : CALL_TIMEOUT).toNanos();
+            + (target.timing() == CallPoint.Timing.ARMED ? ARMED_TIMEOUT : CALL_TIMEOUT).toNanos();
     while (!trap.triggered.isDone()
         && !isDisarmed.getAsBoolean()
         && RealTime.systemNanos() < deadline) {
@@ -69,10 +70,10 @@ public final class CallStriker implements SystemCalls {
   }
 
   @Override
-  public void injectAt() throws FaultNotInjected {
+  public void injectAtCall() throws FaultNotInjected {
     CallTrap trap = holdingTrap.orElseThrow();
     CallPoint point = trap.triggered.join().point();
-    switch (point.then()) {
+    switch (point.action()) {
       case GO_ON ->
           CompletableFuture.delayedExecutor(point.holdMillis(), TimeUnit.MILLISECONDS)
               .execute(() -> supervisor.removeTrap(trap, CallTrap::release));
@@ -87,7 +88,7 @@ public final class CallStriker implements SystemCalls {
         } finally {
           supervisor.removeTrap(trap, any -> {});
         }
-        waitFor(start, CALL_TIMEOUT);
+        waitFor(pendingStart, CALL_TIMEOUT);
       }
     }
   }
@@ -98,13 +99,13 @@ public final class CallStriker implements SystemCalls {
   }
 
   @Override
-  public void setSteady(boolean isSteady) {
+  public void setSteadyLeader(boolean isSteady) {
     supervisor.setSteady(isSteady);
   }
 
-  private void startIf(boolean wanted) {
+  private void startIf(boolean shouldStart) {
     try {
-      if (wanted) {
+      if (shouldStart) {
         node.start();
       }
     } catch (FaultNotInjected e) {
@@ -114,18 +115,18 @@ public final class CallStriker implements SystemCalls {
   }
 
   private void crashServer(CallPoint point) throws FaultNotInjected {
-    if (point.then() == CallPoint.Then.POWER_LOSS) {
-      powerLoss.strike();
+    if (point.action() == CallPoint.Action.POWER_LOSS) {
+      powerLoss.inject();
     } else {
       node.kill();
     }
   }
 
-  private static void waitFor(CompletableFuture<?> event, Duration limit) {
+  private static void waitFor(CompletableFuture<?> event, Duration timeout) {
     boolean unused =
         event
             .thenApply(any -> true)
-            .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
+            .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
             .join();
   }
 
@@ -141,11 +142,11 @@ public final class CallStriker implements SystemCalls {
 
   @Override
   public Kinds kindCounts() {
-    return supervisor.kinds();
+    return supervisor.kindCounts();
   }
 
   @Override
-  public void countHitsIn(Map<String, Integer> shared) {
-    supervisor.kinds.countHitsIn(shared);
+  public void countHitsIn(Map<String, Integer> sharedHits) {
+    supervisor.kinds.shareHitCounts(sharedHits);
   }
 }

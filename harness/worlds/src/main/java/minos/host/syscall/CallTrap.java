@@ -30,40 +30,40 @@ final class CallTrap {
   /** The kinds of calls seen while this trap was set; read without the lock. */
   final Set<String> seenKinds = new ConcurrentSkipListSet<>();
 
-  private final CallPoint wanted;
+  private final CallPoint target;
   private final CallKinds kinds;
   private final RealTime clock = new RealTime();
   private final SplittableRandom random;
-  private final Map<String, Integer> passedCalls = new HashMap<>();
-  private int thread;
+  private final Map<String, Integer> callsByKind = new HashMap<>();
+  private int trappedThread;
   private Runnable resumeCall = () -> {};
   private Runnable failCall = () -> {};
 
-  CallTrap(CallPoint wanted, CallKinds kinds) {
-    this.wanted = wanted;
+  CallTrap(CallPoint target, CallKinds kinds) {
+    this.target = target;
     this.kinds = kinds;
-    this.random = new SplittableRandom(wanted.kind().hashCode());
+    this.random = new SplittableRandom(target.kind().hashCode());
   }
 
   /**
-   * Returns whether it holds a call.
+   * Returns whether the call is now held.
    *
-   * @param kind empty if the call is on no file of the data folder, such as a reply to a client
-   * @param proceed lets the call take place
-   * @param fail ends the call with an error instead
+   * @param kind empty if the call touches no data file, such as a reply to a client
+   * @param proceed lets the call run
+   * @param fail fails the call instead
    */
   boolean tryHold(int caller, Optional<String> kind, String file, Runnable proceed, Runnable fail) {
     kind.ifPresent(seenKinds::add);
     if (!triggered.isDone() && kind.filter(this::shouldTrigger).isPresent()) {
-      thread = caller;
-      CallPoint point = wanted.withKind(kind.get());
+      trappedThread = caller;
+      CallPoint point = target.withKind(kind.get());
       kinds.recordHit(point);
       triggered.complete(new SystemCalls.Hit(point, file));
-      if (wanted.isAfter()) {
+      if (target.isAfter()) {
         return false;
       }
     }
-    if (caller != thread) {
+    if (caller != trappedThread) {
       return false;
     }
     resumeCall = proceed;
@@ -73,16 +73,16 @@ final class CallTrap {
   }
 
   private boolean shouldTrigger(String kind) {
-    if (!wanted.kind().startsWith(CallPoint.ANY)) {
-      return wanted.kind().equals(kind);
+    if (!target.kind().startsWith(CallPoint.ANY_KIND_PREFIX)) {
+      return target.kind().equals(kind);
     }
-    if (wanted.then() == CallPoint.Then.FAIL && !NEEDS_SPACE.matcher(kind).lookingAt()) {
+    if (target.action() == CallPoint.Action.FAIL && !NEEDS_SPACE.matcher(kind).lookingAt()) {
       return false;
     }
     double probability =
-        wanted.when() == CallPoint.When.ARMED
-            ? kinds.armedChance(kind, wanted, passedCalls.merge(kind, 1, Integer::sum))
-            : kinds.pickProbability(kind, wanted, clock.nanos() / 1e9);
+        target.timing() == CallPoint.Timing.ARMED
+            ? kinds.armedChance(kind, target, callsByKind.merge(kind, 1, Integer::sum))
+            : kinds.pickProbability(kind, target, clock.nanos() / 1e9);
     return random.nextDouble() < probability;
   }
 

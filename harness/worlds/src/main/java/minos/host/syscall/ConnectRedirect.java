@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 import java.util.function.Function;
 
-/** Connects the TCP socket of a server to another port than it has asked for. */
+/** Redirects a server's TCP {@code connect} to another port. */
 final class ConnectRedirect {
   private static final long PIDFD_OPEN = 434;
   private static final long PIDFD_GETFD = 438;
@@ -30,7 +30,8 @@ final class ConnectRedirect {
    *
    * @return whether the call was answered
    */
-  static boolean tryRedirect(CallListener.Call call, Function<InetSocketAddress, OptionalInt> ports)
+  static boolean tryRedirect(
+      CallListener.Call call, Function<InetSocketAddress, OptionalInt> portMapping)
       throws IOException {
     int length = Math.max(0, Math.min((int) call.argument(2), ADDRESS_BYTES_MAX));
     ByteBuffer address =
@@ -44,11 +45,11 @@ final class ConnectRedirect {
         Arrays.copyOfRange(address.array(), family == AF_INET ? 4 : 8, family == AF_INET ? 8 : 24);
     int requestedPort = address.order(ByteOrder.BIG_ENDIAN).getChar(2);
     OptionalInt port =
-        ports.apply(new InetSocketAddress(InetAddress.getByAddress(host), requestedPort));
+        portMapping.apply(new InetSocketAddress(InetAddress.getByAddress(host), requestedPort));
     if (port.isEmpty()) {
       return false;
     }
-    int socket = socketOf(call);
+    int socket = dupSocket(call);
     try {
       int[] type = {0};
       if (Libc.getsockopt(socket, SOL_SOCKET, SO_TYPE, type, new int[] {4}) != 0
@@ -56,7 +57,8 @@ final class ConnectRedirect {
         return false;
       }
       address.putChar(2, (char) port.getAsInt());
-      call.endWith(Libc.connect(socket, address.array(), length) == 0 ? 0 : Native.getLastError());
+      call.completeWith(
+          Libc.connect(socket, address.array(), length) == 0 ? 0 : Native.getLastError());
       return true;
     } finally {
       int ignored = Libc.close(socket);
@@ -64,12 +66,12 @@ final class ConnectRedirect {
   }
 
   /** A copy of the caller's descriptor. */
-  private static int socketOf(CallListener.Call call) throws IOException {
-    String status = Files.readString(call.proc("status"), StandardCharsets.ISO_8859_1);
-    long process = Long.parseLong(status.replaceFirst("(?s).*\\nTgid:\\s*(\\d+).*", "$1"));
-    int handle = (int) Libc.syscall(PIDFD_OPEN, process, 0, 0);
-    int socket = (int) Libc.syscall(PIDFD_GETFD, handle, call.argument(0), 0);
-    int ignored = Libc.close(handle);
+  private static int dupSocket(CallListener.Call call) throws IOException {
+    String status = Files.readString(call.procFile("status"), StandardCharsets.ISO_8859_1);
+    long pid = Long.parseLong(status.replaceFirst("(?s).*\\nTgid:\\s*(\\d+).*", "$1"));
+    int pidfd = (int) Libc.syscall(PIDFD_OPEN, pid, 0, 0);
+    int socket = (int) Libc.syscall(PIDFD_GETFD, pidfd, call.argument(0), 0);
+    int ignored = Libc.close(pidfd);
     if (socket < 0) {
       throw new IOException("pidfd_getfd is not allowed");
     }

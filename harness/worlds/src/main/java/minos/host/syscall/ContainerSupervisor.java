@@ -26,14 +26,15 @@ public final class ContainerSupervisor extends Supervisor {
   /**
    * Creates a supervisor that does not listen yet.
    *
-   * @param data the data folder as the server sees it
+   * @param dataFolder the data folder as the server sees it
    */
-  public ContainerSupervisor(Path data, Predicate<Path> isLog, CallKinds kinds) {
-    super(data, isLog, kinds);
+  public ContainerSupervisor(Path dataFolder, Predicate<Path> isLog, CallKinds kinds) {
+    super(dataFolder, isLog, kinds);
   }
 
   /**
-   * The arguments with which a Perl in a container runs a command under the supervisor at a socket.
+   * The Perl arguments that run a command in a container under the supervisor listening on {@code
+   * socket}.
    */
   public static List<String> perlArguments(Path socket, List<String> command) {
     byte[] filter =

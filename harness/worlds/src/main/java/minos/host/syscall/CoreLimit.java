@@ -8,14 +8,14 @@ public final class CoreLimit {
   private CoreLimit() {}
 
   /** Raises a core size limit of 0; does nothing if Minos lacks the permission. */
-  public static void raise(long process) {
+  public static void raise(long pid) {
     long[] softAndHard = new long[2];
-    if (SupervisorProbe.here().filesObstacle().isEmpty()
-        && Libc.prlimit((int) process, RLIMIT_CORE, null, softAndHard) == 0
+    if (SupervisorProbe.local().filesObstacle().isEmpty()
+        && Libc.prlimit((int) pid, RLIMIT_CORE, null, softAndHard) == 0
         && softAndHard[0] == 0) {
       softAndHard[0] =
           softAndHard[1] < 0 ? MAX_CORE_BYTES : Math.min(MAX_CORE_BYTES, softAndHard[1]);
-      int ignored = Libc.prlimit((int) process, RLIMIT_CORE, softAndHard, null);
+      int ignored = Libc.prlimit((int) pid, RLIMIT_CORE, softAndHard, null);
     }
   }
 }

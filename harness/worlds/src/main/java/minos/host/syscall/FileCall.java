@@ -18,24 +18,24 @@ import minos.host.syscall.SystemCall.Effect;
  * A system call with its files.
  *
  * @param file the file's path; {@code /} if the call names no file
- * @param other the new name, for a rename or a link; for a descriptor, a path that is valid even if
- *     the file was renamed or removed; otherwise the same as {@code file}
- * @param amount the flags of an open, the new size of a truncation, or the bytes of a write
+ * @param secondPath the new name, for a rename or a link; for a descriptor, a path that is valid
+ *     even if the file was renamed or removed; otherwise the same as {@code file}
+ * @param sizeOrFlags the flags of an open, the new size of a truncation, or the bytes of a write
  * @param root the folder against which Minos resolves these paths
  */
-record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
-  static final int WRITE_MODES = 3;
-  static final int CREATE = 0x40;
-  static final int EXCLUSIVE = 0x80;
-  static final int TRUNCATE = 0x200;
+record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Path root) {
+  static final int O_ACCMODE = 3;
+  static final int O_CREAT = 0x40;
+  static final int O_EXCL = 0x80;
+  static final int O_TRUNC = 0x200;
 
-  /** O_DSYNC, which is a part of O_SYNC. */
-  static final int SYNCHRONOUS = 0x1000;
+  /** O_SYNC includes this bit. */
+  static final int O_DSYNC = 0x1000;
 
-  /** A part of O_TMPFILE. */
-  static final int UNNAMED = 0x400000;
+  /** Without the O_DIRECTORY bit. */
+  static final int O_TMPFILE = 0x400000;
 
-  private static final int WRITE_ONLY = 1;
+  private static final int O_WRONLY = 1;
   private static final int AT_FDCWD = -100;
   private static final int PATH_MAX = 4096;
   private static final int IOV_MAX = 1024;
@@ -51,7 +51,7 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
   static Optional<FileCall> of(CallListener.Call call, Path folder, boolean isInContainer)
       throws IOException {
     SystemCall syscall = call.syscall;
-    Path root = isInContainer ? call.proc("root") : ROOT;
+    Path root = isInContainer ? call.procFile("root") : ROOT;
     if (syscall == SystemCall.MSYNC) {
       // Without MS_SYNC, msync only starts the write-back.
       return (call.argument(2) & MS_SYNC) == 0
@@ -65,24 +65,28 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
     }
     try {
       boolean usesDescriptor = syscall.target == SystemCall.Target.DESCRIPTOR;
-      Path descriptorPath = call.proc("fd/" + call.descriptor());
+      Path descriptorPath = call.procFile("fd/" + call.descriptor());
       Path file =
           usesDescriptor ? Files.readSymbolicLink(descriptorPath) : path(call, 0, isInContainer);
       boolean hasTwoPaths = syscall.effect == Effect.RENAME || syscall.effect == Effect.LINK;
-      Path other =
+      Path secondPath =
           hasTwoPaths ? path(call, 1, isInContainer) : usesDescriptor ? descriptorPath : file;
-      if (!file.startsWith(folder) && !other.startsWith(folder)) {
+      if (!file.startsWith(folder) && !secondPath.startsWith(folder)) {
         return Optional.empty();
       }
-      boolean syncs =
+      boolean isSynchronous =
           syscall.effect == Effect.WRITE
               && !isInContainer
               && OpenDescriptor.of(call).isSynchronous();
       return Optional.of(
           new FileCall(
-              syncs ? Effect.SYNCHRONOUS_WRITE : syscall.effect, file, other, amount(call), root));
+              isSynchronous ? Effect.SYNCHRONOUS_WRITE : syscall.effect,
+              file,
+              secondPath,
+              sizeOrFlags(call),
+              root));
     } catch (FileSystemException e) {
-      if (e instanceof AccessDeniedException && !Files.isReadable(call.proc("root"))) {
+      if (e instanceof AccessDeniedException && !Files.isReadable(call.procFile("root"))) {
         throw e;
       }
       return Optional.empty(); // a bad path or descriptor: the call will fail, too
@@ -90,12 +94,12 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
   }
 
   /** Reads a path argument, and rewrites {@code /proc/self} so that it still means the caller. */
-  private static String name(CallListener.Call call, int position, Charset charset)
+  private static String name(CallListener.Call call, int argIndex, Charset charset)
       throws IOException {
-    String text = new String(call.readMemory(position, PATH_MAX), charset);
+    String text = new String(call.readMemory(argIndex, PATH_MAX), charset);
     return PROC_SELF
         .matcher(text.substring(0, Math.max(0, text.indexOf(0))))
-        .replaceFirst(call.proc("") + "/");
+        .replaceFirst(call.procFile("") + "/");
   }
 
   /**
@@ -104,46 +108,47 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
    */
   private static Path path(CallListener.Call call, int ordinal, boolean isInContainer)
       throws IOException {
-    boolean hasFolder = call.syscall.target == SystemCall.Target.PATH_AT;
-    int position = call.syscall.targetArgument + (hasFolder ? 2 * ordinal + 1 : ordinal);
-    Path from = base(call, position);
-    Path name = Path.of(name(call, position, StandardCharsets.UTF_8));
+    boolean hasDirFd = call.syscall.target == SystemCall.Target.PATH_AT;
+    int argIndex = call.syscall.targetArgument + (hasDirFd ? 2 * ordinal + 1 : ordinal);
+    Path baseFolder = base(call, argIndex);
+    Path name = Path.of(name(call, argIndex, StandardCharsets.UTF_8));
     if (isInContainer) {
-      return (name.isAbsolute() ? name : Files.readSymbolicLink(from).resolve(name)).normalize();
+      return (name.isAbsolute() ? name : Files.readSymbolicLink(baseFolder).resolve(name))
+          .normalize();
     }
-    Path named = from.resolve(name);
-    if (call.syscall.effect == Effect.OPEN && Files.isSymbolicLink(named)) {
-      return named.toRealPath();
+    Path resolved = baseFolder.resolve(name);
+    if (call.syscall.effect == Effect.OPEN && Files.isSymbolicLink(resolved)) {
+      return resolved.toRealPath();
     }
-    Path parent = named.getParent();
-    return parent == null ? named : parent.toRealPath().resolve(named.getFileName());
+    Path parent = resolved.getParent();
+    return parent == null ? resolved : parent.toRealPath().resolve(resolved.getFileName());
   }
 
   /** The folder against which a relative path is resolved. */
-  private static Path base(CallListener.Call call, int position) {
-    int base =
+  private static Path base(CallListener.Call call, int argIndex) {
+    int dirFd =
         call.syscall.target == SystemCall.Target.PATH_AT
-            ? (int) call.argument(position - 1)
+            ? (int) call.argument(argIndex - 1)
             : AT_FDCWD;
-    return call.proc(base == AT_FDCWD ? "cwd" : "fd/" + base);
+    return call.procFile(dirFd == AT_FDCWD ? "cwd" : "fd/" + dirFd);
   }
 
   /** The first path argument as raw bytes, for a system call by Minos: it need not be UTF-8. */
-  static byte[] exactName(CallListener.Call call) throws IOException {
-    int position = call.syscall.target == SystemCall.Target.PATH_AT ? 1 : 0;
-    String name = name(call, position, StandardCharsets.ISO_8859_1) + '\0';
-    return (name.startsWith("/") ? name : base(call, position) + "/" + name)
+  static byte[] rawPath(CallListener.Call call) throws IOException {
+    int argIndex = call.syscall.target == SystemCall.Target.PATH_AT ? 1 : 0;
+    String name = name(call, argIndex, StandardCharsets.ISO_8859_1) + '\0';
+    return (name.startsWith("/") ? name : base(call, argIndex) + "/" + name)
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  private static long amount(CallListener.Call call) throws IOException {
+  private static long sizeOrFlags(CallListener.Call call) throws IOException {
     return switch (call.syscall) {
       case OPEN, TRUNCATE, FTRUNCATE -> call.argument(1);
       case OPENAT, WRITE, PWRITE -> call.argument(2);
       case OPENAT2 -> call.readLongs(2, 1)[0];
-      case CREAT -> WRITE_ONLY | CREATE | TRUNCATE;
+      case CREAT -> O_WRONLY | O_CREAT | O_TRUNC;
       case WRITEV, PWRITEV, PWRITEV2 -> bufferBytes(call);
-      // Programs ask for more than there is, to copy a whole file.
+      // To copy a whole file, programs pass an oversized count.
       case SENDFILE -> Math.clamp(call.argument(3), 0, sourceBytes(call, 1));
       case COPY_FILE_RANGE -> Math.clamp(call.argument(4), 0, sourceBytes(call, 0));
       case SPLICE -> Math.clamp(call.argument(4), 0, Integer.MAX_VALUE);
@@ -157,14 +162,14 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
     return IntStream.range(0, buffers).mapToLong(at -> addressesAndLengths[2 * at + 1]).sum();
   }
 
-  private static long sourceBytes(CallListener.Call call, int position) throws IOException {
-    return Files.size(call.proc("fd/" + (int) call.argument(position)));
+  private static long sourceBytes(CallListener.Call call, int argIndex) throws IOException {
+    return Files.size(call.procFile("fd/" + (int) call.argument(argIndex)));
   }
 
-  /** Whether a call opens with O_DSYNC, as far as that is known without the caller's memory. */
+  /** Whether a call may open with O_DSYNC, judged without reading the caller's memory. */
   static boolean mayOpenSynchronously(CallListener.Call call) {
     if (call.syscall == SystemCall.OPEN || call.syscall == SystemCall.OPENAT) {
-      return (call.argument(call.syscall == SystemCall.OPEN ? 1 : 2) & SYNCHRONOUS) != 0;
+      return (call.argument(call.syscall == SystemCall.OPEN ? 1 : 2) & O_DSYNC) != 0;
     }
     return call.syscall == SystemCall.OPENAT2;
   }
@@ -172,7 +177,7 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
   /** The call's name as it appears in a call kind; empty if the call is not a crash point. */
   String name() {
     return switch (effect) {
-      case OPEN -> creates() ? "create" : hasOpenFlag(TRUNCATE) ? "truncate" : "";
+      case OPEN -> createsFile() ? "create" : hasOpenFlag(O_TRUNC) ? "truncate" : "";
       case SYNC_ALL, ASYNCHRONOUS, CONNECT, MAP, DUPLICATE, MKDIR, SYMLINK -> "";
       case SYNCHRONOUS_WRITE -> "write";
       case SYNC_RANGE -> "fsync";
@@ -193,11 +198,11 @@ record FileCall(Effect effect, Path file, Path other, long amount, Path root) {
   }
 
   boolean hasOpenFlag(int flag) {
-    return effect == Effect.OPEN && (amount & flag) != 0;
+    return effect == Effect.OPEN && (sizeOrFlags & flag) != 0;
   }
 
-  boolean creates() {
-    return hasOpenFlag(CREATE)
+  boolean createsFile() {
+    return hasOpenFlag(O_CREAT)
         && !Files.exists(root.resolve(ROOT.relativize(file)), LinkOption.NOFOLLOW_LINKS);
   }
 }

@@ -16,8 +16,8 @@ public final class FileCallRecorder implements AutoCloseable {
   private static final Set<Effect> WATCHED = Set.of(Effect.OPEN, Effect.FSYNC, Effect.RENAME);
 
   /**
-   * Programs that gain privileges, which the kernel forbids under a filter that a non-root user has
-   * installed.
+   * Setuid programs, which cannot gain privileges under a seccomp filter installed by a non-root
+   * user.
    */
   private static final Pattern SET_UID = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
 
@@ -25,7 +25,7 @@ public final class FileCallRecorder implements AutoCloseable {
   private final CallListener listener;
   private final Set<FileUse> uses = Collections.synchronizedSet(new LinkedHashSet<>());
 
-  public enum Use {
+  public enum UseKind {
     READ,
     WRITTEN,
     SYNCED,
@@ -33,11 +33,11 @@ public final class FileCallRecorder implements AutoCloseable {
     REPLACED
   }
 
-  public record FileUse(Use use, Path file) {}
+  public record FileUse(UseKind use, Path file) {}
 
   /** Whether a shell command works the same under a recorder, on this machine. */
   public static boolean canWatch(String command) {
-    return SupervisorProbe.here().filesObstacle().isEmpty() && !SET_UID.matcher(command).find();
+    return SupervisorProbe.local().filesObstacle().isEmpty() && !SET_UID.matcher(command).find();
   }
 
   public FileCallRecorder(Path socket) throws IOException {
@@ -48,9 +48,9 @@ public final class FileCallRecorder implements AutoCloseable {
   /** Wraps a command line so that it runs under this recorder. */
   public List<String> wrap(List<String> command) {
     byte[] filter = new CallFilter(call -> WATCHED.contains(call.effect), false, true).program();
-    List<String> words = new ArrayList<>(List.of("env", Supervisor.QUIET_PERL + "=0", "perl"));
-    words.addAll(CallListener.launcherArguments(socket, filter, command.getFirst(), command));
-    return words;
+    List<String> argv = new ArrayList<>(List.of("env", Supervisor.PERL_BADLANG + "=0", "perl"));
+    argv.addAll(CallListener.launcherArguments(socket, filter, command.getFirst(), command));
+    return argv;
   }
 
   private void record(CallListener.Call call) {
@@ -66,19 +66,19 @@ public final class FileCallRecorder implements AutoCloseable {
   private static FileUse use(FileCall call) {
     if (call.effect() == Effect.OPEN) {
       return new FileUse(
-          call.hasOpenFlag(FileCall.WRITE_MODES) ? Use.WRITTEN : Use.READ, call.file());
+          call.hasOpenFlag(FileCall.O_ACCMODE) ? UseKind.WRITTEN : UseKind.READ, call.file());
     }
     return call.isSync()
-        ? new FileUse(Use.SYNCED, call.file())
-        : new FileUse(Use.REPLACED, call.other());
+        ? new FileUse(UseKind.SYNCED, call.file())
+        : new FileUse(UseKind.REPLACED, call.secondPath());
   }
 
   /** Forgets the syncs and renames recorded so far, such as during startup. */
   public void keepOnlyOpens() {
-    uses.removeIf(it -> it.use() == Use.SYNCED || it.use() == Use.REPLACED);
+    uses.removeIf(it -> it.use() == UseKind.SYNCED || it.use() == UseKind.REPLACED);
   }
 
-  /** Each use once, the earliest first. */
+  /** The distinct uses, oldest first. */
   public List<FileUse> uses() {
     return List.copyOf(uses);
   }

@@ -10,14 +10,14 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Opens data files on behalf of a server, and gives the server high descriptor numbers for them. A
- * filter sees only the number of a descriptor; so it can let the many writes to sockets pass, each
- * of which would otherwise wait for the supervisor.
+ * Opens data files on behalf of a server, with high descriptor numbers. A seccomp filter sees only
+ * descriptor numbers, so this lets it pass the frequent socket writes without waiting for the
+ * supervisor.
  */
 final class HighDescriptors {
   /**
-   * The start of the range, which ends at the highest number that {@code select} and the usual
-   * limit of open files allow.
+   * The lowest high descriptor. The range ends at 1023, the limit of {@code select} and of the
+   * usual RLIMIT_NOFILE.
    */
   static final int FIRST = 768;
 
@@ -30,53 +30,54 @@ final class HighDescriptors {
   static final boolean ARE_SUPPORTED =
       System.getProperty("os.version").matches("(5\\.19|[6-9]|\\d\\d)\\b.*");
 
-  private static final int CLOSE_ON_EXEC = 0x80000;
+  private static final int O_CLOEXEC = 0x80000;
   private static final Path SELF = Path.of("/proc/self");
 
   private HighDescriptors() {}
 
   /** Whether an open by Minos has the same effect as one by the caller. */
   static boolean canOpenFor(CallListener.Call call) throws IOException {
-    List<String> theirs = status(call.proc(""));
-    List<String> ours = status(SELF);
+    List<String> callerStatus = status(call.procFile(""));
+    List<String> minosStatus = status(SELF);
     return call.syscall != SystemCall.OPENAT2
-        && credentials(theirs).equals(credentials(ours))
-        && (umask(ours) & ~umask(theirs)) == 0
-        && Files.isSameFile(call.proc("ns/mnt"), SELF.resolve("ns/mnt"))
-        && Files.isSameFile(call.proc("root"), SELF.resolve("root"));
+        && credentials(callerStatus).equals(credentials(minosStatus))
+        && (umask(minosStatus) & ~umask(callerStatus)) == 0
+        && Files.isSameFile(call.procFile("ns/mnt"), SELF.resolve("ns/mnt"))
+        && Files.isSameFile(call.procFile("root"), SELF.resolve("root"));
   }
 
   /**
    * Answers a call that opens a file for writing.
    *
-   * @return false if the caller gets a low descriptor after all
+   * @return false if the caller gets a low descriptor instead
    */
-  static boolean open(CallListener.Call call, FileCall opening) throws IOException {
-    OptionalInt number = freeNumber(call);
+  static boolean open(CallListener.Call call, FileCall openCall) throws IOException {
+    OptionalInt fd = findFreeFd(call);
     // The open of a pipe would block.
-    if (number.isEmpty()
-        || !(opening.creates()
-            || opening.hasOpenFlag(FileCall.UNNAMED)
-            || Files.isRegularFile(opening.file(), LinkOption.NOFOLLOW_LINKS))) {
+    if (fd.isEmpty()
+        || !(openCall.createsFile()
+            || openCall.hasOpenFlag(FileCall.O_TMPFILE)
+            || Files.isRegularFile(openCall.file(), LinkOption.NOFOLLOW_LINKS))) {
       call.proceed();
       return false;
     }
-    int flags = (int) opening.amount();
-    int position = call.syscall == SystemCall.CREAT ? 1 : call.syscall == SystemCall.OPEN ? 2 : 3;
-    int mode = (int) call.argument(position) & ~umask(status(call.proc("")));
-    int localDescriptor = Libc.open(FileCall.exactName(call), flags | CLOSE_ON_EXEC, mode);
+    int flags = (int) openCall.sizeOrFlags();
+    int modeArgument =
+        call.syscall == SystemCall.CREAT ? 1 : call.syscall == SystemCall.OPEN ? 2 : 3;
+    int mode = (int) call.argument(modeArgument) & ~umask(status(call.procFile("")));
+    int localDescriptor = Libc.open(FileCall.rawPath(call), flags | O_CLOEXEC, mode);
     if (localDescriptor < 0) {
       call.proceed(); // so that the kernel gives the error
       return true;
     }
-    return call.endWithCopyOf(localDescriptor, number.getAsInt(), flags & CLOSE_ON_EXEC);
+    return call.completeWithFd(localDescriptor, fd.getAsInt(), flags & O_CLOEXEC);
   }
 
   /**
-   * Empty if the caller relies on the lowest free number, as after {@code close(1)}, or has so many
-   * descriptors that another of its threads could get the same number meanwhile.
+   * A free high descriptor. Empty if the caller relies on the lowest free one, as after {@code
+   * close(1)}, or has so many that another thread could race for it.
    */
-  private static OptionalInt freeNumber(CallListener.Call call) {
+  private static OptionalInt findFreeFd(CallListener.Call call) {
     boolean isSafe =
         IntStream.of(0, 1, 2).allMatch(it -> isOpen(call, it)) && hasFewDescriptors(call);
     return isSafe
@@ -96,9 +97,9 @@ final class HighDescriptors {
     return IntStream.of(FIRST - 256, FIRST - 128, FIRST - 1).noneMatch(it -> isOpen(call, it));
   }
 
-  private static boolean isOpen(CallListener.Call call, int number) {
+  private static boolean isOpen(CallListener.Call call, int fd) {
     // Files.exists would create an exception for each free number, while the server waits.
-    return call.proc("fd/" + number).toFile().exists();
+    return call.procFile("fd/" + fd).toFile().exists();
   }
 
   private static List<String> status(Path process) throws IOException {

@@ -4,7 +4,7 @@ import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import org.jspecify.annotations.Nullable;
 
-/** The functions of the C library that Java does not have. Only for systems with 64 bits. */
+/** The libc functions that Java lacks. 64-bit systems only. */
 final class Libc {
   static {
     Native.register("c");

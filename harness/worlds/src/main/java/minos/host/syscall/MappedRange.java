@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A part of a file that an {@code msync} names. */
+/** A file range covered by an {@code msync}. */
 record MappedRange(Path file, long from, long to) {
   /** As in {@code 7f3a1000-7f3a2000 rw-s 00000000 fe:00 1234 /data/index}. */
   private static final Pattern SHARED_MAPPING =
@@ -23,7 +23,7 @@ record MappedRange(Path file, long from, long to) {
     List<MappedRange> ranges = new ArrayList<>();
     Matcher mapping =
         SHARED_MAPPING.matcher(
-            new String(Files.readAllBytes(call.proc("maps")), StandardCharsets.UTF_8));
+            new String(Files.readAllBytes(call.procFile("maps")), StandardCharsets.UTF_8));
     while (mapping.find()) {
       long start = Long.parseLong(mapping.group(1), 16);
       long from = Math.max(start, call.argument(0));

@@ -31,9 +31,9 @@ public final class ProcessSupervisor extends Supervisor {
   private static final int STANDARD_ERROR = 2;
 
   private final Path socket;
-  private final Watch watch;
-  private final WatchedData files;
-  private DiskRule rule = DiskRule.HEALTHY;
+  private final WatchOptions options;
+  private final WatchedData watchedData;
+  private DiskRule diskRule = DiskRule.HEALTHY;
 
   /** Whether the running server has the slower filter, which needs no {@link HighDescriptors}. */
   private boolean seesAllWrites;
@@ -56,7 +56,7 @@ public final class ProcessSupervisor extends Supervisor {
    *     alone
    * @param isLog matches files that are not data, such as the server's message log
    */
-  public record Watch(
+  public record WatchOptions(
       WatchedCalls calls,
       PowerLossRule powerLoss,
       boolean allowsAsynchronousIo,
@@ -85,18 +85,18 @@ public final class ProcessSupervisor extends Supervisor {
    *
    * @param workFolder a new working folder for the supervisor, on the same file system as the data
    */
-  public ProcessSupervisor(Path folder, Path workFolder, Watch watch) throws IOException {
-    super(folder.toRealPath(), watch.isLog(), watch.kinds());
+  public ProcessSupervisor(Path folder, Path workFolder, WatchOptions options) throws IOException {
+    super(folder.toRealPath(), options.isLog(), options.kinds());
     this.socket = Files.createDirectories(workFolder).resolve("socket");
-    this.watch = watch;
-    this.files =
+    this.options = options;
+    this.watchedData =
         new WatchedData(
             dataFolder,
-            new UnsyncedData(dataFolder, workFolder, watch.powerLoss(), watch.isLog()),
-            watch.isLog(),
+            new UnsyncedData(dataFolder, workFolder, options.powerLoss(), options.isLog()),
+            options.isLog(),
             kinds);
     this.needsAllWrites =
-        !HighDescriptors.ARE_SUPPORTED || watch.calls() == WatchedCalls.ALL_WRITES;
+        !HighDescriptors.ARE_SUPPORTED || options.calls() == WatchedCalls.ALL_WRITES;
   }
 
   /** The command that runs a program under this supervisor. */
@@ -110,19 +110,19 @@ public final class ProcessSupervisor extends Supervisor {
     if (executable.isEmpty()) {
       return program; // so that its start fails with the usual message
     }
-    forgetRepeats();
-    files.beforeStart();
+    flushCallCache();
+    watchedData.beforeStart();
     expectsPowerLoss = false;
     // The server may write through copies of its descriptors, which have low numbers.
     needsAllWrites |= listener().isPresent() && writtenBytes() == 0;
     seesAllWrites = needsAllWrites;
     listenAt(socket);
-    byte[] filter = new CallFilter(watch::watches, seesAllWrites, false).program();
+    byte[] filter = new CallFilter(options::watches, seesAllWrites, false).program();
     return new LocalProgram(
             List.of(LocalProgram.find("perl").orElseThrow().toString()),
             program.folder(),
             program.environment())
-        .withEnvironment(QUIET_PERL, "0")
+        .withEnvironment(PERL_BADLANG, "0")
         .withArguments(
             CallListener.launcherArguments(
                 socket, filter, executable.get().toString(), program.commandLine()));
@@ -131,9 +131,9 @@ public final class ProcessSupervisor extends Supervisor {
   @Override
   void handle(CallListener.Call call) {
     try {
-      if (call.syscall.effect == Effect.ASYNCHRONOUS && !watch.allowsAsynchronousIo()) {
+      if (call.syscall.effect == Effect.ASYNCHRONOUS && !options.allowsAsynchronousIo()) {
         hasRefusedAsynchronousIo = true;
-        call.endWith(ENOSYS); // as on an older kernel, for which most programs have a fallback
+        call.completeWith(ENOSYS); // as on an older kernel, for which most programs have a fallback
       } else if (call.syscall != SystemCall.CONNECT) {
         Optional<FileCall> fileCall = FileCall.of(call, dataFolder, false);
         answerUnlessTrapped(
@@ -142,7 +142,7 @@ public final class ProcessSupervisor extends Supervisor {
             () ->
                 fileCall.ifPresentOrElse(
                     it -> applyDiskRule(call, it), () -> passNonDataCall(call)));
-      } else if (!ConnectRedirect.tryRedirect(call, watch.redirects().orElseThrow())) {
+      } else if (!ConnectRedirect.tryRedirect(call, options.redirects().orElseThrow())) {
         call.proceed();
       }
     } catch (IOException | RuntimeException e) {
@@ -151,18 +151,18 @@ public final class ProcessSupervisor extends Supervisor {
   }
 
   @Override
-  boolean letsRepeatsPass() {
-    return rule.equals(DiskRule.HEALTHY) && !expectsPowerLoss;
+  boolean allowsCaching() {
+    return diskRule.equals(DiskRule.HEALTHY) && !expectsPowerLoss;
   }
 
   @Override
-  void afterRepeatedSync(Path file) {
-    files.recordRepeatedSync(file);
+  void onCachedSync(Path file) {
+    watchedData.recordCachedSync(file);
   }
 
   private void passNonDataCall(CallListener.Call call) {
     if (call.syscall.effect == Effect.FSYNC) {
-      files.recordSyncElsewhere(call);
+      watchedData.recordSyncElsewhere(call);
     }
     call.proceed();
   }
@@ -170,34 +170,34 @@ public final class ProcessSupervisor extends Supervisor {
   /**
    * Treats a call that could not be decoded as a sync of everything, unless it cannot be a sync.
    */
-  private synchronized void passUndecodedCall(CallListener.Call call, Exception why) {
+  private synchronized void passUndecodedCall(CallListener.Call call, Exception cause) {
     boolean isOutput = call.syscall.effect == Effect.WRITE && call.descriptor() <= STANDARD_ERROR;
     if (call.syscall == SystemCall.CONNECT || isOutput || !call.isWaiting()) {
       call.proceed();
-    } else if (!rule.equals(DiskRule.STALLED)) {
-      forgetRepeats();
-      files.recordUndecodedCall(call.syscall, why);
+    } else if (!diskRule.equals(DiskRule.STALLED)) {
+      flushCallCache();
+      watchedData.recordUndecodedCall(call.syscall, cause);
       if (FileCall.mayOpenSynchronously(call)) {
-        afterLowSynchronousDescriptor();
+        onLowDsyncDescriptor();
       }
       call.proceed();
     }
   }
 
   private void applyDiskRule(CallListener.Call call, FileCall fileCall) {
-    boolean grows = fileCall.isWrite() || fileCall.effect() == Effect.ALLOCATE;
-    if (rule.isFull() && (grows || fileCall.creates())) {
+    boolean needsSpace = fileCall.isWrite() || fileCall.effect() == Effect.ALLOCATE;
+    if (diskRule.isFull() && (needsSpace || fileCall.createsFile())) {
       failedCalls++;
-      call.endWith(ENOSPC);
-    } else if (rule.failsSync() && fileCall.isSync()) {
+      call.completeWith(ENOSPC);
+    } else if (diskRule.failsSync() && fileCall.isSync()) {
       failedCalls++;
-      rule = DiskRule.HEALTHY;
+      diskRule = DiskRule.HEALTHY;
       kinds.recordSpared(Spared.FAILED_SYNC);
-      call.endWith(EIO);
-    } else if (rule.syncMillis() > 0 && fileCall.isSync()) {
+      call.completeWith(EIO);
+    } else if (diskRule.syncMillis() > 0 && fileCall.isSync()) {
       slowedCalls++;
-      if (!rule.equals(DiskRule.STALLED)) {
-        CompletableFuture.delayedExecutor(rule.syncMillis(), TimeUnit.MILLISECONDS)
+      if (!diskRule.equals(DiskRule.STALLED)) {
+        CompletableFuture.delayedExecutor(diskRule.syncMillis(), TimeUnit.MILLISECONDS)
             .execute(() -> perform(call, fileCall));
       }
     } else {
@@ -207,15 +207,15 @@ public final class ProcessSupervisor extends Supervisor {
 
   private synchronized void perform(CallListener.Call call, FileCall fileCall) {
     try {
-      files.record(call, fileCall);
-      if (!seesAllWrites && fileCall.hasOpenFlag(FileCall.WRITE_MODES)) {
+      watchedData.record(call, fileCall);
+      if (!seesAllWrites && fileCall.hasOpenFlag(FileCall.O_ACCMODE)) {
         openForServer(call, fileCall);
         return;
       }
       if (fileCall.effect() == Effect.DUPLICATE
           && !copiesToStandardDescriptor(call)
           && OpenDescriptor.of(call).isSynchronous()) {
-        afterLowSynchronousDescriptor();
+        onLowDsyncDescriptor();
       }
       call.proceed();
     } catch (IOException | RuntimeException e) {
@@ -228,38 +228,38 @@ public final class ProcessSupervisor extends Supervisor {
         && (int) call.argument(1) <= STANDARD_ERROR;
   }
 
-  private void openForServer(CallListener.Call call, FileCall opening) throws IOException {
+  private void openForServer(CallListener.Call call, FileCall openCall) throws IOException {
     boolean isHigh = false;
     if (HighDescriptors.canOpenFor(call)) {
-      isHigh = HighDescriptors.open(call, opening);
+      isHigh = HighDescriptors.open(call, openCall);
     } else {
       needsAllWrites = true;
       call.proceed();
     }
     if (!isHigh
-        && opening.hasOpenFlag(FileCall.SYNCHRONOUS)
-        && (opening.hasOpenFlag(FileCall.CREATE) || Files.exists(opening.file()))) {
-      afterLowSynchronousDescriptor();
+        && openCall.hasOpenFlag(FileCall.O_DSYNC)
+        && (openCall.hasOpenFlag(FileCall.O_CREAT) || Files.exists(openCall.file()))) {
+      onLowDsyncDescriptor();
     }
   }
 
-  /** Each write through such a descriptor is a sync, and only the slower filter sees it. */
-  private void afterLowSynchronousDescriptor() {
+  /** Each write to a low O_DSYNC descriptor is a sync that only the slower filter sees. */
+  private void onLowDsyncDescriptor() {
     if (!seesAllWrites) {
-      files.markUntrackable(Spared.UNSEEN_SYNCHRONOUS_WRITES);
+      watchedData.markUntrackable(Spared.UNSEEN_SYNCHRONOUS_WRITES);
       needsAllWrites = true;
     }
   }
 
   /** Marks all current data as durable. */
   public synchronized void syncAll() throws IOException {
-    forgetRepeats();
-    files.syncAll();
+    flushCallCache();
+    watchedData.syncAll();
   }
 
   /** Records that Minos itself may change the files; a power loss must not undo these changes. */
-  public synchronized void expectForeignChanges() {
-    files.expectForeignChanges();
+  public synchronized void expectExternalChanges() {
+    watchedData.expectExternalChanges();
   }
 
   public boolean hasRefusedAsynchronousIo() {
@@ -267,13 +267,13 @@ public final class ProcessSupervisor extends Supervisor {
   }
 
   synchronized void setDiskRule(DiskRule next) {
-    forgetRepeats();
-    rule = next;
+    flushCallCache();
+    diskRule = next;
   }
 
   synchronized Saboteur.Report report() {
     return new Saboteur.Report(
-        "real", "", rule.syncMillis(), rule.isFull(), slowedCalls, failedCalls);
+        "real", "", diskRule.syncMillis(), diskRule.isFull(), slowedCalls, failedCalls);
   }
 
   /**
@@ -281,7 +281,7 @@ public final class ProcessSupervisor extends Supervisor {
    * opened for writing.
    */
   synchronized long estimateWrittenBytes() throws IOException {
-    return writtenBytes() > 0 ? writtenBytes() : files.writableBytes();
+    return writtenBytes() > 0 ? writtenBytes() : watchedData.writableBytes();
   }
 
   /**
@@ -289,26 +289,26 @@ public final class ProcessSupervisor extends Supervisor {
    * sync.
    */
   synchronized void expectPowerLoss() {
-    forgetRepeats();
+    flushCallCache();
     expectsPowerLoss = true;
   }
 
   /** Blocks all syncs from now on, so that a power loss can also undo overwrites. */
-  synchronized void stall(Instant changedSince) throws IOException {
+  synchronized void stallSyncs(Instant changedSince) throws IOException {
     setDiskRule(DiskRule.STALLED);
-    files.copyFilesInUse(changedSince);
+    watchedData.copyFilesInUse(changedSince);
   }
 
   synchronized boolean isStalled() {
-    return rule.equals(DiskRule.STALLED);
+    return diskRule.equals(DiskRule.STALLED);
   }
 
   /** See {@link UnsyncedData#dropUnsynced}. */
   WatchedData.PowerLoss dropUnsynced(Optional<SplittableRandom> random) throws IOException {
     listener().ifPresent(CallListener::awaitEnd);
     synchronized (this) {
-      forgetRepeats();
-      return files.dropUnsynced(random);
+      flushCallCache();
+      return watchedData.dropUnsynced(random);
     }
   }
 }

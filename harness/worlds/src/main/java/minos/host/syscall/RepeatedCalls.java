@@ -23,34 +23,34 @@ final class RepeatedCalls {
   private static final long LIFETIME_NANOS = 100_000_000;
 
   /**
-   * The number of calls that are fully inspected in each lifetime, so that a power loss of a slow
-   * store is exact.
+   * How many calls are fully inspected before caching starts in each lifetime, so that low-traffic
+   * stores are tracked exactly.
    */
-  private static final int EXACT_CALLS = 10;
+  private static final int UNCACHED_CALLS = 10;
 
   private final Map<Long, LongConsumer> counters = new HashMap<>();
-  private final Set<Path> synced = new HashSet<>();
-  private final Runnable expiry;
-  private int exactCalls;
+  private final Set<Path> syncedFiles = new HashSet<>();
+  private final Runnable onExpiry;
+  private int inspectedCalls;
   private long clearedAtNanos = RealTime.systemNanos();
 
   /**
    * Creates an empty cache.
    *
-   * @param expiry runs one lifetime after a cached sync, because no further call may come while
-   *     unseen writes make the file grow
+   * @param onExpiry runs one lifetime after a cached sync, in case no call clears the cache while
+   *     unseen writes grow the file
    */
-  RepeatedCalls(Runnable expiry) {
-    this.expiry = expiry;
+  RepeatedCalls(Runnable onExpiry) {
+    this.onExpiry = onExpiry;
   }
 
   /** Any call other than a write or a sync may reassign a descriptor or rename a file. */
-  boolean areOutdatedBy(CallListener.Call call) {
+  boolean isInvalidatedBy(CallListener.Call call) {
     return (call.syscall.effect != Effect.WRITE && call.syscall.effect != Effect.FSYNC)
-        || areExpired();
+        || isExpired();
   }
 
-  boolean areExpired() {
+  boolean isExpired() {
     return RealTime.systemNanos() - clearedAtNanos > LIFETIME_NANOS;
   }
 
@@ -59,8 +59,8 @@ final class RepeatedCalls {
    *
    * @param counter receives the number of bytes that each repeat writes
    */
-  void remember(CallListener.Call call, FileCall fileCall, LongConsumer counter) {
-    if (++exactCalls < EXACT_CALLS) {
+  void cache(CallListener.Call call, FileCall fileCall, LongConsumer counter) {
+    if (++inspectedCalls < UNCACHED_CALLS) {
       return;
     }
     Path file = fileCall.file();
@@ -75,9 +75,9 @@ final class RepeatedCalls {
       counters.put(
           key(call),
           any -> {
-            if (synced.add(file)) {
+            if (syncedFiles.add(file)) {
               CompletableFuture.delayedExecutor(LIFETIME_NANOS, TimeUnit.NANOSECONDS)
-                  .execute(expiry);
+                  .execute(onExpiry);
             }
             counter.accept(0);
           });
@@ -99,16 +99,16 @@ final class RepeatedCalls {
    * cleared.
    */
   Set<Path> clear() {
-    Set<Path> files = Set.copyOf(synced);
-    synced.clear();
+    Set<Path> files = Set.copyOf(syncedFiles);
+    syncedFiles.clear();
     counters.clear();
-    exactCalls = 0;
+    inspectedCalls = 0;
     clearedAtNanos = RealTime.systemNanos();
     return files;
   }
 
-  /** The id of a thread has at most 22 bits, and the number of a call 10. */
+  /** Packs descriptor, thread id (22 bits) and syscall number (10 bits). */
   private static long key(CallListener.Call call) {
-    return call.argument(0) << 32 | (long) call.thread << 10 | call.syscall.number;
+    return call.argument(0) << 32 | (long) call.threadId << 10 | call.syscall.number;
   }
 }

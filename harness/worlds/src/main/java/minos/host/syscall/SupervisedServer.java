@@ -27,22 +27,22 @@ public final class SupervisedServer implements Saboteur {
   private static final Duration DELAY_BEFORE_STALL = Duration.ofMillis(30);
   private static final Duration RECENT_CHANGE_WINDOW = Duration.ofSeconds(2);
   private static final Pattern EINTR = Pattern.compile("(?i)interrupted system call|EINTR");
-  private static final String SLOW = "slow ";
+  private static final String SLOW_PREFIX = "slow ";
 
   private final Node node;
   private final ProcessSupervisor supervisor;
-  private final CallStriker calls;
+  private final CallStriker striker;
 
   /** Not from the seed: what is unsynced differs from run to run anyway. */
   private final SplittableRandom random = new SplittableRandom(UniqueNumber.next());
 
-  private volatile Optional<WatchedData.PowerLoss> loss = Optional.empty();
+  private volatile Optional<WatchedData.PowerLoss> lastPowerLoss = Optional.empty();
   private volatile long writtenBeforeLoss;
 
   public SupervisedServer(Node node, ProcessSupervisor supervisor) {
     this.node = node;
     this.supervisor = supervisor;
-    this.calls =
+    this.striker =
         new CallStriker(
             node,
             supervisor,
@@ -52,18 +52,18 @@ public final class SupervisedServer implements Saboteur {
             });
   }
 
-  public SystemCalls calls() {
-    return calls;
+  public SystemCalls systemCalls() {
+    return striker;
   }
 
   /** See {@link Node#preparePowerLoss}. */
   public void pauseAndStall() throws FaultNotInjected {
-    calls.release(); // a held thread cannot be paused
+    striker.release(); // a held thread cannot be paused
     supervisor.expectPowerLoss();
     Polling.pause(DELAY_BEFORE_STALL);
     node.pause();
     try {
-      supervisor.stall(WallClock.now().minus(RECENT_CHANGE_WINDOW));
+      supervisor.stallSyncs(WallClock.now().minus(RECENT_CHANGE_WINDOW));
     } catch (IOException e) {
       throw new FaultNotInjected(node.name() + ": cannot read its files: " + e.getMessage(), e);
     }
@@ -72,9 +72,9 @@ public final class SupervisedServer implements Saboteur {
   /**
    * Lets the server run briefly with all syncs blocked, kills it, and discards its unsynced data.
    *
-   * @param tears whether a random part of the unsynced data survives
+   * @param tearsWrites whether a random part of the unsynced data survives
    */
-  public void losePower(boolean tears) throws FaultNotInjected {
+  public void losePower(boolean tearsWrites) throws FaultNotInjected {
     try {
       if (node.state() == Node.State.RUNNING) {
         if (!supervisor.isStalled()) {
@@ -87,13 +87,14 @@ public final class SupervisedServer implements Saboteur {
     } finally {
       supervisor.setDiskRule(ProcessSupervisor.DiskRule.HEALTHY);
     }
-    loseUnsynced(tears);
+    loseUnsynced(tearsWrites);
   }
 
-  private void loseUnsynced(boolean tears) throws FaultNotInjected {
+  private void loseUnsynced(boolean tearsWrites) throws FaultNotInjected {
     try {
       writtenBeforeLoss = supervisor.estimateWrittenBytes();
-      loss = Optional.of(supervisor.dropUnsynced(Optional.of(random).filter(any -> tears)));
+      lastPowerLoss =
+          Optional.of(supervisor.dropUnsynced(Optional.of(random).filter(any -> tearsWrites)));
     } catch (IOException e) {
       throw new FaultNotInjected(node.name() + ": cannot change its files: " + e.getMessage(), e);
     }
@@ -101,28 +102,28 @@ public final class SupervisedServer implements Saboteur {
 
   /** See {@link Node#diskUse()}. */
   public DiskUse diskUse() throws FaultNotInjected {
-    if (!node.state().isGone() || loss.isEmpty()) {
-      return new DiskUse("{data}", written(), OptionalLong.empty(), 0);
+    if (!node.state().isGone() || lastPowerLoss.isEmpty()) {
+      return new DiskUse("{data}", writtenBytes(), OptionalLong.empty(), 0);
     }
-    UnsyncedData.Loss lostData = loss.get().lostData();
+    UnsyncedData.Loss lostData = lastPowerLoss.get().lostData();
     return new DiskUse(
         "{data}",
-        Math.max(written(), lostData.bytes()),
+        Math.max(writtenBytes(), lostData.bytes()),
         OptionalLong.of(lostData.bytes()),
         0,
         lostData.files(),
         lostData.names(),
-        loss.get().spared().map(SystemCalls.Spared::description),
-        lostData.isOnlyPosix());
+        lastPowerLoss.get().sparedReason().map(SystemCalls.Spared::description),
+        lostData.isPosixOnly());
   }
 
   /** Whether the server has exited because of an EINTR that its supervisor caused. */
-  public boolean hasCausedExit() {
+  public boolean hasExitedOnEintr() {
     return supervisor.listener().filter(CallListener::hasLostCall).isPresent()
         && EINTR.matcher(node.lastWords()).find();
   }
 
-  private long written() throws FaultNotInjected {
+  private long writtenBytes() throws FaultNotInjected {
     try {
       return Math.max(writtenBeforeLoss, supervisor.estimateWrittenBytes());
     } catch (IOException e) {
@@ -131,20 +132,20 @@ public final class SupervisedServer implements Saboteur {
   }
 
   @Override
-  public Report obey(String order) throws FaultNotInjected {
-    switch (order) {
+  public Report obey(String command) throws FaultNotInjected {
+    switch (command) {
       case "report" -> {}
       case "none" -> supervisor.setDiskRule(ProcessSupervisor.DiskRule.HEALTHY);
       case "full" -> supervisor.setDiskRule(new ProcessSupervisor.DiskRule(0, true, false));
       case "fail" -> supervisor.setDiskRule(new ProcessSupervisor.DiskRule(0, false, true));
       default -> {
-        if (!order.startsWith(SLOW)) {
+        if (!command.startsWith(SLOW_PREFIX)) {
           throw new FaultNotInjected(
-              node.name() + " does not support '" + order + "', only disk faults");
+              node.name() + " does not support '" + command + "', only disk faults");
         }
         supervisor.setDiskRule(
             new ProcessSupervisor.DiskRule(
-                Long.parseLong(order.substring(SLOW.length())), false, false));
+                Long.parseLong(command.substring(SLOW_PREFIX.length())), false, false));
       }
     }
     return supervisor.report();

@@ -16,8 +16,8 @@ import minos.cluster.SystemCalls;
  */
 public abstract sealed class Supervisor implements AutoCloseable
     permits ContainerSupervisor, ProcessSupervisor {
-  /** With 0 in this variable, Perl does not complain of a locale that it lacks. */
-  public static final String QUIET_PERL = "PERL_BADLANG";
+  /** Setting this variable to 0 silences Perl's locale warnings. */
+  public static final String PERL_BADLANG = "PERL_BADLANG";
 
   static final int ENOSPC = 28;
 
@@ -26,7 +26,7 @@ public abstract sealed class Supervisor implements AutoCloseable
 
   private final Predicate<Path> isLog;
   private final Map<String, String> latestCalls = new HashMap<>();
-  private final RepeatedCalls repeats = new RepeatedCalls(this::expireRepeats);
+  private final RepeatedCalls callCache = new RepeatedCalls(this::expireCallCache);
   private volatile Optional<CallListener> listener = Optional.empty();
   private Optional<CallTrap> trap = Optional.empty();
   private long writtenBytes;
@@ -42,18 +42,18 @@ public abstract sealed class Supervisor implements AutoCloseable
   abstract void handle(CallListener.Call call);
 
   /** Whether {@link RepeatedCalls} may pass without {@link #handle}. */
-  boolean letsRepeatsPass() {
+  boolean allowsCaching() {
     return true;
   }
 
   /** Called for each file that was synced by {@link RepeatedCalls}. */
-  void afterRepeatedSync(Path file) {}
+  void onCachedSync(Path file) {}
 
   /** Replaces the listener with a new one for the next start of the server. */
-  public synchronized void listenAt(Path next) throws IOException {
+  public synchronized void listenAt(Path socket) throws IOException {
     close();
     latestCalls.clear();
-    listener = Optional.of(new CallListener(next, this::receive));
+    listener = Optional.of(new CallListener(socket, this::receive));
   }
 
   Optional<CallListener> listener() {
@@ -62,23 +62,23 @@ public abstract sealed class Supervisor implements AutoCloseable
 
   private void receive(CallListener.Call call) {
     synchronized (this) {
-      if (repeats.areOutdatedBy(call)) {
-        forgetRepeats();
+      if (callCache.isInvalidatedBy(call)) {
+        flushCallCache();
       }
-      if (repeats.tryPass(call)) {
+      if (callCache.tryPass(call)) {
         return;
       }
     }
     handle(call);
   }
 
-  synchronized void forgetRepeats() {
-    repeats.clear().forEach(this::afterRepeatedSync);
+  synchronized void flushCallCache() {
+    callCache.clear().forEach(this::onCachedSync);
   }
 
-  private synchronized void expireRepeats() {
-    if (repeats.areExpired()) {
-      forgetRepeats();
+  private synchronized void expireCallCache() {
+    if (callCache.isExpired()) {
+      flushCallCache();
     }
   }
 
@@ -89,29 +89,29 @@ public abstract sealed class Supervisor implements AutoCloseable
    */
   synchronized void answerUnlessTrapped(
       CallListener.Call call, Optional<FileCall> fileCall, Runnable answer) {
-    Optional<String> kind = fileCall.flatMap(it -> count(call, it));
+    Optional<String> kind = fileCall.flatMap(it -> recordCall(call, it));
     if (trap.isEmpty()
         || !trap.get()
             .tryHold(
-                call.thread,
+                call.threadId,
                 kind,
                 kind.isEmpty() ? "" : relativePath(fileCall.orElseThrow()).toString(),
                 answer,
-                () -> call.endWith(ENOSPC))) {
+                () -> call.completeWith(ENOSPC))) {
       answer.run();
     }
   }
 
   /** Counts a call and returns its kind; empty if the call is not a crash point. */
-  private Optional<String> count(CallListener.Call call, FileCall fileCall) {
+  private Optional<String> recordCall(CallListener.Call call, FileCall fileCall) {
     String name = fileCall.name();
     if (name.isEmpty() || isLog.test(fileCall.file())) {
       return Optional.empty();
     }
     Path file = relativePath(fileCall);
-    writtenBytes += fileCall.isWrite() ? fileCall.amount() : 0;
-    if (trap.isEmpty() && letsRepeatsPass()) {
-      repeats.remember(
+    writtenBytes += fileCall.isWrite() ? fileCall.sizeOrFlags() : 0;
+    if (trap.isEmpty() && allowsCaching()) {
+      callCache.cache(
           call,
           fileCall,
           bytes -> {
@@ -123,7 +123,8 @@ public abstract sealed class Supervisor implements AutoCloseable
   }
 
   private Path relativePath(FileCall call) {
-    return dataFolder.relativize(call.file().startsWith(dataFolder) ? call.file() : call.other());
+    return dataFolder.relativize(
+        call.file().startsWith(dataFolder) ? call.file() : call.secondPath());
   }
 
   /** The total size of all observed writes to data files. */
@@ -131,9 +132,9 @@ public abstract sealed class Supervisor implements AutoCloseable
     return writtenBytes;
   }
 
-  synchronized CallTrap setTrap(CallPoint wanted) {
-    forgetRepeats();
-    trap = Optional.of(new CallTrap(wanted, kinds));
+  synchronized CallTrap setTrap(CallPoint target) {
+    flushCallCache();
+    trap = Optional.of(new CallTrap(target, kinds));
     return trap.get();
   }
 
@@ -155,7 +156,7 @@ public abstract sealed class Supervisor implements AutoCloseable
     isSteady = steady;
   }
 
-  SystemCalls.Kinds kinds() {
+  SystemCalls.Kinds kindCounts() {
     return kinds.count();
   }
 

@@ -15,9 +15,9 @@ import minos.local.LocalProgram;
 import minos.local.ProcFolder;
 
 /**
- * What a supervisor can do on this machine, as tried once with a small program.
+ * What a supervisor can do on this machine, probed once with a small program.
  *
- * @param filesObstacle why it cannot watch calls on files
+ * @param filesObstacle why it cannot watch file calls
  * @param connectObstacle why it cannot redirect connections
  */
 public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> connectObstacle) {
@@ -30,7 +30,7 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
     static final SupervisorProbe HERE = probe();
   }
 
-  public static SupervisorProbe here() {
+  public static SupervisorProbe local() {
     return Lazy.HERE;
   }
 
@@ -64,7 +64,7 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
             new ProcessSupervisor(
                 data,
                 folder.resolve("own"),
-                new ProcessSupervisor.Watch(
+                new ProcessSupervisor.WatchOptions(
                     WatchedCalls.DATA_WRITES,
                     PowerLossRule.LINUX,
                     false,

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The system calls that a supervisor may watch, with their numbers on x86-64 and on arm64; those of
- * arm64 have not been tried.
+ * The system calls that a supervisor may watch, with their x86-64 and arm64 numbers; arm64 is
+ * untested.
  */
 enum SystemCall {
   WRITE(Effect.WRITE, 1, 64, Target.DESCRIPTOR),
@@ -80,7 +80,7 @@ enum SystemCall {
     RENAME,
     LINK,
     UNLINK,
-    /** Prepares writes and syncs that no filter sees. */
+    /** Sets up AIO or io_uring, which no filter sees. */
     ASYNCHRONOUS,
     CONNECT
   }
@@ -90,7 +90,7 @@ enum SystemCall {
     NONE,
     DESCRIPTOR,
     PATH,
-    /** A descriptor of a folder, and a path. */
+    /** A dirfd and a path. */
     PATH_AT
   }
 

@@ -26,81 +26,84 @@ final class WatchedData {
   private static final Duration WRITE_BACK_DELAY = Duration.ofSeconds(35);
 
   private final Path folder;
-  private final UnsyncedData data;
+  private final UnsyncedData unsynced;
   private final Predicate<Path> isLog;
   private final CallKinds kinds;
 
-  /** Why the running server may sync anything without a call that Minos sees. */
+  /** Why the running server may sync data without Minos seeing it. */
   private Optional<Spared> untrackableReason = Optional.empty();
 
   /** The time of the first undecodable call since the server started. */
   private Optional<Instant> firstUndecodedAt = Optional.empty();
 
   /** Whether no write or sync has been decoded since the latest undecodable call. */
-  private boolean isInDoubt;
+  private boolean isTrackingLost;
 
   private boolean isCopyIncomplete;
-  private boolean expectsForeignChanges;
+  private boolean expectsExternalChanges;
 
   /**
    * The result of a power loss.
    *
-   * @param spared why it proves nothing; empty if it is effective
+   * @param sparedReason why it proves nothing; empty if it is effective
    */
-  record PowerLoss(UnsyncedData.Loss lostData, Optional<Spared> spared) {}
+  record PowerLoss(UnsyncedData.Loss lostData, Optional<Spared> sparedReason) {}
 
-  WatchedData(Path folder, UnsyncedData data, Predicate<Path> isLog, CallKinds kinds) {
+  WatchedData(Path folder, UnsyncedData unsynced, Predicate<Path> isLog, CallKinds kinds) {
     this.folder = folder;
-    this.data = data;
+    this.unsynced = unsynced;
     this.isLog = isLog;
     this.kinds = kinds;
   }
 
   /** Called just before a call takes place. */
   void record(CallListener.Call call, FileCall fileCall) throws IOException {
-    data.endCallOf(call.thread);
+    unsynced.endPreviousCall(call.threadId);
     if (isLog.test(fileCall.file())) {
       return;
     }
     Path name = fileCall.file();
-    Path other = fileCall.other();
+    Path secondPath = fileCall.secondPath();
     switch (fileCall.effect()) {
       case OPEN -> open(fileCall);
-      case WRITE -> data.write(other, OpenDescriptor.of(call).locate(call, fileCall.amount()));
+      case WRITE ->
+          unsynced.write(
+              secondPath, OpenDescriptor.of(call).writeRange(call, fileCall.sizeOrFlags()));
       case SYNCHRONOUS_WRITE ->
-          data.writeSynchronously(other, OpenDescriptor.of(call).locate(call, fileCall.amount()));
-      case MAP -> map(call, other);
-      case TRUNCATE -> data.truncate(name, other, fileCall.amount());
+          unsynced.writeSynchronously(
+              secondPath, OpenDescriptor.of(call).writeRange(call, fileCall.sizeOrFlags()));
+      case MAP -> map(call, secondPath);
+      case TRUNCATE -> unsynced.truncate(name, secondPath, fileCall.sizeOrFlags());
       case ALLOCATE -> allocate(call, fileCall);
-      case FSYNC -> data.sync(name, other, call.syscall == SystemCall.FDATASYNC);
+      case FSYNC -> unsynced.sync(name, secondPath, call.syscall == SystemCall.FDATASYNC);
       case SYNC_RANGE -> syncMappings(call);
-      case SYNC_ALL -> data.syncAll();
-      case RENAME -> rename(name, other);
-      case LINK, SYMLINK -> data.link(name, other);
-      case MKDIR -> data.createFolder(name);
-      case UNLINK -> data.remove(name);
+      case SYNC_ALL -> unsynced.syncAll();
+      case RENAME -> rename(name, secondPath);
+      case LINK, SYMLINK -> unsynced.link(name, secondPath);
+      case MKDIR -> unsynced.createFolder(name);
+      case UNLINK -> unsynced.remove(name);
       case ASYNCHRONOUS -> markUntrackable(Spared.ASYNCHRONOUS_IO);
       case DUPLICATE, CONNECT -> {}
     }
     if (fileCall.isWrite() || fileCall.isSync()) {
-      isInDoubt = false;
+      isTrackingLost = false;
     }
   }
 
   private void open(FileCall call) throws IOException {
-    if (call.creates()) {
-      data.create(call.file());
-    } else if (!call.hasOpenFlag(FileCall.EXCLUSIVE) && Files.isWritable(call.file())) {
-      data.openForWriting(call.file());
-      if (call.hasOpenFlag(FileCall.TRUNCATE)) {
-        data.truncate(call.file(), call.file(), 0);
+    if (call.createsFile()) {
+      unsynced.create(call.file());
+    } else if (!call.hasOpenFlag(FileCall.O_EXCL) && Files.isWritable(call.file())) {
+      unsynced.openForWriting(call.file());
+      if (call.hasOpenFlag(FileCall.O_TRUNC)) {
+        unsynced.truncate(call.file(), call.file(), 0);
       }
     }
   }
 
   private void map(CallListener.Call call, Path handle) throws IOException {
     if (OpenDescriptor.of(call).isWritable()) {
-      data.mapShared(handle);
+      unsynced.mapShared(handle);
     }
   }
 
@@ -108,10 +111,10 @@ final class WatchedData {
     int mode = (int) call.argument(1);
     if ((mode & ~FALLOC_FL_KEEP_SIZE) != 0) {
       // No power loss undoes a punched hole, so earlier writes must survive, too.
-      data.sync(fileCall.file(), fileCall.other(), false);
+      unsynced.sync(fileCall.file(), fileCall.secondPath(), false);
     }
     long size = (mode & FALLOC_FL_KEEP_SIZE) == 0 ? call.argument(2) + call.argument(3) : 0;
-    data.allocate(fileCall.file(), fileCall.other(), size);
+    unsynced.allocate(fileCall.file(), fileCall.secondPath(), size);
   }
 
   private void syncMappings(CallListener.Call call) throws IOException {
@@ -119,98 +122,98 @@ final class WatchedData {
       if (!Files.exists(range.file())) {
         throw new NoSuchFileException(range.file().toString()); // it may live on under another name
       }
-      data.syncRange(range.file(), range.from(), range.to());
+      unsynced.syncRange(range.file(), range.from(), range.to());
     }
   }
 
   private void rename(Path from, Path to) throws IOException {
-    if (!data.rename(from, to)) {
+    if (!unsynced.rename(from, to)) {
       kinds.recordSpared(Spared.FOLDER_RENAME);
     }
   }
 
   void recordSyncElsewhere(CallListener.Call call) {
-    data.syncElsewhere(call.proc("fd/" + call.descriptor()));
+    unsynced.syncElsewhere(call.procFile("fd/" + call.descriptor()));
   }
 
   /** Records a sync that has passed as one of the {@link RepeatedCalls}. */
-  void recordRepeatedSync(Path file) {
+  void recordCachedSync(Path file) {
     try {
-      data.sync(file, file, true);
+      unsynced.sync(file, file, true);
     } catch (IOException e) {
       recordUndecodedCall(SystemCall.FSYNC, e);
     }
   }
 
   /** Records an undecodable call, which may have synced any earlier write, but no later write. */
-  void recordUndecodedCall(SystemCall call, Exception why) {
+  void recordUndecodedCall(SystemCall call, Exception cause) {
     if (firstUndecodedAt.isEmpty()) {
-      LOG.warn("the call {} in {} was not understood: {}", call, folder, why.toString());
+      LOG.warn("the call {} in {} was not understood: {}", call, folder, cause.toString());
       firstUndecodedAt = Optional.of(WallClock.now());
     }
-    isInDoubt = true;
+    isTrackingLost = true;
     try {
-      data.syncAll();
+      unsynced.syncAll();
     } catch (IOException e) {
       markUntrackable(Spared.UNREADABLE_CALLS);
     }
   }
 
-  void markUntrackable(Spared unseen) {
-    untrackableReason = Optional.of(unseen);
+  void markUntrackable(Spared reason) {
+    untrackableReason = Optional.of(reason);
   }
 
-  void expectForeignChanges() {
-    expectsForeignChanges = true;
+  void expectExternalChanges() {
+    expectsExternalChanges = true;
   }
 
   void syncAll() throws IOException {
-    data.syncAll();
+    unsynced.syncAll();
   }
 
   void beforeStart() throws IOException {
-    keepUnseenChanges();
-    data.afterExit();
+    syncUnseenChanges();
+    unsynced.afterExit();
     untrackableReason = Optional.empty();
     firstUndecodedAt = Optional.empty();
-    isInDoubt = false;
+    isTrackingLost = false;
     isCopyIncomplete = false;
   }
 
-  private void keepUnseenChanges() throws IOException {
-    if (expectsForeignChanges || untrackableReason.isPresent()) {
-      data.syncAll();
-      expectsForeignChanges = false;
+  private void syncUnseenChanges() throws IOException {
+    if (expectsExternalChanges || untrackableReason.isPresent()) {
+      unsynced.syncAll();
+      expectsExternalChanges = false;
     }
   }
 
   void copyFilesInUse(Instant changedSince) throws IOException {
-    isCopyIncomplete = !data.copyFilesInUse(changedSince);
+    isCopyIncomplete = !unsynced.copyFilesInUse(changedSince);
   }
 
   long writableBytes() throws IOException {
-    return data.writableBytes();
+    return unsynced.writableBytes();
   }
 
   /** See {@link UnsyncedData#dropUnsynced}. */
   PowerLoss dropUnsynced(Optional<SplittableRandom> random) throws IOException {
-    Optional<Spared> spared =
+    Optional<Spared> sparedReason =
         untrackableReason.isPresent() ? untrackableReason : reasonToSpareFiles();
-    keepUnseenChanges();
-    data.writeBack(WallClock.now().minus(WRITE_BACK_DELAY));
-    UnsyncedData.Loss lostData = data.dropUnsynced(random);
-    if (spared.isEmpty() && isInDoubt && lostData.bytes() == 0) {
-      spared = Optional.of(Spared.UNREADABLE_CALLS);
+    syncUnseenChanges();
+    unsynced.writeBack(WallClock.now().minus(WRITE_BACK_DELAY));
+    UnsyncedData.Loss lostData = unsynced.dropUnsynced(random);
+    if (sparedReason.isEmpty() && isTrackingLost && lostData.bytes() == 0) {
+      sparedReason = Optional.of(Spared.UNREADABLE_CALLS);
     }
-    spared.ifPresent(kinds::recordSpared);
-    return new PowerLoss(lostData, spared);
+    sparedReason.ifPresent(kinds::recordSpared);
+    return new PowerLoss(lostData, sparedReason);
   }
 
   private Optional<Spared> reasonToSpareFiles() throws IOException {
-    if (firstUndecodedAt.isPresent() && data.hasUntrackedChanges(firstUndecodedAt.get())) {
+    if (firstUndecodedAt.isPresent() && unsynced.hasUntrackedChanges(firstUndecodedAt.get())) {
       return Optional.of(Spared.UNREADABLE_CALLS);
     }
-    if (data.hasFileOfUnknownOrigin()) {
+    if (unsynced.hasFileOfUnknownOrigin()) {
       return Optional.of(Spared.MOVED_IN_FILE);
     }
     return isCopyIncomplete ? Optional.of(Spared.LARGE_FILE) : Optional.empty();

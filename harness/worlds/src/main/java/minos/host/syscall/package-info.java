@@ -1,6 +1,6 @@
 /**
- * Faults at the system calls of unchanged programs, by seccomp's user notification, without root.
- * Start with {@link minos.host.syscall.Supervisor}.
+ * Injects system call faults into unmodified programs through seccomp user notification, without
+ * root. Start with {@link minos.host.syscall.Supervisor}.
  */
 @NullMarked
 package minos.host.syscall;

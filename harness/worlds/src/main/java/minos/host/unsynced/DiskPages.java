@@ -27,7 +27,7 @@ final class DiskPages {
   private static final int SEEK_DATA = 3;
   private static final int SEEK_HOLE = 4;
 
-  private final BitSet known = new BitSet();
+  private final BitSet knownPages = new BitSet();
 
   /** The content by page number. Omits all-zero pages, which are common in preallocated logs. */
   private final NavigableMap<Integer, byte[]> content = new TreeMap<>();
@@ -37,10 +37,10 @@ final class DiskPages {
     return (int) Math.min(Integer.MAX_VALUE, Math.ceilDiv(bytes, PAGE_BYTES));
   }
 
-  /** Forgets the pages that overlap a range of bytes, so that they lose nothing. */
+  /** Forgets the pages that overlap a byte range, so that they are never reverted. */
   void forget(long from, long to) {
     int first = pageCount(from + 1) - 1;
-    known.clear(first, pageCount(to));
+    knownPages.clear(first, pageCount(to));
     content.subMap(first, pageCount(to)).clear();
   }
 
@@ -48,7 +48,7 @@ final class DiskPages {
   void addHole(long from, long to) {
     int end = pageCount(to + 1) - 1;
     if (pageCount(from) < end) {
-      known.set(pageCount(from), end);
+      knownPages.set(pageCount(from), end);
     }
   }
 
@@ -59,30 +59,30 @@ final class DiskPages {
    * @return the remaining budget; negative if it did not suffice
    */
   long copy(Path file, long bytes, long budget) throws IOException {
-    if (known.nextClearBit(0) >= pageCount(bytes)) {
+    if (knownPages.nextClearBit(0) >= pageCount(bytes)) {
       return budget;
     }
-    long left = budget;
+    long remaining = budget;
     try (RandomAccessFile source = new RandomAccessFile(file.toFile(), "r")) {
-      BitSet wanted = pagesWithData(file, bytes);
-      wanted.andNot(known);
-      byte[] read = new byte[PAGE_BYTES];
-      for (int page : wanted.stream().toArray()) {
-        read(source, page, read);
-        if (!Arrays.equals(read, ZEROS)) {
-          left -= PAGE_BYTES;
-          if (left < 0) {
-            known.set(0, page);
-            return left;
+      BitSet pagesToCopy = pagesWithData(file, bytes);
+      pagesToCopy.andNot(knownPages);
+      byte[] buffer = new byte[PAGE_BYTES];
+      for (int page : pagesToCopy.stream().toArray()) {
+        readPage(source, page, buffer);
+        if (!Arrays.equals(buffer, ZEROS)) {
+          remaining -= PAGE_BYTES;
+          if (remaining < 0) {
+            knownPages.set(0, page);
+            return remaining;
           }
-          content.put(page, read.clone());
+          content.put(page, buffer.clone());
         }
       }
-      known.set(0, pageCount(bytes));
+      knownPages.set(0, pageCount(bytes));
     } catch (FileNotFoundException e) {
       // A call in progress has renamed or removed the file.
     }
-    return left;
+    return remaining;
   }
 
   /** Copies the unknown pages that overlap a range of bytes. */
@@ -91,11 +91,11 @@ final class DiskPages {
       for (int page = pageCount(from + 1) - 1;
           page < pageCount(to) && content.size() < PAGES_MAX;
           page++) {
-        if (!known.get(page)) {
+        if (!knownPages.get(page)) {
           byte[] copy = new byte[PAGE_BYTES];
-          read(source, page, copy);
+          readPage(source, page, copy);
           content.put(page, copy);
-          known.set(page);
+          knownPages.set(page);
         }
       }
     }
@@ -108,13 +108,13 @@ final class DiskPages {
   long restore(Path file, RandomAccessFile target, long bytes, BooleanSupplier losesPage)
       throws IOException {
     BitSet candidates = pagesWithData(file, bytes);
-    candidates.and(known);
+    candidates.and(knownPages);
     byte[] currentPage = new byte[PAGE_BYTES];
     long restored = 0;
     for (int page : candidates.stream().toArray()) {
       int length = (int) Math.min(PAGE_BYTES, bytes - (long) page * PAGE_BYTES);
       byte[] old = content.getOrDefault(page, ZEROS);
-      read(target, page, currentPage);
+      readPage(target, page, currentPage);
       if (!Arrays.equals(currentPage, 0, length, old, 0, length) && losesPage.getAsBoolean()) {
         target.seek((long) page * PAGE_BYTES);
         target.write(old, 0, length);
@@ -128,7 +128,7 @@ final class DiskPages {
    * Reads a range of a file, using the on-disk content of known pages and the current content of
    * the rest.
    */
-  byte[] onDisk(Path file, long from, long to) throws IOException {
+  byte[] readOnDisk(Path file, long from, long to) throws IOException {
     byte[] bytes = new byte[(int) (to - from)];
     try (RandomAccessFile source = new RandomAccessFile(file.toFile(), "r")) {
       source.seek(from);
@@ -136,7 +136,7 @@ final class DiskPages {
     }
     for (int page = pageCount(from); page < pageCount(to); page++) {
       int at = (int) ((long) page * PAGE_BYTES - from);
-      if (known.get(page)) {
+      if (knownPages.get(page)) {
         System.arraycopy(
             content.getOrDefault(page, ZEROS),
             0,
@@ -156,7 +156,7 @@ final class DiskPages {
     byte[] currentPage = new byte[PAGE_BYTES];
     long written = 0;
     for (int page : candidates.stream().toArray()) {
-      read(source, page, currentPage);
+      readPage(source, page, currentPage);
       long start = (long) page * PAGE_BYTES;
       written +=
           Math.max(
@@ -165,7 +165,7 @@ final class DiskPages {
     return written;
   }
 
-  private static void read(RandomAccessFile file, int page, byte[] into) throws IOException {
+  private static void readPage(RandomAccessFile file, int page, byte[] into) throws IOException {
     file.seek((long) page * PAGE_BYTES);
     Arrays.fill(into, Math.max(0, file.read(into)), PAGE_BYTES, (byte) 0);
   }
@@ -177,11 +177,11 @@ final class DiskPages {
       throw new FileNotFoundException("cannot read " + file);
     }
     BitSet pages = new BitSet();
-    long data = NativeFiles.lseek(descriptor, 0, SEEK_DATA);
-    while (data >= 0 && data < bytes) {
-      long hole = Math.max(data + 1, NativeFiles.lseek(descriptor, data, SEEK_HOLE));
-      pages.set(pageCount(data + 1) - 1, pageCount(Math.min(hole, bytes)));
-      data = NativeFiles.lseek(descriptor, hole, SEEK_DATA);
+    long dataStart = NativeFiles.lseek(descriptor, 0, SEEK_DATA);
+    while (dataStart >= 0 && dataStart < bytes) {
+      long holeStart = Math.max(dataStart + 1, NativeFiles.lseek(descriptor, dataStart, SEEK_HOLE));
+      pages.set(pageCount(dataStart + 1) - 1, pageCount(Math.min(holeStart, bytes)));
+      dataStart = NativeFiles.lseek(descriptor, holeStart, SEEK_DATA);
     }
     int ignored = NativeFiles.close(descriptor);
     return pages;

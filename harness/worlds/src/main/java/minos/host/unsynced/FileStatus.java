@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * must then sync them, too.
  */
 record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
-  private static final int STATX = System.getProperty("os.arch").equals("aarch64") ? 291 : 332;
+  private static final int SYS_STATX = System.getProperty("os.arch").equals("aarch64") ? 291 : 332;
   private static final int TYPE_INODE_SIZE_BLOCKS_AND_BIRTH = 0xF01;
 
   /**
@@ -33,7 +33,7 @@ record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
   static Optional<FileStatus> of(Path file) {
     byte[] result = new byte[256];
     if (NativeFiles.syscall(
-            STATX, 0, NativeFiles.toCString(file), 0, TYPE_INODE_SIZE_BLOCKS_AND_BIRTH, result)
+            SYS_STATX, 0, NativeFiles.toCString(file), 0, TYPE_INODE_SIZE_BLOCKS_AND_BIRTH, result)
         != 0) {
       return Optional.empty();
     }

@@ -22,12 +22,12 @@ final class JournaledMetadata implements UnsyncedMetadata {
   public void add(MetadataChange change) throws IOException {
     uncommitted.add(change);
     times.add(WallClock.now());
-    commitFirst(uncommitted.size() - CHANGES_MAX);
+    commitOldest(uncommitted.size() - CHANGES_MAX);
   }
 
   @Override
   public void commitJournal() throws IOException {
-    commitFirst(uncommitted.size());
+    commitOldest(uncommitted.size());
   }
 
   /**
@@ -35,24 +35,24 @@ final class JournaledMetadata implements UnsyncedMetadata {
    */
   @Override
   public void syncFolder(Path folder) throws IOException {
-    if (uncommitted.stream().anyMatch(change -> concerns(change, folder))) {
+    if (uncommitted.stream().anyMatch(change -> mayAffect(change, folder))) {
       commitJournal();
     }
   }
 
   /**
-   * Whether a change may affect a folder. This includes the rename of a parent, before which the
-   * folder had another path, and, to be safe, any size change.
+   * Whether a change may affect a folder. Includes the rename of a parent (the folder's path has
+   * changed) and, conservatively, any size change.
    */
-  private static boolean concerns(MetadataChange change, Path folder) {
+  private static boolean mayAffect(MetadataChange change, Path folder) {
     return change.folders().contains(folder)
-        || change.names().stream().anyMatch(folder::startsWith)
+        || change.paths().stream().anyMatch(folder::startsWith)
         || change.type() == MetadataChange.Type.SIZE;
   }
 
   @Override
   public void commitUntil(Instant time) throws IOException {
-    commitFirst((int) times.stream().takeWhile(time::isAfter).count());
+    commitOldest((int) times.stream().takeWhile(time::isAfter).count());
   }
 
   @Override
@@ -60,10 +60,10 @@ final class JournaledMetadata implements UnsyncedMetadata {
     commitJournal();
   }
 
-  private void commitFirst(int count) throws IOException {
+  private void commitOldest(int count) throws IOException {
     for (int done = 0; done < count; done++) {
       times.removeFirst();
-      uncommitted.removeFirst().discard();
+      uncommitted.removeFirst().releaseBackup();
     }
   }
 

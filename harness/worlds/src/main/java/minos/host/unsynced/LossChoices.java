@@ -8,7 +8,7 @@ import minos.cluster.PowerLossRule;
 final class LossChoices {
   private final PowerLossRule rule;
   private Optional<SplittableRandom> random;
-  private boolean isOnlyPosix;
+  private boolean isPosixOnly;
 
   /**
    * Creates the choices of one power loss.
@@ -20,15 +20,13 @@ final class LossChoices {
     this.random = random;
   }
 
-  boolean nextIsLost() {
+  boolean drawIsLost() {
     return random.map(SplittableRandom::nextBoolean).orElse(true);
   }
 
-  /**
-   * How many of the latest changes in a journal are lost; in a torn loss, none half of the time.
-   */
+  /** How many of the journal's last changes are lost; in a torn loss, 0 with probability 1/2. */
   int chooseLostChanges(int uncommitted) {
-    return uncommitted == 0 || !nextIsLost()
+    return uncommitted == 0 || !drawIsLost()
         ? 0
         : random.map(it -> 1 + it.nextInt(uncommitted)).orElse(uncommitted);
   }
@@ -40,7 +38,7 @@ final class LossChoices {
     }
     if (rule == PowerLossRule.POSIX) {
       long kept = random.get().nextLong(synced, size + 1);
-      isOnlyPosix |= kept != synced && kept != size && kept % DiskPages.PAGE_BYTES != 0;
+      isPosixOnly |= kept != synced && kept != size && kept % DiskPages.PAGE_BYTES != 0;
       return kept;
     }
     long page =
@@ -52,12 +50,12 @@ final class LossChoices {
     random = Optional.empty();
   }
 
-  void markAsOnlyPosix() {
-    isOnlyPosix = true;
+  void markPosixOnly() {
+    isPosixOnly = true;
   }
 
   /** Whether the choices so far leave a state that is impossible on ext4 and XFS. */
-  boolean isOnlyPosix() {
-    return isOnlyPosix;
+  boolean isPosixOnly() {
+    return isPosixOnly;
   }
 }

@@ -16,13 +16,13 @@ interface MetadataChange {
 
   Type type();
 
-  Set<Path> names();
+  Set<Path> paths();
 
   /** The folders whose entries it changes. */
   default Set<Path> folders() {
     return type() == Type.SIZE
         ? Set.of()
-        : names().stream().map(Path::getParent).collect(Collectors.toSet());
+        : paths().stream().map(Path::getParent).collect(Collectors.toSet());
   }
 
   /**
@@ -32,5 +32,5 @@ interface MetadataChange {
   boolean undo() throws IOException;
 
   /** Frees the resources kept for {@link #undo}. */
-  default void discard() throws IOException {}
+  default void releaseBackup() throws IOException {}
 }

@@ -42,21 +42,21 @@ final class NameChanges {
 
   /** The creation, removal or rename of anything but folders. */
   MetadataChange captureFileChange(Collection<Path> names) throws IOException {
-    Map<Path, Optional<Path>> before = new HashMap<>();
+    Map<Path, Optional<Path>> backups = new HashMap<>();
     for (Path name : Set.copyOf(names)) {
       try {
-        before.put(
+        backups.put(
             name,
             Optional.of(Files.createLink(backupFolder.resolve(String.valueOf(linkCount++)), name)));
       } catch (NoSuchFileException e) {
-        before.put(name, Optional.empty());
+        backups.put(name, Optional.empty());
       }
     }
-    return new FileNameChange(before, onLastLink);
+    return new FileNameChange(backups, onLastLink);
   }
 
   /** Maps each name to a hard link to its former file; empty if the name did not exist. */
-  private record FileNameChange(Map<Path, Optional<Path>> before, Consumer<Path> onLastLink)
+  private record FileNameChange(Map<Path, Optional<Path>> backups, Consumer<Path> onLastLink)
       implements MetadataChange {
     @Override
     public Type type() {
@@ -64,17 +64,17 @@ final class NameChanges {
     }
 
     @Override
-    public Set<Path> names() {
-      return before.keySet();
+    public Set<Path> paths() {
+      return backups.keySet();
     }
 
     @Override
     public boolean undo() throws IOException {
       if (!folders().stream().allMatch(Files::isWritable)
-          || names().stream().anyMatch(NameChanges::isFolder)) {
+          || paths().stream().anyMatch(NameChanges::isFolder)) {
         return false;
       }
-      for (Map.Entry<Path, Optional<Path>> name : before.entrySet()) {
+      for (Map.Entry<Path, Optional<Path>> name : backups.entrySet()) {
         Files.deleteIfExists(name.getKey());
         if (name.getValue().isPresent()) {
           Files.createLink(name.getKey(), name.getValue().get());
@@ -84,8 +84,8 @@ final class NameChanges {
     }
 
     @Override
-    public void discard() throws IOException {
-      for (Path link : before.values().stream().flatMap(Optional::stream).toList()) {
+    public void releaseBackup() throws IOException {
+      for (Path link : backups.values().stream().flatMap(Optional::stream).toList()) {
         if (!Files.isSymbolicLink(link) && Files.getAttribute(link, "unix:nlink").equals(1)) {
           onLastLink.accept(link);
         }
@@ -94,7 +94,7 @@ final class NameChanges {
     }
   }
 
-  private record FolderNameChange(Set<Path> names, BooleanSupplier undoAction)
+  private record FolderNameChange(Set<Path> paths, BooleanSupplier undoAction)
       implements MetadataChange {
     @Override
     public Type type() {

@@ -4,7 +4,7 @@ import com.sun.jna.Native;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** The functions on files that Java does not have. Only for Linux with 64 bits. */
+/** The libc file functions that Java lacks. 64-bit Linux only. */
 final class NativeFiles {
   static {
     Native.register("c");

@@ -21,30 +21,30 @@ final class PosixMetadata implements UnsyncedMetadata {
   private final Deque<MetadataChange> changes = new ArrayDeque<>();
 
   /** How many of the latest changes a journaling file system could lose, too. */
-  private int uncommitted;
+  private int uncommittedCount;
 
   @Override
   public void add(MetadataChange change) throws IOException {
     if (change.type() == MetadataChange.Type.FILE_NAME && change.folders().size() == 1) {
       changes.add(change);
-      uncommitted++;
+      uncommittedCount++;
       if (changes.size() > CHANGES_MAX) {
-        changes.removeFirst().discard();
+        changes.removeFirst().releaseBackup();
       }
       return;
     }
     commitJournal();
-    change.discard();
+    change.releaseBackup();
     if (change.type() != MetadataChange.Type.SIZE) {
       makeDurableIf(earlier ->
-          earlier.names().stream()
-              .anyMatch(name -> change.names().stream().anyMatch(name::startsWith)));
+          earlier.paths().stream()
+              .anyMatch(name -> change.paths().stream().anyMatch(name::startsWith)));
     }
   }
 
   @Override
   public void commitJournal() {
-    uncommitted = 0;
+    uncommittedCount = 0;
   }
 
   @Override
@@ -64,15 +64,15 @@ final class PosixMetadata implements UnsyncedMetadata {
   private void makeDurableIf(Predicate<MetadataChange> isDurable) throws IOException {
     Set<Path> folders = new HashSet<>();
     int laterChanges = 0;
-    for (Iterator<MetadataChange> each = changes.descendingIterator();
-        each.hasNext();
+    for (Iterator<MetadataChange> iterator = changes.descendingIterator();
+        iterator.hasNext();
         laterChanges++) {
-      MetadataChange change = each.next();
+      MetadataChange change = iterator.next();
       if (folders.containsAll(change.folders()) || isDurable.test(change)) {
         folders.addAll(change.folders());
-        uncommitted = Math.min(uncommitted, laterChanges);
-        each.remove();
-        change.discard();
+        uncommittedCount = Math.min(uncommittedCount, laterChanges);
+        iterator.remove();
+        change.releaseBackup();
       }
     }
   }
@@ -86,22 +86,22 @@ final class PosixMetadata implements UnsyncedMetadata {
   @Override
   public List<MetadataChange> undo(LossChoices choices) throws IOException {
     Set<Path> pinnedPaths = new HashSet<>();
-    Set<Path> withLaterChange = new HashSet<>();
+    Set<Path> laterChangedFolders = new HashSet<>();
     List<MetadataChange> undone = new ArrayList<>();
     for (MetadataChange change : changes.reversed()) {
-      boolean isRename = change.names().size() > 1;
+      boolean isRename = change.paths().size() > 1;
       boolean canUndo =
           !pinnedPaths.containsAll(change.folders())
-              && !(isRename && withLaterChange.containsAll(change.folders()))
-              && Collections.disjoint(pinnedPaths, change.names());
-      if (canUndo && choices.nextIsLost() && change.undo()) {
+              && !(isRename && laterChangedFolders.containsAll(change.folders()))
+              && Collections.disjoint(pinnedPaths, change.paths());
+      if (canUndo && choices.drawIsLost() && change.undo()) {
         undone.add(change);
-        if (undone.size() > uncommitted || !withLaterChange.isEmpty()) {
-          choices.markAsOnlyPosix();
+        if (undone.size() > uncommittedCount || !laterChangedFolders.isEmpty()) {
+          choices.markPosixOnly();
         }
       } else {
-        pinnedPaths.addAll(isRename ? change.folders() : change.names());
-        withLaterChange.addAll(change.folders());
+        pinnedPaths.addAll(isRename ? change.folders() : change.paths());
+        laterChangedFolders.addAll(change.folders());
       }
     }
     return undone;

@@ -26,8 +26,8 @@ final class TrackedFiles {
   /** The latest syncs of files that are not tracked, but may be moved into the data folder. */
   private final SequencedMap<FileStatus.Inode, FileStatus> syncedElsewhere = new LinkedHashMap<>();
 
-  /** Files that were moved into the data folder, and of which no sync was seen. */
-  private final Set<FileStatus.Inode> ofUnknownOrigin = new HashSet<>();
+  /** Files moved into the data folder with no observed sync. */
+  private final Set<FileStatus.Inode> unknownOrigins = new HashSet<>();
 
   void beforeCreate(Path name) {
     resolvePendingCreations();
@@ -56,14 +56,14 @@ final class TrackedFiles {
     return Optional.ofNullable(byInode.get(status.inode()));
   }
 
-  /** A file that was not tracked yet counts as durable as it is. */
+  /** A newly tracked file's content counts as durable. */
   UnsyncedFile track(FileStatus status) {
     resolvePendingCreations();
     return byInode.computeIfAbsent(status.inode(), any -> UnsyncedFile.durable(status));
   }
 
   void sync(FileStatus status) {
-    ofUnknownOrigin.remove(status.inode());
+    unknownOrigins.remove(status.inode());
     find(status)
         .ifPresentOrElse(
             file -> file.sync(status), () -> syncedElsewhere.putLast(status.inode(), status));
@@ -77,12 +77,12 @@ final class TrackedFiles {
     if (synced != null) {
       byInode.put(status.inode(), UnsyncedFile.durable(synced));
     } else if (find(status).isEmpty() && status.size() > 0) {
-      ofUnknownOrigin.add(status.inode());
+      unknownOrigins.add(status.inode());
     }
   }
 
-  boolean isOfUnknownOrigin(FileStatus status) {
-    return ofUnknownOrigin.contains(status.inode());
+  boolean hasUnknownOrigin(FileStatus status) {
+    return unknownOrigins.contains(status.inode());
   }
 
   /** Stops tracking a file that is deleted or leaves the data folder. */
@@ -91,22 +91,22 @@ final class TrackedFiles {
         .map(FileStatus::inode)
         .ifPresent(inode -> {
           byInode.remove(inode);
-          ofUnknownOrigin.remove(inode);
+          unknownOrigins.remove(inode);
         });
   }
 
-  /** Makes these files durable as they are now. */
-  void reset(Map<Path, FileStatus> files) throws IOException {
-    ofUnknownOrigin.clear();
+  /** Marks the files' content as durable. */
+  void markDurable(Map<Path, FileStatus> files) throws IOException {
+    unknownOrigins.clear();
     for (Map.Entry<Path, FileStatus> each : files.entrySet()) {
       Optional<UnsyncedFile> file = find(each.getValue());
       if (file.isPresent()) {
-        file.get().reset(each.getKey(), each.getValue());
+        file.get().markDurable(each.getKey(), each.getValue());
       }
     }
   }
 
-  /** Forgets the unfinished calls of a server that has ended, and has left these files. */
+  /** Forgets an exited server's unfinished calls on these files. */
   void afterExit(Collection<FileStatus> files) {
     files.forEach(status -> find(status).ifPresent(file -> file.afterExit(status)));
     pendingCreations.clear();

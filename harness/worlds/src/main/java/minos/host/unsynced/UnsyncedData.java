@@ -38,24 +38,24 @@ public final class UnsyncedData {
   private final UnsyncedMetadata metadata;
   private final NameChanges names;
 
-  /** By thread, the file of a synchronous write that may still be under way. */
-  private final Map<Integer, UnsyncedFile> writingSynchronously = new HashMap<>();
+  /** The file of each thread's possibly unfinished synchronous write. */
+  private final Map<Integer, UnsyncedFile> syncWritesByThread = new HashMap<>();
 
   /**
    * The data lost in a power loss.
    *
-   * @param bytes the bytes lost at the ends of files and in overwritten pages
-   * @param files the files that lost these bytes, or have their former size again
-   * @param names the names whose changes were undone
-   * @param isOnlyPosix whether neither ext4 nor XFS leaves such a state
+   * @param bytes the bytes lost from file tails and overwritten pages
+   * @param files the files that lost bytes or a size change
+   * @param names the paths whose changes were undone
+   * @param isPosixOnly whether this state is impossible on ext4 and XFS
    */
-  public record Loss(long bytes, List<String> files, List<String> names, boolean isOnlyPosix) {}
+  public record Loss(long bytes, List<String> files, List<String> names, boolean isPosixOnly) {}
 
   /**
-   * Where a thread writes.
+   * The range of a write.
    *
-   * @param position empty for the end of the file
-   * @param sharesPosition whether a write of another thread may move the position first
+   * @param position empty for an append
+   * @param sharesPosition whether another thread's write may move the file offset first
    */
   public record Write(int thread, OptionalLong position, long bytes, boolean sharesPosition) {}
 
@@ -77,8 +77,8 @@ public final class UnsyncedData {
    * Called at each call of a thread, since a new call shows that the thread's previous call has
    * returned.
    */
-  public void endCallOf(int thread) {
-    UnsyncedFile file = writingSynchronously.remove(thread);
+  public void endPreviousCall(int thread) {
+    UnsyncedFile file = syncWritesByThread.remove(thread);
     if (file != null) {
       file.endSynchronousWrite(thread);
     }
@@ -97,7 +97,7 @@ public final class UnsyncedData {
 
   /** Records a new link to a file; for a symbolic link, both arguments are the path of the link. */
   public void link(Path from, Path to) throws IOException {
-    if (isInside(to) && !NameChanges.exists(to)) {
+    if (isInFolder(to) && !NameChanges.exists(to)) {
       files.beforeReplace(to);
       trackMove(from, to);
       metadata.add(names.captureFileChange(List.of(to)));
@@ -106,9 +106,9 @@ public final class UnsyncedData {
 
   public void remove(Path name) throws IOException {
     files.beforeReplace(name);
-    if (NameChanges.isFolder(name) && isInside(name)) {
+    if (NameChanges.isFolder(name) && isInFolder(name)) {
       metadata.add(NameChanges.folderRemoval(name));
-    } else if (NameChanges.exists(name) && isInside(name)) {
+    } else if (NameChanges.exists(name) && isInFolder(name)) {
       metadata.add(names.captureFileChange(List.of(name)));
     }
   }
@@ -122,11 +122,11 @@ public final class UnsyncedData {
     trackMove(from, to);
     if (!NameChanges.isFolder(from) && !NameChanges.isFolder(to)) {
       MetadataChange change =
-          names.captureFileChange(Stream.of(from, to).filter(this::isInside).toList());
+          names.captureFileChange(Stream.of(from, to).filter(this::isInFolder).toList());
       metadata.add(change);
       return rule == PowerLossRule.LINUX || change.folders().size() == 1;
     }
-    if (isInside(from) && isInside(to) && !NameChanges.exists(to)) {
+    if (isInFolder(from) && isInFolder(to) && !NameChanges.exists(to)) {
       metadata.add(NameChanges.folderRename(from, to));
       return rule == PowerLossRule.LINUX;
     }
@@ -138,14 +138,14 @@ public final class UnsyncedData {
     FileStatus.of(from).flatMap(files::find).ifPresent(UnsyncedFile::markRenamed);
     // Outside the data folder, only syncs are seen.
 
-    if (!isInside(from)) {
+    if (!isInFolder(from)) {
       FileStatus.filesUnder(from).values().forEach(files::beforeMoveIn);
-    } else if (!isInside(to)) {
+    } else if (!isInFolder(to)) {
       FileStatus.filesUnder(from).keySet().forEach(files::remove);
     }
   }
 
-  private boolean isInside(Path name) {
+  private boolean isInFolder(Path name) {
     return name.startsWith(folder) && !name.equals(folder);
   }
 
@@ -196,7 +196,7 @@ public final class UnsyncedData {
     updateFile(
         handle,
         (file, status) -> {
-          writingSynchronously.put(write.thread(), file);
+          syncWritesByThread.put(write.thread(), file);
           long from = write.position().orElse(status.size());
           syncRange(file, status, from, file.beginSynchronousWrite(write, from));
         });
@@ -209,7 +209,7 @@ public final class UnsyncedData {
         (file, status) -> {
           if (from < Math.min(to, status.size())) {
             syncRange(file, status, from, Math.min(to, status.size()));
-          } else if (file.needsJournal(status, 0)) {
+          } else if (file.needsJournalCommit(status, 0)) {
             metadata.commitJournal();
           }
         });
@@ -217,7 +217,7 @@ public final class UnsyncedData {
 
   private void syncRange(UnsyncedFile file, FileStatus status, long from, long to)
       throws IOException {
-    if (file.needsJournal(status, to)) {
+    if (file.needsJournalCommit(status, to)) {
       metadata.commitJournal();
     }
     file.syncRange(status, from, to);
@@ -247,7 +247,10 @@ public final class UnsyncedData {
       return;
     }
     if (!isDataOnly
-        || files.find(status).map(file -> file.needsJournal(status, status.size())).orElse(true)) {
+        || files
+            .find(status)
+            .map(file -> file.needsJournalCommit(status, status.size()))
+            .orElse(true)) {
       metadata.commitJournal();
     }
     files.sync(status);
@@ -277,17 +280,15 @@ public final class UnsyncedData {
                 .ifPresent(file -> file.sync(status)));
   }
 
-  /** Makes everything durable as it is now. */
+  /** Marks all current data as durable. */
   public void syncAll() throws IOException {
-    files.reset(dataFiles());
+    files.markDurable(dataFiles());
     metadata.syncAll();
   }
 
-  /**
-   * Forgets the unfinished calls of a server that has ended. What it has not synced stays unsynced.
-   */
+  /** Forgets an exited server's unfinished calls. Unsynced data stays unsynced. */
   public void afterExit() throws IOException {
-    writingSynchronously.clear();
+    syncWritesByThread.clear();
     files.afterExit(dataFiles().values());
   }
 
@@ -305,7 +306,7 @@ public final class UnsyncedData {
     for (Map.Entry<Path, FileStatus> each : smallestFirst) {
       Optional<UnsyncedFile> file = files.find(each.getValue());
       if (file.isPresent() && (file.get().isMapped() || hasChanged(each.getKey(), changedSince))) {
-        remainingBudget = file.get().copy(each.getKey(), remainingBudget);
+        remainingBudget = file.get().copyPages(each.getKey(), remainingBudget);
       }
     }
     return remainingBudget >= 0;
@@ -315,18 +316,16 @@ public final class UnsyncedData {
     return file.toFile().lastModified() >= since.toEpochMilli();
   }
 
-  /** Whether a file has changed that the server was not seen to open for writing. */
+  /** Whether any file has changed without an observed open for writing. */
   public boolean hasUntrackedChanges(Instant since) throws IOException {
     return dataFiles().entrySet().stream()
         .anyMatch(
             each -> files.find(each.getValue()).isEmpty() && hasChanged(each.getKey(), since));
   }
 
-  /**
-   * Whether a file was written elsewhere and moved into the folder, without a sync that was seen.
-   */
+  /** Whether any file was moved into the folder without an observed sync. */
   public boolean hasFileOfUnknownOrigin() throws IOException {
-    return dataFiles().values().stream().anyMatch(files::isOfUnknownOrigin);
+    return dataFiles().values().stream().anyMatch(files::hasUnknownOrigin);
   }
 
   /** The size of the files that the server has opened for writing. */
@@ -348,30 +347,30 @@ public final class UnsyncedData {
     Set<Path> damaged = new TreeSet<>();
     Set<Path> renamed = new TreeSet<>();
     for (MetadataChange change : metadata.undo(choices)) {
-      (change.type() == MetadataChange.Type.SIZE ? damaged : renamed).addAll(change.names());
+      (change.type() == MetadataChange.Type.SIZE ? damaged : renamed).addAll(change.paths());
     }
     long bytes = 0;
     for (Map.Entry<Path, FileStatus> each : dataFiles().entrySet()) {
       Optional<UnsyncedFile> file = files.find(each.getValue());
-      long lost = file.isPresent() ? dropUnsynced(each.getKey(), file.get(), choices) : 0;
-      if (lost > 0) {
+      long lostBytes = file.isPresent() ? dropUnsynced(each.getKey(), file.get(), choices) : 0;
+      if (lostBytes > 0) {
         damaged.add(each.getKey());
-        bytes += lost;
+        bytes += lostBytes;
       }
     }
     syncAll();
-    return new Loss(bytes, relative(damaged), relative(renamed), choices.isOnlyPosix());
+    return new Loss(bytes, relative(damaged), relative(renamed), choices.isPosixOnly());
   }
 
   /** A store may make a finished file read-only, which does not sync it. */
   private static long dropUnsynced(Path name, UnsyncedFile file, LossChoices choices)
       throws IOException {
     boolean wasReadOnly = !Files.isWritable(name) && name.toFile().setWritable(true);
-    long lost = file.dropUnsynced(name, choices);
+    long lostBytes = file.dropUnsynced(name, choices);
     if (wasReadOnly) {
       name.toFile().setWritable(false);
     }
-    return lost;
+    return lostBytes;
   }
 
   private List<String> relative(Set<Path> paths) {
@@ -379,8 +378,8 @@ public final class UnsyncedData {
   }
 
   private SortedMap<Path, FileStatus> dataFiles() throws IOException {
-    SortedMap<Path, FileStatus> all = FileStatus.filesUnder(folder);
-    all.keySet().removeIf(isLog);
-    return all;
+    SortedMap<Path, FileStatus> statuses = FileStatus.filesUnder(folder);
+    statuses.keySet().removeIf(isLog);
+    return statuses;
   }
 }

@@ -71,13 +71,13 @@ final class UnsyncedFile {
 
   void beforeMapping(Path file) throws IOException {
     isMapped = true;
-    long unused = copy(file, COPY_BYTES_MAX);
+    long unused = copyPages(file, COPY_BYTES_MAX);
   }
 
-  /** The first write copies more than its own range, since later ones may pass unseen. */
+  /** Copies extra pages before the first write, since later writes may go unseen. */
   void beforeWrite(Path file, long from, long bytes) throws IOException {
     if (isBeforeFirstWrite) {
-      long unused = copy(file, COPY_BYTES_MAX);
+      long unused = copyPages(file, COPY_BYTES_MAX);
     }
     if (from < syncedBytes) {
       pages.copyRange(file, from, Math.min(from + bytes, syncedBytes));
@@ -88,10 +88,10 @@ final class UnsyncedFile {
   }
 
   /** See {@link DiskPages#copy}. */
-  long copy(Path file, long budget) throws IOException {
-    long left = pages.copy(file, syncedBytes, budget);
+  long copyPages(Path file, long budget) throws IOException {
+    long remaining = pages.copy(file, syncedBytes, budget);
     forgetSynchronousWrites();
-    return left;
+    return remaining;
   }
 
   /** A copied page may predate a synchronous write that is in progress. */
@@ -116,7 +116,7 @@ final class UnsyncedFile {
    * Whether a sync of its data up to a position must also commit the journal: for a new size, new
    * blocks, or the first write to preallocated ones.
    */
-  boolean needsJournal(FileStatus status, long end) {
+  boolean needsJournalCommit(FileStatus status, long end) {
     boolean hasHoles = 512 * status.blocks() < status.size();
     return hasNewMetadata
         || isPreallocated
@@ -140,7 +140,7 @@ final class UnsyncedFile {
     sizeBeforeTruncation = OptionalLong.empty();
   }
 
-  /** Returns the position up to which a synchronous write may reach. */
+  /** Returns an upper bound for a synchronous write's end offset. */
   long beginSynchronousWrite(UnsyncedData.Write write, long from) {
 
     // Two threads that append 10 bytes each may both see the size 0, and one of them then writes up
@@ -163,7 +163,7 @@ final class UnsyncedFile {
   }
 
   /** Marks the current content as durable, although the server has not synced it. */
-  void reset(Path file, FileStatus status) throws IOException {
+  void markDurable(Path file, FileStatus status) throws IOException {
     pages = new DiskPages();
     sync(status);
     explicitLength = 0;
@@ -201,7 +201,7 @@ final class UnsyncedFile {
                 new Resize(
                     name,
                     status.inode(),
-                    pages.onDisk(handle, newSynced, oldSynced),
+                    pages.readOnDisk(handle, newSynced, oldSynced),
                     oldSynced,
                     explicitLength));
     syncedBytes = newSynced;
@@ -234,7 +234,7 @@ final class UnsyncedFile {
     }
 
     @Override
-    public Set<Path> names() {
+    public Set<Path> paths() {
       return Set.of(name);
     }
 
@@ -265,15 +265,15 @@ final class UnsyncedFile {
     try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "rw")) {
       long size = content.length();
       long synced = Math.min(syncedBytes, size);
-      long kept = choices.chooseKeptBytes(synced, size);
-      long newSize = Math.clamp(explicitLength, kept, size);
-      long lost = pages.restore(file, content, synced, choices::nextIsLost);
-      if (kept < size) {
-        lost += size - newSize + DiskPages.writtenBytes(file, content, kept, newSize);
-        content.setLength(kept);
+      long keptBytes = choices.chooseKeptBytes(synced, size);
+      long newSize = Math.clamp(explicitLength, keptBytes, size);
+      long lostBytes = pages.restore(file, content, synced, choices::drawIsLost);
+      if (keptBytes < size) {
+        lostBytes += size - newSize + DiskPages.writtenBytes(file, content, keptBytes, newSize);
+        content.setLength(keptBytes);
         content.setLength(newSize);
       }
-      return lost;
+      return lostBytes;
     }
   }
 }

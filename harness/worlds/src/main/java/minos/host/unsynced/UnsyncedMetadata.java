@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import minos.cluster.PowerLossRule;
 
-/** The changes of names and sizes that are not durable yet, by one {@link PowerLossRule}. */
+/** The name and size changes that are not yet durable under a {@link PowerLossRule}. */
 sealed interface UnsyncedMetadata permits JournaledMetadata, PosixMetadata {
   /**
    * Older changes beyond this number count as durable, since each may keep a removed file alive.
@@ -22,7 +22,7 @@ sealed interface UnsyncedMetadata permits JournaledMetadata, PosixMetadata {
   /** Called when a journaling file system would commit all changes so far. */
   void commitJournal() throws IOException;
 
-  /** Called when the kernel would have committed the changes up to a time by itself. */
+  /** Simulates the kernel's background commit of changes up to a time. */
   default void commitUntil(Instant time) throws IOException {}
 
   void syncFolder(Path folder) throws IOException;

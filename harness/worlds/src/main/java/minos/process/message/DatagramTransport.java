@@ -47,13 +47,13 @@ final class DatagramTransport implements MessageTransport {
 
   @Override
   public void send(ObjectNode object) {
-    byte[] message = MessagingProgram.bytes(object);
+    byte[] message = MessagingProgram.toJsonBytes(object);
     SocketAddress to = programAddress;
     if (to == null || !channel.isOpen()) {
       return; // Lost, as for any port without a listener.
     }
     if (message.length > MAX_DATAGRAM_BYTES) {
-      listener.violated(
+      listener.onViolation(
           "was sent a message of %,d bytes, too long for a datagram".formatted(message.length));
       return;
     }
@@ -70,14 +70,14 @@ final class DatagramTransport implements MessageTransport {
       while (channel.isOpen()) {
         SocketAddress from = channel.receive(buffer);
         if (from == null) {
-          listener.idle();
+          listener.onIdle();
           int unused = selector.select();
           continue;
         }
         programAddress = from;
         byte[] message = new byte[buffer.flip().remaining()];
         buffer.get(message).clear();
-        listener.received(message);
+        listener.onMessage(message);
       }
     } catch (ClosedChannelException | ClosedSelectorException e) {
       // The program has ended.

@@ -15,24 +15,25 @@ final class FloodDetector {
    */
   private static final long MAX_BURST_BYTES = 4 << 20;
 
-  private final LongSupplier nanos;
+  private final LongSupplier nanoClock;
   private long burstStartNanos;
-  private long bytes;
+  private long burstBytes;
 
-  FloodDetector(LongSupplier nanos) {
-    this.nanos = nanos;
+  FloodDetector(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
   }
 
   /** Counts received bytes, and returns whether the program sends more than Minos can handle. */
   boolean countAndDetectFlood(int newBytes) {
-    if (bytes == 0) {
-      burstStartNanos = nanos.getAsLong();
+    if (burstBytes == 0) {
+      burstStartNanos = nanoClock.getAsLong();
     }
-    bytes += newBytes;
-    return bytes > MAX_BURST_BYTES && nanos.getAsLong() - burstStartNanos > MAX_BURST_NANOS;
+    burstBytes += newBytes;
+    return burstBytes > MAX_BURST_BYTES
+        && nanoClock.getAsLong() - burstStartNanos > MAX_BURST_NANOS;
   }
 
   void reset() {
-    bytes = 0;
+    burstBytes = 0;
   }
 }

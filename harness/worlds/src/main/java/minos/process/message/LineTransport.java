@@ -24,30 +24,30 @@ final class LineTransport implements MessageTransport {
 
   private volatile boolean closed;
 
-  LineTransport(String name, InputStream from, OutputStream to, MessageListener listener) {
+  LineTransport(String name, InputStream stdout, OutputStream stdin, MessageListener listener) {
     this.listener = listener;
-    Thread.ofPlatform().daemon().name(name + " output").start(() -> read(from));
-    Thread.ofPlatform().daemon().name(name + " input").start(() -> write(to));
+    Thread.ofPlatform().daemon().name(name + " output").start(() -> read(stdout));
+    Thread.ofPlatform().daemon().name(name + " input").start(() -> write(stdin));
   }
 
   @Override
   public void send(ObjectNode message) {
     if (!closed && !sendQueue.offer(Optional.of(message))) {
       close();
-      listener.violated(
+      listener.onViolation(
           "does not read its standard input: %,d messages are waiting".formatted(QUEUE_CAPACITY));
     }
   }
 
-  private void write(OutputStream to) {
-    try (to) {
+  private void write(OutputStream stdin) {
+    try (stdin) {
       for (Optional<ObjectNode> next = sendQueue.take();
           next.isPresent();
           next = sendQueue.take()) {
-        to.write(MessagingProgram.bytes(next.get()));
-        to.write('\n');
+        stdin.write(MessagingProgram.toJsonBytes(next.get()));
+        stdin.write('\n');
         if (sendQueue.isEmpty()) {
-          to.flush();
+          stdin.flush();
         }
       }
     } catch (IOException e) {
@@ -57,25 +57,25 @@ final class LineTransport implements MessageTransport {
     }
   }
 
-  private void read(InputStream from) {
+  private void read(InputStream stdout) {
     byte[] buffer = new byte[1 << 16];
     ByteArrayOutputStream line = new ByteArrayOutputStream();
-    try (from) {
-      for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
+    try (stdout) {
+      for (int count = stdout.read(buffer); count >= 0; count = stdout.read(buffer)) {
         int lineStart = 0;
-        for (int at = 0; at < count; at++) {
-          if (buffer[at] == '\n') {
-            line.write(buffer, lineStart, at - lineStart);
-            lineStart = at + 1;
+        for (int i = 0; i < count; i++) {
+          if (buffer[i] == '\n') {
+            line.write(buffer, lineStart, i - lineStart);
+            lineStart = i + 1;
             deliverLine(line);
           }
         }
         line.write(buffer, lineStart, count - lineStart);
-        if (from.available() == 0) {
-          listener.idle();
+        if (stdout.available() == 0) {
+          listener.onIdle();
         }
         if (line.size() > MAX_MESSAGE_BYTES) {
-          listener.failed("wrote a line of more than %,d bytes".formatted(MAX_MESSAGE_BYTES));
+          listener.onFatalError("wrote a line of more than %,d bytes".formatted(MAX_MESSAGE_BYTES));
           return;
         }
       }
@@ -86,7 +86,7 @@ final class LineTransport implements MessageTransport {
 
   private void deliverLine(ByteArrayOutputStream line) {
     if (line.size() > 0 && !closed) {
-      listener.received(line.toByteArray());
+      listener.onMessage(line.toByteArray());
     }
     line.reset();
   }

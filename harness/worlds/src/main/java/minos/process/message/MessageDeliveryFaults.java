@@ -19,17 +19,17 @@ import minos.cluster.Mishap;
 public final class MessageDeliveryFaults {
   private static final long NANOS_PER_MICRO = 1_000;
 
-  private final Map<String, Map<Long, List<Long>>> byLink = new HashMap<>();
+  private final Map<String, Map<Long, List<Long>>> delaysByLink = new HashMap<>();
   private final Map<String, Long> sentCounts = new HashMap<>();
 
   /** Creates a list of messages to lose, duplicate or reorder in a run. */
-  MessageDeliveryFaults(List<Mishap> all) {
-    for (Mishap each : all) {
-      byLink
-          .computeIfAbsent(link(each.source(), each.target()), link -> new HashMap<>())
+  MessageDeliveryFaults(List<Mishap> faults) {
+    for (Mishap fault : faults) {
+      delaysByLink
+          .computeIfAbsent(link(fault.source(), fault.target()), link -> new HashMap<>())
           .put(
-              each.number(),
-              each.lateMicros().stream().map(micros -> micros * NANOS_PER_MICRO).toList());
+              fault.number(),
+              fault.lateMicros().stream().map(micros -> micros * NANOS_PER_MICRO).toList());
     }
   }
 
@@ -43,62 +43,62 @@ public final class MessageDeliveryFaults {
    * @return additional delay of each copy in nanoseconds; empty if no fault is listed for the
    *     message
    */
-  Optional<List<Long>> next(String source, String target) {
-    if (byLink.isEmpty()) {
+  Optional<List<Long>> nextDelays(String source, String target) {
+    if (delaysByLink.isEmpty()) {
       return Optional.empty();
     }
     String link = link(source, target);
-    long number = sentCounts.merge(link, 1L, Long::sum);
-    return Optional.ofNullable(byLink.getOrDefault(link, Map.of()).get(number));
+    long sequence = sentCounts.merge(link, 1L, Long::sum);
+    return Optional.ofNullable(delaysByLink.getOrDefault(link, Map.of()).get(sequence));
   }
 
   /** A sent message, and its deliveries so far. */
   private static final class SentMessage {
     private final String source;
     private final String target;
-    private final long number;
+    private final long sequence;
     private final long sentNanos;
-    private final List<Long> lateMicros = new ArrayList<>();
+    private final List<Long> delaysMicros = new ArrayList<>();
     private long arrivedNanos;
     private boolean isLost;
     private boolean isOvertaken;
 
-    SentMessage(String source, String target, long number, long sentNanos) {
+    SentMessage(String source, String target, long sequence, long sentNanos) {
       this.source = source;
       this.target = target;
-      this.number = number;
+      this.sequence = sequence;
       this.sentNanos = sentNanos;
     }
 
     /**
-     * Records that a copy of a message arrived. The delay of an overtaken message is chosen so that
-     * it arrives equally late if all messages take the same time.
+     * Records the arrival of a copy. An overtaken message gets the delay that reproduces its lag
+     * behind the newest message under constant latency.
      *
-     * @param newest newest message on this link that has arrived
+     * @param newest the last-sent message that has arrived on this link
      */
-    void arrive(long nanos, SentMessage newest) {
+    void recordArrival(long nanos, SentMessage newest) {
       long delayNanos;
-      if (newest.number > number) {
-        isOvertaken |= lateMicros.isEmpty();
+      if (newest.sequence > sequence) {
+        isOvertaken |= delaysMicros.isEmpty();
         delayNanos = newest.sentNanos - sentNanos + nanos - newest.arrivedNanos;
       } else {
-        delayNanos = lateMicros.isEmpty() ? 0 : nanos - arrivedNanos;
+        delayNanos = delaysMicros.isEmpty() ? 0 : nanos - arrivedNanos;
       }
-      arrivedNanos = lateMicros.isEmpty() ? nanos : arrivedNanos;
-      lateMicros.add(delayNanos / NANOS_PER_MICRO);
+      arrivedNanos = delaysMicros.isEmpty() ? nanos : arrivedNanos;
+      delaysMicros.add(delayNanos / NANOS_PER_MICRO);
     }
 
     boolean hasFault() {
-      return isLost || isOvertaken || lateMicros.size() > 1;
+      return isLost || isOvertaken || delaysMicros.size() > 1;
     }
   }
 
   /**
-   * Reads the lost, duplicated and reordered messages of an earlier run. Messages lost by a
-   * partition or a dead receiver do not count. Empty if the servers used a relay, which knows no
+   * Reads the lost, duplicated and reordered messages of an earlier run. Messages lost to a
+   * partition or a dead receiver do not count. Empty if the servers used a TCP relay, which logs no
    * messages.
    *
-   * @param logs the folder with the logs of its nodes
+   * @param logs the run's log folder
    */
   public static List<Mishap> readFromLogs(Path logs, List<String> nodes) throws IOException {
     if (Files.notExists(logs.resolve(MessageLog.FILE))) {
@@ -119,17 +119,17 @@ public final class MessageDeliveryFaults {
           SentMessage message =
               messages.computeIfAbsent(
                   id,
-                  one ->
+                  key ->
                       new SentMessage(
                           source, target, sentCounts.merge(link, 1L, Long::sum), nanos));
           switch (event.path("event").asText()) {
             case "lost" -> message.isLost = true;
             case "arrived" -> {
-              message.arrive(nanos, newest.getOrDefault(link, message));
+              message.recordArrival(nanos, newest.getOrDefault(link, message));
               newest.merge(
                   link,
                   message,
-                  (previous, current) -> current.number > previous.number ? current : previous);
+                  (previous, current) -> current.sequence > previous.sequence ? current : previous);
             }
             default -> {}
           }
@@ -138,7 +138,7 @@ public final class MessageDeliveryFaults {
     }
     return messages.values().stream()
         .filter(SentMessage::hasFault)
-        .map(it -> new Mishap(it.source, it.target, it.number, it.lateMicros))
+        .map(it -> new Mishap(it.source, it.target, it.sequence, it.delaysMicros))
         .toList();
   }
 }

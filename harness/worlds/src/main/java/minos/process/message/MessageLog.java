@@ -29,7 +29,7 @@ public final class MessageLog implements AutoCloseable {
   /** Waking the writer for each line would cost more than writing it. */
   private static final Duration BATCH_INTERVAL = Duration.ofMillis(30);
 
-  private static final ObjectWriter LINES =
+  private static final ObjectWriter LINE_WRITER =
       JSON.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
 
   private final Path folder;
@@ -44,9 +44,9 @@ public final class MessageLog implements AutoCloseable {
   /** A line of the log; the record components are its JSON fields. */
   private sealed interface Line {}
 
-  private record Began(long time, String wall) implements Line {}
+  private record StartLine(long time, String wall) implements Line {}
 
-  private record Sent(
+  private record SendLine(
       long id, long time, String event, String source, String target, JsonNode message)
       implements Line {}
 
@@ -55,7 +55,7 @@ public final class MessageLog implements AutoCloseable {
    *
    * @param event {@code arrived}, or why the message was lost
    */
-  private record Ended(long id, long time, String event, String source, String target)
+  private record OutcomeLine(long id, long time, String event, String source, String target)
       implements Line {}
 
   public MessageLog(Path folder) {
@@ -65,15 +65,15 @@ public final class MessageLog implements AutoCloseable {
 
   /** Relates the times of this log to the clock of the machine. */
   public void logStart(long nanos, Instant wall) {
-    put(Optional.of(new Began(nanos, wall.toString())));
+    put(Optional.of(new StartLine(nanos, wall.toString())));
   }
 
   public void logSend(long id, long nanos, String source, String target, JsonNode message) {
-    put(Optional.of(new Sent(id, nanos, "sent", source, target, message)));
+    put(Optional.of(new SendLine(id, nanos, "sent", source, target, message)));
   }
 
   public void logOutcome(long id, long nanos, String event, String source, String target) {
-    put(Optional.of(new Ended(id, nanos, event, source, target)));
+    put(Optional.of(new OutcomeLine(id, nanos, event, source, target)));
   }
 
   private void put(Optional<Line> line) {
@@ -90,7 +90,7 @@ public final class MessageLog implements AutoCloseable {
       for (Optional<Line> next = pendingLines.take();
           next.isPresent();
           next = pendingLines.take()) {
-        LINES.writeValue(out, next.get());
+        LINE_WRITER.writeValue(out, next.get());
         out.writeRaw('\n');
         if (pendingLines.isEmpty()) {
           Polling.pause(BATCH_INTERVAL);
@@ -136,9 +136,9 @@ public final class MessageLog implements AutoCloseable {
    * @throws IOException also if it could not be written
    */
   public void copyTo(Path target) throws IOException {
-    IOException failed = failure;
-    if (failed != null) {
-      throw failed;
+    IOException error = failure;
+    if (error != null) {
+      throw error;
     }
     Files.copy(folder.resolve(FILE), target.resolve(FILE));
   }

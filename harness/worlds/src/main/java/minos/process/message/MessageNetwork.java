@@ -51,7 +51,7 @@ public final class MessageNetwork implements Network {
   /** Receivers with the same latency as nodes, but without faults. */
   private final Set<String> services = new HashSet<>();
 
-  private final FaultyLinks faults;
+  private final FaultyLinks links;
   private long nextId;
   private long nodeMessageCount;
   private long serviceMessageCount;
@@ -70,22 +70,22 @@ public final class MessageNetwork implements Network {
     this.log = log;
     this.scriptedFaults =
         new MessageDeliveryFaults(latency.map(Latency::mishaps).orElse(List.of()));
-    this.faults = new FaultyLinks(nodes, () -> RETRANSMIT_DELAY, time::nanos, "Minos' own network");
+    this.links = new FaultyLinks(nodes, () -> RETRANSMIT_DELAY, time::nanos, "Minos' own network");
   }
 
   /** Adds a receiver for all messages to this name. */
-  public synchronized void join(String name, Consumer<ObjectNode> receiver) {
+  public synchronized void register(String name, Consumer<ObjectNode> receiver) {
     receivers.put(name, receiver);
   }
 
   /** Adds a service of Minos that nodes can call. */
-  public synchronized void joinAsService(String name, Consumer<ObjectNode> receiver) {
+  public synchronized void registerService(String name, Consumer<ObjectNode> receiver) {
     services.add(name);
-    join(name, receiver);
+    register(name, receiver);
   }
 
   /** Removes a receiver; messages to it are lost. */
-  public synchronized void leave(String name) {
+  public synchronized void unregister(String name) {
     receivers.remove(name);
   }
 
@@ -106,21 +106,21 @@ public final class MessageNetwork implements Network {
       boolean involvesService = services.contains(source) || services.contains(target);
       serviceMessageCount += involvesService ? 1 : 0;
       long latencyNanos = involvesService ? drawLatency(linkRandom(source, target)) : 0;
-      time.after(latencyNanos, () -> arrive(id, source, target, message));
+      time.after(latencyNanos, () -> deliver(id, source, target, message));
       return;
     }
     nodeMessageCount++;
     SplittableRandom linkRandom = linkRandom(source, target);
     long latencyNanos = drawLatency(linkRandom);
-    List<Long> copies =
+    List<Long> copyDelays =
         scriptedFaults
-            .next(source, target)
-            .orElseGet(() -> faults.drawDelays(from, to, linkRandom));
-    if (copies.isEmpty()) {
+            .nextDelays(source, target)
+            .orElseGet(() -> links.drawDelays(from, to, linkRandom));
+    if (copyDelays.isEmpty()) {
       log.logOutcome(id, time.nanos(), "lost", source, target);
     }
-    for (long extraNanos : copies) {
-      time.after(latencyNanos + extraNanos, () -> arrive(id, source, target, message));
+    for (long extraNanos : copyDelays) {
+      time.after(latencyNanos + extraNanos, () -> deliver(id, source, target, message));
     }
   }
 
@@ -134,13 +134,13 @@ public final class MessageNetwork implements Network {
   }
 
   /** Delivers a message; a partition also drops messages that were already in transit. */
-  private synchronized void arrive(long id, String source, String target, ObjectNode message) {
+  private synchronized void deliver(long id, String source, String target, ObjectNode message) {
     int from = nodes.indexOf(source);
     int to = nodes.indexOf(target);
     Consumer<ObjectNode> receiver = receivers.get(target);
     boolean involvesService = services.contains(source) || services.contains(target);
-    if (!involvesService && !faults.passes(from, to)) {
-      faults.countDropped(from, to);
+    if (!involvesService && !links.isOpen(from, to)) {
+      links.countDropped(from, to);
       log.logOutcome(id, time.nanos(), "cut", source, target);
     } else if (receiver == null) {
       log.logOutcome(id, time.nanos(), "nobody", source, target);
@@ -162,21 +162,21 @@ public final class MessageNetwork implements Network {
 
   @Override
   public synchronized Evidence drop(Grudge grudge) throws FaultNotInjected {
-    return faults.drop(grudge);
+    return links.drop(grudge);
   }
 
   @Override
   public synchronized Evidence heal() throws FaultNotInjected {
-    return faults.heal();
+    return links.heal();
   }
 
   @Override
-  public synchronized Evidence disturb(Disturbance wanted) throws FaultNotInjected {
-    return faults.disturb(wanted);
+  public synchronized Evidence disturb(Disturbance fault) throws FaultNotInjected {
+    return links.disturb(fault);
   }
 
   @Override
   public synchronized Evidence calm() {
-    return faults.calm();
+    return links.calm();
   }
 }

@@ -39,7 +39,7 @@ public interface MessageProtocol {
   TransportKind transport();
 
   /** Called before the first program starts; services of Minos can join the network here. */
-  default void begin(MessageNetwork network) {}
+  default void beforeStart(MessageNetwork network) {}
 
   /**
    * The complete command of a node's program.
@@ -56,11 +56,11 @@ public interface MessageProtocol {
    * Whether a message is delivered even to a program that is not ready yet. Other messages are
    * queued, since a program that does not know its own id yet could not handle them.
    */
-  default boolean reachesStartingProgram(ObjectNode message) {
+  default boolean canDeliverBeforeReady(ObjectNode message) {
     return true;
   }
 
-  /** What a program that is not ready has failed to do, in words: {@code it never sent hello}. */
+  /** Why a program is not ready, such as {@code it never sent hello}. */
   String notReadyReason();
 
   Interpretation interpret(String node, ObjectNode message);

@@ -16,15 +16,15 @@ interface MessageTransport extends AutoCloseable {
   /** Receives what a program sends, on threads of the transport. */
   interface MessageListener {
     /** Receives a message. May block, so that the program has to wait. */
-    void received(byte[] message);
+    void onMessage(byte[] message);
 
     /** Called when the program currently has nothing more to send. */
-    void idle();
+    void onIdle();
 
     /** Called when the program violated the protocol, with a description. */
-    void violated(String violation);
+    void onViolation(String violation);
 
     /** Called when the program violated the protocol so badly that no more messages can be read. */
-    void failed(String why);
+    void onFatalError(String why);
   }
 }

@@ -43,7 +43,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
   private final Semaphore capacity = new Semaphore(MAX_PENDING_BYTES);
   private final FloodDetector floodDetector;
   private final AtomicBoolean hasEnded = new AtomicBoolean();
-  private final ProcessTree program;
+  private final ProcessTree processTree;
   private final MessageTransport transport;
 
   /** Messages that wait until the program is ready. Used on the event loop only. */
@@ -52,14 +52,14 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
   /**
    * Starts the programs of a cluster.
    *
-   * @param words the command as the user gave it
+   * @param userCommand the command as the user gave it
    * @param outputFiles files for their standard streams
    */
   record MessagingLauncher(
-      MessageProtocol dialect,
-      MessageNetwork post,
+      MessageProtocol protocol,
+      MessageNetwork network,
       Time time,
-      List<String> words,
+      List<String> userCommand,
       ProgramOutput outputFiles)
       implements Launcher {
     @Override
@@ -74,15 +74,16 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     this.launcher = launcher;
     this.violations = violations;
     this.floodDetector = new FloodDetector(launcher.time()::nanos);
-    boolean datagrams = launcher.dialect().transport() == MessageProtocol.TransportKind.DATAGRAMS;
+    boolean usesDatagrams =
+        launcher.protocol().transport() == MessageProtocol.TransportKind.DATAGRAMS;
     Optional<DatagramTransport> socket =
-        datagrams ? Optional.of(new DatagramTransport(node, this)) : Optional.empty();
+        usesDatagrams ? Optional.of(new DatagramTransport(node, this)) : Optional.empty();
     OptionalInt port =
         socket.isPresent() ? OptionalInt.of(socket.get().port()) : OptionalInt.empty();
     try {
-      List<String> command = launcher.dialect().command(launcher.words(), node, port);
-      program =
-          ProcessTree.start(LocalProgram.of(command), launcher.outputFiles(), node, datagrams);
+      List<String> command = launcher.protocol().command(launcher.userCommand(), node, port);
+      processTree =
+          ProcessTree.start(LocalProgram.of(command), launcher.outputFiles(), node, usesDatagrams);
     } catch (IOException e) {
       socket.ifPresent(DatagramTransport::close);
       throw e;
@@ -90,14 +91,15 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     transport =
         socket
             .<MessageTransport>map(it -> it)
-            .orElseGet(() -> new LineTransport(node, program.output(), program.input(), this));
-    launcher.post().join(node, this::deliver);
-    launcher.dialect().firstMessage(node).ifPresent(transport::send);
+            .orElseGet(
+                () -> new LineTransport(node, processTree.stdout(), processTree.stdin(), this));
+    launcher.network().register(node, this::deliver);
+    launcher.protocol().firstMessage(node).ifPresent(transport::send);
   }
 
   @Override
-  public ProcessTree program() {
-    return program;
+  public ProcessTree processTree() {
+    return processTree;
   }
 
   @Override
@@ -107,20 +109,20 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
 
   @Override
   public String notReadyReason() {
-    return launcher.dialect().notReadyReason();
+    return launcher.protocol().notReadyReason();
   }
 
   @Override
-  public void received(byte[] message) {
+  public void onMessage(byte[] message) {
     if (hasEnded.get()) {
       return;
     }
-    int cost = message.length + MESSAGE_OVERHEAD_BYTES;
-    if (floodDetector.countAndDetectFlood(cost)) {
-      failed("sent messages without pause, faster than Minos can deliver them");
+    int costBytes = message.length + MESSAGE_OVERHEAD_BYTES;
+    if (floodDetector.countAndDetectFlood(costBytes)) {
+      onFatalError("sent messages without pause, faster than Minos can deliver them");
       return;
     }
-    capacity.acquireUninterruptibly(cost);
+    capacity.acquireUninterruptibly(costBytes);
     try {
       if (JSON.readTree(message) instanceof ObjectNode object) {
         launcher
@@ -128,7 +130,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
             .after(
                 0,
                 () -> {
-                  capacity.release(cost);
+                  capacity.release(costBytes);
                   handleMessage(object);
                 });
         return;
@@ -136,18 +138,18 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
     } catch (IOException e) {
       // Reported below, with the message.
     }
-    capacity.release(cost);
-    violated(
+    capacity.release(costBytes);
+    onViolation(
         "sent something that is not a JSON object%s: %s"
             .formatted(
-                launcher.dialect().transport() == MessageProtocol.TransportKind.LINES
+                launcher.protocol().transport() == MessageProtocol.TransportKind.LINES
                     ? " (logs belong to standard error)"
                     : "",
                 quoted(message)));
   }
 
   private void deliver(ObjectNode message) {
-    if (ready.isDone() || launcher.dialect().reachesStartingProgram(message)) {
+    if (ready.isDone() || launcher.protocol().canDeliverBeforeReady(message)) {
       transport.send(message);
     } else {
       queuedUntilReady.add(message);
@@ -155,7 +157,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
   }
 
   private void handleMessage(ObjectNode message) {
-    switch (launcher.dialect().interpret(node, message)) {
+    switch (launcher.protocol().interpret(node, message)) {
       case MessageProtocol.Interpretation.Ready() -> {
         ready.complete(true);
         queuedUntilReady.forEach(transport::send);
@@ -163,40 +165,40 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
       }
       case MessageProtocol.Interpretation.Reply(ObjectNode answer) -> transport.send(answer);
       case MessageProtocol.Interpretation.Invalid(String why) ->
-          violated(why + ": " + quoted(bytes(message)));
+          onViolation(why + ": " + quoted(toJsonBytes(message)));
       case MessageProtocol.Interpretation.Forward(List<String> targets) ->
-          targets.forEach(target -> launcher.post().send(node, target, message));
+          targets.forEach(target -> launcher.network().send(node, target, message));
     }
   }
 
   @Override
-  public void idle() {
+  public void onIdle() {
     floodDetector.reset();
   }
 
   @Override
-  public void violated(String violation) {
+  public void onViolation(String violation) {
     violations.add(violation);
   }
 
   @Override
-  public void failed(String why) {
+  public void onFatalError(String why) {
     if (hasEnded.compareAndSet(false, true)) {
       violations.add(why + ", and was killed for it");
-      program.destroy();
+      processTree.destroy();
     }
   }
 
   @Override
   public void releaseResources() {
-    launcher.post().leave(node);
+    launcher.network().unregister(node);
     transport.close();
     ready.complete(false);
     hasEnded.set(true);
     capacity.release(MAX_PENDING_BYTES); // Later messages are ignored.
   }
 
-  static byte[] bytes(JsonNode message) {
+  static byte[] toJsonBytes(JsonNode message) {
     try {
       return JSON.writeValueAsBytes(message);
     } catch (JsonProcessingException e) {

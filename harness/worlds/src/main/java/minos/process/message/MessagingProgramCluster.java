@@ -50,7 +50,7 @@ public final class MessagingProgramCluster implements Cluster {
             outputFiles ->
                 new MessagingProgram.MessagingLauncher(
                     protocol, messageNetwork, time, userCommand, outputFiles));
-    protocol.begin(messageNetwork);
+    protocol.beforeStart(messageNetwork);
   }
 
   /**
@@ -151,7 +151,7 @@ public final class MessagingProgramCluster implements Cluster {
 
   @Override
   public boolean isExtinct() {
-    return programs.areGoneForGood();
+    return programs.haveAllDied();
   }
 
   @Override

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import minos.host.cluster.ListeningPorts;
-import minos.process.relay.SocketTable.End;
+import minos.process.relay.SocketTable.Endpoint;
 
 /**
  * Finds out which nodes opened the TCP connections on this machine, from Linux's /proc or from
@@ -30,7 +30,7 @@ public final class ConnectionOwners {
   private final Supplier<Map<String, List<Long>>> pidsByNode;
 
   /** The cached result of {@link #pidsByNode}, which has to search all processes of the machine. */
-  private volatile Map<String, List<Long>> knownProcesses = Map.of();
+  private volatile Map<String, List<Long>> cachedPids = Map.of();
 
   private final SocketFinder sockets = new SocketFinder(SocketTable::read);
 
@@ -53,14 +53,14 @@ public final class ConnectionOwners {
    *
    * @return a node, or {@link #NOT_A_NODE}; empty if it was closed too early
    */
-  Optional<String> caller(Socket accepted) throws IOException {
+  Optional<String> findCaller(Socket accepted) throws IOException {
     Optional<String> inode = inodeOfCaller(accepted);
-    Optional<String> cachedOwner = inode.flatMap(it -> owner(it, knownProcesses));
+    Optional<String> cachedOwner = inode.flatMap(it -> owner(it, cachedPids));
     if (cachedOwner.isPresent() || inode.isEmpty() || inodeOfCaller(accepted).isEmpty()) {
       return cachedOwner;
     }
-    knownProcesses = pidsByNode.get();
-    Optional<String> refreshedOwner = owner(inode.get(), knownProcesses);
+    cachedPids = pidsByNode.get();
+    Optional<String> refreshedOwner = owner(inode.get(), cachedPids);
     return refreshedOwner.isPresent()
         ? refreshedOwner
         : inodeOfCaller(accepted).map(stillOpen -> NOT_A_NODE);
@@ -75,15 +75,15 @@ public final class ConnectionOwners {
               (InetSocketAddress) accepted.getLocalSocketAddress());
     }
     return sockets
-        .find(
-            end -> end.port() == accepted.getPort() && end.remotePort() == accepted.getLocalPort())
-        .map(End::inode);
+        .find(endpoint ->
+            endpoint.port() == accepted.getPort()
+                && endpoint.remotePort() == accepted.getLocalPort())
+        .map(Endpoint::inode);
   }
 
   private static Optional<String> owner(String inode, Map<String, List<Long>> byNode) {
     return byNode.entrySet().stream()
-        .filter(node ->
-            node.getValue().stream().anyMatch(process -> socketInodes(process).contains(inode)))
+        .filter(node -> node.getValue().stream().anyMatch(pid -> socketInodes(pid).contains(inode)))
         .map(Map.Entry::getKey)
         .findFirst();
   }
@@ -91,22 +91,22 @@ public final class ConnectionOwners {
   /** Connections between two nodes that bypass Minos, so that it cannot cut them. */
   List<String> directConnections() throws IOException {
     Map<String, String> owners = owners();
-    Map<String, End> byPair = new HashMap<>();
-    for (End end : SocketTable.readAll()) {
-      if (owners.containsKey(end.inode())) {
-        byPair.put(end.local() + " " + end.remote(), end);
+    Map<String, Endpoint> byPair = new HashMap<>();
+    for (Endpoint endpoint : SocketTable.readAll()) {
+      if (owners.containsKey(endpoint.inode())) {
+        byPair.put(endpoint.local() + " " + endpoint.remote(), endpoint);
       }
     }
     List<String> direct = new ArrayList<>();
-    for (End end : byPair.values()) {
-      End other = byPair.get(end.remote() + " " + end.local());
-      String localOwner = owners.get(end.inode());
-      if (other != null && localOwner != null) {
-        String remoteOwner = String.valueOf(owners.get(other.inode()));
+    for (Endpoint endpoint : byPair.values()) {
+      Endpoint peer = byPair.get(endpoint.remote() + " " + endpoint.local());
+      String localOwner = owners.get(endpoint.inode());
+      if (peer != null && localOwner != null) {
+        String remoteOwner = String.valueOf(owners.get(peer.inode()));
         if (localOwner.compareTo(remoteOwner) < 0) {
           direct.add(
               "%s and %s (ports %d and %d)"
-                  .formatted(localOwner, remoteOwner, end.port(), other.port()));
+                  .formatted(localOwner, remoteOwner, endpoint.port(), peer.port()));
         }
       }
     }
@@ -114,26 +114,26 @@ public final class ConnectionOwners {
   }
 
   /** The ports at the other ends of these processes' connections. */
-  public static Set<Integer> remotePorts(List<Long> processes) throws IOException {
-    Map<String, String> owners = owners(Map.of("", processes));
+  public static Set<Integer> remotePorts(List<Long> pids) throws IOException {
+    Map<String, String> owners = owners(Map.of("", pids));
     return SocketTable.readAll().stream()
-        .filter(end -> owners.containsKey(end.inode()))
-        .map(End::remotePort)
+        .filter(endpoint -> owners.containsKey(endpoint.inode()))
+        .map(Endpoint::remotePort)
         .collect(Collectors.toSet());
   }
 
   /** The ports on which a process listens. */
-  public static ListeningPorts listeningPorts(long process) throws IOException {
-    return new ConnectionOwners(() -> Map.of("", List.of(process))).listeningPorts();
+  public static ListeningPorts listeningPorts(long pid) throws IOException {
+    return new ConnectionOwners(() -> Map.of("", List.of(pid))).listeningPorts();
   }
 
   /** The ports on which the nodes listen. */
   ListeningPorts listeningPorts() throws IOException {
     Map<String, String> owners = owners();
     SortedMap<Integer, Set<String>> ports = new TreeMap<>();
-    for (End end : SocketTable.readListening()) {
-      if (owners.containsKey(end.inode())) {
-        ports.computeIfAbsent(end.port(), port -> new HashSet<>()).add(end.address());
+    for (Endpoint endpoint : SocketTable.readListening()) {
+      if (owners.containsKey(endpoint.inode())) {
+        ports.computeIfAbsent(endpoint.port(), port -> new HashSet<>()).add(endpoint.address());
       }
     }
     return new ListeningPorts(ports);
@@ -141,38 +141,37 @@ public final class ConnectionOwners {
 
   /** The owning node of each open socket, by inode. */
   private Map<String, String> owners() {
-    knownProcesses = pidsByNode.get();
-    return owners(knownProcesses);
+    cachedPids = pidsByNode.get();
+    return owners(cachedPids);
   }
 
   private static Map<String, String> owners(Map<String, List<Long>> byNode) {
     Map<String, String> owners = new HashMap<>();
-    byNode.forEach((node, processes) ->
-        processes.forEach(
-            process -> socketInodes(process).forEach(inode -> owners.put(inode, node))));
+    byNode.forEach((node, pids) ->
+        pids.forEach(pid -> socketInodes(pid).forEach(inode -> owners.put(inode, node))));
     return owners;
   }
 
-  private static List<String> socketInodes(long process) {
+  private static List<String> socketInodes(long pid) {
     if (!SocketTable.IPV4.exists()) {
-      return List.of(String.valueOf(process));
+      return List.of(String.valueOf(pid));
     }
     List<String> inodes = new ArrayList<>();
-    Path folder = Path.of("/proc", String.valueOf(process), "fd");
+    Path folder = Path.of("/proc", String.valueOf(pid), "fd");
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
       for (Path file : files) {
-        String target = target(file);
+        String target = readLink(file);
         if (target.startsWith("socket:[")) {
           inodes.add(target.substring("socket:[".length(), target.length() - 1));
         }
       }
     } catch (IOException e) {
-      return inodes; // It has ended.
+      return inodes; // The process has exited.
     }
     return inodes;
   }
 
-  private static String target(Path file) {
+  private static String readLink(Path file) {
     try {
       return Files.readSymbolicLink(file).toString();
     } catch (IOException e) {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import minos.local.LocalProgram;
-import minos.process.relay.SocketTable.End;
+import minos.process.relay.SocketTable.Endpoint;
 
 /**
  * Lists TCP sockets with lsof, where there is no /proc, in the form of a {@link SocketTable}. The
@@ -16,7 +16,7 @@ import minos.process.relay.SocketTable.End;
  */
 final class LsofSockets {
   private static final Duration LSOF_TIMEOUT = Duration.ofSeconds(10);
-  private static final Pattern NAME = Pattern.compile("n(\\S+?):(\\d+)(?:->(\\S+):(\\d+))?");
+  private static final Pattern SOCKET_LINE = Pattern.compile("n(\\S+?):(\\d+)(?:->(\\S+):(\\d+))?");
   private static final Pattern IPV4 = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)");
 
   private LsofSockets() {}
@@ -25,7 +25,7 @@ final class LsofSockets {
     return LocalProgram.find("lsof").isPresent();
   }
 
-  static List<End> read() {
+  static List<Endpoint> read() {
     return parse(LocalProgram.of("lsof", "-w", "-nP", "-iTCP", "-Fpn").run(LSOF_TIMEOUT).output());
   }
 
@@ -35,26 +35,26 @@ final class LsofSockets {
    * @param output a line {@code p17} for each process, and {@code n*:80} or {@code nLOCAL->REMOTE}
    *     for each of its sockets
    */
-  static List<End> parse(String output) {
-    List<End> ends = new ArrayList<>();
-    String process = "";
+  static List<Endpoint> parse(String output) {
+    List<Endpoint> endpoints = new ArrayList<>();
+    String pid = "";
     for (String line : output.lines().toList()) {
-      Matcher name = NAME.matcher(line);
+      Matcher name = SOCKET_LINE.matcher(line);
       if (line.startsWith("p")) {
-        process = line.substring(1);
+        pid = line.substring(1);
       } else if (name.matches()) {
         String local = toProcNetFormat(name.group(1), name.group(2));
-        ends.add(
+        endpoints.add(
             name.group(3) == null
-                ? new End(local, toProcNetFormat("*", "0"), SocketTable.LISTEN, process)
-                : new End(
+                ? new Endpoint(local, toProcNetFormat("*", "0"), SocketTable.LISTEN, pid)
+                : new Endpoint(
                     local,
                     toProcNetFormat(name.group(3), name.group(4)),
                     SocketTable.ESTABLISHED,
-                    process));
+                    pid));
       }
     }
-    return ends;
+    return endpoints;
   }
 
   private static String toProcNetFormat(String host, String port) {

@@ -22,7 +22,7 @@ final class RelayPort implements AutoCloseable {
 
   private @Nullable Listener listener;
 
-  private record Listener(ServerSocket socket, CompletableFuture<?> ended) {}
+  private record Listener(ServerSocket socket, CompletableFuture<?> acceptLoop) {}
 
   /**
    * Opens a port that accepts connections.
@@ -79,10 +79,10 @@ final class RelayPort implements AutoCloseable {
     }
   }
 
-  synchronized void refuse() throws IOException {
+  synchronized void stopListening() throws IOException {
     if (listener != null) {
       listener.socket().close();
-      listener.ended().join(); // the kernel listens until that thread has left its call
+      listener.acceptLoop().join(); // the kernel listens until accept() has returned
       listener = null;
     }
   }
@@ -90,6 +90,6 @@ final class RelayPort implements AutoCloseable {
   @Override
   public synchronized void close() throws IOException {
     reservation.close();
-    refuse();
+    stopListening();
   }
 }

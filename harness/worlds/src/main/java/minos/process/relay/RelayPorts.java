@@ -33,7 +33,7 @@ final class RelayPorts implements AutoCloseable {
   private final Handler handler;
   private final List<Link> links = new CopyOnWriteArrayList<>();
   private final Map<Route, RelayPort> redirects = new HashMap<>();
-  private volatile boolean followsServers;
+  private volatile boolean mirrorsServers;
   private volatile boolean closed;
 
   /** Relays a connection to a port of a server. */
@@ -53,7 +53,7 @@ final class RelayPorts implements AutoCloseable {
     final ServerLocation server;
     final int port;
     final List<RelayPort> entryPorts = new CopyOnWriteArrayList<>();
-    volatile boolean refuses;
+    volatile boolean isRefusing;
 
     Link(ServerLocation server, int port) {
       this.server = server;
@@ -65,12 +65,12 @@ final class RelayPorts implements AutoCloseable {
       try {
         for (RelayPort entry : entryPorts) {
           if (isClosed) {
-            entry.refuse();
+            entry.stopListening();
           } else {
             entry.listen();
           }
         }
-        refuses = isClosed;
+        isRefusing = isClosed;
       } catch (IOException e) {
         LOG.warn("cannot update the link to port {} of {}: {}", port, server.node(), e.toString());
       }
@@ -100,11 +100,11 @@ final class RelayPorts implements AutoCloseable {
   }
 
   /** From now on, a link listens only while its server does. */
-  void followServers() {
-    followsServers = SocketDiagnostics.INSTANCE.isPresent();
+  void mirrorServers() {
+    mirrorsServers = SocketDiagnostics.INSTANCE.isPresent();
     links.forEach(Link::update);
     BlockingWork.start(() -> {
-      while (followsServers && !closed) {
+      while (mirrorsServers && !closed) {
         links.forEach(Link::update);
         Polling.pause(POLL_INTERVAL);
       }
@@ -121,12 +121,12 @@ final class RelayPorts implements AutoCloseable {
    * for each message.
    */
   void updateRefusingLinks(String node) {
-    update(link -> link.refuses && link.server.node().equals(node));
+    update(link -> link.isRefusing && link.server.node().equals(node));
   }
 
-  private void update(Predicate<Link> wanted) {
-    if (followsServers) {
-      links.stream().filter(wanted).forEach(Link::update);
+  private void update(Predicate<Link> filter) {
+    if (mirrorsServers) {
+      links.stream().filter(filter).forEach(Link::update);
     }
   }
 

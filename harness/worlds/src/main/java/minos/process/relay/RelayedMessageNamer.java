@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * JSON, the Redis protocol, or plain words. Binary messages are unreadable and get no name.
  */
 final class RelayedMessageNamer {
-  private static final int TEXT_MAX = 300;
+  private static final int TEXT_BYTES_MAX = 300;
   private static final int BINARY_CHECK_BYTES = 64;
 
   /**
@@ -31,7 +31,7 @@ final class RelayedMessageNamer {
           Pattern.CASE_INSENSITIVE);
   private static final Pattern WORD = Pattern.compile("^\\W{0,3}([A-Za-z_][\\w.:/-]{0,40})");
 
-  private boolean http;
+  private boolean isHttp;
 
   /**
    * Describes the message that begins with these bytes.
@@ -51,7 +51,7 @@ final class RelayedMessageNamer {
       }
     }
     String text =
-        new String(bytes, start, Math.min(count - start, TEXT_MAX), StandardCharsets.UTF_8);
+        new String(bytes, start, Math.min(count - start, TEXT_BYTES_MAX), StandardCharsets.UTF_8);
     return name(text)
         .map(name ->
             JsonNodeFactory.instance
@@ -66,16 +66,16 @@ final class RelayedMessageNamer {
     String kind = type.find() ? type.group(1) : "";
     Matcher request = REQUEST.matcher(text);
     if (request.find()) {
-      http = true;
+      isHttp = true;
       return Optional.of((request.group(1) + " " + request.group(2) + " " + kind).strip());
     }
     Matcher response = RESPONSE.matcher(text);
     if (response.find()) {
-      http = true;
+      isHttp = true;
       return Optional.of(response.group(1));
     }
-    if (http) {
-      return Optional.empty(); // The body came after its header.
+    if (isHttp) {
+      return Optional.empty(); // The body of an earlier HTTP message.
     }
     if (!kind.isEmpty()) {
       return Optional.of(kind);

@@ -48,24 +48,24 @@ public final class RelayedServers implements Servers {
   private static final int PORT_TRIES = 100;
 
   /**
-   * The number of clusters that this process has started so far. Those that run at the same time
-   * have different addresses.
+   * Counts the clusters that this process has started, so that concurrent clusters get different
+   * addresses.
    */
-  private static final AtomicInteger CLUSTERS = new AtomicInteger();
+  private static final AtomicInteger CLUSTER_COUNT = new AtomicInteger();
 
   private final Map<String, ServerLocation> locationsByNode = new LinkedHashMap<>();
   private final Setup setup;
   private final ClusterPrograms programs;
   private final TcpRelay relay;
   private final MessageLog log;
-  private final RelayedMessageLog messages;
+  private final RelayedMessageLog relayLog;
   private final Function<String, ServerPlan> plans;
   private final ServerSupervisors supervisors;
   private final Time time;
-  private final boolean usesLinks;
+  private final boolean usesRelayPorts;
 
   /** Number among the clusters of this process. */
-  private final int clusterNumber = CLUSTERS.getAndIncrement() % OCTET_VALUES;
+  private final int clusterNumber = CLUSTER_COUNT.getAndIncrement() % OCTET_VALUES;
 
   /** How much longer than usual a start may take on this machine. */
   private final Duration extraStartTime =
@@ -84,20 +84,20 @@ public final class RelayedServers implements Servers {
       locationsByNode.put(node, allocateLocation(node, folder, plans.apply(node).ports()));
     }
     this.plans = plans;
-    this.usesLinks = setup.nodes().stream().map(plans).anyMatch(ServerPlan::usesLinks);
+    this.usesRelayPorts = setup.nodes().stream().map(plans).anyMatch(ServerPlan::usesRelayPorts);
     this.supervisors =
         new ServerSupervisors(setup, supervision, folder, locations(), plans, this::redirect);
     this.programs = new ClusterPrograms(setup, folder, time, ServerLauncher::new);
     this.log = new MessageLog(folder);
-    this.messages = new RelayedMessageLog(log, time, setup.nodes());
+    this.relayLog = new RelayedMessageLog(log, time, setup.nodes());
     this.relay =
         new TcpRelay(
             time,
             setup.nodes(),
             setup.deployment().latency(),
             setup.seed(),
-            new ConnectionOwners(programs::processes),
-            messages);
+            new ConnectionOwners(programs::pidsByNode),
+            relayLog);
   }
 
   private final class ServerLauncher implements RunningProgram.Launcher {
@@ -114,7 +114,7 @@ public final class RelayedServers implements Servers {
           location,
           supervisors.prepareLaunch(
               node, plans.apply(node).launch().prepare(location, locations())),
-          startLimit(node),
+          startTimeout(node),
           time,
           output,
           () -> relay.ports().updateLinks(node));
@@ -128,18 +128,18 @@ public final class RelayedServers implements Servers {
     @Override
     public StoredFiles files(String node) throws FaultNotInjected {
       ServerLocation location = Objects.requireNonNull(locationsByNode.get(node));
-      supervisor(node).ifPresent(ProcessSupervisor::expectForeignChanges);
-      return new VolumeFiles(location.data(), plans.apply(node).layout().apply(location));
+      supervisor(node).ifPresent(ProcessSupervisor::expectExternalChanges);
+      return new VolumeFiles(location.dataFolder(), plans.apply(node).layout().apply(location));
     }
 
     @Override
-    public Duration startLimit(String node) {
-      return plans.apply(node).startLimit().plus(extraStartTime);
+    public Duration startTimeout(String node) {
+      return plans.apply(node).startTimeout().plus(extraStartTime);
     }
 
     @Override
-    public boolean restarts(String node) {
-      return plans.apply(node).restarts();
+    public boolean shouldRestart(String node) {
+      return plans.apply(node).shouldRestart();
     }
   }
 
@@ -169,15 +169,17 @@ public final class RelayedServers implements Servers {
   /**
    * Chooses a server's port numbers, and retries while a port derived from another port is in use.
    */
-  private static Map<String, Integer> choosePorts(int node, List<ServerPort> ports)
+  private static Map<String, Integer> choosePorts(int nodeNumber, List<ServerPort> ports)
       throws IOException {
     for (int tries = 0; tries < PORT_TRIES; tries++) {
       Map<String, Integer> portNumbers = new LinkedHashMap<>();
       boolean areFree = true;
       for (ServerPort port : ports) {
-        OptionalInt given = port.numberAt(node, portNumbers);
-        areFree &= !portNumbers.containsKey(port.base()) || FreePorts.reserve(given.orElseThrow());
-        portNumbers.put(port.name(), given.isPresent() ? given.getAsInt() : FreePorts.find());
+        OptionalInt fixedPort = port.numberAt(nodeNumber, portNumbers);
+        areFree &=
+            !portNumbers.containsKey(port.base()) || FreePorts.reserve(fixedPort.orElseThrow());
+        portNumbers.put(
+            port.name(), fixedPort.isPresent() ? fixedPort.getAsInt() : FreePorts.find());
       }
       if (areFree) {
         return portNumbers;
@@ -244,26 +246,26 @@ public final class RelayedServers implements Servers {
 
   private void openLinks() throws IOException {
     for (ServerLocation location : locationsByNode.values()) {
-      for (Map.Entry<String, Integer> link : location.links().entrySet()) {
+      for (Map.Entry<String, Integer> link : location.relayPorts().entrySet()) {
         relay
             .ports()
             .openLink(link.getValue(), location, location.ports().getOrDefault(link.getKey(), 0));
       }
     }
-    if (usesLinks) {
-      relay.ports().followServers();
+    if (usesRelayPorts) {
+      relay.ports().mirrorServers();
     }
   }
 
-  /** The port of the relay that leads to a port of another server; empty to leave a call alone. */
+  /** The relay port for a connection to another server; empty to not redirect it. */
   private OptionalInt redirect(ServerLocation caller, InetSocketAddress target) {
     String address = target.getAddress().getHostAddress();
     boolean isLocalhost =
         address.equals(ServerLocation.LOCALHOST) && !caller.ports().containsValue(target.getPort());
     for (ServerLocation server : locationsByNode.values()) {
-      if (server.links().containsValue(target.getPort())) {
+      if (server.relayPorts().containsValue(target.getPort())) {
         relay.ports().updateLinks(server.node());
-      } else if (!usesLinks
+      } else if (!usesRelayPorts
           && !server.equals(caller)
           && (isLocalhost || server.address().equals(address))
           && server.ports().containsValue(target.getPort())) {
@@ -290,7 +292,7 @@ public final class RelayedServers implements Servers {
 
   /** Marks everything written during setup as durable, as if an operator had called sync. */
   @Override
-  public void ready(Predicate<String> restarts) {
+  public void ready(Predicate<String> shouldRestart) {
     supervisors.syncAll();
   }
 
@@ -346,19 +348,19 @@ public final class RelayedServers implements Servers {
 
   @Override
   public Map<String, Path> remains() {
-    Map<String, Path> all = new TreeMap<>(programs.coreDumps());
-    locationsByNode.forEach((node, location) -> all.put(node, location.data()));
-    return all;
+    Map<String, Path> paths = new TreeMap<>(programs.coreDumps());
+    locationsByNode.forEach((node, location) -> paths.put(node, location.dataFolder()));
+    return paths;
   }
 
   @Override
   public boolean isExtinct() {
-    return programs.areGoneForGood();
+    return programs.haveAllDied();
   }
 
   @Override
   public void collectLogs(Path target) throws IOException {
-    messages.close();
+    relayLog.close();
     Files.createDirectories(target);
     log.copyTo(target);
     programs.copyOutput(target);
@@ -373,7 +375,7 @@ public final class RelayedServers implements Servers {
     programs.killAll();
     supervisors.close();
     relay.close();
-    messages.close();
+    relayLog.close();
     programs.close();
   }
 }

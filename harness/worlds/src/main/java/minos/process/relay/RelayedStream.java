@@ -24,22 +24,22 @@ final class RelayedStream {
 
   private final TcpRelay relay;
   private final Time time;
-  private final End from;
-  private final End to;
+  private final Endpoint from;
+  private final Endpoint to;
   private final RelayedMessageLog log;
   private final RelayedMessageNamer namer = new RelayedMessageNamer();
   private final DelayQueue<DelayedChunk> inTransit = new DelayQueue<>();
   private final Semaphore capacity = new Semaphore(CAPACITY_BYTES);
 
   /** One end of a connection, and the index of the node there. */
-  static final class End {
+  static final class Endpoint {
     private final Socket socket;
     private final int node;
 
     /** Counted down when nothing more from this end will be delivered. */
     private final CountDownLatch drained = new CountDownLatch(1);
 
-    private volatile boolean hasSentEnd;
+    private volatile boolean hasSentFin;
 
     /**
      * The kernel reports a reset only once; if a write gets the error, reads see a normal end of
@@ -47,13 +47,14 @@ final class RelayedStream {
      */
     private volatile boolean hasSentReset;
 
-    End(Socket socket, int node) {
+    Endpoint(Socket socket, int node) {
       this.socket = socket;
       this.node = node;
     }
   }
 
-  private RelayedStream(TcpRelay relay, Time time, End from, End to, RelayedMessageLog log) {
+  private RelayedStream(
+      TcpRelay relay, Time time, Endpoint from, Endpoint to, RelayedMessageLog log) {
     this.relay = relay;
     this.time = time;
     this.from = from;
@@ -82,9 +83,10 @@ final class RelayedStream {
     }
   }
 
-  static void startBoth(TcpRelay relay, Time time, End one, End other, RelayedMessageLog log) {
-    new RelayedStream(relay, time, one, other, log).start();
-    new RelayedStream(relay, time, other, one, log).start();
+  static void startBoth(
+      TcpRelay relay, Time time, Endpoint caller, Endpoint server, RelayedMessageLog log) {
+    new RelayedStream(relay, time, caller, server, log).start();
+    new RelayedStream(relay, time, server, caller, log).start();
   }
 
   private void start() {
@@ -125,7 +127,7 @@ final class RelayedStream {
           inTransit.add(chunk);
         }
       }
-      from.hasSentEnd = true;
+      from.hasSentFin = true;
       inTransit.add(endOfStream(dueNanos, false));
     } catch (IOException e) {
       inTransit.add(endOfStream(dueNanos, true));
@@ -140,7 +142,7 @@ final class RelayedStream {
     return new DelayedChunk(time, next, new byte[0], isReset, RelayedMessageLog.NOT_LOGGED);
   }
 
-  /** Discards the rest of the stream; the receiver does not even notice its end. */
+  /** Discards the rest of the stream; the receiver never sees EOF. */
   private static void discardRest(InputStream in, byte[] buffer) {
     try {
       while (in.read(buffer) >= 0) {}
@@ -153,8 +155,8 @@ final class RelayedStream {
     try {
       for (DelayedChunk next = inTransit.take(); !next.isReset; next = inTransit.take()) {
         if (next.bytes.length == 0) {
-          if (!from.hasSentReset && relay.awaitPassage(from.node, to.node)) {
-            finish();
+          if (!from.hasSentReset && relay.awaitOpenLink(from.node, to.node)) {
+            forwardFin();
             from.drained.countDown();
             return;
           }
@@ -165,7 +167,7 @@ final class RelayedStream {
         }
         capacity.release(next.bytes.length);
       }
-      relay.awaitPassage(from.node, to.node); // not even a reset passes a partition
+      relay.awaitOpenLink(from.node, to.node); // not even a reset passes a partition
     } catch (IOException e) {
       // The receiver has gone; the reset below notifies the sender.
     } catch (InterruptedException e) {
@@ -181,33 +183,33 @@ final class RelayedStream {
   /**
    * Delivers a chunk, and returns false if the connection must be reset.
    *
-   * @param hasPassed whether the chunk had already crossed the link before a partition began
+   * @param hasCrossedLink whether the chunk had already crossed the link before a partition began
    */
-  private boolean deliver(DelayedChunk chunk, boolean hasPassed) throws InterruptedException {
-    boolean passes = hasPassed || relay.awaitPassage(from.node, to.node);
-    log.logOutcome(chunk.messageId, from.node, to.node, passes ? "arrived" : "cut");
-    if (passes && !send(chunk.bytes)) {
+  private boolean deliver(DelayedChunk chunk, boolean hasCrossedLink) throws InterruptedException {
+    boolean isDelivered = hasCrossedLink || relay.awaitOpenLink(from.node, to.node);
+    log.logOutcome(chunk.messageId, from.node, to.node, isDelivered ? "arrived" : "cut");
+    if (isDelivered && !trySend(chunk.bytes)) {
       // The reset must not overtake what the receiver has sent before it closed the connection.
       from.drained.countDown();
       boolean unused = to.drained.await(DRAIN_SECONDS, TimeUnit.SECONDS);
       return false;
     }
-    return passes;
+    return isDelivered;
   }
 
   /** Returns false if the receiver has closed the connection. */
-  private boolean send(byte[] bytes) {
+  private boolean trySend(byte[] bytes) {
     try {
       to.socket.getOutputStream().write(bytes);
       // Only the peer's reaction to data distinguishes a closed connection from a half-closed one.
-      return !(to.hasSentEnd && SocketDiagnostics.isDisconnected(to.socket));
+      return !(to.hasSentFin && SocketDiagnostics.isDisconnected(to.socket));
     } catch (IOException e) {
       to.hasSentReset = String.valueOf(e.getMessage()).contains("reset");
       return false;
     }
   }
 
-  private void finish() throws IOException {
+  private void forwardFin() throws IOException {
     to.socket.shutdownOutput();
     if (from.socket.isOutputShutdown()) {
       relay.close(from.socket, to.socket); // Both directions have ended.

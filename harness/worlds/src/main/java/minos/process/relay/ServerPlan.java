@@ -16,9 +16,9 @@ import minos.local.LocalProgram;
  *
  * @param logs the log files that the server writes itself
  * @param layout classifies the files in its data folder
- * @param startLimit how long it may take to listen on its ports
- * @param restarts whether it is restarted if it exits, as a service manager would do
- * @param usesLinks whether servers are configured with the relay's ports; otherwise their
+ * @param startTimeout how long it may take to listen on its ports
+ * @param shouldRestart whether it is restarted if it exits, as a service manager would do
+ * @param usesRelayPorts whether servers are configured with the relay's ports; otherwise their
  *     connections are redirected to the relay
  */
 public record ServerPlan(
@@ -26,13 +26,13 @@ public record ServerPlan(
     Launch launch,
     Function<ServerLocation, List<FileGlob>> logs,
     Function<ServerLocation, BiPredicate<StoredFiles.Kind, String>> layout,
-    Duration startLimit,
-    boolean restarts,
-    boolean usesLinks) {
+    Duration startTimeout,
+    boolean shouldRestart,
+    boolean usesRelayPorts) {
 
   /** Called at each start, since the version of a server may change, and its files may be lost. */
   public interface Launch {
     /** Writes the files that a server needs, and returns its command. */
-    LocalProgram prepare(ServerLocation server, List<ServerLocation> all) throws IOException;
+    LocalProgram prepare(ServerLocation server, List<ServerLocation> allServers) throws IOException;
   }
 }

@@ -25,7 +25,7 @@ final class ServerProgram implements RunningProgram {
   private static final Duration PORT_CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   private final ServerLocation location;
-  private final ProcessTree program;
+  private final ProcessTree processTree;
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
   private final Set<String> portsAtNodeAddress = ConcurrentHashMap.newKeySet();
   private volatile List<String> closedPorts = List.of();
@@ -33,21 +33,21 @@ final class ServerProgram implements RunningProgram {
   /**
    * Starts a server.
    *
-   * @param startLimit how long to wait until it listens
+   * @param startTimeout how long to wait until it listens
    * @param onListening runs before it counts as ready
    */
   ServerProgram(
       ServerLocation location,
       LocalProgram command,
-      Duration startLimit,
+      Duration startTimeout,
       Time time,
       ProgramOutput outputFiles,
       Runnable onListening)
       throws IOException {
     this.location = location;
-    this.program = ProcessTree.startServer(command, outputFiles, location.node());
+    this.processTree = ProcessTree.startServer(command, outputFiles, location.node());
     time.offload(
-        () -> Polling.until(startLimit, () -> ready.isDone() || pollPorts()),
+        () -> Polling.until(startTimeout, () -> ready.isDone() || pollPorts()),
         listening -> {
           onListening.run();
           ready.complete(closedPorts.isEmpty());
@@ -55,7 +55,7 @@ final class ServerProgram implements RunningProgram {
   }
 
   private boolean pollPorts() {
-    closedPorts = location.silentPorts();
+    closedPorts = location.closedPorts();
     if (closedPorts.isEmpty()) {
       ListeningPorts serverPorts = listeningPorts();
       location.recordListeningPorts(serverPorts);
@@ -67,7 +67,7 @@ final class ServerProgram implements RunningProgram {
             }
           });
     }
-    return closedPorts.isEmpty() || program.state().isGone();
+    return closedPorts.isEmpty() || processTree.state().isGone();
   }
 
   /**
@@ -75,7 +75,7 @@ final class ServerProgram implements RunningProgram {
    */
   private ListeningPorts listeningPorts() {
     try {
-      return new ConnectionOwners(() -> Map.of(location.node(), program.processes()))
+      return new ConnectionOwners(() -> Map.of(location.node(), processTree.pids()))
           .listeningPorts();
     } catch (IOException e) {
       return new ListeningPorts(new TreeMap<>());
@@ -83,8 +83,8 @@ final class ServerProgram implements RunningProgram {
   }
 
   @Override
-  public ProcessTree program() {
-    return program;
+  public ProcessTree processTree() {
+    return processTree;
   }
 
   @Override
@@ -97,10 +97,10 @@ final class ServerProgram implements RunningProgram {
     if (closedPorts.isEmpty()) {
       return "it listened too late; raise 'start: {within: 20s}'";
     }
-    String elsewhere = listeningPorts().toString();
+    String actualPorts = listeningPorts().toString();
     return "it does not listen on port "
         + String.join(", ", closedPorts)
-        + (elsewhere.isEmpty() ? "" : ", but on " + elsewhere);
+        + (actualPorts.isEmpty() ? "" : ", but on " + actualPorts);
   }
 
   /**
@@ -109,7 +109,7 @@ final class ServerProgram implements RunningProgram {
    */
   @Override
   public void requireNotServing() throws FaultNotInjected {
-    boolean isGone = program.state().isGone();
+    boolean isGone = processTree.state().isGone();
     if (!isGone && !ConnectionOwners.isSupported()) {
       return;
     }
@@ -124,9 +124,12 @@ final class ServerProgram implements RunningProgram {
 
   /** The ports of the node that accept connections although none of its processes listens there. */
   private List<String> foreignPorts() {
-    List<String> open = location.openPorts(portsAtNodeAddress);
-    Set<Integer> serverPorts = open.isEmpty() ? Set.of() : listeningPorts().addresses().keySet();
-    return open.stream().filter(name -> !serverPorts.contains(location.ports().get(name))).toList();
+    List<String> openPorts = location.openPorts(portsAtNodeAddress);
+    Set<Integer> serverPorts =
+        openPorts.isEmpty() ? Set.of() : listeningPorts().addresses().keySet();
+    return openPorts.stream()
+        .filter(name -> !serverPorts.contains(location.ports().get(name)))
+        .toList();
   }
 
   @Override

@@ -53,7 +53,7 @@ public final class ServerSupervisors implements AutoCloseable {
           Capability.HELD_DATA);
 
   /** What snap-confine, sudo and su print if they get no privileges. */
-  private static final Pattern LACKS_PRIVILEGES =
+  private static final Pattern PRIVILEGE_ERROR =
       Pattern.compile(
           "(?i)snap-confine|privilege|set-?uid|capabilit|not permitted|\\b(sudo|su|doas):");
 
@@ -72,43 +72,48 @@ public final class ServerSupervisors implements AutoCloseable {
     this.watchesFiles =
         supervision != Supervision.NONE
             && !Collections.disjoint(setup.needs(), FILE_FAULTS)
-            && SupervisorProbe.here().filesObstacle().isEmpty();
-    boolean usesLinks = servers.stream().anyMatch(server -> plans.apply(server.node()).usesLinks());
+            && SupervisorProbe.local().filesObstacle().isEmpty();
+    boolean usesRelayPorts =
+        servers.stream().anyMatch(server -> plans.apply(server.node()).usesRelayPorts());
     boolean needsRelay =
         servers.size() > 1
             && (!Collections.disjoint(setup.needs(), RELAY_FAULTS)
                 || setup.deployment().latency().isPresent());
-    // Links need no supervisor, but if one runs anyway, it updates them before each connection.
-    boolean redirects =
+    // Relay ports need no supervisor, but one that runs anyway refreshes them before each connect.
+    boolean shouldRedirect =
         supervision != Supervision.NONE
-            && (usesLinks ? watchesFiles : needsRelay)
-            && SupervisorProbe.here().connectObstacle().isEmpty();
-    markUnavailableFaults(supervision, usesLinks);
+            && (usesRelayPorts ? watchesFiles : needsRelay)
+            && SupervisorProbe.local().connectObstacle().isEmpty();
+    markUnavailableFaults(supervision, usesRelayPorts);
     CallKinds kinds = new CallKinds();
-    for (ServerLocation server : watchesFiles || redirects ? servers : List.<ServerLocation>of()) {
+    for (ServerLocation server :
+        watchesFiles || shouldRedirect ? servers : List.<ServerLocation>of()) {
       List<PathMatcher> logs =
           plans.apply(server.node()).logs().apply(server).stream().map(FileGlob::matcher).toList();
-      ProcessSupervisor.Watch watch =
-          new ProcessSupervisor.Watch(
-              watchesFiles ? calls(setup) : WatchedCalls.NONE,
+      ProcessSupervisor.WatchOptions options =
+          new ProcessSupervisor.WatchOptions(
+              watchesFiles ? callsToWatch(setup) : WatchedCalls.NONE,
               PowerLossRule.fromSettings(setup.settings()),
               supervision == Supervision.WITH_ASYNCHRONOUS_IO,
-              redirects ? Optional.of(target -> redirect.apply(server, target)) : Optional.empty(),
+              shouldRedirect
+                  ? Optional.of(target -> redirect.apply(server, target))
+                  : Optional.empty(),
               file -> logs.stream().anyMatch(log -> log.matches(file)),
               kinds);
       byNode.put(
           server.node(),
-          new ProcessSupervisor(server.data(), folder.resolve(server.node() + ".calls"), watch));
+          new ProcessSupervisor(
+              server.dataFolder(), folder.resolve(server.node() + ".calls"), options));
     }
   }
 
-  private static WatchedCalls calls(Setup setup) {
+  private static WatchedCalls callsToWatch(Setup setup) {
     return setup.needsAny(Capability.DISK_TROUBLE)
         ? WatchedCalls.ALL_WRITES
         : WatchedCalls.DATA_WRITES;
   }
 
-  private void markUnavailableFaults(Supervision supervision, boolean usesLinks) {
+  private void markUnavailableFaults(Supervision supervision, boolean usesRelayPorts) {
     if (supervision == Supervision.WITH_ASYNCHRONOUS_IO) {
       String why =
           "the servers did not start without io_uring or AIO, whose syncs Minos cannot see";
@@ -119,7 +124,7 @@ public final class ServerSupervisors implements AutoCloseable {
           "the servers need a set-uid program, as snaps do, so only root can watch their system"
               + " calls";
       FILE_FAULTS.forEach(it -> unavailableReasons.put(it, why));
-      if (!usesLinks) {
+      if (!usesRelayPorts) {
         RELAY_FAULTS.forEach(it -> unavailableReasons.put(it, why));
       }
     }
@@ -137,7 +142,7 @@ public final class ServerSupervisors implements AutoCloseable {
     boolean hasWithheldPrivileges =
         !byNode.isEmpty() && !System.getProperty("user.name").equals("root");
     return hasWithheldPrivileges
-            && LACKS_PRIVILEGES.matcher(String.valueOf(failure.getMessage())).find()
+            && PRIVILEGE_ERROR.matcher(String.valueOf(failure.getMessage())).find()
         ? Optional.of(Supervision.NONE)
         : Optional.empty();
   }

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import minos.host.cluster.ServerLocation;
 
 /**
- * Asks Linux for one TCP socket by its addresses, as ss(8) does; see sock_diag(7). That takes
- * microseconds. Reading a {@link SocketTable} for each connection takes so long that servers which
- * connect anew for each vote never finish an election.
+ * Looks up one TCP socket by its addresses, as ss(8) does; see sock_diag(7). This takes
+ * microseconds. Reading a {@link SocketTable} per connection is so slow that servers that reconnect
+ * for each vote never finish an election.
  */
 final class SocketDiagnostics {
   private static final int AF_NETLINK = 16;
@@ -47,7 +47,7 @@ final class SocketDiagnostics {
   private final CLibrary libc;
   private final int socket;
 
-  /** The functions of the C library that Java does not have for this kind of socket. */
+  /** The libc functions for netlink sockets, which Java lacks. */
   public interface CLibrary extends Library {
     int socket(int domain, int type, int protocol);
 
@@ -120,7 +120,7 @@ final class SocketDiagnostics {
     request.put(Arrays.copyOf(remote.getAddress().getAddress(), ADDRESS_BYTES));
     request.putInt(0).putLong(-1); // on any device, without a cookie
     ByteBuffer reply = ByteBuffer.allocate(REPLY_BYTES).order(ByteOrder.nativeOrder());
-    // The kernel has answered when the call to send returns.
+    // The reply is ready when send() returns.
     boolean isFound =
         libc.send(socket, request.array(), new NativeLong(REQUEST_BYTES), 0).intValue()
                 == REQUEST_BYTES

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import minos.process.relay.SocketTable.End;
+import minos.process.relay.SocketTable.Endpoint;
 
 /**
  * Finds sockets in the kernel's tables, which are slow to read. All searches that start while a
@@ -21,28 +21,29 @@ final class SocketFinder {
   private final AtomicLong snapshotCount = new AtomicLong();
 
   /** Guarded by the lock. */
-  private final Map<SocketTable, TableSnapshot> latest = new EnumMap<>(SocketTable.class);
+  private final Map<SocketTable, TableSnapshot> snapshots = new EnumMap<>(SocketTable.class);
 
   /** Guarded by the lock: the table in which the last socket was found. */
   private SocketTable preferredTable = SocketTable.IPV4;
 
   /** Reads the open sockets of a table. */
   interface TableReader {
-    List<End> read(SocketTable table) throws IOException;
+    List<Endpoint> read(SocketTable table) throws IOException;
   }
 
-  private record TableSnapshot(long number, List<End> ends) {}
+  private record TableSnapshot(long number, List<Endpoint> endpoints) {}
 
   SocketFinder(TableReader reader) {
     this.reader = reader;
   }
 
-  Optional<End> find(Predicate<End> wanted) throws IOException {
-    long before = snapshotCount.get();
+  Optional<Endpoint> find(Predicate<Endpoint> filter) throws IOException {
+    long staleNumber = snapshotCount.get();
     lock.lock();
     try {
       for (SocketTable table : List.of(preferredTable, preferredTable.other())) {
-        Optional<End> found = readAfter(before, table).stream().filter(wanted).findFirst();
+        Optional<Endpoint> found =
+            readAfter(staleNumber, table).stream().filter(filter).findFirst();
         if (found.isPresent()) {
           preferredTable = table;
           return found;
@@ -58,12 +59,12 @@ final class SocketFinder {
    * Returns a snapshot taken after the search started; an older snapshot may list an earlier
    * connection between the same ports.
    */
-  private List<End> readAfter(long before, SocketTable table) throws IOException {
-    TableSnapshot cached = latest.get(table);
-    if (cached == null || cached.number() <= before) {
+  private List<Endpoint> readAfter(long staleNumber, SocketTable table) throws IOException {
+    TableSnapshot cached = snapshots.get(table);
+    if (cached == null || cached.number() <= staleNumber) {
       cached = new TableSnapshot(snapshotCount.incrementAndGet(), reader.read(table));
-      latest.put(table, cached);
+      snapshots.put(table, cached);
     }
-    return cached.ends();
+    return cached.endpoints();
   }
 }

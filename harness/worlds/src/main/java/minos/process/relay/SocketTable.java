@@ -29,7 +29,7 @@ enum SocketTable {
   /** The length of the address suffix that is the same in both tables: four bytes and a port. */
   private static final int ADDRESS_TAIL_LENGTH = "0100007F:0050".length();
 
-  /** The state of most lines, which are not worth splitting. */
+  /** Most lines have this state; they are skipped unparsed. */
   private static final String TIME_WAIT = " 06 ";
 
   static final String LISTEN = "0A";
@@ -42,7 +42,7 @@ enum SocketTable {
   }
 
   /** One end of a connection, as the kernel writes it. */
-  record End(String local, String remote, String state, String inode) {
+  record Endpoint(String local, String remote, String state, String inode) {
 
     int port() {
       return port(local);
@@ -77,20 +77,20 @@ enum SocketTable {
   /**
    * The sockets that a process has open. Closed ones stay in the table for a minute, with inode 0.
    */
-  List<End> read() throws IOException {
+  List<Endpoint> read() throws IOException {
     return this == IPV4 && !exists() ? LsofSockets.read() : readWhile(line -> true);
   }
 
-  private List<End> readWhile(Predicate<String> wanted) throws IOException {
+  private List<Endpoint> readWhile(Predicate<String> condition) throws IOException {
     try (Stream<String> lines = exists() ? Files.lines(file) : Stream.of()) {
       return lines
           .skip(1)
-          .takeWhile(wanted)
+          .takeWhile(condition)
           .filter(line -> !line.contains(TIME_WAIT))
           .map(line -> BLANKS.split(line.strip()))
           .filter(columns -> columns.length > INODE_COLUMN && !columns[INODE_COLUMN].equals("0"))
           .map(columns ->
-              new End(
+              new Endpoint(
                   tail(columns[LOCAL_COLUMN]),
                   tail(columns[REMOTE_COLUMN]),
                   columns[STATE_COLUMN],
@@ -102,16 +102,16 @@ enum SocketTable {
   /**
    * Reads the listening sockets. The kernel prints them first, so the rest of the table is skipped.
    */
-  static List<End> readListening() throws IOException {
+  static List<Endpoint> readListening() throws IOException {
     if (!IPV4.exists()) {
       return IPV4.read().stream().filter(end -> end.state().equals(LISTEN)).toList();
     }
-    Predicate<String> listens = line -> line.contains(" " + LISTEN + " ");
-    return Stream.concat(IPV4.readWhile(listens).stream(), IPV6.readWhile(listens).stream())
+    Predicate<String> isListening = line -> line.contains(" " + LISTEN + " ");
+    return Stream.concat(IPV4.readWhile(isListening).stream(), IPV6.readWhile(isListening).stream())
         .toList();
   }
 
-  static List<End> readAll() throws IOException {
+  static List<Endpoint> readAll() throws IOException {
     return Stream.concat(IPV4.read().stream(), IPV6.read().stream()).toList();
   }
 

@@ -42,14 +42,14 @@ final class TcpRelay implements Network, AutoCloseable {
   private static final int PACKET_BYTES = 1500;
 
   /** How long Linux tries to connect to a server whose backlog is full. */
-  private static final long CONNECT_NANOS = 127_000_000_000L;
+  private static final long CONNECT_TIMEOUT_NANOS = 127_000_000_000L;
 
   private static final long RECHECK_MILLIS = 50;
   private static final Duration FIRST_CONNECTION_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * How long a successful check that no connection bypasses the relay stays valid; faults may come
-   * many times a second.
+   * How long the result of a successful bypass check is cached; faults may come many times a
+   * second.
    */
   private static final long BYPASS_CHECK_INTERVAL_NANOS = 5_000_000_000L;
 
@@ -60,7 +60,7 @@ final class TcpRelay implements Network, AutoCloseable {
   private final List<String> nodes;
   private final Optional<Latency> latency;
   private final long seed;
-  private final ConnectionOwners connections;
+  private final ConnectionOwners socketOwners;
   private final RelayedMessageLog log;
   private final RelayPorts ports = new RelayPorts(this::connect);
   private final Set<AutoCloseable> openSockets = ConcurrentHashMap.newKeySet();
@@ -75,12 +75,12 @@ final class TcpRelay implements Network, AutoCloseable {
   /** Guards all fields below. */
   private final ReentrantLock lock = new ReentrantLock();
 
-  private final Condition changed = lock.newCondition();
+  private final Condition faultsChanged = lock.newCondition();
   private final FaultyLinks links;
   private final Map<String, SplittableRandom> randomByLink = new HashMap<>();
   private Optional<Trouble> packetFault = Optional.empty();
-  private CountDownLatch release = new CountDownLatch(1);
-  private boolean discards;
+  private CountDownLatch holdLatch = new CountDownLatch(1);
+  private boolean discardsData;
   private volatile boolean closed;
 
   TcpRelay(
@@ -88,14 +88,14 @@ final class TcpRelay implements Network, AutoCloseable {
       List<String> nodes,
       Optional<Latency> latency,
       long seed,
-      ConnectionOwners connections,
+      ConnectionOwners socketOwners,
       RelayedMessageLog log) {
     this.log = log;
     this.time = time;
     this.nodes = nodes;
     this.latency = latency;
     this.seed = seed;
-    this.connections = connections;
+    this.socketOwners = socketOwners;
     this.links =
         new FaultyLinks(nodes, () -> RETRANSMIT_DELAY, time::nanos, "Minos' relay between them");
   }
@@ -106,28 +106,26 @@ final class TcpRelay implements Network, AutoCloseable {
 
   /** Returns the relay port to which a node's connection to a server is redirected. */
   int redirect(String caller, ServerLocation server, InetSocketAddress target) {
-    return rejects(nodes.indexOf(caller), nodes.indexOf(server.node()))
+    return isRejected(nodes.indexOf(caller), nodes.indexOf(server.node()))
         ? RelayPorts.REFUSING_PORT
         : ports.redirect(caller, server, target);
   }
 
-  private boolean rejects(int source, int target) {
+  private boolean isRejected(int source, int target) {
     lock.lock();
     try {
-      return links.rejects() && !awaitPassage(source, target);
+      return links.sendsResets() && !awaitOpenLink(source, target);
     } finally {
       lock.unlock();
     }
   }
 
-  /**
-   * Updates the links to a node before a peer learns that the node has opened a port, or has ended.
-   */
-  void beforeForwarding(int source, boolean isEnd) {
+  /** Refreshes a node's relay ports before a peer can learn that it has opened a port or exited. */
+  void beforeForwarding(int source, boolean isEof) {
     if (source == PartitionPacketFilter.CLIENTS) {
       return;
     }
-    if (isEnd) {
+    if (isEof) {
       ports.updateLinks(nodes.get(source));
     } else {
       ports.updateRefusingLinks(nodes.get(source));
@@ -145,11 +143,11 @@ final class TcpRelay implements Network, AutoCloseable {
       if (!isPartitioned) {
         server = connectToServer(location, address, port);
       }
-      Optional<String> callerNode = node.isPresent() ? node : connections.caller(caller);
+      Optional<String> callerNode = node.isPresent() ? node : socketOwners.findCaller(caller);
       int source = callerNode.map(nodes::indexOf).orElse(PartitionPacketFilter.CLIENTS);
       // If the caller is gone already, it is unknown whether a fault affects it.
-      boolean mayCall = callerNode.isPresent() || !(isPartitioned || hasPacketFault);
-      if (!mayCall || !awaitPassage(source, target) || !awaitPassage(target, source)) {
+      boolean mayConnect = callerNode.isPresent() || !(isPartitioned || hasPacketFault);
+      if (!mayConnect || !awaitOpenLink(source, target) || !awaitOpenLink(target, source)) {
         throw new ConnectException("a fault resets it");
       }
       if (source != PartitionPacketFilter.CLIENTS && source != target) {
@@ -158,8 +156,8 @@ final class TcpRelay implements Network, AutoCloseable {
       server = server == null ? connectToServer(location, address, port) : server;
       openSockets.add(caller);
       openSockets.add(server);
-      RelayedStream.End from = new RelayedStream.End(caller, source);
-      RelayedStream.End to = new RelayedStream.End(server, target);
+      RelayedStream.Endpoint from = new RelayedStream.Endpoint(caller, source);
+      RelayedStream.Endpoint to = new RelayedStream.Endpoint(server, target);
       RelayedStream.startBoth(this, time, from, to, log);
     } catch (IOException e) {
       ports.updateLinks(location.node());
@@ -172,7 +170,7 @@ final class TcpRelay implements Network, AutoCloseable {
 
   private Socket connectToServer(ServerLocation location, String from, int port)
       throws IOException {
-    long deadline = time.nanos() + CONNECT_NANOS;
+    long deadline = time.nanos() + CONNECT_TIMEOUT_NANOS;
     while (true) {
       try {
         return location.connect(from, port);
@@ -204,7 +202,7 @@ final class TcpRelay implements Network, AutoCloseable {
    *
    * @return false if the connection must be reset instead
    */
-  boolean awaitPassage(int source, int target) {
+  boolean awaitOpenLink(int source, int target) {
     if (!isPartitioned) {
       return true;
     }
@@ -212,16 +210,16 @@ final class TcpRelay implements Network, AutoCloseable {
     try {
       boolean isCounted = false;
       boolean isLost = false;
-      while (!closed && !links.passes(source, target)) {
+      while (!closed && !links.isOpen(source, target)) {
         if (!isCounted) {
           links.countDropped(source, target);
           isCounted = true;
         }
-        isLost |= discards;
-        if (links.rejects()) {
+        isLost |= discardsData;
+        if (links.sendsResets()) {
           return false;
         }
-        changed.await(RECHECK_MILLIS, TimeUnit.MILLISECONDS);
+        faultsChanged.await(RECHECK_MILLIS, TimeUnit.MILLISECONDS);
       }
       return !closed && !isLost;
     } catch (InterruptedException e) {
@@ -240,7 +238,7 @@ final class TcpRelay implements Network, AutoCloseable {
     record Lost() implements Delivery {}
 
     /** The bytes are held until the fault ends, and all later bytes wait behind them. */
-    record Held(CountDownLatch release) implements Delivery {}
+    record Held(CountDownLatch holdLatch) implements Delivery {}
   }
 
   Delivery drawDelivery(int source, int target, int bytes) {
@@ -255,21 +253,22 @@ final class TcpRelay implements Network, AutoCloseable {
       SplittableRandom random =
           randomByLink.computeIfAbsent(
               source + " " + target, link -> new SplittableRandom(seed + 31L * link.hashCode()));
-      long longest = 0;
-      for (int packet = 0; packet < bytes; packet += PACKET_BYTES) {
-        List<Long> copies = links.drawDelays(source, target, random);
-        if (copies.isEmpty() && packetFault.equals(Optional.of(Trouble.HALF_OPEN))) {
+      long maxDelayNanos = 0;
+      for (int offset = 0; offset < bytes; offset += PACKET_BYTES) {
+        List<Long> copyDelays = links.drawDelays(source, target, random);
+        if (copyDelays.isEmpty() && packetFault.equals(Optional.of(Trouble.HALF_OPEN))) {
           return new Delivery.Lost();
         }
-        if (copies.isEmpty()
+        if (copyDelays.isEmpty()
             && packetFault.equals(Optional.of(Trouble.HOLD))
-            && links.passes(source, target)) {
-          return new Delivery.Held(release);
+            && links.isOpen(source, target)) {
+          return new Delivery.Held(holdLatch);
         }
-        long extraNanos = copies.isEmpty() ? RETRANSMIT_DELAY.draw(random) : copies.getFirst();
-        longest = Math.max(longest, extraNanos);
+        long extraNanos =
+            copyDelays.isEmpty() ? RETRANSMIT_DELAY.draw(random) : copyDelays.getFirst();
+        maxDelayNanos = Math.max(maxDelayNanos, extraNanos);
       }
-      return new Delivery.Delayed(longest + latency.map(it -> it.draw(random)).orElse(0L));
+      return new Delivery.Delayed(maxDelayNanos + latency.map(it -> it.draw(random)).orElse(0L));
     } finally {
       lock.unlock();
     }
@@ -282,7 +281,7 @@ final class TcpRelay implements Network, AutoCloseable {
     }
     List<String> direct;
     try {
-      direct = connections.directConnections();
+      direct = socketOwners.directConnections();
     } catch (IOException e) {
       throw new FaultNotInjected("cannot find the owners of connections: " + e.getMessage(), e);
     }
@@ -307,8 +306,8 @@ final class TcpRelay implements Network, AutoCloseable {
   private Evidence updateLinksAndSignal(Change change) throws FaultNotInjected {
     lock.lock();
     try {
-      Evidence evidence = change.make();
-      changed.signalAll();
+      Evidence evidence = change.apply();
+      faultsChanged.signalAll();
       return evidence;
     } finally {
       lock.unlock();
@@ -316,7 +315,7 @@ final class TcpRelay implements Network, AutoCloseable {
   }
 
   private interface Change {
-    Evidence make() throws FaultNotInjected;
+    Evidence apply() throws FaultNotInjected;
   }
 
   @Override
@@ -325,7 +324,7 @@ final class TcpRelay implements Network, AutoCloseable {
     isPartitioned = true;
     Evidence evidence =
         updateLinksAndSignal(() -> {
-          discards = grudge.manner() == Grudge.Manner.DISCARD;
+          discardsData = grudge.manner() == Grudge.Manner.DISCARD;
           return links.drop(grudge);
         });
     requireNoBypass(); // afterwards, since it takes 20 ms and a fault may be meant to follow an
@@ -341,13 +340,13 @@ final class TcpRelay implements Network, AutoCloseable {
   }
 
   @Override
-  public Evidence disturb(Disturbance wanted) throws FaultNotInjected {
+  public Evidence disturb(Disturbance fault) throws FaultNotInjected {
     awaitFirstConnection();
     requireNoBypass();
     hasPacketFault = true;
     return updateLinksAndSignal(() -> {
-      packetFault = Optional.of(wanted.trouble());
-      return links.disturb(wanted);
+      packetFault = Optional.of(fault.trouble());
+      return links.disturb(fault);
     });
   }
 
@@ -355,8 +354,8 @@ final class TcpRelay implements Network, AutoCloseable {
   public Evidence calm() throws FaultNotInjected {
     Evidence evidence =
         updateLinksAndSignal(() -> {
-          release.countDown();
-          release = new CountDownLatch(1);
+          holdLatch.countDown();
+          holdLatch = new CountDownLatch(1);
           return links.calm();
         });
     hasPacketFault = false;
@@ -368,8 +367,8 @@ final class TcpRelay implements Network, AutoCloseable {
     lock.lock();
     try {
       closed = true;
-      release.countDown();
-      changed.signalAll();
+      holdLatch.countDown();
+      faultsChanged.signalAll();
     } finally {
       lock.unlock();
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OwnerProcessTest {
   @Test
   void lives_as_long_as_this_process() {
-    assertFalse(OwnerProcess.self().isGone());
+    assertFalse(OwnerProcess.self().hasExited());
   }
 
   @Test
@@ -28,19 +28,19 @@ class OwnerProcessTest {
     Process process = new ProcessBuilder("true").start();
     process.waitFor();
 
-    assertTrue(new OwnerProcess(process.pid(), 1, OwnerProcess.self().machine()).isGone());
+    assertTrue(new OwnerProcess(process.pid(), 1, OwnerProcess.self().machine()).hasExited());
   }
 
   @Test
   void is_gone_when_another_process_has_its_number() {
     OwnerProcess self = OwnerProcess.self();
 
-    assertTrue(new OwnerProcess(self.pid(), self.startTime() - 1, self.machine()).isGone());
+    assertTrue(new OwnerProcess(self.pid(), self.startTime() - 1, self.machine()).hasExited());
   }
 
   @Test
   void of_another_machine_may_live() {
-    assertFalse(new OwnerProcess(1, 1, "elsewhere").isGone());
+    assertFalse(new OwnerProcess(1, 1, "elsewhere").hasExited());
   }
 
   @Test

@@ -20,7 +20,7 @@ class PublishedPortsTest {
   @Test
   void are_shared_by_no_two_nodes_of_any_clusters() {
     Set<Integer> all = new HashSet<>();
-    for (Subnet subnet : Subnet.free(List.of())) {
+    for (Subnet subnet : Subnet.freeSubnets(List.of())) {
       for (String node : subnet.nodeAddresses(100)) {
         PORTS.forEach(
             port -> assertTrue(all.add(PublishedPorts.of(node, 2, PORTS.indexOf(port))), node));

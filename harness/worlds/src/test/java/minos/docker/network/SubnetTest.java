@@ -33,7 +33,8 @@ class SubnetTest {
 
   @Test
   void is_chosen_where_nothing_is_taken() {
-    List<Subnet> free = Subnet.free(taken("10.213.0.5/23", "192.168.1.7/24", "172.17.0.0/16"));
+    List<Subnet> free =
+        Subnet.freeSubnets(taken("10.213.0.5/23", "192.168.1.7/24", "172.17.0.0/16"));
 
     assertEquals("10.213.2.0/24", free.getFirst().toString());
     assertEquals(254, free.size());
@@ -41,7 +42,7 @@ class SubnetTest {
 
   @Test
   void is_not_found_where_all_is_taken() {
-    assertEquals(List.of(), Subnet.free(taken("10.0.0.0/8")));
+    assertEquals(List.of(), Subnet.freeSubnets(taken("10.0.0.0/8")));
   }
 
   @Test

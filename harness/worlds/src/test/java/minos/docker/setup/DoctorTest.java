@@ -22,7 +22,7 @@ class DoctorTest {
   void says_that_containers_can_be_used_and_why() {
     List<DoctorFinding> findings = new ArrayList<>();
 
-    boolean usable = new Doctor(findings::add, List::of).examine();
+    boolean usable = new Doctor(findings::add, List::of).checkAll();
 
     assertTrue(usable);
     for (String what :
@@ -34,7 +34,10 @@ class DoctorTest {
             "iptables in a container")) {
       assertEquals(
           List.of(Status.OK),
-          findings.stream().filter(f -> f.what().equals(what)).map(DoctorFinding::status).toList(),
+          findings.stream()
+              .filter(f -> f.subject().equals(what))
+              .map(DoctorFinding::status)
+              .toList(),
           what);
     }
     assertTrue(

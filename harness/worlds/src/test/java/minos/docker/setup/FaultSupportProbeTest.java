@@ -17,7 +17,7 @@ class FaultSupportProbeTest {
   @Test
   void tells_what_works_what_does_not_and_what_could_not_be_asked() {
     List<DoctorFinding> findings =
-        FaultSupportProbe.read(
+        FaultSupportProbe.parse(
             """
             iptables ok
             statistic 127 bash: iptables: command not found
@@ -35,10 +35,10 @@ class FaultSupportProbeTest {
 
   @Test
   void suffices_when_a_node_can_be_cut_off() {
-    assertTrue(FaultSupportProbe.supportsPartitions(FaultSupportProbe.read("iptables ok\n", "i")));
+    assertTrue(FaultSupportProbe.supportsPartitions(FaultSupportProbe.parse("iptables ok\n", "i")));
     assertFalse(
         FaultSupportProbe.supportsPartitions(
-            FaultSupportProbe.read("iptables 4 no\nnetem ok\n", "i")));
+            FaultSupportProbe.parse("iptables 4 no\nnetem ok\n", "i")));
     assertFalse(
         FaultSupportProbe.supportsPartitions(FaultSupportProbe.untestedFindings("no engine")));
   }

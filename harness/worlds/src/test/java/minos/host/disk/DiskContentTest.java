@@ -28,7 +28,7 @@ class DiskContentTest {
 
     assertEquals(0, start.writtenSince(start));
     assertEquals(1_000, before.writtenSince(start));
-    assertEquals(700, before.lostIn(with("h".repeat(512) + "x".repeat(300)), start));
+    assertEquals(700, before.lostBytes(with("h".repeat(512) + "x".repeat(300)), start));
   }
 
   @Test
@@ -36,7 +36,8 @@ class DiskContentTest {
     DiskContent before = with("x".repeat(1_024) + "\0".repeat(9_000));
 
     assertEquals(1_024, before.writtenSince(DiskContent.EMPTY));
-    assertEquals(512, before.lostIn(with("x".repeat(512) + "\0".repeat(9_512)), DiskContent.EMPTY));
+    assertEquals(
+        512, before.lostBytes(with("x".repeat(512) + "\0".repeat(9_512)), DiskContent.EMPTY));
   }
 
   @Test
@@ -44,6 +45,6 @@ class DiskContentTest {
     DiskContent start = with("a".repeat(1_024));
     DiskContent before = with("b".repeat(1_024));
 
-    assertEquals(512, before.lostIn(with("a".repeat(512) + "c".repeat(512)), start));
+    assertEquals(512, before.lostBytes(with("a".repeat(512) + "c".repeat(512)), start));
   }
 }

@@ -34,7 +34,7 @@ class HostHttpTest {
       CommandResult sent = LocalProgram.of("bash", "-s").run(Duration.ofSeconds(20), script);
 
       assertEquals(
-          "/%20?a=%25 " + body, HostHttp.Response.read(sent.output()).body(), sent::toString);
+          "/%20?a=%25 " + body, HostHttp.Response.parse(sent.output()).body(), sent::toString);
     } finally {
       Locale.setDefault(usual);
       echo.stop(0);

@@ -41,7 +41,7 @@ class HostPacketFaultsTest {
     // The stand-in counts no packets, so there is no proof.
     assertThrows(
         FaultNotInjected.class,
-        () -> faults.disturb(new Disturbance(Trouble.RATE, Map.of("n2", 100L))));
+        () -> faults.inject(new Disturbance(Trouble.RATE, Map.of("n2", 100L))));
     RemoteServers.release(nodes);
     String calls = Files.readString(folder.resolve("n1/tc"));
     assertTrue(calls.matches("(?s).*dst 192.0.2.2/32.*dst 192.0.2.102/32.*"), calls);

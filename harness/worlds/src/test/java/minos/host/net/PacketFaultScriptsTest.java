@@ -20,7 +20,7 @@ class PacketFaultScriptsTest {
 
   @Test
   void count_what_arrives_before_they_drop_a_share_of_it() {
-    String script = PacketFaultScripts.set(Trouble.LOSS, ONE_PEER);
+    String script = PacketFaultScripts.setRules(Trouble.LOSS, ONE_PEER);
 
     assertTrue(
         script.contains(
@@ -41,7 +41,7 @@ class PacketFaultScriptsTest {
     "RATE, tbf rate 200kbit burst 4kb latency 400ms"
   })
   void queue_what_is_sent_to_those_peers_only(Trouble trouble, String queue) {
-    String script = PacketFaultScripts.set(trouble, ONE_PEER);
+    String script = PacketFaultScripts.setRules(trouble, ONE_PEER);
 
     assertTrue(script.contains("parent 6d69:20 handle 6d6a: " + queue + "\n"), script);
     assertTrue(script.contains("htb default 10\n"), "all others pass");
@@ -58,7 +58,7 @@ class PacketFaultScriptsTest {
         """;
 
     assertEquals(
-        Map.of("10.213.0.3", new PacketFaultScripts.Loss(117, 21)),
+        Map.of("10.213.0.3", new PacketFaultScripts.LossStats(117, 21)),
         PacketFaultScripts.parseLosses(printed));
   }
 
@@ -73,7 +73,8 @@ class PacketFaultScriptsTest {
         """;
 
     assertEquals(
-        new PacketFaultScripts.Queue("tbf", 51, 2, 33), PacketFaultScripts.parseQueue(printed));
+        new PacketFaultScripts.QueueStats("tbf", 51, 2, 33),
+        PacketFaultScripts.parseQueue(printed));
     assertEquals("", PacketFaultScripts.parseQueue("qdisc noqueue 0: root refcnt 2").kind());
   }
 

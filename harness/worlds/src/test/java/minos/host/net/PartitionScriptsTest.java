@@ -21,7 +21,7 @@ class PartitionScriptsTest {
   @Test
   void drop_some_peers_and_only_count_the_others_all_in_one_transaction() {
     String script =
-        PartitionScripts.set(
+        PartitionScripts.setRules(
             List.of("10.0.0.2", "10.0.0.3"),
             Set.of("10.0.0.3"),
             Manner.DROP,
@@ -48,7 +48,8 @@ class PartitionScriptsTest {
   void give_each_address_to_the_tables_of_its_version() {
     List<String> peers = List.of("10.0.0.3", "fd00::3");
     String[] parts =
-        PartitionScripts.set(peers, Set.copyOf(peers), Manner.DROP, Set.of(), OptionalInt.of(22))
+        PartitionScripts.setRules(
+                peers, Set.copyOf(peers), Manner.DROP, Set.of(), OptionalInt.of(22))
             .split("ip6tables-restore", -1);
 
     assertTrue(parts[0].contains("10.0.0.3 -j DROP") && !parts[0].contains("fd00"), parts[0]);
@@ -59,7 +60,7 @@ class PartitionScriptsTest {
   @Test
   void answer_by_resets_but_never_to_one() {
     String script =
-        PartitionScripts.set(
+        PartitionScripts.setRules(
             List.of("10.0.0.3"), Set.of("10.0.0.3"), Manner.REJECT, Set.of(), OptionalInt.empty());
 
     assertTrue(

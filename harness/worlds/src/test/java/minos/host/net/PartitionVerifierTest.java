@@ -23,7 +23,7 @@ class PartitionVerifierTest {
   void names_the_cut_and_the_open_directions() {
     PartitionVerifier proof = proof(new Counter(7, true), new Counter(5, false));
 
-    assertEquals(List.of(), proof.unproven(N2_DEAF_TO_N1));
+    assertEquals(List.of(), proof.unprovenLinks(N2_DEAF_TO_N1));
     assertEquals(
         List.of("n1 to n2: 7 packets dropped", "packets passed: n2 to n1"),
         proof.observations(N2_DEAF_TO_N1));
@@ -33,8 +33,8 @@ class PartitionVerifierTest {
   void fails_where_no_packet_was_seen() {
     PartitionVerifier proof = proof(new Counter(0, true), new Counter(5, false));
 
-    assertEquals(List.of("n1 to n2: no packet arrived"), proof.unproven(N2_DEAF_TO_N1));
-    assertTrue(proof.failure(N2_DEAF_TO_N1).contains("UDP and TCP to port 9"));
+    assertEquals(List.of("n1 to n2: no packet arrived"), proof.unprovenLinks(N2_DEAF_TO_N1));
+    assertTrue(proof.failureMessage(N2_DEAF_TO_N1).contains("UDP and TCP to port 9"));
   }
 
   @Test
@@ -43,7 +43,7 @@ class PartitionVerifierTest {
 
     assertEquals(
         List.of("n1 to n2: no connection was reset"),
-        proof(new Counter(7, true), new Counter(5, false)).unproven(rejecting));
+        proof(new Counter(7, true), new Counter(5, false)).unprovenLinks(rejecting));
     assertEquals(
         List.of("n1 to n2: 7 packets dropped, 3 reset", "packets passed: n2 to n1"),
         proof(new Counter(7, true, 3), new Counter(5, false)).observations(rejecting));
@@ -58,7 +58,7 @@ class PartitionVerifierTest {
             Map.of("n1", "a1", Grudge.CLIENTS, "a0"),
             Map.of("n1", Map.of("a0", new Counter(0, true))));
 
-    assertEquals(List.of("clients to n1: no packet arrived"), proof.unproven(noClients));
+    assertEquals(List.of("clients to n1: no packet arrived"), proof.unprovenLinks(noClients));
   }
 
   @Test
@@ -70,28 +70,29 @@ class PartitionVerifierTest {
             Map.of("n1", "a1"),
             Map.of(Grudge.CLIENTS, Map.of("a1", new Counter(0, false))));
 
-    assertEquals(List.of("n1 to clients should be cut but is open"), proof.unproven(noReplies));
+    assertEquals(
+        List.of("n1 to clients should be cut but is open"), proof.unprovenLinks(noReplies));
   }
 
   @Test
   void fails_where_packets_pass_that_should_not() {
     PartitionVerifier proof = proof(new Counter(9, false), new Counter(5, false));
 
-    assertEquals(List.of("n1 to n2 should be cut but is open"), proof.unproven(N2_DEAF_TO_N1));
+    assertEquals(List.of("n1 to n2 should be cut but is open"), proof.unprovenLinks(N2_DEAF_TO_N1));
   }
 
   @Test
   void fails_where_more_is_cut_than_was_asked() {
     PartitionVerifier proof = proof(new Counter(7, true), new Counter(5, true));
 
-    assertEquals(List.of("n2 to n1 is cut but should be open"), proof.unproven(N2_DEAF_TO_N1));
+    assertEquals(List.of("n2 to n1 is cut but should be open"), proof.unprovenLinks(N2_DEAF_TO_N1));
   }
 
   @Test
   void fails_where_the_rules_are_not_there_at_all() {
     PartitionVerifier proof = PartitionVerifier.of(List.of("n1", "n2"), ADDRESSES, Map.of());
 
-    assertEquals(2, proof.unproven(Grudge.NONE).size());
+    assertEquals(2, proof.unprovenLinks(Grudge.NONE).size());
   }
 
   private static PartitionVerifier proof(Counter atN2, Counter atN1) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RelayInsertionScriptsTest {
   @Test
   void redirect_connections_to_a_peer_but_for_the_relays_own_and_reset_older_ones() {
-    String script = RelayInsertionScripts.set(List.of("10.0.0.2"));
+    String script = RelayInsertionScripts.setRules(List.of("10.0.0.2"));
 
     assertTrue(
         script.contains(

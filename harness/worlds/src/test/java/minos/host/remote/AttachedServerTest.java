@@ -97,10 +97,10 @@ class AttachedServerTest {
     long unused = listen("other", "127.0.0.2", port);
     AttachedServer server = new AttachedServer(host, Optional.of("127.0.0.3"), port);
 
-    assertTrue(server.pauseObstacle().orElseThrow().contains("does not see the process"));
+    assertTrue(server.attachForPause().orElseThrow().contains("does not see the process"));
     assertTrue(server.networkObstacle(List.of(port)).orElseThrow().contains("to no process"));
     long own = listen("store", "127.0.0.3", port);
-    assertEquals(Optional.empty(), server.pauseObstacle());
+    assertEquals(Optional.empty(), server.attachForPause());
     assertEquals(Optional.empty(), server.networkObstacle(List.of(port)));
     assertEquals(own + "\n", Files.readString(folder.resolve("run/first")));
   }
@@ -114,7 +114,7 @@ class AttachedServerTest {
     long unused = listen(proxy, "127.0.0.1", port);
     AttachedServer server = new AttachedServer(host, Optional.empty(), port);
 
-    assertTrue(server.pauseObstacle().orElseThrow().contains("belongs to " + proxy));
+    assertTrue(server.attachForPause().orElseThrow().contains("belongs to " + proxy));
     assertEquals(bypassesRules, server.networkObstacle(List.of(port)).isPresent());
   }
 

@@ -83,7 +83,7 @@ class GuardTest {
     CommandResult result =
         host.runBesideServer(Duration.ofSeconds(1), "sh", "-c", "echo $$ >pid; sleep 8");
 
-    assertEquals(CommandResult.TIMED_OUT, result.exit());
+    assertEquals(CommandResult.TIMED_OUT, result.exitCode());
     assertFalse(Files.exists(Path.of("/proc", Files.readString(folder.resolve("pid")).strip())));
     assertEquals(Optional.empty(), host.release());
   }
@@ -141,7 +141,7 @@ class GuardTest {
           host.runOrFail(
               "cd %s/run; touch attached; echo %d >first; echo 1 >boot-time"
                   .formatted(folder, server.pid()));
-      unused = host.control("signal STOP");
+      unused = host.runControl("signal STOP");
       machine.signalGuard("KILL");
       host.disconnect();
       if (hasBooted) {

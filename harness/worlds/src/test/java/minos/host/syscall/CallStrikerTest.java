@@ -72,23 +72,23 @@ class CallStrikerTest {
       Server server =
           new Server(supervisor.prepareLaunch(SupervisedScripts.fileCalls(data, calls)).start());
       try {
-        SystemCalls striker = new SupervisedServer(server, supervisor).calls();
+        SystemCalls striker = new SupervisedServer(server, supervisor).systemCalls();
         assertEquals(
             Optional.empty(),
-            striker.await(
+            striker.awaitCall(
                 CallPoint.parse("armed; before 'link x'; " + action).orElseThrow(), () -> true),
             "disarmed");
         assertEquals(
             "new",
             striker
-                .await(
+                .awaitCall(
                     CallPoint.parse("armed; before 'rename new after write'; " + action)
                         .orElseThrow(),
                     () -> false)
                 .orElseThrow()
                 .file());
         Files.createFile(root.resolve("end"));
-        striker.injectAt();
+        striker.injectAtCall();
         assertEquals(state.isGone(), server.process().waitFor(200, TimeUnit.MILLISECONDS));
         assertEquals(meanwhile, SupervisedScripts.tree(data).toString());
         striker.release();

@@ -21,7 +21,7 @@ class CallTrapTest {
   void remembers_the_other_calls_so_that_a_wrong_pattern_can_be_corrected() {
     CallTrap trap =
         new CallTrap(
-            new CallPoint("fsync wal", false, 0, CallPoint.Then.KILL, CallPoint.When.NOW),
+            new CallPoint("fsync wal", false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW),
             new CallKinds());
 
     for (String kind : List.of("write wal", "fsync wal after write", "write wal")) {
@@ -37,7 +37,8 @@ class CallTrapTest {
     String routine = kinds.count("write", Path.of("wal"), new HashMap<>(), true);
     String ofElection = kinds.count("write", Path.of("vote"), new HashMap<>(), false);
     CallPoint fault =
-        new CallPoint(CallPoint.ANY + 1, false, 0, CallPoint.Then.KILL, CallPoint.When.ARMED);
+        new CallPoint(
+            CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.ARMED);
 
     assertTrue(kinds.armedChance(ofElection, fault, 1) > 3 * kinds.armedChance(routine, fault, 1));
   }

@@ -138,7 +138,7 @@ class PowerLossAgainstRealFileSystemsTest {
         SupervisedScripts.supervisor(data, PowerLossRule.LINUX, false)) {
       SupervisedScripts.succeed(
           supervisor.prepareLaunch(SupervisedScripts.fileCalls(data, script(calls))));
-      assertEquals(Optional.empty(), supervisor.dropUnsynced(tears).spared());
+      assertEquals(Optional.empty(), supervisor.dropUnsynced(tears).sparedReason());
     }
     return SupervisedScripts.tree(data);
   }

@@ -77,7 +77,7 @@ class PowerLossOfCallsTest {
           """)
   void leaves_what_was_synced(String calls, String survives) throws IOException {
     try (ProcessSupervisor supervisor = supervisor(data, PowerLossRule.LINUX, false)) {
-      assertEquals(Optional.empty(), lossAfter(supervisor, calls).spared());
+      assertEquals(Optional.empty(), lossAfter(supervisor, calls).sparedReason());
       assertEquals(survives, tree(data).toString());
     }
   }
@@ -94,8 +94,8 @@ class PowerLossOfCallsTest {
           """)
   void says_what_it_had_to_spare(String calls, Spared spared) throws IOException {
     try (ProcessSupervisor supervisor = supervisor(data, PowerLossRule.LINUX, true)) {
-      assertEquals(Optional.of(spared), lossAfter(supervisor, calls).spared());
-      assertEquals(Set.of(spared), supervisor.kinds().spared());
+      assertEquals(Optional.of(spared), lossAfter(supervisor, calls).sparedReason());
+      assertEquals(Set.of(spared), supervisor.kindCounts().spared());
       assertEquals("{a=x}", tree(data).toString());
     }
   }
@@ -108,8 +108,9 @@ class PowerLossOfCallsTest {
             + " 'x' }; append 'a', 'y'";
     try (ProcessSupervisor supervisor = supervisor(data, PowerLossRule.LINUX, false)) {
       assertEquals(
-          Optional.of(Spared.UNSEEN_SYNCHRONOUS_WRITES), lossAfter(supervisor, calls).spared());
-      assertEquals(Optional.empty(), lossAfter(supervisor, calls).spared());
+          Optional.of(Spared.UNSEEN_SYNCHRONOUS_WRITES),
+          lossAfter(supervisor, calls).sparedReason());
+      assertEquals(Optional.empty(), lossAfter(supervisor, calls).sparedReason());
       assertEquals("{a=o*8192 x y x}", tree(data).toString());
     }
   }
@@ -127,7 +128,7 @@ class PowerLossOfCallsTest {
   void follows_posix_on_request(String calls, String survives, boolean isOnlyPosix)
       throws IOException {
     try (ProcessSupervisor supervisor = supervisor(data, PowerLossRule.POSIX, false)) {
-      assertEquals(isOnlyPosix, lossAfter(supervisor, calls).lostData().isOnlyPosix());
+      assertEquals(isOnlyPosix, lossAfter(supervisor, calls).lostData().isPosixOnly());
       assertEquals(survives, tree(data).toString());
     }
   }

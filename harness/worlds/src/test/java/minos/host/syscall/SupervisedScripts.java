@@ -31,7 +31,7 @@ final class SupervisedScripts {
    * Skips a test where no supervisor works, unless CI has found that the kernel has what it needs.
    */
   static void requireSupervisor() {
-    Optional<String> obstacle = SupervisorProbe.here().filesObstacle();
+    Optional<String> obstacle = SupervisorProbe.local().filesObstacle();
     if ("true".equals(System.getenv("MINOS_REQUIRE_SUPERVISOR"))) {
       assertEquals(Optional.empty(), obstacle);
     }
@@ -43,7 +43,7 @@ final class SupervisedScripts {
     return new ProcessSupervisor(
         data,
         data.resolveSibling("own"),
-        new ProcessSupervisor.Watch(
+        new ProcessSupervisor.WatchOptions(
             WatchedCalls.DATA_WRITES,
             rule,
             allowsAsynchronousIo,

@@ -193,7 +193,11 @@ class SupervisorTest {
       CallTrap trap =
           supervisor.setTrap(
               new CallPoint(
-                  "rename new after write", isAfter, 0, CallPoint.Then.KILL, CallPoint.When.NOW));
+                  "rename new after write",
+                  isAfter,
+                  0,
+                  CallPoint.Action.KILL,
+                  CallPoint.Timing.NOW));
       Process process =
           supervisor
               .prepareLaunch(
@@ -239,7 +243,8 @@ class SupervisorTest {
     CallKinds kinds = new CallKinds();
     Map<String, String> latest = new HashMap<>();
     CallPoint fault =
-        new CallPoint(CallPoint.ANY + 1, false, 0, CallPoint.Then.KILL, CallPoint.When.NOW);
+        new CallPoint(
+            CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW);
     String frequent = "";
     for (int write = 0; write < 10_000; write++) {
       frequent = kinds.count("write", Path.of("wal/" + write + ".log"), latest, false);
@@ -259,18 +264,19 @@ class SupervisorTest {
 
   @Test
   void avoids_the_calls_that_another_run_has_hit_only_if_they_share_their_hits() {
-    CallPoint fault = new CallPoint("write wal", false, 0, CallPoint.Then.KILL, CallPoint.When.NOW);
+    CallPoint fault =
+        new CallPoint("write wal", false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW);
     CallKinds earlier = new CallKinds();
     CallKinds later = new CallKinds();
     Map<String, Integer> shared = new HashMap<>();
-    earlier.countHitsIn(shared);
+    earlier.shareHitCounts(shared);
     for (int call = 0; call < 1_000; call++) {
       earlier.recordHit(fault);
       later.count(call % 2 == 0 ? "write" : "fsync", Path.of("wal"), new HashMap<>(), false);
     }
     double alone = later.pickProbability("write wal", fault, 0);
 
-    later.countHitsIn(shared);
+    later.shareHitCounts(shared);
 
     assertTrue(later.pickProbability("write wal", fault, 0) < alone / 10);
   }

@@ -220,7 +220,7 @@ class UnsyncedDataTest {
     int onlyPosix = 0;
     for (int seed = 0; seed < 200; seed++) {
       Trial trial = trial(rule, seed);
-      if (trial.data.dropUnsynced(Optional.of(new SplittableRandom(seed))).isOnlyPosix()) {
+      if (trial.data.dropUnsynced(Optional.of(new SplittableRandom(seed))).isPosixOnly()) {
         onlyPosix++;
         continue;
       }

@@ -76,8 +76,8 @@ class MessageDeliveryFaultsTest {
 
   private MessageNetwork post(Optional<Latency> latency, MessageLog log) {
     MessageNetwork post = new MessageNetwork(time, NODES, latency, 7, log);
-    NODES.forEach(
-        name -> post.join(name, message -> seen.add(name + " " + message.path("text").asText())));
+    NODES.forEach(name ->
+        post.register(name, message -> seen.add(name + " " + message.path("text").asText())));
     return post;
   }
 

@@ -52,7 +52,7 @@ class MessageNetworkTest {
     logs.add(log);
     MessageNetwork made = new MessageNetwork(time, List.of("n1", "n2"), latency, seed, log);
     for (String name : List.of("n1", "n2", "client")) {
-      made.join(name, message -> seen.add(name + " got " + message.path("text").asText()));
+      made.register(name, message -> seen.add(name + " got " + message.path("text").asText()));
     }
     return made;
   }
@@ -139,7 +139,7 @@ class MessageNetworkTest {
     MessageNetwork post = post(0);
     post.send("n1", "n2", text("one"));
     pass(SECOND);
-    post.leave("n2");
+    post.unregister("n2");
     post.send("n1", "n2", text("two"));
     pass(SECOND);
     close();

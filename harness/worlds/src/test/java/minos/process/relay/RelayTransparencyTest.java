@@ -132,9 +132,9 @@ class RelayTransparencyTest {
 
   @Test
   void looks_like_a_direct_one_if_it_is_redirected(@TempDir Path data) throws IOException {
-    assumeTrue(SupervisorProbe.here().connectObstacle().isEmpty());
-    ProcessSupervisor.Watch watch =
-        new ProcessSupervisor.Watch(
+    assumeTrue(SupervisorProbe.local().connectObstacle().isEmpty());
+    ProcessSupervisor.WatchOptions watch =
+        new ProcessSupervisor.WatchOptions(
             WatchedCalls.NONE,
             PowerLossRule.LINUX,
             false,
@@ -151,7 +151,7 @@ class RelayTransparencyTest {
   void looks_like_a_direct_one_at_a_link_port() throws IOException {
     String direct = output(calling(port));
     relay.ports().openLink(link, server, port);
-    relay.ports().followServers();
+    relay.ports().mirrorServers();
 
     assertEquals(direct, output(calling(link).withArguments("retry until the link has opened")));
     assertThrows(IOException.class, () -> new ServerSocket(link).close(), "it stays reserved");

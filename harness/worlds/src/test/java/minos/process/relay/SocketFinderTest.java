@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import minos.process.relay.SocketTable.End;
+import minos.process.relay.SocketTable.Endpoint;
 import minos.time.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -25,10 +25,10 @@ class SocketFinderTest {
 
   @Test
   void share_readings_while_they_wait_also_if_they_find_nothing() throws Exception {
-    CompletableFuture<List<End>> slowTable = new CompletableFuture<>();
+    CompletableFuture<List<Endpoint>> slowTable = new CompletableFuture<>();
     SocketFinder finder =
         new SocketFinder(table -> readings.incrementAndGet() == 1 ? slowTable.join() : List.of());
-    List<FutureTask<Optional<End>>> searches =
+    List<FutureTask<Optional<Endpoint>>> searches =
         Stream.generate(() -> new FutureTask<>(() -> finder.find(end -> true))).limit(20).toList();
     List<Thread> threads = searches.stream().map(Thread.ofPlatform().daemon()::start).toList();
     assertTrue(
@@ -38,7 +38,7 @@ class SocketFinderTest {
 
     slowTable.complete(List.of());
 
-    for (FutureTask<Optional<End>> search : searches) {
+    for (FutureTask<Optional<Endpoint>> search : searches) {
       assertEquals(Optional.empty(), search.get());
     }
     assertTrue(readings.get() <= 4, readings + " readings of two tables");
@@ -48,7 +48,7 @@ class SocketFinderTest {
   void never_use_a_reading_that_began_before_them() throws IOException {
     SocketFinder finder =
         new SocketFinder(
-            table -> List.of(new End("", "", "", "inode " + readings.incrementAndGet())));
+            table -> List.of(new Endpoint("", "", "", "inode " + readings.incrementAndGet())));
 
     assertEquals("inode 1", finder.find(end -> true).orElseThrow().inode());
     assertEquals("inode 2", finder.find(end -> true).orElseThrow().inode());

@@ -244,7 +244,7 @@ class TcpRelayTest {
     Optional<String> listed =
         new SocketFinder(SocketTable::read)
             .find(end -> end.port() == from.getPort() && end.remotePort() == to.getPort())
-            .map(SocketTable.End::inode);
+            .map(SocketTable.Endpoint::inode);
 
     assertEquals(
         listed.orElseThrow(),

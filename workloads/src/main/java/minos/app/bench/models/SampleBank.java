@@ -1,14 +1,14 @@
 package minos.app.bench.models;
 
 import static minos.app.bench.models.SampleObject.call;
-import static minos.app.bench.models.SampleObject.with;
+import static minos.app.bench.models.SampleObject.withElement;
 
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import minos.model.Call;
 
-/** Accounts with transfers that need enough money, and a read of all balances. */
+/** Accounts with transfers (no overdrafts) and a read of all balances. */
 final class SampleBank implements SampleObject<List<Long>> {
   private static final int ACCOUNTS = 5;
 
@@ -23,7 +23,7 @@ final class SampleBank implements SampleObject<List<Long>> {
   }
 
   @Override
-  public Call draw(List<Long> state, SplittableRandom random) {
+  public Call randomCall(List<Long> state, SplittableRandom random) {
     long from = random.nextLong(ACCOUNTS);
     long to = (from + random.nextLong(1, ACCOUNTS)) % ACCOUNTS;
     return random.nextBoolean() ? call("read") : call("transfer", from, to, random.nextLong(1, 51));
@@ -40,6 +40,8 @@ final class SampleBank implements SampleObject<List<Long>> {
     return state.get(from) < amount
         ? new Effect<>(state, false)
         : new Effect<>(
-            with(with(state, from, state.get(from) - amount), to, state.get(to) + amount), true);
+            withElement(
+                withElement(state, from, state.get(from) - amount), to, state.get(to) + amount),
+            true);
   }
 }

@@ -11,29 +11,29 @@ import minos.model.Call;
 /**
  * Clients that use a {@link SampleObject} without pauses.
  *
- * @param timeouts the share of calls without an answer; half of them take effect
- * @param isWrong whether a read in the last tenth has an impossible result
+ * @param timeoutRate the share of calls without an answer; half of them take effect
+ * @param isFalsified whether a read in the last tenth has an impossible result
  */
 public record SampleClients(
-    int operations, int clients, double timeouts, boolean isWrong, long seed) {
+    int operations, int clients, double timeoutRate, boolean isFalsified, long seed) {
   public <S> History history(SampleObject<S> object) {
     SplittableRandom random = new SplittableRandom(seed);
     List<TimedCall> calls = new ArrayList<>();
-    long[] freeSince = new long[clients];
+    long[] idleSince = new long[clients];
     S state = object.initial();
-    boolean needsWrongRead = isWrong;
+    boolean needsWrongRead = isFalsified;
     long now = 0;
     while (calls.size() < operations) {
       int client = random.nextInt(clients);
-      long start = freeSince[client];
+      long start = idleSince[client];
       if (start > ++now) {
         continue;
       }
       long end = now + random.nextInt(1, clients + 1);
-      freeSince[client] = end + 1;
-      Call call = object.draw(state, random);
+      idleSince[client] = end + 1;
+      Call call = object.randomCall(state, random);
       SampleObject.Effect<S> effect = object.apply(state, call);
-      if (random.nextDouble() < timeouts) {
+      if (random.nextDouble() < timeoutRate) {
         calls.add(TimedCall.unknown(client, call.f(), call.argument(), start));
         state = random.nextBoolean() ? effect.state() : state;
       } else {

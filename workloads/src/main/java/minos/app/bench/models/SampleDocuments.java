@@ -1,14 +1,14 @@
 package minos.app.bench.models;
 
 import static minos.app.bench.models.SampleObject.call;
-import static minos.app.bench.models.SampleObject.with;
+import static minos.app.bench.models.SampleObject.withElement;
 
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import minos.model.Call;
 
-/** Documents with put, delete and a scan of a range; the state has the content of each, or 0. */
+/** Documents with put, delete and range scan; the state is each document's content, or 0. */
 final class SampleDocuments implements SampleObject<List<Long>> {
   private static final int DOCUMENTS = 8;
 
@@ -23,7 +23,7 @@ final class SampleDocuments implements SampleObject<List<Long>> {
   }
 
   @Override
-  public Call draw(List<Long> state, SplittableRandom random) {
+  public Call randomCall(List<Long> state, SplittableRandom random) {
     long id = random.nextLong(DOCUMENTS);
     return switch (random.nextInt(5)) {
       case 0, 1 -> call("put", id, random.nextLong(1, 1000));
@@ -36,8 +36,8 @@ final class SampleDocuments implements SampleObject<List<Long>> {
   public Effect<List<Long>> apply(List<Long> state, String f, List<Long> arguments) {
     int id = arguments.getFirst().intValue();
     return switch (f) {
-      case "put" -> new Effect<>(with(state, id, arguments.getLast()), true);
-      case "delete" -> new Effect<>(with(state, id, 0), state.get(id) != 0);
+      case "put" -> new Effect<>(withElement(state, id, arguments.getLast()), true);
+      case "delete" -> new Effect<>(withElement(state, id, 0), state.get(id) != 0);
       default -> new Effect<>(state, state.subList(id, arguments.getLast().intValue()));
     };
   }

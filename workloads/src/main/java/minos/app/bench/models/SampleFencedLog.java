@@ -1,7 +1,7 @@
 package minos.app.bench.models;
 
 import static minos.app.bench.models.SampleObject.call;
-import static minos.app.bench.models.SampleObject.with;
+import static minos.app.bench.models.SampleObject.withElement;
 
 import java.util.List;
 import java.util.SplittableRandom;
@@ -25,7 +25,7 @@ final class SampleFencedLog implements SampleObject<List<Long>> {
   }
 
   @Override
-  public Call draw(List<Long> state, SplittableRandom random) {
+  public Call randomCall(List<Long> state, SplittableRandom random) {
     if (random.nextInt(20) == 0) {
       return call("fence", state.getFirst() + 1);
     }
@@ -44,7 +44,7 @@ final class SampleFencedLog implements SampleObject<List<Long>> {
       return new Effect<>(state, false);
     }
     if (f.equals("fence")) {
-      return new Effect<>(with(state, 0, token), true);
+      return new Effect<>(withElement(state, 0, token), true);
     }
     long checksum = (31 * state.get(2) + arguments.getLast()) % PRIME;
     return new Effect<>(List.of(state.getFirst(), state.get(1) + 1, checksum), state.get(1));

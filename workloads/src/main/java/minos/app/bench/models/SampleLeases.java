@@ -1,14 +1,14 @@
 package minos.app.bench.models;
 
 import static minos.app.bench.models.SampleObject.call;
-import static minos.app.bench.models.SampleObject.with;
+import static minos.app.bench.models.SampleObject.withElement;
 
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import minos.model.Call;
 
-/** Leases that an owner takes and gives back; the state has the owner of each, or 0. */
+/** Leases with grant and revoke; the state is each lease's owner, or 0. */
 final class SampleLeases implements SampleObject<List<Long>> {
   private static final int LEASES = 4;
 
@@ -23,7 +23,7 @@ final class SampleLeases implements SampleObject<List<Long>> {
   }
 
   @Override
-  public Call draw(List<Long> state, SplittableRandom random) {
+  public Call randomCall(List<Long> state, SplittableRandom random) {
     long lease = random.nextLong(LEASES);
     return switch (random.nextInt(3)) {
       case 0 -> call("grant", lease, random.nextLong(1, 100));
@@ -38,9 +38,10 @@ final class SampleLeases implements SampleObject<List<Long>> {
     long owner = state.get(lease);
     long caller = arguments.getLast();
     return switch (f) {
-      case "grant" -> new Effect<>(owner == 0 ? with(state, lease, caller) : state, owner == 0);
+      case "grant" ->
+          new Effect<>(owner == 0 ? withElement(state, lease, caller) : state, owner == 0);
       case "revoke" ->
-          new Effect<>(owner == caller ? with(state, lease, 0) : state, owner == caller);
+          new Effect<>(owner == caller ? withElement(state, lease, 0) : state, owner == caller);
       default -> new Effect<>(state, owner);
     };
   }

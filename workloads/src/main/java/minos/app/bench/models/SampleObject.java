@@ -27,7 +27,7 @@ public interface SampleObject<S> {
   S initial();
 
   /** A random call that makes sense in a state, such as the release of a lease that is held. */
-  Call draw(S state, SplittableRandom random);
+  Call randomCall(S state, SplittableRandom random);
 
   Effect<S> apply(S state, String f, List<Long> arguments);
 
@@ -56,7 +56,7 @@ public interface SampleObject<S> {
     return new Call(f, List.of(arguments), false, null);
   }
 
-  static List<Long> with(List<Long> state, long index, long value) {
+  static List<Long> withElement(List<Long> state, long index, long value) {
     List<Long> changed = new ArrayList<>(state);
     changed.set((int) index, value);
     return changed;

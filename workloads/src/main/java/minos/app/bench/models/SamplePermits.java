@@ -21,7 +21,7 @@ final class SamplePermits implements SampleObject<List<Long>> {
   }
 
   @Override
-  public Call draw(List<Long> state, SplittableRandom random) {
+  public Call randomCall(List<Long> state, SplittableRandom random) {
     return switch (random.nextInt(3)) {
       case 0 -> call("acquire", random.nextLong(1, 4));
       case 1 -> call("release", random.nextLong(1, 4));
@@ -34,8 +34,8 @@ final class SamplePermits implements SampleObject<List<Long>> {
     if (f.equals("read")) {
       return new Effect<>(state, state.getFirst());
     }
-    long free = state.getFirst() + (f.equals("release") ? 1 : -1) * arguments.getFirst();
-    boolean fits = free >= 0 && free <= PERMITS;
-    return new Effect<>(fits ? List.of(free) : state, fits);
+    long freePermits = state.getFirst() + (f.equals("release") ? 1 : -1) * arguments.getFirst();
+    boolean isInRange = freePermits >= 0 && freePermits <= PERMITS;
+    return new Effect<>(isInRange ? List.of(freePermits) : state, isInRange);
   }
 }

@@ -1,4 +1,4 @@
-/** Five objects as users of porcupine model them, for the benchmark of the general search. */
+/** Five objects modelled as Porcupine users would, to benchmark the general search. */
 @NullMarked
 package minos.app.bench.models;
 

@@ -15,9 +15,9 @@ import minos.yaml.MalformedYamlException;
  * The cluster that the compose file of a project starts.
  *
  * @param groups the groups of services; at least one is a target of faults
- * @param ignored the compose settings that Minos does not apply
+ * @param ignoredSettings the compose settings that Minos does not apply
  */
-record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignored) {
+record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignoredSettings) {
 
   /**
    * Reads the first compose file of a folder; empty if there is none, or if it starts no server.
@@ -26,8 +26,8 @@ record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignor
     for (String name : ComposeFile.STANDARD_FILE_NAMES) {
       if (Files.isRegularFile(folder.resolve(name))) {
         ComposeFile compose = ComposeFile.read(folder.resolve(name), Map.of());
-        List<String> ignored = compose.ignored(compose.startedServices(List.of()));
-        return Optional.of(new ComposeCluster(name, ServiceGroup.of(compose), ignored))
+        List<String> ignoredSettings = compose.ignored(compose.startedServices(List.of()));
+        return Optional.of(new ComposeCluster(name, ServiceGroup.of(compose), ignoredSettings))
             .filter(it -> it.groups.stream().anyMatch(ServiceGroup::isFaultTarget));
       }
     }
@@ -38,13 +38,14 @@ record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignor
   ServiceGroup clientFacingGroup() {
     return Collections.min(
         groups,
-        Comparator.comparing(ServiceGroup::kind).thenComparingInt(group -> -group.containers()));
+        Comparator.comparing(ServiceGroup::kind)
+            .thenComparingInt(group -> -group.containerCount()));
   }
 
   boolean isCluster() {
     return groups.stream()
             .filter(ServiceGroup::isFaultTarget)
-            .mapToInt(ServiceGroup::containers)
+            .mapToInt(ServiceGroup::containerCount)
             .sum()
         > 1;
   }

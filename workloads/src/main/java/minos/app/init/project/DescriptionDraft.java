@@ -1,6 +1,6 @@
 package minos.app.init.project;
 
-import static minos.app.init.project.DescriptionText.OPEN;
+import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
 import static minos.app.init.project.DescriptionText.quoted;
 
 import java.io.IOException;
@@ -16,8 +16,8 @@ import minos.text.TextFiles;
 import minos.yaml.MalformedYamlException;
 
 /**
- * Writes a description from the compose file or the Dockerfile of a project, and leaves open what
- * they do not show.
+ * Drafts a description from a project's compose file or Dockerfile, and marks what is unknown as
+ * OPEN.
  */
 public final class DescriptionDraft {
   /** The built-in clients of Minos, keyed by the default port of their stores. */
@@ -47,7 +47,7 @@ public final class DescriptionDraft {
    */
   public static String of(Path folder, Consumer<String> warn) throws IOException {
     DescriptionDraft draft = new DescriptionDraft(folder);
-    Path dockerfile = folder.resolve(DockerfileFacts.NAME);
+    Path dockerfile = folder.resolve(DockerfileFacts.FILE_NAME);
     Optional<ComposeCluster> compose = Optional.empty();
     try {
       compose =
@@ -56,7 +56,7 @@ public final class DescriptionDraft {
     } catch (MalformedYamlException | TextFiles.EncodingException e) {
       warn.accept("the compose file is not used: " + e.getMessage());
     }
-    Optional<String> port = compose.flatMap(it -> it.clientFacingGroup().port());
+    Optional<String> port = compose.flatMap(it -> it.clientFacingGroup().clientPort());
     if (compose.isPresent()) {
       draft.writeServices(compose.get());
     } else if (Files.isRegularFile(dockerfile)) {
@@ -66,7 +66,8 @@ public final class DescriptionDraft {
       draft.writeContainer(facts, port);
     } else {
       draft.text.line(
-          "command: ./store --port {client} --data {data}", OPEN + "what starts one server?");
+          "command: ./store --port {client} --data {data}",
+          OPEN_PREFIX + "what starts one server?");
       draft.text.line("ports: [client]");
     }
     port.map(CLIENTS_BY_PORT::get)
@@ -82,8 +83,8 @@ public final class DescriptionDraft {
    */
   private void writeServices(ComposeCluster compose) {
     text.line("compose: " + compose.file(), "starts its services as they are");
-    if (!compose.ignored().isEmpty()) {
-      text.line("# Not applied: " + String.join(", ", compose.ignored()));
+    if (!compose.ignoredSettings().isEmpty()) {
+      text.line("# Not applied: " + String.join(", ", compose.ignoredSettings()));
     }
     ServiceGroup clientFacingGroup = compose.clientFacingGroup();
     if (compose.groups().size() == 1) {
@@ -95,7 +96,7 @@ public final class DescriptionDraft {
     for (ServiceGroup group : compose.groups()) {
       text.line(
           "  " + quoted(group.name()) + ":",
-          group.containers() + (group.containers() == 1 ? " container" : " containers"));
+          group.containerCount() + (group.containerCount() == 1 ? " container" : " containers"));
       text.line("    nodes: " + names(group));
       switch (group.kind()) {
         case JOB -> text.line("    once: true", "guessed: it ends when it has done its work");
@@ -117,7 +118,7 @@ public final class DescriptionDraft {
 
   /** Writes the client port of a role, unless it is the first port that its service lists. */
   private void writePort(String indent, ServiceGroup group, boolean isNeeded) {
-    Optional<String> port = group.port();
+    Optional<String> port = group.clientPort();
     if (group.declaredPorts().isEmpty()
         ? !isNeeded
         : port.equals(group.declaredPorts().stream().findFirst())) {
@@ -127,30 +128,35 @@ public final class DescriptionDraft {
         indent + "ports: [{client: " + port.orElse("8080") + "}]",
         port.isPresent()
             ? "guessed: the usual port of this store"
-            : OPEN + "which port is for clients?");
+            : OPEN_PREFIX + "which port is for clients?");
   }
 
   private void writeContainer(DockerfileFacts dockerfile, Optional<String> port) {
-    text.line("build: .", "each server is a container from " + DockerfileFacts.NAME);
+    text.line("build: .", "each server is a container from " + DockerfileFacts.FILE_NAME);
     if (!dockerfile.startsServer()) {
-      text.line("command: ./store", OPEN + "what starts one server? The image starts nothing");
+      text.line(
+          "command: ./store", OPEN_PREFIX + "what starts one server? The image starts nothing");
     }
     text.line(
         "ports: [{client: " + port.orElse("8080") + "}]",
-        port.isPresent() ? "the first that it exposes" : OPEN + "which port is for clients?");
+        port.isPresent()
+            ? "the first that it exposes"
+            : OPEN_PREFIX + "which port is for clients?");
     text.line("member: '{address}:{client}'");
-    text.line("# environment: {PEERS: '{others}'}", OPEN + "how does a server learn its peers?");
+    text.line(
+        "# environment: {PEERS: '{others}'}", OPEN_PREFIX + "how does a server learn its peers?");
     if (!dockerfile.hasVolume()) {
-      text.line("# data: [/var/lib/store]", OPEN + "where is the data? Faults of disks need that");
+      text.line(
+          "# data: [/var/lib/store]", OPEN_PREFIX + "where is the data? Faults of disks need that");
     }
   }
 
   /** Writes example read and write requests, marked as open questions. */
   public static void writeExampleRequests(DescriptionText text) {
-    text.line("read:", OPEN + "which request reads a key?");
+    text.line("read:", OPEN_PREFIX + "which request reads a key?");
     text.line("  http: GET http://{address}:{client}/{key}");
     text.line("  absent: 404");
-    text.line("write:", OPEN + "which request writes one?");
+    text.line("write:", OPEN_PREFIX + "which request writes one?");
     text.line("  http: PUT http://{address}:{client}/{key}");
     text.line("  body: '{value}'");
   }

@@ -8,7 +8,7 @@ import minos.store.description.StoreDescription;
 /** The lines of a store description that {@code minos init} writes. */
 public final class DescriptionText {
   /** The prefix of a comment with a question that only the user can answer. */
-  public static final String OPEN = StoreDescription.OPEN_QUESTION_PREFIX;
+  public static final String OPEN_PREFIX = StoreDescription.OPEN_QUESTION_PREFIX;
 
   private static final int COMMENT_COLUMN = 40;
 
@@ -47,7 +47,7 @@ public final class DescriptionText {
       line(indent + "body: " + quoted(body));
     }
     if (!headers.isEmpty()) {
-      line(indent + "headers: " + JsonTrees.tree(headers));
+      line(indent + "headers: " + JsonTrees.toTree(headers));
     }
   }
 
@@ -57,7 +57,7 @@ public final class DescriptionText {
       return value;
     }
     return value.contains("\n")
-        ? JsonTrees.tree(value).toString()
+        ? JsonTrees.toTree(value).toString()
         : "'" + value.replace("'", "''") + "'";
   }
 

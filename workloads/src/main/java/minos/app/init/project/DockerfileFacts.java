@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param startsServer whether it has a command
  */
 record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServer) {
-  static final String NAME = "Dockerfile";
+  static final String FILE_NAME = "Dockerfile";
 
   private static final Pattern INSTRUCTION = Pattern.compile("\\s*([A-Za-z]+)\\s+(.*)");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)(?::-([^}]*))?\\}?");

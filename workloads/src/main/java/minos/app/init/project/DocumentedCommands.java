@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 public record DocumentedCommands(Path folder) {
   public static final String PROCFILE = "Procfile";
 
-  private static final int OFFERS_MAX = 12;
+  private static final int SUGGESTIONS_MAX = 12;
   private static final int FIRST_PORT = 5000;
   private static final int PORT_STEP = 100;
 
   /** Matches a common start command, or a command with an argument that looks like a port. */
-  private static final Pattern START =
+  private static final Pattern START_COMMAND =
       Pattern.compile(
           "(\\w+=\\S+ +)*(\\S*(start|run|cluster)\\S*\\.sh|npm start|(go|cargo) run|\\S+ --?config"
               + "|(\\.?/|\\$?\\w+/|(python3?|java|node) ).*\\b\\d{4,5})\\b.*");
@@ -28,9 +28,9 @@ public record DocumentedCommands(Path folder) {
   public static List<String> ofProcfile(Path file) throws IOException {
     List<String> entries = lines(file).filter(line -> line.matches("[\\w-]+:.+")).toList();
     return IntStream.range(0, entries.size())
-        .mapToObj(at ->
+        .mapToObj(i ->
             "export PORT=%d; %s"
-                .formatted(FIRST_PORT + PORT_STEP * at, entries.get(at).split(":", 2)[1].strip()))
+                .formatted(FIRST_PORT + PORT_STEP * i, entries.get(i).split(":", 2)[1].strip()))
         .toList();
   }
 
@@ -48,13 +48,14 @@ public record DocumentedCommands(Path folder) {
             .forEach(lines::add);
       }
     }
-    Stream<String> starts =
+    Stream<String> startCommands =
         Files.isRegularFile(folder.resolve(PROCFILE))
             ? Stream.of(PROCFILE)
-            : lines.stream().filter(START.asMatchPredicate());
+            : lines.stream().filter(START_COMMAND.asMatchPredicate());
     Stream<String> requests =
         lines.stream().filter(line -> line.matches("(grp)?curl .*(localhost|127\\.0\\.0\\.1).*"));
-    return Stream.concat(starts.limit(OFFERS_MAX), requests.limit(OFFERS_MAX)).toList();
+    return Stream.concat(startCommands.limit(SUGGESTIONS_MAX), requests.limit(SUGGESTIONS_MAX))
+        .toList();
   }
 
   /** Joins lines that end with a backslash. */

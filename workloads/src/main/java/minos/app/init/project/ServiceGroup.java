@@ -24,7 +24,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
    * Words by which the servers of one cluster differ, as in {@code redis-master} and {@code
    * redis-replica-2}.
    */
-  private static final Pattern VARIANT =
+  private static final Pattern REPLICA_WORD =
       Pattern.compile(
           "(^|[-_.])(master|primary|leader|seed|first|slave|replica|secondary|follower|standby|arbiter|node|one|two|three)s?(?=$|[-_.])");
 
@@ -39,7 +39,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
   private static final Pattern GATEWAY = Pattern.compile("(mongos|tidb|vtgate|.*router|.*gateway)");
 
   /** Default client ports, by a word in the name of the service or image; the first match wins. */
-  private static final List<String> PORTS =
+  private static final List<String> DEFAULT_PORTS =
       List.of(
           "sentinel 26379",
           "tserver 5433",
@@ -64,7 +64,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
           "elasticsearch 9200",
           "clickhouse 8123");
 
-  /** The kinds of roles, beginning with the kind that clients most likely connect to. */
+  /** The kinds of roles, most likely client-facing first. */
   enum Kind {
     GATEWAY,
     SERVER,
@@ -86,17 +86,17 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
                     Collectors.toList()));
     boolean hasCluster =
         groups.values().stream().anyMatch(group -> ComposeFile.containerCount(group) > 1);
-    Set<String> names = new HashSet<>(List.of("env", "var"));
+    Set<String> usedNames = new HashSet<>(List.of("env", "var"));
     List<ServiceGroup> all = new ArrayList<>();
     for (List<ComposeService> group : groups.values()) {
       String first = group.getFirst().name();
       String stem = stem(first).isEmpty() ? "node" : stem(first);
       boolean isTaken =
-          names.contains(stem)
-              || (file.names().contains(stem)
+          usedNames.contains(stem)
+              || (file.serviceNames().contains(stem)
                   && group.stream().noneMatch(it -> it.name().equals(stem)));
       String name = group.size() == 1 || isTaken ? first : stem;
-      names.add(name);
+      usedNames.add(name);
       all.add(new ServiceGroup(name, group, kind(file, group, hasCluster)));
     }
     return all;
@@ -105,7 +105,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
   private static String stem(String name) {
     String unnumbered =
         name.toLowerCase(Locale.ROOT).replaceFirst("([-_.]?\\d+[a-z]?|[-_.][a-e])$", "");
-    return VARIANT.matcher(unnumbered).replaceAll("").replaceFirst("^[-_.]+", "");
+    return REPLICA_WORD.matcher(unnumbered).replaceAll("").replaceFirst("^[-_.]+", "");
   }
 
   private static String imageName(ComposeService service) {
@@ -142,15 +142,15 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
     return kind != Kind.HELPER && kind != Kind.JOB;
   }
 
-  int containers() {
+  int containerCount() {
     return ComposeFile.containerCount(services);
   }
 
   /**
-   * The default client port for a store of this name, unless the service lists only other ports;
-   * otherwise its first listed port.
+   * The store's default client port if the service lists it or lists none; otherwise its first
+   * listed port.
    */
-  Optional<String> port() {
+  Optional<String> clientPort() {
     Optional<String> defaultPort = defaultPort(services.getFirst());
     return defaultPort
         .filter(port -> declaredPorts().isEmpty() || declaredPorts().contains(port))
@@ -164,7 +164,7 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
   private static Optional<String> defaultPort(ComposeService service) {
     return Stream.of(service.name(), imageName(service))
         .flatMap(name ->
-            PORTS.stream()
+            DEFAULT_PORTS.stream()
                 .map(entry -> entry.split(" ", 2))
                 .filter(entry -> name.contains(entry[0]))
                 .map(entry -> entry[1]))

@@ -1,6 +1,6 @@
 package minos.app.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN;
+import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
 import static minos.app.init.project.DescriptionText.quoted;
 import static minos.app.init.watch.RequestProbe.VALUE;
 
@@ -36,7 +36,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   private static final Pattern AROUND_VALUE =
       Pattern.compile("(\\{key}|[A-Za-z]*)[\\p{Punct} ]*" + VALUE + "( *[^\\s\\d])?");
 
-  /** "Not the leader" is clear, but "leadership lost" is not. */
+  /** "Not the leader" is definite; "leadership lost" is not. */
   private static final String NOT_LEADER =
       "(?i).*((no[tn]?|wrong)[ _]?(the |a )?(leader|primary)|follower|is_?leader.*false).*";
 
@@ -56,7 +56,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
    *
    * @param answers the answers for a key that has a value, the leader's first
    */
-  void describeRead(List<Answer> answers, long key, Answer absent, long absentKey) {
+  void describeRead(List<Answer> answers, long key, Answer absentAnswer, long absentKey) {
     request.describe(text, "  ", "{address}:{client}");
     Answer valueAnswer = answers.getFirst();
     String valuePointer =
@@ -78,27 +78,29 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
             .filter(
                 it -> !RequestProbe.hasValue(it) && it.status() != RequestProbe.NO_ANSWER_STATUS)
             .findFirst();
-    Optional<Answer> sameStatusRefusal = refusal.filter(it -> it.status() == absent.status());
+    Optional<Answer> sameStatusRefusal = refusal.filter(it -> it.status() == absentAnswer.status());
     boolean isAmbiguous =
-        sameStatusRefusal.filter(it -> exactRule(it).equals(exactRule(absent))).isPresent();
-    JsonNode value = json(absent).at(valuePointer);
+        sameStatusRefusal.filter(it -> exactRule(it).equals(exactRule(absentAnswer))).isPresent();
+    JsonNode value = json(absentAnswer).at(valuePointer);
     boolean isEmpty =
-        isSuccess(absent)
-            && flags(absent).containsAll(successFlags)
+        isSuccess(absentAnswer)
+            && statusFlags(absentAnswer).containsAll(successFlags)
             && (value.isNull() || (value.isTextual() && value.asText().isBlank()));
     // An empty value means "absent" anyway.
-    if (!isEmpty && absent.status() != RequestProbe.NO_ANSWER_STATUS) {
-      String rule = absenceRule(absent, valueAnswer, sameStatusRefusal.filter(any -> !isAmbiguous));
-      String doubt = rule.matches(ABSENCE) ? "" : OPEN + "does an error never look like this? ";
-      text.line("  absent: " + rule, doubt + "For an absent key, the store " + absent);
+    if (!isEmpty && absentAnswer.status() != RequestProbe.NO_ANSWER_STATUS) {
+      String rule =
+          absenceRule(absentAnswer, valueAnswer, sameStatusRefusal.filter(any -> !isAmbiguous));
+      String question =
+          rule.matches(ABSENCE) ? "" : OPEN_PREFIX + "does an error never look like this? ";
+      text.line("  absent: " + rule, question + "For an absent key, the store " + absentAnswer);
     }
     if (isAmbiguous) {
       text.line(
           "  # %sdo followers serve reads? For a key that exists, one %s; a run counts that as a stale read"
-              .formatted(OPEN, refusal.orElseThrow()));
+              .formatted(OPEN_PREFIX, refusal.orElseThrow()));
     } else {
       refusal
-          .flatMap(it -> distinguishingRule(it, List.of(valueAnswer, absent)))
+          .flatMap(it -> distinguishingRule(it, List.of(valueAnswer, absentAnswer)))
           .ifPresent(rule -> text.line("  fail: " + rule, "a follower " + refusal.orElseThrow()));
     }
   }
@@ -106,21 +108,25 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   /**
    * Writes the write request and its rules.
    *
-   * @param written the answers to writes that took effect, the leader's first
+   * @param appliedWrites the answers to writes that took effect, the leader's first
    */
-  void describeWrite(List<Answer> written, List<Answer> refused) {
+  void describeWrite(List<Answer> appliedWrites, List<Answer> refusedWrites) {
     request.describe(text, "  ", "{address}:{client}");
     if (request instanceof ClientCommand) {
       text.line(
           "  # "
-              + OPEN
+              + OPEN_PREFIX
               + "does this client retry? A write that it sends twice makes a correct store look"
               + " wrong, so turn its retries off");
     }
-    Answer success = written.getFirst();
+    Answer success = appliedWrites.getFirst();
     Optional<Answer> refusal =
-        refused.stream().filter(it -> it.status() != RequestProbe.NO_ANSWER_STATUS).findFirst();
-    successRule(written.stream().filter(this::isSuccess).toList(), refusal.filter(this::isSuccess))
+        refusedWrites.stream()
+            .filter(it -> it.status() != RequestProbe.NO_ANSWER_STATUS)
+            .findFirst();
+    successRule(
+            appliedWrites.stream().filter(this::isSuccess).toList(),
+            refusal.filter(this::isSuccess))
         .ifPresent(
             rule -> text.line("  ok: " + rule, "after any other answer, the outcome is unknown"));
     refusal
@@ -128,52 +134,54 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
         .ifPresent(rule ->
             text.line(
                 (rule.matches(NOT_LEADER) ? "  " : "  # ") + "fail: " + rule,
-                OPEN
+                OPEN_PREFIX
                     + "does such a write never take effect? It did not when a follower "
                     + refusal.orElseThrow()));
   }
 
   /** Many clients and gRPC services report their errors with the status of a success. */
-  private Optional<String> successRule(List<Answer> written, Optional<Answer> refusal) {
-    if (written.isEmpty()) {
+  private Optional<String> successRule(List<Answer> appliedWrites, Optional<Answer> refusal) {
+    if (appliedWrites.isEmpty()) {
       return Optional.empty();
     }
-    Answer first = written.getFirst();
-    List<String> flags = commonFlags(written);
-    if (!flags.isEmpty() && refusal.filter(it -> flags(it).containsAll(flags)).isEmpty()) {
+    Answer first = appliedWrites.getFirst();
+    List<String> flags = commonFlags(appliedWrites);
+    if (!flags.isEmpty() && refusal.filter(it -> statusFlags(it).containsAll(flags)).isEmpty()) {
       return Optional.of(flagsRule(first, flags));
     }
     if (refusal.isPresent()) {
       return distinguishingRule(first, List.of(refusal.get()))
           .or(() -> Optional.of(exactRule(first)));
     }
-    boolean areIdentical = written.stream().map(this::exactRule).distinct().count() == 1;
+    boolean areIdentical = appliedWrites.stream().map(this::exactRule).distinct().count() == 1;
     if (areIdentical && first.text().strip().matches("[^\\d\\n]{1,40}")) {
       return Optional.of(exactRule(first));
     }
-    return request instanceof ClientCommand ? Optional.of(noErrorRule(written)) : Optional.empty();
+    return request instanceof ClientCommand
+        ? Optional.of(noErrorRule(appliedWrites))
+        : Optional.empty();
   }
 
   /**
    * A rule for a client whose output varies: it requires a success word that the client always
    * prints, and forbids error words.
    */
-  private static String noErrorRule(List<Answer> written) {
-    String has =
-        phrases(written.getFirst())
+  private static String noErrorRule(List<Answer> appliedWrites) {
+    String hasClause =
+        phrases(appliedWrites.getFirst())
             .filter(it ->
                 it.matches(SUCCESS)
-                    && written.stream().allMatch(each -> fullOutput(each).contains(it)))
+                    && appliedWrites.stream().allMatch(each -> fullOutput(each).contains(it)))
             .findFirst()
             .map("has: '\\b%s\\b', "::formatted)
             .orElse("");
-    String lacks =
+    String errorRegex =
         ERROR_WORDS.stream()
             .filter(word ->
-                written.stream()
+                appliedWrites.stream()
                     .noneMatch(it -> fullOutput(it).toLowerCase(Locale.ROOT).contains(word)))
             .collect(Collectors.joining("|"));
-    return "{status: 0, %slacks: '(?i)%s'}".formatted(has, lacks);
+    return "{status: 0, %slacks: '(?i)%s'}".formatted(hasClause, errorRegex);
   }
 
   /**
@@ -181,22 +189,23 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
    * is none.
    */
   private String describeValue(Answer valueAnswer, long key) {
-    Optional<String> pointer = pointer(json(valueAnswer));
-    Matcher around = AROUND_VALUE.matcher(valueAnswer.text().replace("" + key, "{key}"));
+    Optional<String> pointer = valuePointer(json(valueAnswer));
+    Matcher valueContext = AROUND_VALUE.matcher(valueAnswer.text().replace("" + key, "{key}"));
     if (pointer.isEmpty()
         && valueAnswer.text().lines().anyMatch(line -> line.strip().equals(VALUE))) {
       text.line(
           "  # "
-              + OPEN
+              + OPEN_PREFIX
               + "can it print only the value? Turn off its log, which would count as a part of the"
               + " value");
-    } else if (pointer.isEmpty() && around.find()) {
+    } else if (pointer.isEmpty() && valueContext.find()) {
       text.line(
-          "  value: " + quoted(around.group().replace(VALUE, "{value}")),
+          "  value: " + quoted(valueContext.group().replace(VALUE, "{value}")),
           "the store " + valueAnswer);
     } else if (pointer.isEmpty()) {
       text.line(
-          "  # value: /value", OPEN + "where is " + VALUE + " in what the store " + valueAnswer);
+          "  # value: /value",
+          OPEN_PREFIX + "where is " + VALUE + " in what the store " + valueAnswer);
     } else if (!pointer.get().isEmpty()) {
       text.line("  value: " + quoted(pointer.get().replace("" + key, "{key}")));
     }
@@ -204,39 +213,41 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   }
 
   /**
-   * Returns the rule for an absent key. The status alone suffices only if it is "not found" and no
-   * refusal has it; any other status is shared with errors.
+   * Returns the rule for an absent key. Uses the status alone only if it is "not found" and no
+   * refusal shares it; other statuses may also mean errors.
    */
-  private String absenceRule(Answer absent, Answer valueAnswer, Optional<Answer> refusal) {
-    String status = request.statusName(absent.status());
+  private String absenceRule(Answer absentAnswer, Answer valueAnswer, Optional<Answer> refusal) {
+    String status = request.statusName(absentAnswer.status());
     if (refusal.isEmpty() && List.of("404", "NOT_FOUND").contains(status)) {
       return status;
     }
     List<Answer> otherAnswers = Stream.concat(Stream.of(valueAnswer), refusal.stream()).toList();
-    List<String> flags = flags(absent);
+    List<String> flags = statusFlags(absentAnswer);
     boolean mentionsAbsence =
-        phrases(absent).anyMatch(it -> it.matches("(?i).*no.*(found|exist).*"));
-    if (!mentionsAbsence && otherAnswers.stream().noneMatch(it -> flags(it).containsAll(flags))) {
-      return flagsRule(absent, flags);
+        phrases(absentAnswer).anyMatch(it -> it.matches("(?i).*no.*(found|exist).*"));
+    if (!mentionsAbsence
+        && otherAnswers.stream().noneMatch(it -> statusFlags(it).containsAll(flags))) {
+      return flagsRule(absentAnswer, flags);
     }
     // Protobuf's JSON leaves out an optional field that is not set, such as the value.
     Optional<String> withoutField =
         json(valueAnswer)
             .propertyStream()
             .map(Map.Entry::getKey)
-            .filter(it -> refusal.isEmpty() && json(absent).isObject() && !json(absent).has(it))
+            .filter(it ->
+                refusal.isEmpty() && json(absentAnswer).isObject() && !json(absentAnswer).has(it))
             .findFirst()
             .map(it -> "{status: %s, lacks: '\"%s\"'}".formatted(status, it));
     Optional<String> emptyList =
-        Optional.of(rule(absent, "\\[]"))
+        Optional.of(rule(absentAnswer, "\\[]"))
             .filter(any ->
-                absent.text().contains("[]")
+                absentAnswer.text().contains("[]")
                     && otherAnswers.stream().noneMatch(it -> it.text().contains("[]")));
-    return distinguishingRule(absent, otherAnswers)
+    return distinguishingRule(absentAnswer, otherAnswers)
         .or(() -> emptyList)
         .or(() -> withoutField)
-        .or(() -> lineWithKey(absent))
-        .orElse(exactRule(absent));
+        .or(() -> keyLineRule(absentAnswer))
+        .orElse(exactRule(absentAnswer));
   }
 
   /**
@@ -244,30 +255,30 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
    * the others lack. Phrases about the leader are preferred.
    */
   private Optional<String> distinguishingRule(Answer answer, List<Answer> others) {
-    Stream<String> words =
+    Stream<String> uniquePhrases =
         phrases(answer)
             .filter(it -> others.stream().noneMatch(other -> fullOutput(other).contains(it)));
     Stream<String> flags =
-        flags(answer).stream()
+        statusFlags(answer).stream()
             .filter(it ->
                 it.matches(".*(true|false)")
-                    && others.stream().noneMatch(other -> flags(other).contains(it)));
-    boolean hasOwnStatus = others.stream().noneMatch(it -> it.status() == answer.status());
-    return Stream.concat(words, flags)
+                    && others.stream().noneMatch(other -> statusFlags(other).contains(it)));
+    boolean hasUniqueStatus = others.stream().noneMatch(it -> it.status() == answer.status());
+    return Stream.concat(uniquePhrases, flags)
         .max(
             Comparator.comparing((String it) ->
                     it.matches(NOT_LEADER) || it.matches("(?i).*no.*(leader|found|exist).*"))
                 .thenComparingInt(String::length))
         .map(it -> rule(answer, it))
-        .or(() -> Optional.of(request.statusName(answer.status())).filter(any -> hasOwnStatus));
+        .or(() -> Optional.of(request.statusName(answer.status())).filter(any -> hasUniqueStatus));
   }
 
-  /** For a client that prints a log around its answer: the rest of the last line with the key. */
-  private Optional<String> lineWithKey(Answer answer) {
+  /** For a client that logs around its answer: matches what follows the key in its last line. */
+  private Optional<String> keyLineRule(Answer answer) {
     boolean hasLog =
         answer.text().strip().contains("\n")
             && answer.text().matches("(?s).*\\d\\d:\\d\\d:\\d\\d.*");
-    return Pattern.compile("\\b" + RequestProbe.ANY_KEY + "\\b(.+)")
+    return Pattern.compile("\\b" + RequestProbe.KEY_REGEX + "\\b(.+)")
         .matcher(hasLog ? answer.text() : "")
         .results()
         .reduce((earlier, later) -> later)
@@ -281,7 +292,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   private String exactRule(Answer answer) {
     String answerRegex =
         Pattern.quote(answer.text().strip())
-            .replaceAll(RequestProbe.ANY_KEY, "\\\\E\\\\d+\\\\Q")
+            .replaceAll(RequestProbe.KEY_REGEX, "\\\\E\\\\d+\\\\Q")
             .replaceAll("(?i)((?:leader|term)[a-z_]*\\W+[a-z-]*)\\d+", "$1\\\\E\\\\d+\\\\Q");
     return answer.text().isBlank()
         ? "{status: %s, lacks: '\\S'}".formatted(request.statusName(answer.status()))
@@ -300,7 +311,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   }
 
   /** A regular expression for each field such as {@code "success": true} or {@code "error": ""}. */
-  private static List<String> flags(Answer answer) {
+  private static List<String> statusFlags(Answer answer) {
     return json(answer)
         .propertyStream()
         .filter(it ->
@@ -314,8 +325,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   private static List<String> commonFlags(List<Answer> answers) {
     return answers.stream()
         .limit(1)
-        .flatMap(first -> flags(first).stream())
-        .filter(flag -> answers.stream().allMatch(it -> flags(it).contains(flag)))
+        .flatMap(first -> statusFlags(first).stream())
+        .filter(flag -> answers.stream().allMatch(it -> statusFlags(it).contains(flag)))
         .toList();
   }
 
@@ -333,7 +344,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     return answer.text() + "\n" + answer.errors();
   }
 
-  private static Optional<String> pointer(JsonNode node) {
+  private static Optional<String> valuePointer(JsonNode node) {
     if (node.isValueNode()) {
       return Optional.ofNullable(
           Map.of(VALUE, "", Base64Text.encode(VALUE), TextTemplate.BASE64)
@@ -344,14 +355,14 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     IntStream.range(0, node.isArray() ? node.size() : 0)
         .forEach(at -> children.put("" + at, node.get(at)));
     return children.entrySet().stream()
-        .flatMap(it -> pointer(it.getValue()).map(rest -> "/" + it.getKey() + rest).stream())
+        .flatMap(it -> valuePointer(it.getValue()).map(rest -> "/" + it.getKey() + rest).stream())
         .findFirst();
   }
 
   private static JsonNode json(Answer answer) {
     return JsonTrees.tryParse(answer.text())
         .filter(it -> !it.isMissingNode())
-        .orElse(JsonTrees.tree(answer.text()));
+        .orElse(JsonTrees.toTree(answer.text()));
   }
 
   private boolean isSuccess(Answer answer) {

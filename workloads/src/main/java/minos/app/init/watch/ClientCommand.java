@@ -25,8 +25,8 @@ record ClientCommand(String text) implements ExampleRequest {
   }
 
   @Override
-  public OptionalInt portAmong(List<Integer> listening) {
-    return Pattern.compile(PlaceholderFinder.anyOf(listening))
+  public OptionalInt findPort(List<Integer> openPorts) {
+    return Pattern.compile(PlaceholderFinder.anyPortRegex(openPorts))
         .matcher(text)
         .results()
         .mapToInt(it -> Integer.parseInt(it.group()))
@@ -39,7 +39,7 @@ record ClientCommand(String text) implements ExampleRequest {
    */
   @Override
   public ClientCommand withPortPlaceholder(List<Integer> ports) {
-    String port = PlaceholderFinder.anyOf(ports);
+    String port = PlaceholderFinder.anyPortRegex(ports);
     String server = LOCAL_HOST + ":" + port;
     return new ClientCommand(
         text.replaceAll(server + "([,; ](\\w+://)?" + server + ")*", PROBE_ADDRESS)
@@ -47,8 +47,8 @@ record ClientCommand(String text) implements ExampleRequest {
   }
 
   @Override
-  public ClientCommand withText(String other) {
-    return new ClientCommand(other);
+  public ClientCommand withText(String newText) {
+    return new ClientCommand(newText);
   }
 
   /** Omits the program, its files, the option names, and the server address. */
@@ -59,7 +59,7 @@ record ClientCommand(String text) implements ExampleRequest {
         .map(word -> word.replaceFirst("^-[\\w.-]+", "").replaceAll("\\S*\\{client}|\\\\[rn]", " "))
         .filter(word -> !word.matches("\\.\\S*|\\S+\\.[a-z]+"))
         // A word with blanks is a value, or a line such as "SET foo bar".
-        .flatMap(word -> ExampleRequest.split(word.replace(' ', ',') + "," + word).stream())
+        .flatMap(word -> ExampleRequest.tokenize(word.replace(' ', ',') + "," + word).stream())
         .filter(part -> part.matches("\\w.*") && !part.matches(LOCAL_HOST))
         .toList();
   }

@@ -29,7 +29,7 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
       Pattern.compile("(?:http://)?" + LOCAL_HOST + ":(\\d{1,5})([/?].*)?");
 
   /** Options that change only what curl prints, or how long it tries. */
-  private static final Pattern IGNORED =
+  private static final Pattern IGNORED_FLAGS =
       Pattern.compile(
           "-[fgiksvLNS4#]|--(silent|show-error|fail(-with-body)?|include|verbose|insecure|globoff|compressed|ipv4|http1\\.1|location(-trusted)?|post30\\d|no-buffer|no-progress-meter|retry-connrefused|retry-all-errors)");
 
@@ -46,13 +46,13 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
   static CurlCommand of(ToolArguments arguments) {
     Options options = new Options();
     while (arguments.hasNext()) {
-      String word = arguments.next();
-      if (word.matches("(?s)-[^-].+")) { // as in -sXPUT
-        arguments.push(
-            (SHORT_WITH_VALUE.indexOf(word.charAt(1)) < 0 ? "-" : "") + word.substring(2));
-        word = word.substring(0, 2);
+      String argument = arguments.next();
+      if (argument.matches("(?s)-[^-].+")) { // as in -sXPUT
+        arguments.pushBack(
+            (SHORT_WITH_VALUE.indexOf(argument.charAt(1)) < 0 ? "-" : "") + argument.substring(2));
+        argument = argument.substring(0, 2);
       }
-      options.add(word, arguments);
+      options.add(argument, arguments);
     }
     return options.request();
   }
@@ -64,8 +64,8 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
     private String url = "";
     private boolean hasDataInQuery;
 
-    void add(String word, ToolArguments rest) {
-      switch (word) {
+    void add(String argument, ToolArguments rest) {
+      switch (argument) {
         case "-X", "--request" -> method = rest.nextValue();
         case "-G", "--get" -> hasDataInQuery = true;
         case "-H", "--header" -> headers.add(rest.nextValue());
@@ -73,35 +73,35 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
         case "-b", "--cookie" -> headers.add("Cookie: " + rest.nextValue());
         case "-u", "--user" ->
             headers.add("Authorization: Basic " + Base64Text.encode(rest.nextValue()));
-        case "-d", "--data", "--data-binary", "--json" -> data.add(rest.nextBody(word));
+        case "-d", "--data", "--data-binary", "--json" -> data.add(rest.nextBody(argument));
         case "--data-raw" -> data.add(rest.nextValue());
         case "--data-urlencode" ->
             data.add(
-                URLEncoder.encode(rest.nextBody(word), StandardCharsets.UTF_8)
+                URLEncoder.encode(rest.nextBody(argument), StandardCharsets.UTF_8)
                     .replaceFirst("%3D", "="));
         case "--url" -> url = rest.nextValue();
-        default -> addOther(word, rest);
+        default -> addOther(argument, rest);
       }
     }
 
-    private void addOther(String word, ToolArguments rest) {
-      if (IGNORED_WITH_VALUE.matcher(word).matches()) {
+    private void addOther(String argument, ToolArguments rest) {
+      if (IGNORED_WITH_VALUE.matcher(argument).matches()) {
         String unused = rest.nextValue();
-      } else if (URL.matcher(word).matches()) {
-        url = word;
-      } else if (word.startsWith("-") && !IGNORED.matcher(word).matches()) {
-        throw ToolArguments.unknownOption(word);
+      } else if (URL.matcher(argument).matches()) {
+        url = argument;
+      } else if (argument.startsWith("-") && !IGNORED_FLAGS.matcher(argument).matches()) {
+        throw ToolArguments.unknownOption(argument);
       }
     }
 
     CurlCommand request() {
-      Matcher local = URL.matcher(url);
-      if (!local.matches()) {
+      Matcher urlMatch = URL.matcher(url);
+      if (!urlMatch.matches()) {
         throw new IllegalArgumentException(
             "expected a curl command for HTTP on this machine, such as 'curl"
                 + " localhost:8080/key/foo'");
       }
-      String path = Objects.requireNonNullElse(local.group(2), "").replaceFirst("^/?", "/");
+      String path = Objects.requireNonNullElse(urlMatch.group(2), "").replaceFirst("^/?", "/");
       String body = hasDataInQuery ? "" : data.toString();
       if (hasDataInQuery && data.length() > 0) {
         path += (path.contains("?") ? "&" : "?") + data;
@@ -113,7 +113,7 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
       String defaultMethod = body.isEmpty() ? "GET" : "POST";
       return new CurlCommand(
           method.isEmpty() ? defaultMethod : method,
-          Integer.parseInt(local.group(1)),
+          Integer.parseInt(urlMatch.group(1)),
           path,
           headers,
           body);
@@ -121,7 +121,7 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
   }
 
   @Override
-  public OptionalInt portAmong(List<Integer> listening) {
+  public OptionalInt findPort(List<Integer> openPorts) {
     return OptionalInt.of(port);
   }
 
@@ -131,14 +131,14 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
   }
 
   @Override
-  public CurlCommand withText(String other) {
-    String[] parts = other.split(PART_SEPARATOR, -1);
+  public CurlCommand withText(String newText) {
+    String[] parts = newText.split(PART_SEPARATOR, -1);
     return new CurlCommand(method, port, parts[1], parts[0].lines().toList(), parts[2]);
   }
 
   @Override
   public List<String> candidateTokens() {
-    return ExampleRequest.split(path + "/" + body);
+    return ExampleRequest.tokenize(path + "/" + body);
   }
 
   @Override

@@ -40,9 +40,9 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
   }
 
   /** The destination port of the request; empty if it names none. */
-  OptionalInt portAmong(List<Integer> listening);
+  OptionalInt findPort(List<Integer> openPorts);
 
-  /** A copy that can go to each of these ports. */
+  /** A copy with a placeholder for these ports. */
   default ExampleRequest withPortPlaceholder(List<Integer> ports) {
     return this;
   }
@@ -50,24 +50,24 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
   /** The parts of the request that may contain a key, a value or an id, as one string. */
   String text();
 
-  ExampleRequest withText(String other);
+  ExampleRequest withText(String newText);
 
   /** The words that may be a key or a value. */
   List<String> candidateTokens();
 
-  /** Replaces the last occurrence of a part, which in {@code {"key": "key"}} is the key. */
-  default ExampleRequest withPlaceholder(String part, String placeholder) {
-    // Base64 padding is replaced together with the part.
+  /** Replaces a token's last occurrence, so that {@code {"key": "key"}} keeps its field name. */
+  default ExampleRequest withPlaceholder(String token, String placeholder) {
+    // Base64 padding is replaced with the token.
     String padding = placeholder.contains(TextTemplate.BASE64) ? "=*" : "";
-    String last =
+    String lastMatchRegex =
         "(?s)(.*)(?<![\\w-])"
-            + Pattern.quote(part)
+            + Pattern.quote(token)
             + "(?![\\w-]|\\|base64})(?<!\\{key|\\{client)"
             + padding;
-    return withText(text().replaceFirst(last, "$1" + placeholder));
+    return withText(text().replaceFirst(lastMatchRegex, "$1" + placeholder));
   }
 
-  static List<String> split(String text) {
+  static List<String> tokenize(String text) {
     return Stream.of(text.replace("{request-id}", "").split("[/?&={}\\[\\]\"':,]"))
         .map(String::strip)
         .filter(it -> !it.isEmpty())
@@ -77,7 +77,7 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
   static Map<String, String> headersByName(List<String> headers) {
     return headers.stream()
         .map(it -> it.split(":\\s*", 2))
-        .collect(Collectors.toMap(it -> it[0], it -> it[it.length - 1], (one, other) -> other));
+        .collect(Collectors.toMap(it -> it[0], it -> it[it.length - 1], (first, second) -> second));
   }
 
   RequestTemplate template();

@@ -81,15 +81,15 @@ record GrpcurlCommand(
   private static Map<String, List<String>> options(ToolArguments arguments) {
     Map<String, List<String>> options = new HashMap<>();
     while (arguments.hasNext()) {
-      String word = arguments.next();
-      String[] parts = word.replaceFirst("^--", "-").split("=", 2);
-      String name = word.startsWith("-") ? parts[0].replace("-rpc-header", "-H") : "";
+      String argument = arguments.next();
+      String[] parts = argument.replaceFirst("^--", "-").split("=", 2);
+      String name = argument.startsWith("-") ? parts[0].replace("-rpc-header", "-H") : "";
       if (parts.length == 2 && !name.isEmpty()) {
-        arguments.push(parts[1]);
+        arguments.pushBack(parts[1]);
       }
       String value =
           switch (name) {
-            case "" -> word;
+            case "" -> argument;
             case "-d" -> arguments.nextBody(name);
             case "-H", "-proto", "-import-path", "-max-time", "-connect-timeout" ->
                 arguments.nextValue();
@@ -104,9 +104,9 @@ record GrpcurlCommand(
     return options;
   }
 
-  /** Minos finds imports in the folders above a file by itself, so only other folders are named. */
-  private static List<String> protos(List<String> names, List<String> roots, Path project) {
-    List<Path> folders = roots.stream().map(it -> project.resolve(it).normalize()).toList();
+  /** Omits import paths that are ancestors of a file; Minos searches those anyway. */
+  private static List<String> protos(List<String> names, List<String> importPaths, Path project) {
+    List<Path> folders = importPaths.stream().map(it -> project.resolve(it).normalize()).toList();
     List<Path> files =
         names.stream()
             .map(name ->
@@ -117,13 +117,15 @@ record GrpcurlCommand(
                     .orElse(project.resolve(name))
                     .normalize())
             .toList();
-    Stream<Path> others =
+    Stream<Path> extraFolders =
         folders.stream().filter(folder -> files.stream().noneMatch(it -> it.startsWith(folder)));
-    return Stream.concat(files.stream(), others).map(it -> "./" + project.relativize(it)).toList();
+    return Stream.concat(files.stream(), extraFolders)
+        .map(it -> "./" + project.relativize(it))
+        .toList();
   }
 
   @Override
-  public OptionalInt portAmong(List<Integer> listening) {
+  public OptionalInt findPort(List<Integer> openPorts) {
     return OptionalInt.of(port);
   }
 
@@ -133,8 +135,8 @@ record GrpcurlCommand(
   }
 
   @Override
-  public GrpcurlCommand withText(String other) {
-    String[] parts = other.split(PART_SEPARATOR, -1);
+  public GrpcurlCommand withText(String newText) {
+    String[] parts = newText.split(PART_SEPARATOR, -1);
     return new GrpcurlCommand(
         port, method, protos, definition, parts[0].lines().toList(), parts[1]);
   }
@@ -142,7 +144,7 @@ record GrpcurlCommand(
   /** Without the names of fields. */
   @Override
   public List<String> candidateTokens() {
-    return ExampleRequest.split(body.replaceAll("\"\\w+\"\\s*:", ""));
+    return ExampleRequest.tokenize(body.replaceAll("\"\\w+\"\\s*:", ""));
   }
 
   @Override
@@ -158,7 +160,7 @@ record GrpcurlCommand(
 
   @Override
   public String statusName(int status) {
-    return GrpcClient.statuses().get(status);
+    return GrpcClient.statusNames().get(status);
   }
 
   @Override

@@ -22,7 +22,7 @@ enum KnownProtocol {
   POSTGRESQL("\0\0\0\b\4\322\26/", "[SN]", "5432"),
   MYSQL("", ".*_password.*", "3306");
 
-  private static final int ANSWER_MILLIS = 1_000;
+  private static final int TIMEOUT_MILLIS = 1_000;
 
   private final String greeting;
   private final String answerRegex;
@@ -50,7 +50,7 @@ enum KnownProtocol {
       text.line("operations: [read, write]", "remove this line if the store has scripts and lists");
     }
     if (this == REDIS || this == ETCD) {
-      cluster.beginWrites();
+      cluster.clearStartupSyncs();
       ports.forEach(port -> exchange(port, writeRequest()));
     }
   }
@@ -65,7 +65,7 @@ enum KnownProtocol {
 
   private static String exchange(int port, String request) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout(ANSWER_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
       byte[] bytes = new byte[1 << 10];
       int length = Math.max(0, socket.getInputStream().read(bytes));

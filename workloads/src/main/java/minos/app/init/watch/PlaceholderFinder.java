@@ -28,11 +28,11 @@ final class PlaceholderFinder {
 
   PlaceholderFinder(List<Map<String, Integer>> ports) {
     this.ports = ports;
-    this.anyPort = anyOf(ports.stream().flatMap(it -> it.values().stream()).toList());
+    this.anyPort = anyPortRegex(ports.stream().flatMap(it -> it.values().stream()).toList());
   }
 
   /** A regular expression for any of some ports. */
-  static String anyOf(List<Integer> ports) {
+  static String anyPortRegex(List<Integer> ports) {
     return ports.stream()
         .map(String::valueOf)
         .collect(Collectors.joining("|", "(?<!\\d)(?:", ")(?!\\d)"));
@@ -50,41 +50,42 @@ final class PlaceholderFinder {
    * @param mayRename whether names such as a, b and c may become {@code {id}}
    */
   List<String> generalize(List<String> observed, boolean mayRename) {
-    List<String> plain = observed.stream().map(this::withLoopback).toList();
-    Optional<String> earlier = memberTemplate;
-    List<String> texts = plain;
+    List<String> normalized = observed.stream().map(this::withLoopback).toList();
+    Optional<String> oldTemplate = memberTemplate;
+    List<String> texts = normalized;
     for (String separator : List.of(",", ";", " ")) {
       for (String group : List.of(Placeholders.MEMBERS, Placeholders.OTHERS)) {
-        texts = withList(texts, separator, group);
+        texts = replaceLists(texts, separator, group);
       }
     }
     List<String> templates = templates(texts, mayRename);
     // A server that keeps its name A would not find itself in a list of n1, n2 and n3.
     if (templates.size() > 1
-        && !memberTemplate.equals(earlier)
+        && !memberTemplate.equals(oldTemplate)
         && memberTemplate.orElse("").contains("{id}")) {
-      memberTemplate = earlier;
-      return templates(plain, mayRename);
+      memberTemplate = oldTemplate;
+      return templates(normalized, mayRename);
     }
     return templates;
   }
 
-  private List<String> templates(List<String> all, boolean mayRename) {
-    List<Integer> servers = IntStream.range(0, all.size()).boxed().toList();
+  private List<String> templates(List<String> strings, boolean mayRename) {
+    List<Integer> servers = IntStream.range(0, strings.size()).boxed().toList();
     List<String> perServer =
         servers.stream()
-            .map(at -> commonTemplate(List.of(all.get(at)), List.of(at), false).orElseThrow())
+            .map(i -> commonTemplate(List.of(strings.get(i)), List.of(i), false).orElseThrow())
             .toList();
-    return commonTemplate(all, servers, mayRename)
+    return commonTemplate(strings, servers, mayRename)
         .map(List::of)
         .or(() ->
-            commonTemplate(all.subList(1, all.size()), servers.subList(1, all.size()), false)
+            commonTemplate(
+                    strings.subList(1, strings.size()), servers.subList(1, strings.size()), false)
                 .map(rest -> List.of(perServer.getFirst(), rest)))
         .orElse(perServer);
   }
 
   /** Replaces the ports with placeholders in a string that belongs to no server. */
-  String withPorts(String text) {
+  String replacePorts(String text) {
     return commonTemplate(List.of(withLoopback(text)), List.of(-1), false).orElseThrow();
   }
 
@@ -94,9 +95,9 @@ final class PlaceholderFinder {
   }
 
   /** Replaces a list of servers with a placeholder, if every string contains such a list. */
-  private List<String> withList(List<String> texts, String separator, String group) {
+  private List<String> replaceLists(List<String> texts, String separator, String group) {
     String elementChars = "[^\\s'\"\\[\\]" + separator + "]*";
-    Pattern lists =
+    Pattern listPattern =
         Pattern.compile(
             "%1$s(?:%2$s%1$s)+".formatted(elementChars + anyPort + elementChars, separator));
     String placeholder =
@@ -107,25 +108,25 @@ final class PlaceholderFinder {
     Optional<String> elementTemplate = memberTemplate;
     List<String> replaced = new ArrayList<>();
     for (String text : texts) {
-      int self = replaced.size();
-      List<Integer> listed =
+      int serverIndex = replaced.size();
+      List<Integer> listedServers =
           IntStream.range(0, ports.size())
-              .filter(at -> at != self || group.equals(Placeholders.MEMBERS))
+              .filter(i -> i != serverIndex || group.equals(Placeholders.MEMBERS))
               .boxed()
               .toList();
-      for (MatchResult list : lists.matcher(text).results().toList()) {
-        List<String> elements = lastElements(list.group(), separator, listed.size());
+      for (MatchResult list : listPattern.matcher(text).results().toList()) {
+        List<String> elements = lastElements(list.group(), separator, listedServers.size());
         Optional<String> candidate =
-            commonTemplate(elements, listed, true)
-                .filter(it -> !it.contains("{n1.") && elements.size() == listed.size());
-        if (replaced.size() == self
+            commonTemplate(elements, listedServers, true)
+                .filter(it -> !it.contains("{n1.") && elements.size() == listedServers.size());
+        if (replaced.size() == serverIndex
             && candidate.isPresent()
             && candidate.equals(elementTemplate.or(() -> candidate))) {
           elementTemplate = candidate;
           replaced.add(text.replace(String.join(separator, elements), placeholder));
         }
       }
-      if (replaced.size() == self) {
+      if (replaced.size() == serverIndex) {
         return texts;
       }
     }
@@ -138,11 +139,11 @@ final class PlaceholderFinder {
    * --peers=a:1,b:2}.
    */
   private static List<String> lastElements(String list, String separator, int count) {
-    List<String> all = new ArrayList<>(List.of(list.split(separator)));
-    while (all.getFirst().split("=", -1).length > all.getLast().split("=", -1).length) {
-      all.set(0, all.getFirst().split("=", 2)[1]);
+    List<String> elements = new ArrayList<>(List.of(list.split(separator)));
+    while (elements.getFirst().split("=", -1).length > elements.getLast().split("=", -1).length) {
+      elements.set(0, elements.getFirst().split("=", 2)[1]);
     }
-    return all.subList(Math.max(0, all.size() - count), all.size());
+    return elements.subList(Math.max(0, elements.size() - count), elements.size());
   }
 
   /**
@@ -158,32 +159,32 @@ final class PlaceholderFinder {
     if (rows.size() != servers.size() || rows.stream().map(List::size).distinct().count() != 1) {
       return Optional.empty();
     }
-    StringBuilder common = new StringBuilder();
-    for (int at = 0; at < rows.getFirst().size(); at++) {
-      int tokenIndex = at;
+    StringBuilder template = new StringBuilder();
+    for (int i = 0; i < rows.getFirst().size(); i++) {
+      int tokenIndex = i;
       List<String> column = rows.stream().map(row -> row.get(tokenIndex)).toList();
       // A timeout of 5000 is not the port 5000.
-      boolean isAmount =
-          common
-              .substring(Math.max(0, common.length() - 20))
+      boolean isQuantity =
+          template
+              .substring(Math.max(0, template.length() - 20))
               .matches("(?is).*(timeout|ms|interval|size|count)\\W+");
       Optional<String> token =
-          isAmount && Set.copyOf(column).size() == 1
+          isQuantity && Set.copyOf(column).size() == 1
               ? Optional.of(column.getFirst())
               : generalizeToken(column, servers, mayRename);
       if (token.isEmpty()) {
         return token;
       }
-      common.append(token.get());
+      template.append(token.get());
     }
-    return Optional.of(common.toString());
+    return Optional.of(template.toString());
   }
 
   private Optional<String> generalizeToken(
       List<String> column, List<Integer> servers, boolean mayRename) {
     for (String name : servers.getFirst() < 0 ? Set.<String>of() : ports.getFirst().keySet()) {
       if (column.equals(
-          servers.stream().map(at -> String.valueOf(ports.get(at).get(name))).toList())) {
+          servers.stream().map(i -> String.valueOf(ports.get(i).get(name))).toList())) {
         return Optional.of("{" + name + "}");
       }
     }
@@ -191,10 +192,10 @@ final class PlaceholderFinder {
     if (Set.copyOf(column).size() == 1) {
       return IntStream.range(0, ports.size())
           .boxed()
-          .flatMap(at ->
-              ports.get(at).entrySet().stream()
+          .flatMap(i ->
+              ports.get(i).entrySet().stream()
                   .filter(port -> first.equals(port.getValue().toString()))
-                  .map(port -> "{n%d.%s}".formatted(at + 1, port.getKey())))
+                  .map(port -> "{n%d.%s}".formatted(i + 1, port.getKey())))
           .findFirst()
           .or(() -> Optional.of(first));
     }
@@ -202,22 +203,19 @@ final class PlaceholderFinder {
       return offsetPlaceholder(
           "number",
           column.stream().map(Integer::valueOf).toList(),
-          servers.stream().map(at -> at + 1).toList());
+          servers.stream().map(i -> i + 1).toList());
     }
     return Optional.of("{id}")
         .filter(any ->
             mayRename && Set.copyOf(column).size() == column.size() && first.matches("[A-Za-z]+"));
   }
 
-  /**
-   * Returns a placeholder such as {@code {number|-1}}, if all values are equally far from their
-   * bases.
-   */
+  /** Returns a placeholder such as {@code {number|-1}}, if values[i] - bases[i] is constant. */
   static Optional<String> offsetPlaceholder(
       String base, List<Integer> values, List<Integer> bases) {
     List<Integer> offsets =
         IntStream.range(0, values.size())
-            .mapToObj(at -> values.get(at) - bases.get(at))
+            .mapToObj(i -> values.get(i) - bases.get(i))
             .distinct()
             .toList();
     return Optional.of(offsets.getFirst())

@@ -1,6 +1,6 @@
 package minos.app.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN;
+import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,26 +24,26 @@ import minos.time.RealTime;
 import minos.time.WallClock;
 
 /**
- * Finds out from an example of a write and of a read where key, value and id go, and collects the
- * answers from which {@link AnswerRules} are made.
+ * Infers the positions of key, value and id from an example write and read, and collects the
+ * answers for {@link AnswerRules}.
  */
 final class RequestProbe {
   /** A value to look for in answers and files. */
   static final String VALUE = "73519046";
 
   /** Matches the keys of a probe, which fit into 32 bits. */
-  static final String ANY_KEY = "\\d{9}";
+  static final String KEY_REGEX = "\\d{9}";
 
   /** The status of a request that got no answer. */
   static final int NO_ANSWER_STATUS = -1;
 
-  private static final String BEFORE_ID = "\"?\\s*[:= ]\\s*\"?)[\\w-]+";
+  private static final String ID_VALUE_REGEX = "\"?\\s*[:= ]\\s*\"?)[\\w-]+";
   private static final Pattern CLIENT_ID =
-      Pattern.compile("(?i)((?:client|clerk|session)(?:[-_]?id|(?=\"?[:=]))" + BEFORE_ID);
+      Pattern.compile("(?i)((?:client|clerk|session)(?:[-_]?id|(?=\"?[:=]))" + ID_VALUE_REGEX);
   private static final Pattern REQUEST_ID =
       Pattern.compile(
           "(?i)(\\b(?:(?:request|req|command|op|msg|message)[-_]?id|idempotency[-_]?key|(?:seq|sequence|serial)(?:[-_]?(?:num|number|no|id))?|nonce)"
-              + BEFORE_ID);
+              + ID_VALUE_REGEX);
 
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
@@ -51,7 +51,7 @@ final class RequestProbe {
   private static final Duration CLIENT_COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration ROUND_PAUSE = Duration.ofSeconds(1);
-  private static final Duration ELECTION_LIMIT = Duration.ofSeconds(20);
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
 
   private final RequestSender sender;
   private final List<Integer> ports;
@@ -63,7 +63,7 @@ final class RequestProbe {
    */
   private long nextKey = 100_000_000 + WallClock.now().getEpochSecond() % 800_000 * 1000;
 
-  private long id = nextKey;
+  private long lastRequestId = nextKey;
 
   private record RequestPair(ExampleRequest write, ExampleRequest read) {
     RequestPair withIds() {
@@ -87,23 +87,23 @@ final class RequestProbe {
         new RequestPair(write.withPortPlaceholder(ports), read.withPortPlaceholder(ports));
   }
 
-  void describe(DescriptionText text) throws BadArguments {
+  void probeAndDescribe(DescriptionText text) throws BadArguments {
     WorkingRequests working = placeKeyAndValue();
     int leaderPort = working.leaderPort();
     RequestPair requests =
-        ignoresRepeatedIds(working) ? working.requests().withIds() : working.requests();
+        probeDeduplication(working) ? working.requests().withIds() : working.requests();
     ExampleRequest write = requests.write();
     ExampleRequest read = requests.read();
     long writtenKey = nextKey++;
-    List<Answer> written = new ArrayList<>(List.of(send(write, leaderPort, writtenKey)));
+    List<Answer> appliedWrites = new ArrayList<>(List.of(send(write, leaderPort, writtenKey)));
     RealTime clock = new RealTime();
     BadArguments.unless(
-        Polling.untilAnswered(ELECTION_LIMIT, () -> hasValue(send(read, leaderPort, writtenKey))),
+        Polling.untilAnswered(ELECTION_TIMEOUT, () -> hasValue(send(read, leaderPort, writtenKey))),
         "--write took effect only once. If the leader has changed, try again; if each write needs"
             + " an id of its own, put {request-id} in its place");
-    Duration lag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * clock.nanos());
+    Duration maxLag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * clock.nanos());
     List<Answer> reads = new ArrayList<>(List.of(send(read, leaderPort, writtenKey)));
-    written.add(send(write, leaderPort, writtenKey));
+    appliedWrites.add(send(write, leaderPort, writtenKey));
     long absentKey = nextKey++;
     Answer absent = send(read, leaderPort, absentKey);
 
@@ -114,22 +114,22 @@ final class RequestProbe {
       Answer answer = send(write, port, freshKey);
       boolean tookEffect =
           Polling.untilAnswered(
-              lag,
+              maxLag,
               () ->
                   hasValue(send(read, leaderPort, freshKey))
                       || hasValue(send(read, port, freshKey)));
-      (tookEffect ? written : refusedWrites).add(answer);
-      boolean unused = Polling.untilAnswered(lag, () -> hasValue(send(read, port, writtenKey)));
+      (tookEffect ? appliedWrites : refusedWrites).add(answer);
+      boolean unused = Polling.untilAnswered(maxLag, () -> hasValue(send(read, port, writtenKey)));
       reads.add(send(read, port, writtenKey));
     }
     text.line("read:");
     new AnswerRules(read, text).describeRead(reads, writtenKey, absent, absentKey);
     text.line("write:");
-    new AnswerRules(write, text).describeWrite(written, refusedWrites);
+    new AnswerRules(write, text).describeWrite(appliedWrites, refusedWrites);
     if (write.text().matches("(?is).*(seq|serial)[\\w-]*\\W+request-id.*")) {
       text.line(
           "  # "
-              + OPEN
+              + OPEN_PREFIX
               + "may numbers arrive out of order? If the store drops lower ones, put {request-id}"
               + " in the place of the client's name");
     }
@@ -140,48 +140,48 @@ final class RequestProbe {
    * numbers per client would drop reordered requests.
    */
   private static ExampleRequest withId(ExampleRequest request) {
-    Pattern name = CLIENT_ID.matcher(request.text()).find() ? CLIENT_ID : REQUEST_ID;
-    return request.withText(name.matcher(request.text()).replaceFirst("$1{request-id}"));
+    Pattern idPattern = CLIENT_ID.matcher(request.text()).find() ? CLIENT_ID : REQUEST_ID;
+    return request.withText(idPattern.matcher(request.text()).replaceFirst("$1{request-id}"));
   }
 
   /**
    * Whether the store deduplicates by id. Minos retries requests that have an id, so an id that is
    * only for tracing must not count.
    */
-  private boolean ignoresRepeatedIds(WorkingRequests working) {
+  private boolean probeDeduplication(WorkingRequests working) {
     RequestPair requests = working.requests();
     if (requests.equals(requests.withIds())) {
       return false;
     }
     Answer unused = send(requests.write(), working.leaderPort(), nextKey++);
-    long second = nextKey++;
-    unused = send(requests.write(), working.leaderPort(), second);
+    long secondKey = nextKey++;
+    unused = send(requests.write(), working.leaderPort(), secondKey);
     return !Polling.untilAnswered(
         REQUEST_TIMEOUT,
-        () -> hasValue(send(withId(requests.read()), working.leaderPort(), second)));
+        () -> hasValue(send(withId(requests.read()), working.leaderPort(), secondKey)));
   }
 
   private WorkingRequests placeKeyAndValue() throws BadArguments {
     List<RequestPair> candidates = candidates();
-    List<WorkingRequests> found = new ArrayList<>();
+    List<WorkingRequests> matches = new ArrayList<>();
     long firstKey = nextKey;
     boolean unused =
         Polling.untilAnswered(
-            ELECTION_LIMIT,
+            ELECTION_TIMEOUT,
             () -> {
               nextKey = firstKey; // A later round finds a write that takes effect late.
               for (RequestPair candidate : candidates) {
                 for (int port : ports) {
                   if (tryWriteAndRead(candidate.withIds(), port)) {
-                    return found.add(new WorkingRequests(candidate, port));
+                    return matches.add(new WorkingRequests(candidate, port));
                   }
                 }
               }
-              // A store that applies one write with each heartbeat must not fall behind.
+              // Let a store that applies one write per heartbeat catch up.
               Polling.pause(ROUND_PAUSE);
               return false;
             });
-    if (found.isEmpty()) {
+    if (matches.isEmpty()) {
       RequestPair likeliest = candidates.isEmpty() ? examples : candidates.getFirst();
       throw new BadArguments(
           "no server returned what --write wrote: to the write it %s, to the read it %s"
@@ -190,7 +190,7 @@ final class RequestProbe {
                   send(likeliest.read(), ports.getFirst(), nextKey)));
     }
     nextKey = firstKey + 2L * candidates.size() * ports.size();
-    return found.getFirst();
+    return matches.getFirst();
   }
 
   /**
@@ -204,36 +204,36 @@ final class RequestProbe {
     BadArguments.unless(
         !keys.isEmpty(), "--write and --read have no key in common; give them the same one");
     List<RequestPair> candidates = new ArrayList<>();
-    for (String name : keys) {
-      String keyPlaceholder = placeholder("key", name);
+    for (String key : keys) {
+      String keyPlaceholder = placeholder("key", key);
       writeTokens.stream()
           .filter(it ->
               !readTokens.contains(it)
-                  || (it.equals(name)
+                  || (it.equals(key)
                       && Collections.frequency(writeTokens, it)
                           > Collections.frequency(readTokens, it)))
           .distinct()
           .forEach(value ->
               candidates.add(
                   new RequestPair(
-                      withKeyAndValue(name, value),
-                      examples.read().withPlaceholder(name, keyPlaceholder))));
+                      withKeyAndValue(key, value),
+                      examples.read().withPlaceholder(key, keyPlaceholder))));
     }
     return candidates;
   }
 
   /** In {@code ?key=foo&value=foo}, the later one is the value. */
-  private ExampleRequest withKeyAndValue(String name, String value) {
-    String keyPlaceholder = placeholder("key", name);
+  private ExampleRequest withKeyAndValue(String key, String value) {
+    String keyPlaceholder = placeholder("key", key);
     String valuePlaceholder = placeholder("value", value);
-    return name.equals(value)
+    return key.equals(value)
         ? examples
             .write()
             .withPlaceholder(value, valuePlaceholder)
-            .withPlaceholder(name, keyPlaceholder)
+            .withPlaceholder(key, keyPlaceholder)
         : examples
             .write()
-            .withPlaceholder(name, keyPlaceholder)
+            .withPlaceholder(key, keyPlaceholder)
             .withPlaceholder(value, valuePlaceholder);
   }
 
@@ -247,13 +247,13 @@ final class RequestProbe {
     return "{" + name + (isBase64 ? TextTemplate.BASE64 : "") + "}";
   }
 
-  /** If another key has the value, too, then the placeholder is not where the key is. */
+  /** If an unwritten key also returns the value, the key placeholder is misplaced. */
   private boolean tryWriteAndRead(RequestPair requests, int port) {
     long freshKey = nextKey++;
-    long other = nextKey++;
+    long unwrittenKey = nextKey++;
     return requests.write().template().isSuccess(send(requests.write(), port, freshKey).status())
         && hasValue(send(requests.read(), port, freshKey))
-        && !hasValue(send(requests.read(), port, other));
+        && !hasValue(send(requests.read(), port, unwrittenKey));
   }
 
   static boolean hasValue(Answer answer) {
@@ -274,15 +274,15 @@ final class RequestProbe {
             "value",
             VALUE,
             Placeholders.REQUEST_ID,
-            "" + ++id);
+            "" + ++lastRequestId);
     RequestResult result =
-        sender.askForCompleteAnswer(
+        sender.sendAndVerify(
             call,
             placeholderValues,
             request instanceof ClientCommand ? CLIENT_COMMAND_TIMEOUT : REQUEST_TIMEOUT,
             new ExchangeLog(0));
     return result instanceof Answer answer
         ? answer
-        : new Answer(NO_ANSWER_STATUS, "", result.inWords());
+        : new Answer(NO_ANSWER_STATUS, "", result.describe());
   }
 }

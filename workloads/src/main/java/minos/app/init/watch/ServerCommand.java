@@ -34,18 +34,18 @@ final class ServerCommand {
    * @param observedCommand the command line of the server's process
    */
   static List<String> preferUserCommand(String userCommand, List<String> observedCommand) {
-    String plain = userCommand.strip().replaceAll(SHELL_AFFIX_REGEX, "");
-    if (plain.replaceAll("'[^']*'", "").matches("(?s).*[|&;<>$`*~#(].*")) {
+    String bareCommand = userCommand.strip().replaceAll(SHELL_AFFIX_REGEX, "");
+    if (bareCommand.replaceAll("'[^']*'", "").matches("(?s).*[|&;<>$`*~#(].*")) {
       return observedCommand;
     }
-    List<String> words = CommandSplitter.of(plain);
+    List<String> argv = CommandSplitter.of(bareCommand);
     List<String> arguments = observedCommand.subList(1, observedCommand.size());
-    boolean passesAll =
-        words.size() > arguments.size()
-            && words.subList(words.size() - arguments.size(), words.size()).equals(arguments);
-    return words.getFirst().matches("mvn|\\./mvnw")
-            || (passesAll && !words.getFirst().matches(WRAPPER_REGEX))
-        ? words
+    boolean hasAllArguments =
+        argv.size() > arguments.size()
+            && argv.subList(argv.size() - arguments.size(), argv.size()).equals(arguments);
+    return argv.getFirst().matches("mvn|\\./mvnw")
+            || (hasAllArguments && !argv.getFirst().matches(WRAPPER_REGEX))
+        ? argv
         : observedCommand;
   }
 
@@ -78,8 +78,8 @@ final class ServerCommand {
         .collect(Collectors.joining(":"));
   }
 
-  static boolean isGoRun(List<String> words) {
-    return String.join(" ", words).matches("(?s)(\\S*/)?go run .*");
+  static boolean isGoRun(List<String> argv) {
+    return String.join(" ", argv).matches("(?s)(\\S*/)?go run .*");
   }
 
   /**
@@ -92,10 +92,10 @@ final class ServerCommand {
   }
 
   /**
-   * Returns a question for each file in a command that the start has built, or that only this
-   * machine has.
+   * Returns a question for each file in a command that was built during startup, or is
+   * machine-specific.
    */
-  static Stream<String> questions(String command, Path project, Instant startTime) {
+  static Stream<String> openQuestions(String command, Path project, Instant startTime) {
     return Stream.of(command.split("[\\s=:']+"))
         .distinct()
         .filter(word -> word.contains("/") && project.resolve(word).toFile().isFile())

@@ -19,22 +19,22 @@ import java.util.stream.Stream;
 
 /** Classifies the paths that a server is given as data or configuration. */
 final class ServerPaths {
-  private static final String NO_CONFIGURATION = ".*\\.(py|[cm]?js|ts|rb|go|java|sh|log)";
+  private static final String NON_CONFIG_FILES = ".*\\.(py|[cm]?js|ts|rb|go|java|sh|log)";
   private static final int CONFIGURATION_BYTES_MAX = 1 << 17;
   private static final int DEPTH_MAX = 6;
 
   private final WatchedServer server;
   private final Path project;
-  private final Instant firstWrite;
+  private final Instant firstWriteTime;
   private final Pattern pathPattern;
 
   /** The placeholder for each data path. */
   private final Map<Path, String> dataPlaceholders = new LinkedHashMap<>();
 
-  ServerPaths(WatchedServer server, Path project, Instant firstWrite) {
+  ServerPaths(WatchedServer server, Path project, Instant firstWriteTime) {
     this.project = project;
     this.server = server;
-    this.firstWrite = firstWrite;
+    this.firstWriteTime = firstWriteTime;
     // A path may begin with the server's folder, whatever characters that has.
     String folder = Pattern.quote(server.folder().toString());
     this.pathPattern =
@@ -42,7 +42,7 @@ final class ServerPaths {
   }
 
   /** The paths in a string that name small text files containing one of the server's ports. */
-  List<String> configurations(String text) {
+  List<String> configFiles(String text) {
     return pathPattern
         .matcher(text)
         .results()
@@ -52,7 +52,7 @@ final class ServerPaths {
           boolean isSmall =
               file.isFile()
                   && file.length() < CONFIGURATION_BYTES_MAX
-                  && !name.matches(NO_CONFIGURATION);
+                  && !name.matches(NON_CONFIG_FILES);
           String content = isSmall ? content(name) : "";
           return !content.contains("\0")
               && !content.startsWith("#!")
@@ -72,19 +72,19 @@ final class ServerPaths {
    *
    * @param otherServersTexts the corresponding strings of the other servers
    */
-  String withData(String text, List<String> otherServersTexts) {
+  String replaceDataPaths(String text, List<String> otherServersTexts) {
     return pathPattern
         .matcher(text)
         .replaceAll(match -> {
           String name = match.group();
-          String before = text.substring(0, match.start());
+          String prefix = text.substring(0, match.start());
           // Redis makes the folder of --dir its working directory.
           boolean isWorkingDirectory =
-              before.matches("(?is).*dir\\W+")
+              prefix.matches("(?is).*dir\\W+")
                   && server.folder().endsWith(Path.of(name).normalize());
           Path path = isWorkingDirectory ? server.folder() : resolve(name);
           boolean isFolder = Files.isDirectory(path);
-          boolean isId = !Files.isRegularFile(path) && before.matches("(?is).*(id|name)\\W+");
+          boolean isId = !Files.isRegularFile(path) && prefix.matches("(?is).*(id|name)\\W+");
           boolean isExclusive =
               !otherServersTexts.isEmpty()
                   && otherServersTexts.stream().noneMatch(other -> other.contains(name))
@@ -129,7 +129,7 @@ final class ServerPaths {
    * If so, records that directory as a data path.
    */
   boolean detectWorkingFolderData() {
-    // Files without a folder of their own may get others beside them, such as snapshots.
+    // Even with known data files, siblings such as snapshots may appear there.
     if (!dataPlaceholders.containsValue("{data}")
         && filesWrittenUnder(server.folder()).stream()
             .anyMatch(it -> !it.toString().matches(".*\\.(out|log)") || containsProbeValue(it))) {
@@ -138,8 +138,8 @@ final class ServerPaths {
     return dataPlaceholders.containsKey(server.folder());
   }
 
-  /** The pattern of a file in a description; empty if it is not among this server's data. */
-  Optional<String> pattern(Path file) {
+  /** The glob for a file in a description; empty if it is not this server's data. */
+  Optional<String> globFor(Path file) {
     return dataPlaceholders.entrySet().stream()
         .filter(root -> file.startsWith(root.getKey()))
         .map(root -> root.getValue() + file.toString().substring(root.getKey().toString().length()))
@@ -147,7 +147,7 @@ final class ServerPaths {
         .findFirst();
   }
 
-  Stream<Path> writtenData() {
+  Stream<Path> writtenFiles() {
     return dataPlaceholders.keySet().stream().flatMap(root -> filesWrittenUnder(root).stream());
   }
 
@@ -166,7 +166,7 @@ final class ServerPaths {
             path,
             DEPTH_MAX,
             (file, it) ->
-                it.isRegularFile() && it.lastModifiedTime().toInstant().isAfter(firstWrite))) {
+                it.isRegularFile() && it.lastModifiedTime().toInstant().isAfter(firstWriteTime))) {
       return files.sorted().toList();
     } catch (IOException | UncheckedIOException e) {
       return List.of(); // Most words are not paths.

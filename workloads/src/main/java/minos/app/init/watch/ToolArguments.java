@@ -12,10 +12,10 @@ final class ToolArguments {
   /** READMEs often forget the quotes, and a shell would end the command at its {@code &}. */
   private static final Pattern UNQUOTED_URL = Pattern.compile(" [\\w:/.]+:\\d+/[^\\s'\"]*");
 
-  private final Deque<String> words;
+  private final Deque<String> arguments;
 
-  ToolArguments(List<String> words) {
-    this.words = new ArrayDeque<>(words);
+  ToolArguments(List<String> arguments) {
+    this.arguments = new ArrayDeque<>(arguments);
   }
 
   /** Lets a shell split the command, without sending anything. */
@@ -40,16 +40,16 @@ final class ToolArguments {
   }
 
   boolean hasNext() {
-    return !words.isEmpty();
+    return !arguments.isEmpty();
   }
 
   String next() {
-    return words.removeFirst();
+    return arguments.removeFirst();
   }
 
   /** Puts back the rest of a word, such as {@code PUT} of {@code -XPUT}. */
-  void push(String rest) {
-    words.addFirst(rest);
+  void pushBack(String rest) {
+    arguments.addFirst(rest);
   }
 
   /**

@@ -33,7 +33,7 @@ record WatchedClients(
       OptionalInt examplePort =
           examples
               .getFirst()
-              .portAmong(servers.stream().flatMap(it -> it.ports().stream()).toList());
+              .findPort(servers.stream().flatMap(it -> it.ports().stream()).toList());
       return new WatchedClients(
           examples,
           Optional.empty(),
@@ -51,7 +51,7 @@ record WatchedClients(
   boolean sendsTo(WatchedServer server) {
     return IntStream.concat(
             IntStream.of(port),
-            examples.stream().flatMapToInt(it -> it.portAmong(server.ports()).stream()))
+            examples.stream().flatMapToInt(it -> it.findPort(server.ports()).stream()))
         .anyMatch(server.ports()::contains);
   }
 
@@ -76,18 +76,19 @@ record WatchedClients(
             .distinct()
             .toList();
     if (!protos.isEmpty()) {
-      text.line("proto: " + JsonTrees.tree(protos));
+      text.line("proto: " + JsonTrees.toTree(protos));
     }
     if (needsFixedPorts) {
       text.line(
           "# "
-              + DescriptionText.OPEN
+              + DescriptionText.OPEN_PREFIX
               + "can the client be told its server? Without {address}:{client} in its command, some"
               + " nodes may never be asked");
     }
-    cluster.beginWrites();
+    cluster.clearStartupSyncs();
     try (RequestSender sender = new RequestSender(project, Optional.empty())) {
-      new RequestProbe(sender, ports, examples.getFirst(), examples.getLast()).describe(text);
+      new RequestProbe(sender, ports, examples.getFirst(), examples.getLast())
+          .probeAndDescribe(text);
     }
     return text.toString();
   }

@@ -24,8 +24,7 @@ import minos.text.CrashReasonFinder;
 import minos.time.Polling;
 
 /**
- * Runs the user's commands, finds their servers in Linux's /proc, and ends all that they have
- * started.
+ * Runs the user's commands, finds their servers in /proc, and kills all their processes on close.
  */
 final class WatchedCluster implements AutoCloseable {
   /** Runs a command; kills its process group when Minos closes the input, or dies. */
@@ -59,7 +58,7 @@ final class WatchedCluster implements AutoCloseable {
   /** The time for a join to take effect after its command has ended. */
   private static final Duration PAUSE_AFTER_STEP = Duration.ofMillis(500);
 
-  private final Path scratch = Folders.createTemporary("minos-init");
+  private final Path tempFolder = Folders.createTemporary("minos-init");
   private final List<StartedCommand> commands = new ArrayList<>();
   private final List<FileCallRecorder> recorders = new ArrayList<>();
 
@@ -76,12 +75,12 @@ final class WatchedCluster implements AutoCloseable {
         Files.exists(Path.of("/proc/net/tcp")),
         "--start needs Linux; write the description by hand");
     boolean unused =
-        Files.writeString(scratch.resolve("curl"), CURL_WRAPPER).toFile().setExecutable(true);
-    String label = scratch.resolve(String.valueOf(commands.size())).toString();
-    Path exit = Path.of(label + ".exit");
+        Files.writeString(tempFolder.resolve("curl"), CURL_WRAPPER).toFile().setExecutable(true);
+    String label = tempFolder.resolve(String.valueOf(commands.size())).toString();
+    Path exitFile = Path.of(label + ".exit");
     File log = new File(label + ".log");
     String path = System.getenv().getOrDefault("PATH", "");
-    List<String> commandLine = List.of("sh", "-c", GUARD_SCRIPT, command, exit.toString());
+    List<String> commandLine = List.of("sh", "-c", GUARD_SCRIPT, command, exitFile.toString());
     if (FileCallRecorder.canWatch(command)) {
       recorders.add(new FileCallRecorder(Path.of(label + ".calls")));
       commandLine = recorders.getLast().wrap(commandLine);
@@ -90,8 +89,8 @@ final class WatchedCluster implements AutoCloseable {
         new LocalProgram(commandLine, folder, Map.of())
             .detached()
             .withEnvironment(
-                Map.of("MINOS_WATCHED", label, "MINOS_PATH", path, "PATH", scratch + ":" + path))
-            .withEnvironment(OrphanProcessKiller.labels())
+                Map.of("MINOS_WATCHED", label, "MINOS_PATH", path, "PATH", tempFolder + ":" + path))
+            .withEnvironment(OrphanProcessKiller.markerVariables())
             .builder()
             .redirectErrorStream(true)
             .redirectOutput(log)
@@ -103,32 +102,32 @@ final class WatchedCluster implements AutoCloseable {
             START_TIMEOUT,
             () ->
                 !servers(started).isEmpty()
-                    || (Files.exists(exit) && processes(started).isEmpty()));
+                    || (Files.exists(exitFile) && processes(started).isEmpty()));
     unused =
         Polling.until(
             START_TIMEOUT,
             () -> {
               List<WatchedServer> before = servers(started);
               Polling.pause(
-                  processes(started).isEmpty() || isLikeFirst(started)
+                  processes(started).isEmpty() || hasOpenedAllPorts(started)
                       ? PAUSE_AFTER_STEP
                       : QUIET_PERIOD);
               return before.equals(servers(started))
                   && processes(started).stream()
-                      .noneMatch(it -> read(it, "comm").equals("sleep\n"));
+                      .noneMatch(it -> readProcFile(it, "comm").equals("sleep\n"));
             });
-    String code = Files.exists(exit) ? Files.readString(exit).strip() : "0";
+    String exitCode = Files.exists(exitFile) ? Files.readString(exitFile).strip() : "0";
     BadArguments.unless(
-        code.equals("0"),
+        exitCode.equals("0"),
         "--start %s: exited with code %s: %s"
-            .formatted(command, code, CrashReasonFinder.reasonIn(readOrEmpty(log.toPath()))));
+            .formatted(command, exitCode, CrashReasonFinder.reasonIn(readOrEmpty(log.toPath()))));
   }
 
   /**
    * Whether a later command has opened as many ports as the first. The next server then starts
    * almost at once, as in a run; some stores elect no leader otherwise.
    */
-  private boolean isLikeFirst(StartedCommand started) throws IOException {
+  private boolean hasOpenedAllPorts(StartedCommand started) throws IOException {
     StartedCommand first = commands.getFirst();
     return !started.equals(first) && portCounts(started).equals(portCounts(first));
   }
@@ -186,11 +185,11 @@ final class WatchedCluster implements AutoCloseable {
   private static WatchedServer server(ProcessHandle process, List<Integer> ports)
       throws IOException {
     List<String> variables =
-        Stream.of(read(process, "environ").split("\0"))
+        Stream.of(readProcFile(process, "environ").split("\0"))
             .filter(it -> it.matches("(?s)\\w+=.*") && !it.matches(IGNORED_VARIABLES))
             .filter(it -> !it.split("=", 2)[1].equals(System.getenv(it.split("=", 2)[0])))
-            .filter(
-                it -> !it.startsWith("PORT=") || it.matches(".*" + PlaceholderFinder.anyOf(ports)))
+            .filter(it ->
+                !it.startsWith("PORT=") || it.matches(".*" + PlaceholderFinder.anyPortRegex(ports)))
             .sorted()
             .toList();
     Path folder = new File("/proc/" + process.pid() + "/cwd").getCanonicalFile().toPath();
@@ -198,7 +197,7 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   private static List<String> commandLine(ProcessHandle process) {
-    return List.of(read(process, "cmdline").split("\0"));
+    return List.of(readProcFile(process, "cmdline").split("\0"));
   }
 
   /**
@@ -225,7 +224,7 @@ final class WatchedCluster implements AutoCloseable {
     }
     return all.stream()
         .filter(it -> !serverProcesses.contains(it) && it.children().findAny().isEmpty())
-        .map(it -> read(it, "comm").strip())
+        .map(it -> readProcFile(it, "comm").strip())
         .filter(name -> !name.matches(NON_SERVER_PROGRAMS))
         .toList();
   }
@@ -248,7 +247,7 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   /** Forgets the syncs and renames of the startup, which do not show where client writes go. */
-  void beginWrites() {
+  void clearStartupSyncs() {
     recorders.forEach(FileCallRecorder::keepOnlyOpens);
   }
 
@@ -256,7 +255,7 @@ final class WatchedCluster implements AutoCloseable {
   List<FileCallRecorder.FileUse> fileUses() {
     return recorders.stream()
         .flatMap(it -> it.uses().stream())
-        .filter(it -> !it.file().startsWith(scratch))
+        .filter(it -> !it.file().startsWith(tempFolder))
         .toList();
   }
 
@@ -272,13 +271,13 @@ final class WatchedCluster implements AutoCloseable {
     return ProcessHandle.allProcesses()
         .filter(it -> it.pid() != session)
         .filter(it ->
-            read(it, "stat").matches("(?s).*\\) [^Z] \\d+ \\d+ " + session + " .*")
-                || read(it, "environ").contains("MINOS_WATCHED=" + started.label() + "\0"))
+            readProcFile(it, "stat").matches("(?s).*\\) [^Z] \\d+ \\d+ " + session + " .*")
+                || readProcFile(it, "environ").contains("MINOS_WATCHED=" + started.label() + "\0"))
         .sorted()
         .toList();
   }
 
-  private static String read(ProcessHandle process, String file) {
+  private static String readProcFile(ProcessHandle process, String file) {
     return readOrEmpty(Path.of("/proc", String.valueOf(process.pid()), file));
   }
 
@@ -294,7 +293,7 @@ final class WatchedCluster implements AutoCloseable {
   @Override
   public void close() {
     for (StartedCommand started : commands) {
-      // Until none is left, since a script may start a server again.
+      // Repeat, since a script may restart a server.
       boolean unused =
           Polling.until(
               QUIET_PERIOD,
@@ -306,6 +305,6 @@ final class WatchedCluster implements AutoCloseable {
       started.guard().destroyForcibly();
     }
     recorders.forEach(FileCallRecorder::close);
-    Folders.deleteTemporary(scratch);
+    Folders.deleteTemporary(tempFolder);
   }
 }

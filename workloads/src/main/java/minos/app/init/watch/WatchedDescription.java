@@ -1,6 +1,6 @@
 package minos.app.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN;
+import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
 import static minos.app.init.project.DescriptionText.quoted;
 
 import java.io.IOException;
@@ -23,10 +23,10 @@ import minos.host.syscall.SupervisorProbe;
 import minos.local.ShellText;
 import minos.time.WallClock;
 
-/** Writes the description of a store from what its running cluster shows. */
+/** Infers a store description by observing its running cluster. */
 public final class WatchedDescription {
 
-  private static final Predicate<String> NAMES_SERVER = Pattern.compile("\\{n\\d").asPredicate();
+  private static final Predicate<String> MENTIONS_SERVER = Pattern.compile("\\{n\\d").asPredicate();
 
   private final Path project;
   private final Instant startTime;
@@ -40,29 +40,30 @@ public final class WatchedDescription {
   private final PlaceholderFinder finder;
 
   private WatchedDescription(
-      Path project, List<WatchedServer> all, WatchedClients clients, Instant startTime)
+      Path project, List<WatchedServer> allServers, WatchedClients clients, Instant startTime)
       throws BadArguments {
     int clientPort = clients.port();
     this.startTime = startTime;
     this.keepsPorts = clients.needsFixedPorts();
     WatchedServer targetServer =
-        all.stream()
+        allServers.stream()
             .filter(it -> it.ports().contains(clientPort))
             .findFirst()
             .orElseThrow(() ->
                 new BadArguments(
                     "--write: no server of --start listens on port %d, but on %s"
-                        .formatted(clientPort, all.stream().map(WatchedServer::ports).toList())));
+                        .formatted(
+                            clientPort, allServers.stream().map(WatchedServer::ports).toList())));
     this.project = project;
     this.text = new DescriptionText(project);
     this.servers =
-        all.stream().filter(it -> it.ports().size() == targetServer.ports().size()).toList();
-    all.stream()
+        allServers.stream().filter(it -> it.ports().size() == targetServer.ports().size()).toList();
+    allServers.stream()
         .filter(it -> !servers.contains(it))
         .forEach(it ->
             text.line(
                 "# %sdoes this need a role of its own? %s, ports %s"
-                    .formatted(OPEN, it.commandLine().getFirst(), it.ports())));
+                    .formatted(OPEN_PREFIX, it.commandLine().getFirst(), it.ports())));
     this.roles = new WatchedRoles(servers, servers.stream().filter(clients::sendsTo).toList());
     this.ports = WatchedPorts.of(servers, targetServer.ports().indexOf(clientPort));
     this.finder = new PlaceholderFinder(ports.byServer());
@@ -71,9 +72,9 @@ public final class WatchedDescription {
   /**
    * A finished description.
    *
-   * @param data the files in which the user's cluster has stored the probe's writes
+   * @param dataFiles the files in which the user's cluster has stored the probe's writes
    */
-  public record Result(String text, List<Path> data) {}
+  public record Result(String text, List<Path> dataFiles) {}
 
   /**
    * Starts the user's cluster, watches it, and ends it.
@@ -81,7 +82,7 @@ public final class WatchedDescription {
    * @param examples the commands of {@code --write} and {@code --read}, or none
    */
   public static Result of(
-      Path project, List<String> starts, List<String> examples, Consumer<String> progress)
+      Path project, List<String> startCommands, List<String> examples, Consumer<String> progress)
       throws IOException, BadArguments {
     List<ExampleRequest> requests =
         examples.isEmpty()
@@ -91,65 +92,69 @@ public final class WatchedDescription {
                 ExampleRequest.of("--read", examples.getLast(), project));
     try (WatchedCluster cluster = new WatchedCluster()) {
       Instant startTime = WallClock.now();
-      for (String command : starts) {
+      for (String command : startCommands) {
         progress.accept("running " + command);
         cluster.start(command, project);
       }
       List<String> nonListening = cluster.awaitLateServers();
-      List<WatchedServer> all =
+      List<WatchedServer> allServers =
           WatchedServer.withPeerPortsLast(cluster.servers(), cluster.connectedPorts());
       progress.accept(
-          "watching servers with the ports " + all.stream().map(WatchedServer::ports).toList());
-      WatchedClients clients = WatchedClients.of(requests, all);
-      WatchedDescription description = new WatchedDescription(project, all, clients, startTime);
+          "watching servers with the ports "
+              + allServers.stream().map(WatchedServer::ports).toList());
+      WatchedClients clients = WatchedClients.of(requests, allServers);
+      WatchedDescription description =
+          new WatchedDescription(project, allServers, clients, startTime);
       nonListening.forEach(name ->
           description.text.line(
               "# %sis a server missing? A process of %s has never listened on a port"
-                  .formatted(OPEN, name)));
-      Instant firstWrite = requests.isEmpty() ? startTime : WallClock.now();
+                  .formatted(OPEN_PREFIX, name)));
+      Instant firstWriteTime = requests.isEmpty() ? startTime : WallClock.now();
       String clientSection = clients.probeAndDescribe(project, cluster, description.clientPorts());
       WatchedFiles files =
           new WatchedFiles(
               description.mapServers(
-                  at -> new ServerPaths(description.servers.get(at), project, firstWrite)),
+                  i -> new ServerPaths(description.servers.get(i), project, firstWriteTime)),
               cluster.fileUses());
-      description.describeServers(files, description.setup(cluster));
-      return new Result(description.text + "\n" + clientSection, files.data());
+      description.describeServers(files, description.setupSteps(cluster));
+      return new Result(description.text + "\n" + clientSection, files.dataFiles());
     }
   }
 
-  private void describeServers(WatchedFiles watched, String setup) {
-    List<ServerPaths> paths = watched.servers();
+  private void describeServers(WatchedFiles watchedFiles, String setupSteps) {
+    List<ServerPaths> paths = watchedFiles.servers();
     List<String> commands = new ArrayList<>(commands());
     Map<String, String> templates = new LinkedHashMap<>();
     List<String> lastServerConfig = new ArrayList<>(List.of(commands.getLast()));
-    List<List<String>> files = mapServers(at -> paths.get(at).configurations(commands.get(at)));
-    for (int file = 0; file < Collections.min(files.stream().map(List::size).toList()); file++) {
+    List<List<String>> configFiles = mapServers(i -> paths.get(i).configFiles(commands.get(i)));
+    for (int file = 0;
+        file < Collections.min(configFiles.stream().map(List::size).toList());
+        file++) {
       int index = file;
-      List<String> contents = mapServers(at -> paths.get(at).content(files.get(at).get(index)));
+      List<String> contents = mapServers(i -> paths.get(i).content(configFiles.get(i).get(index)));
       lastServerConfig.add(contents.getLast());
-      List<String> variants = finder.generalize(withData(paths, contents), false);
-      for (int at = 0; at < servers.size(); at++) {
-        int variantIndex = Math.min(at, variants.size() - 1);
+      List<String> variants = finder.generalize(replaceDataPaths(paths, contents), false);
+      for (int i = 0; i < servers.size(); i++) {
+        int variantIndex = Math.min(i, variants.size() - 1);
         String name =
             (variants.size() == 1 ? "" : "n" + (variantIndex + 1) + "-")
-                + Path.of(files.getFirst().get(index)).getFileName();
+                + Path.of(configFiles.getFirst().get(index)).getFileName();
         templates.put(name, variants.get(variantIndex));
-        commands.set(at, commands.get(at).replace(files.get(at).get(index), "{data}/" + name));
+        commands.set(i, commands.get(i).replace(configFiles.get(i).get(index), "{data}/" + name));
       }
     }
     List<String> variants =
         finder.generalize(
-            ServerPaths.withDataOption(withData(paths, commands)), templates.isEmpty());
+            ServerPaths.withDataOption(replaceDataPaths(paths, commands)), templates.isEmpty());
     boolean runsInData = paths.getLast().detectWorkingFolderData();
     if (runsInData) {
       // In {data}, the servers would lack the settings files that they read by default.
-      for (String name : watched.settingsIn(servers.getLast().folder())) {
+      for (String name : watchedFiles.configFilesIn(servers.getLast().folder())) {
         if (servers.stream().noneMatch(it -> it.commandLine().toString().contains(name))) {
           lastServerConfig.add(paths.getLast().content(name));
           templates.put(
               name,
-              finder.generalize(mapServers(at -> paths.get(at).content(name)), false).getLast());
+              finder.generalize(mapServers(i -> paths.get(i).content(name)), false).getLast());
         }
       }
     }
@@ -158,8 +163,8 @@ public final class WatchedDescription {
             ? variants.stream().map(it -> ServerCommand.goRunInData(it).orElse(it)).toList()
             : variants,
         String.join(" ", lastServerConfig),
-        !setup.isEmpty());
-    if (variants.size() > 1 || !setup.isEmpty()) {
+        !setupSteps.isEmpty());
+    if (variants.size() > 1 || !setupSteps.isEmpty()) {
       text.line(
           "start: {head-start: %ds}".formatted(WatchedCluster.QUIET_PERIOD.toSeconds()),
           "the first server starts alone");
@@ -169,7 +174,7 @@ public final class WatchedDescription {
     }
     finder
         .memberTemplate()
-        .map(it -> withLinks(it, variants + " " + templates))
+        .map(it -> withRelayPorts(it, variants + " " + templates))
         .ifPresent(member -> text.line("member: " + quoted(member)));
 
     if (!templates.isEmpty()) {
@@ -177,21 +182,20 @@ public final class WatchedDescription {
       templates.forEach(
           (name, content) -> text.line("  " + name + ": |2\n" + content.indent(4).stripTrailing()));
     }
-    watched.describe(text);
-    if (!setup.isEmpty()) {
+    watchedFiles.describe(text);
+    if (!setupSteps.isEmpty()) {
       text.line("setup:", "further servers need further steps");
-      text.line(setup.stripTrailing());
+      text.line(setupSteps.stripTrailing());
     }
   }
 
   /**
-   * Where Minos cannot redirect connections, as in a container with the default rights, partitions
-   * need the ports of its relay. A server that finds itself in {@code {members}} would listen
-   * there.
+   * If Minos cannot redirect connections, as in a default container, partitions need its relay
+   * ports. Not with {@code {members}}: a server would listen on its own relay port.
    */
-  private static String withLinks(String member, String uses) {
+  private static String withRelayPorts(String member, String allTemplates) {
     boolean needsLinks =
-        !uses.contains("{members") && SupervisorProbe.here().connectObstacle().isPresent();
+        !allTemplates.contains("{members") && SupervisorProbe.local().connectObstacle().isPresent();
     return needsLinks ? member.replaceAll("\\{(client|peer|port-\\d+)}", "{$1.link}") : member;
   }
 
@@ -202,84 +206,89 @@ public final class WatchedDescription {
    */
   private void describeCommandsAndPorts(
       List<String> variants, String lastServerConfig, boolean hasSetup) {
-    boolean areFixed = keepsPorts || (!hasSetup && ports.lacksPeers(lastServerConfig));
+    boolean hasFixedPorts = keepsPorts || (!hasSetup && ports.omitsPeerPorts(lastServerConfig));
     roles.describe(text, variants, finder.memberTemplate().isPresent());
-    ServerCommand.questions(String.join(" ", variants), project, startTime)
-        .forEach(question -> text.line("# " + OPEN + question));
-    ports.describe(text, areFixed ? "" : lastServerConfig);
+    ServerCommand.openQuestions(String.join(" ", variants), project, startTime)
+        .forEach(question -> text.line("# " + OPEN_PREFIX + question));
+    ports.describe(text, hasFixedPorts ? "" : lastServerConfig);
   }
 
   /** The commands as they would be typed in the folder of the project. */
   private List<String> commands() {
     boolean hasVariables = servers.stream().anyMatch(it -> !it.variables().isEmpty());
     List<List<String>> commands =
-        mapServers(at -> {
-          List<String> words = new ArrayList<>(hasVariables ? List.of("env") : List.of());
-          WatchedServer server = servers.get(at);
-          words.addAll(server.variables());
-          for (String word : server.commandLine()) {
+        mapServers(i -> {
+          List<String> argv = new ArrayList<>(hasVariables ? List.of("env") : List.of());
+          WatchedServer server = servers.get(i);
+          argv.addAll(server.variables());
+          for (String argument : server.commandLine()) {
             boolean isClassPath =
-                !words.isEmpty() && words.getLast().matches("-cp|-classpath|--class-path");
-            words.add(
+                !argv.isEmpty() && argv.getLast().matches("-cp|-classpath|--class-path");
+            argv.add(
                 isClassPath
-                    ? ServerCommand.classPathFrom(project, server.folder(), word)
-                    : relativeToProject(server.folder(), word));
+                    ? ServerCommand.classPathFrom(project, server.folder(), argument)
+                    : relativeToProject(server.folder(), argument));
           }
-          return words;
+          return argv;
         });
     // A first server often uses a default port; its command then gets the port option of the last
     // server.
     List<String> first = commands.getFirst();
     List<String> last = commands.getLast();
     boolean isSameProgram = servers.getFirst().runsSameProgramAs(servers.getLast());
-    for (int at = 1; isSameProgram && at < last.size(); at++) {
+    for (int i = 1; isSameProgram && i < last.size(); i++) {
       for (List<Integer> numbers : ports.names().stream().map(ports::numbers).toList()) {
         String firstServerPort = numbers.getFirst().toString();
-        String word = last.get(at).replace(numbers.getLast().toString(), firstServerPort);
-        if (!word.equals(last.get(at)) && !first.toString().contains(firstServerPort)) {
-          int from = last.get(at - 1).startsWith("-") && !word.startsWith("-") ? at - 1 : at;
+        String argument = last.get(i).replace(numbers.getLast().toString(), firstServerPort);
+        if (!argument.equals(last.get(i)) && !first.toString().contains(firstServerPort)) {
+          int from = last.get(i - 1).startsWith("-") && !argument.startsWith("-") ? i - 1 : i;
           first.addAll(
               Math.min(from, first.size()),
-              from < at ? List.of(last.get(from), word) : List.of(word));
+              from < i ? List.of(last.get(from), argument) : List.of(argument));
         }
       }
     }
     return commands.stream().map(ShellText::quoteAll).toList();
   }
 
-  private String relativeToProject(Path folder, String word) {
-    Path file = word.length() > 255 || word.isEmpty() ? folder : folder.resolve(word).normalize();
-    boolean isMoved = word.startsWith("/") || !folder.equals(project);
-    return isMoved && Files.isRegularFile(file) && file.startsWith(project)
+  private String relativeToProject(Path folder, String argument) {
+    Path file =
+        argument.length() > 255 || argument.isEmpty()
+            ? folder
+            : folder.resolve(argument).normalize();
+    boolean needsRebase = argument.startsWith("/") || !folder.equals(project);
+    return needsRebase && Files.isRegularFile(file) && file.startsWith(project)
         ? "./" + project.relativize(file)
-        : word;
+        : argument;
   }
 
-  private List<String> withData(List<ServerPaths> paths, List<String> texts) {
-    return mapServers(at -> {
+  private List<String> replaceDataPaths(List<ServerPaths> paths, List<String> texts) {
+    return mapServers(i -> {
       List<String> otherServersTexts = new ArrayList<>(texts);
-      return paths.get(at).withData(otherServersTexts.remove(/* index */ at), otherServersTexts);
+      return paths
+          .get(i)
+          .replaceDataPaths(otherServersTexts.remove(/* index */ i), otherServersTexts);
     });
   }
 
   /**
-   * The steps that form the cluster: commands that name a server, and requests that tell one about
-   * another.
+   * The steps that form the cluster: commands that name a server, and requests that name two
+   * servers.
    */
-  private String setup(WatchedCluster cluster) {
+  private String setupSteps(WatchedCluster cluster) {
     DescriptionText steps = new DescriptionText();
     cluster.setupCommands().stream()
-        .map(finder::withPorts)
-        .filter(NAMES_SERVER)
+        .map(finder::replacePorts)
+        .filter(MENTIONS_SERVER)
         .forEach(step -> steps.line("  - within: 20s\n    command: " + quoted(step)));
     cluster.curlCalls().forEach(arguments -> addCurlStep(arguments, steps));
-    return finder.withPorts(steps.toString());
+    return finder.replacePorts(steps.toString());
   }
 
   private void addCurlStep(List<String> arguments, DescriptionText steps) {
     String command = "curl " + ShellText.quoteAll(arguments);
     // A request that names only its own destination is not a setup step.
-    if (finder.withPorts(command).split("\\{n\\d", -1).length <= 2) {
+    if (finder.replacePorts(command).split("\\{n\\d", -1).length <= 2) {
       return;
     }
     steps.line("  - within: 20s");
@@ -293,12 +302,12 @@ public final class WatchedDescription {
 
   private List<Integer> clientPorts() {
     return IntStream.range(0, servers.size())
-        .filter(at -> roles.servesClients(servers.get(at)))
+        .filter(i -> roles.servesClients(servers.get(i)))
         .mapToObj(ports.numbers(WatchedPorts.CLIENT)::get)
         .toList();
   }
 
-  private <T> List<T> mapServers(IntFunction<T> ofServer) {
-    return IntStream.range(0, servers.size()).mapToObj(ofServer).toList();
+  private <T> List<T> mapServers(IntFunction<T> mapper) {
+    return IntStream.range(0, servers.size()).mapToObj(mapper).toList();
   }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import minos.app.init.project.DescriptionText;
 import minos.host.syscall.FileCallRecorder.FileUse;
-import minos.host.syscall.FileCallRecorder.Use;
+import minos.host.syscall.FileCallRecorder.UseKind;
 
 /**
  * Describes the files to which the writes of a cluster went.
@@ -15,23 +15,23 @@ import minos.host.syscall.FileCallRecorder.Use;
  * @param uses empty if system calls could not be watched
  */
 record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
-  private static final String SETTINGS =
+  private static final String CONFIG_FILE =
       "(?!package\\.json)([\\w-]+/)?[\\w.-]+\\.(json|ya?ml|toml|ini|conf|cfg|properties|xml)";
 
-  /** The settings files that servers have read but not changed, relative to a folder. */
-  List<String> settingsIn(Path folder) {
-    List<Path> changed = Stream.concat(files(Use.WRITTEN), files(Use.REPLACED)).toList();
-    return files(Use.READ)
+  /** The config files that servers have read but not changed, relative to a folder. */
+  List<String> configFilesIn(Path folder) {
+    List<Path> changed = Stream.concat(files(UseKind.WRITTEN), files(UseKind.REPLACED)).toList();
+    return files(UseKind.READ)
         .filter(file -> file.startsWith(folder) && !changed.contains(file))
         .map(file -> folder.relativize(file).toString())
-        .filter(name -> name.matches(SETTINGS))
+        .filter(name -> name.matches(CONFIG_FILE))
         .distinct()
         .toList();
   }
 
-  /** The files that contain the value that the probe has written. */
-  List<Path> data() {
-    return Stream.concat(files(Use.WRITTEN), files(Use.REPLACED))
+  /** The files that contain the probe's value. */
+  List<Path> dataFiles() {
+    return Stream.concat(files(UseKind.WRITTEN), files(UseKind.REPLACED))
         .filter(ServerPaths::containsProbeValue)
         .toList();
   }
@@ -42,20 +42,22 @@ record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
    * the log, since each write replaces it.
    */
   void describe(DescriptionText text) {
-    List<Path> replaced = files(Use.REPLACED).toList();
+    List<Path> replaced = files(UseKind.REPLACED).toList();
     Stream<Path> logs =
-        Stream.concat(files(Use.SYNCED), servers.stream().flatMap(ServerPaths::writtenData))
+        Stream.concat(files(UseKind.SYNCED), servers.stream().flatMap(ServerPaths::writtenFiles))
             .filter(file -> !replaced.contains(file));
-    List<String> log = entry("log", logs).toList();
+    List<String> logEntry = entry("log", logs).toList();
     List<String> entries =
-        Stream.concat(log.stream(), entry(log.isEmpty() ? "log" : "snapshot", replaced.stream()))
+        Stream.concat(
+                logEntry.stream(),
+                entry(logEntry.isEmpty() ? "log" : "snapshot", replaced.stream()))
             .toList();
     if (!entries.isEmpty()) {
       text.line(
           "files: {" + String.join(", ", entries) + "}",
           "faults damage these; remove this line if they have no checksums");
     }
-    if (!uses.isEmpty() && uses.stream().noneMatch(it -> it.use() == Use.SYNCED)) {
+    if (!uses.isEmpty() && uses.stream().noneMatch(it -> it.use() == UseKind.SYNCED)) {
       text.line("# No server called fsync for the writes of init.");
     }
   }
@@ -63,16 +65,16 @@ record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
   private Stream<String> entry(String kind, Stream<Path> files) {
     return files
         .filter(ServerPaths::containsProbeValue)
-        .flatMap(file -> pattern(file).stream())
+        .flatMap(file -> globFor(file).stream())
         .limit(1)
         .map(pattern -> kind + ": '" + pattern + "'");
   }
 
-  private Optional<String> pattern(Path file) {
-    return servers.stream().flatMap(server -> server.pattern(file).stream()).findFirst();
+  private Optional<String> globFor(Path file) {
+    return servers.stream().flatMap(server -> server.globFor(file).stream()).findFirst();
   }
 
-  private Stream<Path> files(Use use) {
+  private Stream<Path> files(UseKind use) {
     return uses.stream()
         .filter(it -> it.use() == use)
         .map(FileUse::file)

@@ -1,6 +1,6 @@
 package minos.app.init.watch;
 
-import static minos.app.init.project.DescriptionText.OPEN;
+import static minos.app.init.project.DescriptionText.OPEN_PREFIX;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,12 +27,13 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
     List<Map<String, Integer>> ports = new ArrayList<>();
     for (WatchedServer server : servers) {
       List<Integer> rest = new ArrayList<>(server.ports());
-      Map<String, Integer> named =
+      Map<String, Integer> portsByName =
           new LinkedHashMap<>(Map.of(CLIENT, rest.remove(/* index */ clientIndex)));
       rest.reversed()
-          .forEach(
-              port -> named.put(named.size() == 1 ? "peer" : "port-" + (named.size() + 1), port));
-      ports.add(named);
+          .forEach(port ->
+              portsByName.put(
+                  portsByName.size() == 1 ? "peer" : "port-" + (portsByName.size() + 1), port));
+      ports.add(portsByName);
     }
     return new WatchedPorts(ports);
   }
@@ -46,10 +47,10 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
   }
 
   /**
-   * Whether the last server's command and files mention no port of another server, so that these
-   * ports must be built in.
+   * Whether the last server's command and files mention no other server's port, which implies
+   * hard-coded ports.
    */
-  boolean lacksPeers(String lastServerConfig) {
+  boolean omitsPeerPorts(String lastServerConfig) {
     return byServer.size() > 1
         && byServer.subList(0, byServer.size() - 1).stream()
             .flatMap(it -> it.values().stream())
@@ -74,7 +75,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
               .flatMap(base ->
                   PlaceholderFinder.offsetPlaceholder(base, numbers(name), numbers(base)).stream())
               .findFirst()
-              .or(() -> fromNumber(name));
+              .or(() -> fromNodeNumber(name));
       if (derivedPort.isEmpty() && lastServerConfig.isEmpty()) {
         entries.add("{%s: %s}".formatted(name, numbers(name)));
         continue;
@@ -82,7 +83,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
       if (derivedPort.isEmpty()) {
         text.line(
             "# %show do the servers learn the ports %s? Pass {%s} to them"
-                .formatted(OPEN, numbers(name), name));
+                .formatted(OPEN_PREFIX, numbers(name), name));
       }
       entries.add(
           "{%s: %s}".formatted(name, derivedPort.map(DescriptionText::quoted).orElse("optional")));
@@ -90,7 +91,7 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
     text.line("ports: " + entries);
   }
 
-  private Optional<String> fromNumber(String name) {
+  private Optional<String> fromNodeNumber(String name) {
     return PlaceholderFinder.offsetPlaceholder(
         "number", numbers(name), IntStream.rangeClosed(1, byServer.size()).boxed().toList());
   }

@@ -31,12 +31,12 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
     text.line("roles:", "one for each program");
     List<String> clientRoles = new ArrayList<>();
     int number = 0;
-    for (List<Integer> role : byProgram()) {
+    for (List<Integer> role : groupByProgram()) {
       text.line("  role-%d:\n    count: %d".formatted(++number, role.size()));
       writeCommand(
           text,
           "    ",
-          role.stream().map(at -> commands.get(Math.min(at, commands.size() - 1))).toList());
+          role.stream().map(i -> commands.get(Math.min(i, commands.size() - 1))).toList());
       if (number > 1) {
         text.line("    after: role-" + (number - 1));
       }
@@ -46,17 +46,17 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
     }
     text.line(
         "clients: " + clientRoles,
-        DescriptionText.OPEN + "do the other roles serve clients, too? Then add them here");
+        DescriptionText.OPEN_PREFIX + "do the other roles serve clients, too? Then add them here");
   }
 
   /** Only consecutive servers share a role, so that the servers keep their numbers. */
-  private List<List<Integer>> byProgram() {
+  private List<List<Integer>> groupByProgram() {
     List<List<Integer>> roles = new ArrayList<>();
-    for (int at = 0; at < servers.size(); at++) {
-      if (at == 0 || !servers.get(at).runsSameProgramAs(servers.get(at - 1))) {
+    for (int i = 0; i < servers.size(); i++) {
+      if (i == 0 || !servers.get(i).runsSameProgramAs(servers.get(i - 1))) {
         roles.add(new ArrayList<>());
       }
-      roles.getLast().add(at);
+      roles.getLast().add(i);
     }
     return roles;
   }
@@ -67,8 +67,8 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
     } else {
       text.line(
           indent + "command:",
-          DescriptionText.OPEN + "do these also restart a server that has joined before?");
-      variants.forEach(form -> text.line(indent + "  - " + DescriptionText.quoted(form)));
+          DescriptionText.OPEN_PREFIX + "do these also restart a server that has joined before?");
+      variants.forEach(variant -> text.line(indent + "  - " + DescriptionText.quoted(variant)));
     }
   }
 }

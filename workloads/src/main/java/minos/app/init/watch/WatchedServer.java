@@ -18,17 +18,17 @@ record WatchedServer(
     List<String> variables, List<String> commandLine, Path folder, List<Integer> ports) {
 
   /**
-   * Sorts a port last if servers connect to it, since it is then less likely to be the client port.
-   * A follower may not connect to its leader, so a connection to any one server moves that port on
-   * all.
+   * Moves ports that servers connect to last, as they are unlikely to be client ports. Followers
+   * may not connect to the leader, so a connection to any server moves that port index on all.
    */
-  static List<WatchedServer> withPeerPortsLast(List<WatchedServer> all, Set<Integer> connected) {
+  static List<WatchedServer> withPeerPortsLast(
+      List<WatchedServer> servers, Set<Integer> connectedPorts) {
     List<Integer> positions =
-        all.stream().flatMap(it -> connected.stream().map(it.ports::indexOf)).toList();
-    return all.stream().map(it -> it.withLast(positions)).toList();
+        servers.stream().flatMap(it -> connectedPorts.stream().map(it.ports::indexOf)).toList();
+    return servers.stream().map(it -> it.withPortsLast(positions)).toList();
   }
 
-  private WatchedServer withLast(List<Integer> positions) {
+  private WatchedServer withPortsLast(List<Integer> positions) {
     Comparator<Integer> order =
         Comparator.comparing(port -> positions.contains(ports.indexOf(port)));
     return new WatchedServer(variables, commandLine, folder, ports.stream().sorted(order).toList());

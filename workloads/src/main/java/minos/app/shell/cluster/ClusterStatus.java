@@ -33,7 +33,7 @@ import minos.time.Polling;
 public record ClusterStatus(
     SortedMap<NodeId, ServerStatus> statuses, SortedMap<NodeId, String> errors) {
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
-  private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
   /** Sorts server names by their numbers: n2 before n10. */
   public static final Comparator<NodeId> BY_NUMBER =
@@ -52,7 +52,7 @@ public record ClusterStatus(
               answers.put(
                   node,
                   CompletableFuture.supplyAsync(
-                      () -> requestStatus(cluster.admin(STATUS_TIMEOUT), address), threads)));
+                      () -> requestStatus(cluster.adminClient(STATUS_TIMEOUT), address), threads)));
       answers.forEach((node, answer) -> {
         switch (answer.join()) {
           case ServerStatus status when status.self().equals(node) -> statuses.put(node, status);
@@ -71,16 +71,17 @@ public record ClusterStatus(
    */
   public static <T> Optional<T> await(
       ShellCluster cluster, Function<ClusterStatus, Optional<T>> extractor) {
-    AtomicReference<Optional<T>> found = new AtomicReference<>(Optional.empty());
+    AtomicReference<Optional<T>> result = new AtomicReference<>(Optional.empty());
     Polling.until(
-        ELECTION_LIMIT, () -> found.updateAndGet(none -> extractor.apply(of(cluster))).isPresent());
-    return found.get();
+        ELECTION_TIMEOUT,
+        () -> result.updateAndGet(none -> extractor.apply(of(cluster))).isPresent());
+    return result.get();
   }
 
   private static ServerAdminResponse requestStatus(
       ServerAdminClient admin, InetSocketAddress address) {
     try {
-      return admin.ask(address, new ServerAdminRequest.Status());
+      return admin.send(address, new ServerAdminRequest.Status());
     } catch (IOException e) {
       return new ServerAdminResponse.Refused(String.valueOf(e.getMessage()));
     }
@@ -89,18 +90,18 @@ public record ClusterStatus(
   /** The names of the voters; empty if no server answers. */
   public Set<NodeId> voters() {
     Set<NodeId> voters = new TreeSet<>();
-    newest().ifPresent(status -> voters.addAll(status.servers().keySet()));
+    mostUpToDate().ifPresent(status -> voters.addAll(status.servers().keySet()));
     voters.removeAll(learners());
     return voters;
   }
 
   /** The names of the learners. A new one may not know yet that it is a learner. */
   public Set<NodeId> learners() {
-    return newest().map(ServerStatus::learners).orElse(Set.of());
+    return mostUpToDate().map(ServerStatus::learners).orElse(Set.of());
   }
 
   /** Status of the server with the newest log. */
-  private Optional<ServerStatus> newest() {
+  private Optional<ServerStatus> mostUpToDate() {
     return statuses.values().stream()
         .max(
             Comparator.comparingLong(ServerStatus::term)

@@ -30,25 +30,25 @@ public final class ConnectedCluster implements ShellCluster {
   }
 
   /**
-   * Connects to a cluster. It learns the addresses of other servers from the given ones; these may
-   * not be reachable from here.
+   * Connects to a cluster, and discovers the other servers, whose advertised addresses may be
+   * unreachable from here.
    *
    * @param seedAddresses at least one address
    * @throws ClusterFailed if no server answers
    */
-  public static ConnectedCluster to(List<HostPort> seedAddresses, Credentials credentials)
+  public static ConnectedCluster connect(List<HostPort> seedAddresses, Credentials credentials)
       throws ClusterFailed {
     Map<NodeId, InetSocketAddress> serverAddresses = new TreeMap<>();
-    Map<NodeId, String> learned = new TreeMap<>();
+    Map<NodeId, String> advertised = new TreeMap<>();
     List<String> errors = new ArrayList<>();
     for (HostPort address : seedAddresses) {
       try {
         ServerAdminResponse answer =
             new ServerAdminClient(credentials, STATUS_TIMEOUT)
-                .ask(address.resolve(), new ServerAdminRequest.Status());
+                .send(address.resolve(), new ServerAdminRequest.Status());
         if (answer instanceof ServerAdminResponse.ServerStatus status) {
           serverAddresses.put(status.self(), address.resolve());
-          learned.putAll(status.servers());
+          advertised.putAll(status.servers());
         } else {
           errors.add(address + ": " + answer);
         }
@@ -59,8 +59,8 @@ public final class ConnectedCluster implements ShellCluster {
     if (serverAddresses.isEmpty()) {
       throw new ClusterFailed("--connect: no server answers at " + String.join(", ", errors));
     }
-    learned.forEach(
-        (node, address) -> serverAddresses.computeIfAbsent(node, n -> resolved(address)));
+    advertised.forEach(
+        (node, address) -> serverAddresses.computeIfAbsent(node, n -> resolve(address)));
     return new ConnectedCluster(serverAddresses, credentials);
   }
 
@@ -68,7 +68,7 @@ public final class ConnectedCluster implements ShellCluster {
    * Resolves a server's address that the cluster reported; returns a placeholder if the address is
    * invalid.
    */
-  private static InetSocketAddress resolved(String address) {
+  private static InetSocketAddress resolve(String address) {
     try {
       return HostPort.parse(address).resolve();
     } catch (IllegalArgumentException e) {
@@ -102,7 +102,7 @@ public final class ConnectedCluster implements ShellCluster {
     membership
         .members()
         .forEach((node, member) ->
-            addresses.computeIfAbsent(node, unknown -> resolved(member.address())));
+            addresses.computeIfAbsent(node, unknown -> resolve(member.address())));
   }
 
   @Override

@@ -35,38 +35,38 @@ import minos.secure.Credentials;
  * <p>Each server writes a log file beside its data. Thread-safe.
  */
 public final class EmbeddedCluster implements ShellCluster {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,32}");
+  private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9_-]{1,32}");
 
   private final Path folder;
   private final boolean temporary;
   private final ServerList serverList;
-  private final Consumer<String> notice;
+  private final Consumer<String> onWarning;
   private final Map<NodeId, RunningServer> running = new TreeMap<>();
 
   private record RunningServer(KvServer server, PrintStream log) {}
 
   private EmbeddedCluster(
-      Path folder, boolean temporary, ServerList serverList, Consumer<String> notice) {
+      Path folder, boolean temporary, ServerList serverList, Consumer<String> onWarning) {
     this.folder = folder;
     this.temporary = temporary;
     this.serverList = serverList;
-    this.notice = notice;
+    this.onWarning = onWarning;
   }
 
   /**
    * Starts servers n1, n2 and so on.
    *
    * @param data data folder, whose existing data is used (default: a temporary folder)
-   * @param notice receives a message when a server stops by itself
+   * @param onWarning receives a message when a server stops by itself
    * @throws ClusterFailed if a server does not start; no server is left running
    */
-  public static EmbeddedCluster start(int nodes, Optional<Path> data, Consumer<String> notice)
+  public static EmbeddedCluster start(int nodes, Optional<Path> data, Consumer<String> onWarning)
       throws ClusterFailed {
     try {
       Path folder = data.isPresent() ? data.get() : Files.createTempDirectory("minos-shell-");
       Files.createDirectories(folder);
       EmbeddedCluster cluster =
-          new EmbeddedCluster(folder, data.isEmpty(), ServerList.open(folder, nodes), notice);
+          new EmbeddedCluster(folder, data.isEmpty(), ServerList.open(folder, nodes), onWarning);
       try {
         for (NodeId node : cluster.addresses().keySet()) {
           cluster.start(node);
@@ -92,7 +92,7 @@ public final class EmbeddedCluster implements ShellCluster {
   }
 
   /** The names of the running servers. */
-  public synchronized Set<NodeId> running() {
+  public synchronized Set<NodeId> runningNodes() {
     return new TreeSet<>(running.keySet());
   }
 
@@ -114,7 +114,7 @@ public final class EmbeddedCluster implements ShellCluster {
               ServerOptions.parse(arguments(node)),
               RaftRules.OF_THE_PAPER,
               new ConsoleLog(node, log),
-              why -> onServerFailure(node, why));
+              cause -> onServerFailure(node, cause));
       running.put(node, new RunningServer(server, log));
     } catch (IOException | IllegalArgumentException e) {
       if (log != null) {
@@ -142,8 +142,8 @@ public final class EmbeddedCluster implements ShellCluster {
    * @return the address of the server
    * @throws ClusterFailed with a one-line message; nothing is started then
    */
-  public synchronized HostPort join(NodeId node) throws ClusterFailed {
-    if (!NAME.matcher(node.name()).matches()) {
+  public synchronized HostPort startJoiner(NodeId node) throws ClusterFailed {
+    if (!VALID_NAME.matcher(node.name()).matches()) {
       throw new ClusterFailed(
           "invalid name '" + node + "'; use letters, digits, - and _, such as n6");
     }
@@ -201,26 +201,26 @@ public final class EmbeddedCluster implements ShellCluster {
    * Reports that a server has failed, and stops it on another thread, since the server's own thread
    * calls this method.
    */
-  private void onServerFailure(NodeId node, Throwable why) {
-    notice.accept(node + " stopped: " + why + "; see " + folder.resolve(node + ".log"));
+  private void onServerFailure(NodeId node, Throwable cause) {
+    onWarning.accept(node + " stopped: " + cause + "; see " + folder.resolve(node + ".log"));
     Thread.ofVirtual()
         .start(() -> {
           try {
             kill(node);
           } catch (ClusterFailed e) {
-            notice.accept(String.valueOf(e.getMessage()));
+            onWarning.accept(String.valueOf(e.getMessage()));
           }
         });
   }
 
   @Override
   public synchronized void close() throws ClusterFailed {
-    Map<NodeId, RunningServer> all = new HashMap<>(running);
+    Map<NodeId, RunningServer> servers = new HashMap<>(running);
     running.clear();
     try {
-      for (RunningServer one : all.values()) {
-        one.server().close();
-        one.log().close();
+      for (RunningServer server : servers.values()) {
+        server.server().close();
+        server.log().close();
       }
       if (temporary) {
         Folders.delete(folder);

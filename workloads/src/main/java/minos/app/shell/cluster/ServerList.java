@@ -32,19 +32,19 @@ final class ServerList {
   /**
    * One server in the list.
    *
-   * @param joined whether the server was added later
-   * @param left whether the server was removed
+   * @param joinedLater whether the server was added later
+   * @param isRemoved whether the server was removed
    */
-  private record ServerEntry(HostPort address, boolean joined, boolean left) {
+  private record ServerEntry(HostPort address, boolean joinedLater, boolean isRemoved) {
     static ServerEntry parse(String text) {
-      List<String> words = List.of(text.split(" "));
+      List<String> fields = List.of(text.split(" "));
       return new ServerEntry(
-          HostPort.parse(words.getFirst()), words.contains(JOINED), words.contains(LEFT));
+          HostPort.parse(fields.getFirst()), fields.contains(JOINED), fields.contains(LEFT));
     }
 
     @Override
     public String toString() {
-      return address + (joined ? " " + JOINED : "") + (left ? " " + LEFT : "");
+      return address + (joinedLater ? " " + JOINED : "") + (isRemoved ? " " + LEFT : "");
     }
   }
 
@@ -68,7 +68,7 @@ final class ServerList {
       }
       list.write();
     }
-    long storedCount = list.entries.values().stream().filter(entry -> !entry.joined()).count();
+    long storedCount = list.entries.values().stream().filter(entry -> !entry.joinedLater()).count();
     if (storedCount != initialCount) {
       throw new ClusterFailed(
           folder + " has a cluster of " + storedCount + " nodes; use --nodes " + storedCount);
@@ -78,13 +78,13 @@ final class ServerList {
 
   /** The addresses of all servers except removed ones. */
   Map<NodeId, InetSocketAddress> currentAddresses() {
-    Map<NodeId, InetSocketAddress> present = new LinkedHashMap<>();
+    Map<NodeId, InetSocketAddress> addresses = new LinkedHashMap<>();
     entries.forEach((node, entry) -> {
-      if (!entry.left()) {
-        present.put(node, entry.address().resolve());
+      if (!entry.isRemoved()) {
+        addresses.put(node, entry.address().resolve());
       }
     });
-    return present;
+    return addresses;
   }
 
   /** The address of a server, even if it was removed. */
@@ -94,7 +94,7 @@ final class ServerList {
 
   /** Whether the server was added after the cluster had started. */
   boolean wasAddedLater(NodeId node) {
-    return entry(node).joined();
+    return entry(node).joinedLater();
   }
 
   /**
@@ -103,26 +103,26 @@ final class ServerList {
    */
   String peersOf(NodeId self) {
     return entries.entrySet().stream()
-        .filter(entry -> !entry.getValue().joined() || entry.getKey().equals(self))
+        .filter(entry -> !entry.getValue().joinedLater() || entry.getKey().equals(self))
         .map(entry -> entry.getKey() + "=" + entry.getValue().address())
         .collect(Collectors.joining(","));
   }
 
   /** Adds a server, or restores one that was removed. */
   void add(NodeId node) throws IOException {
-    ServerEntry before = entries.get(node);
+    ServerEntry oldEntry = entries.get(node);
     entries.put(
         node,
-        before == null
+        oldEntry == null
             ? new ServerEntry(freeAddress(), true, false)
-            : new ServerEntry(before.address(), before.joined(), false));
+            : new ServerEntry(oldEntry.address(), oldEntry.joinedLater(), false));
     write();
   }
 
   /** Marks a server as removed. */
   void markRemoved(NodeId node) throws IOException {
-    ServerEntry before = entry(node);
-    entries.put(node, new ServerEntry(before.address(), before.joined(), true));
+    ServerEntry oldEntry = entry(node);
+    entries.put(node, new ServerEntry(oldEntry.address(), oldEntry.joinedLater(), true));
     write();
   }
 
@@ -132,11 +132,11 @@ final class ServerList {
 
   private void read() throws IOException, ClusterFailed {
     for (String line : Files.readAllLines(file)) {
-      int equals = line.indexOf('=');
+      int separator = line.indexOf('=');
       try {
         entries.put(
-            new NodeId(line.substring(0, Math.max(0, equals))),
-            ServerEntry.parse(line.substring(equals + 1)));
+            new NodeId(line.substring(0, Math.max(0, separator))),
+            ServerEntry.parse(line.substring(separator + 1)));
       } catch (IllegalArgumentException e) {
         throw new ClusterFailed(file + ": '" + line + "' does not have the form NAME=HOST:PORT", e);
       }

@@ -19,7 +19,7 @@ public sealed interface ShellCluster extends AutoCloseable
   Credentials credentials();
 
   /** Creates a client for admin requests. */
-  default ServerAdminClient admin(Duration timeout) {
+  default ServerAdminClient adminClient(Duration timeout) {
     return new ServerAdminClient(credentials(), timeout);
   }
 

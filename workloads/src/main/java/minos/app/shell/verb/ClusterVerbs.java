@@ -57,29 +57,30 @@ final class ClusterVerbs {
 
   private static VerbResult log(ShellSession session, List<String> arguments)
       throws ClusterFailed, IOException {
-    int count = arguments.isEmpty() ? LOG_LINES : ShellWords.count(arguments.getFirst());
+    int count = arguments.isEmpty() ? LOG_LINES : ShellWords.parseCount(arguments.getFirst());
     ServerStatus leader = LeaderWait.leader(session);
     List<String> lines = new ArrayList<>();
     lines.add(LogEntryText.header());
-    long requested = Math.max(1, leader.log().lastIndex() - count + 1);
-    long next = Math.max(leader.log().firstIndex(), requested);
-    while (next <= leader.log().lastIndex()) {
-      ServerAdminRequest wanted =
-          new ServerAdminRequest.Entries(next, (int) (leader.log().lastIndex() - next + 1));
-      if (!(sendAdminRequest(session, leader.self(), wanted)
+    long fromIndex = Math.max(1, leader.log().lastIndex() - count + 1);
+    long nextIndex = Math.max(leader.log().firstIndex(), fromIndex);
+    while (nextIndex <= leader.log().lastIndex()) {
+      ServerAdminRequest request =
+          new ServerAdminRequest.Entries(
+              nextIndex, (int) (leader.log().lastIndex() - nextIndex + 1));
+      if (!(sendAdminRequest(session, leader.self(), request)
               instanceof ServerAdminResponse.LogEntries(long commit, List<Entry> entries))
           || entries.isEmpty()
-          || entries.getFirst().index() != next) {
+          || entries.getFirst().index() != nextIndex) {
         throw new ClusterFailed("the log of " + leader.self() + " has just changed; try again");
       }
       for (Entry entry : entries) {
         String mark = entry.index() > commit ? "  not committed yet" : "";
         lines.add(LogEntryText.line(DecodedLogEntry.of(entry)) + mark);
       }
-      next = entries.getLast().index() + 1;
+      nextIndex = entries.getLast().index() + 1;
     }
     String snapshotNote =
-        requested < leader.log().firstIndex()
+        fromIndex < leader.log().firstIndex()
             ? "; entries before " + leader.log().firstIndex() + " are only in the snapshot"
             : "";
     return new VerbResult.Ok("log of " + leader.self() + snapshotNote, lines);
@@ -92,7 +93,7 @@ final class ClusterVerbs {
         arguments.isEmpty()
             ? LeaderWait.leader(session).self()
             : requireKnownNode(session, arguments.getFirst());
-    if (!cluster.running().contains(node)) {
+    if (!cluster.runningNodes().contains(node)) {
       throw new ClusterFailed(node + " is not running");
     }
     cluster.kill(node);
@@ -103,11 +104,11 @@ final class ClusterVerbs {
       throws ClusterFailed {
     EmbeddedCluster cluster = requireEmbedded(session, "start");
     NodeId node = requireKnownNode(session, arguments.getFirst());
-    if (cluster.running().contains(node)) {
+    if (cluster.runningNodes().contains(node)) {
       throw new ClusterFailed(node + " is already running");
     }
     cluster.start(node);
-    return LeaderWait.untilFollowed(session, node, "is started");
+    return LeaderWait.untilRejoined(session, node, "is started");
   }
 
   private static VerbResult restart(ShellSession session, List<String> arguments)
@@ -116,7 +117,7 @@ final class ClusterVerbs {
     NodeId node = requireKnownNode(session, arguments.getFirst());
     cluster.kill(node);
     cluster.start(node);
-    return LeaderWait.untilFollowed(session, node, "is restarted");
+    return LeaderWait.untilRejoined(session, node, "is restarted");
   }
 
   private static VerbResult detach(ShellSession session, List<String> arguments)
@@ -130,7 +131,7 @@ final class ClusterVerbs {
       throws ClusterFailed, IOException {
     NodeId node = requireKnownNode(session, arguments.getFirst());
     requireDone(sendAdminRequest(session, node, new ServerAdminRequest.Attach()));
-    return LeaderWait.untilFollowed(session, node, "is reconnected");
+    return LeaderWait.untilRejoined(session, node, "is reconnected");
   }
 
   private static EmbeddedCluster requireEmbedded(ShellSession session, String verb)
@@ -164,8 +165,8 @@ final class ClusterVerbs {
     try {
       return session
           .cluster()
-          .admin(ADMIN_TIMEOUT)
-          .ask(Objects.requireNonNull(session.cluster().addresses().get(node)), request);
+          .adminClient(ADMIN_TIMEOUT)
+          .send(Objects.requireNonNull(session.cluster().addresses().get(node)), request);
     } catch (IOException e) {
       throw new IOException(node + ": " + e.getMessage(), e);
     }

@@ -20,16 +20,16 @@ record JoiningServer(NodeId node, Optional<HostPort> address) {
   /**
    * Parses a shell argument.
    *
-   * @param word {@code NODE} or {@code NODE=HOST:PORT}
+   * @param argument {@code NODE} or {@code NODE=HOST:PORT}
    * @throws IllegalArgumentException with a one-line message
    */
-  static JoiningServer parse(String word) {
-    int equals = word.indexOf('=');
-    return equals < 0
-        ? new JoiningServer(new NodeId(word), Optional.empty())
+  static JoiningServer parse(String argument) {
+    int separator = argument.indexOf('=');
+    return separator < 0
+        ? new JoiningServer(new NodeId(argument), Optional.empty())
         : new JoiningServer(
-            new NodeId(word.substring(0, equals)),
-            Optional.of(HostPort.parse(word.substring(equals + 1))));
+            new NodeId(argument.substring(0, separator)),
+            Optional.of(HostPort.parse(argument.substring(separator + 1))));
   }
 
   /**
@@ -45,7 +45,7 @@ record JoiningServer(NodeId node, Optional<HostPort> address) {
           throw new IllegalArgumentException(
               "this shell starts " + node + " itself; remove =" + address.get());
         }
-        yield cluster.join(node).toString();
+        yield cluster.startJoiner(node).toString();
       }
       case ConnectedCluster cluster -> {
         address.ifPresent(given -> cluster.addAddress(node, given));

@@ -28,25 +28,26 @@ final class LeaderWait {
    *
    * @param event what happened to the lost server: {@code is killed}
    */
-  static VerbResult untilReplaced(ShellSession session, NodeId gone, String event) {
+  static VerbResult untilReplaced(ShellSession session, NodeId lostNode, String event) {
     long startNanos = session.nanos();
-    ClusterStatus first = ClusterStatus.of(session.cluster());
-    Set<NodeId> known = first.voters();
-    Set<NodeId> voters = known.isEmpty() ? session.cluster().addresses().keySet() : known;
-    int needed = voters.size() / 2 + 1;
-    int left = countConnectedVoters(first, voters, gone);
-    if (left < needed) {
+    ClusterStatus initial = ClusterStatus.of(session.cluster());
+    Set<NodeId> knownVoters = initial.voters();
+    Set<NodeId> voters =
+        knownVoters.isEmpty() ? session.cluster().addresses().keySet() : knownVoters;
+    int quorum = voters.size() / 2 + 1;
+    int liveVoters = countConnectedVoters(initial, voters, lostNode);
+    if (liveVoters < quorum) {
       return VerbResult.ok(
           "%s %s; no leader is possible: %d of %d voters left, %d needed"
-              .formatted(gone, event, left, voters.size(), needed));
+              .formatted(lostNode, event, liveVoters, voters.size(), quorum));
     }
     String leaderText =
         ClusterStatus.await(
-                session.cluster(), clusterStatus -> leaderOtherThan(gone, clusterStatus))
+                session.cluster(), clusterStatus -> leaderOtherThan(lostNode, clusterStatus))
             .map(leader -> leader.self() + " leads term " + leader.term() + ",")
             .orElse("no leader");
-    String took = Durations.readable(session.nanos() - startNanos);
-    return VerbResult.ok(gone + " " + event + "; " + leaderText + " after " + took);
+    String elapsed = Durations.readable(session.nanos() - startNanos);
+    return VerbResult.ok(lostNode + " " + event + "; " + leaderText + " after " + elapsed);
   }
 
   /**
@@ -54,15 +55,15 @@ final class LeaderWait {
    *
    * @param event what happened to the server: {@code is started}
    */
-  static VerbResult untilFollowed(ShellSession session, NodeId server, String event) {
+  static VerbResult untilRejoined(ShellSession session, NodeId server, String event) {
     String leaderText =
-        ClusterStatus.await(session.cluster(), clusterStatus -> following(server, clusterStatus))
+        ClusterStatus.await(session.cluster(), clusterStatus -> describeRole(server, clusterStatus))
             .orElse("has no leader yet");
     return VerbResult.ok(server + " " + event + ", and " + leaderText);
   }
 
   /** Describes which leader a server follows; empty unless it is the cluster's current leader. */
-  private static Optional<String> following(NodeId server, ClusterStatus clusterStatus) {
+  private static Optional<String> describeRole(NodeId server, ClusterStatus clusterStatus) {
     ServerStatus serverStatus = clusterStatus.statuses().get(server);
     return clusterStatus
         .leader()
@@ -76,25 +77,26 @@ final class LeaderWait {
                 + it.term());
   }
 
-  private static Optional<ServerStatus> leaderOtherThan(NodeId gone, ClusterStatus clusterStatus) {
+  private static Optional<ServerStatus> leaderOtherThan(
+      NodeId lostNode, ClusterStatus clusterStatus) {
     return clusterStatus
         .leader()
-        .filter(leader -> !leader.self().equals(gone) && !leader.detached())
-        .filter(leader -> isNewest(leader, clusterStatus));
+        .filter(leader -> !leader.self().equals(lostNode) && !leader.detached())
+        .filter(leader -> hasHighestTerm(leader, clusterStatus));
   }
 
-  /** Whether the leader has the newest term; one of an older term steps down soon. */
-  private static boolean isNewest(ServerStatus leader, ClusterStatus clusterStatus) {
+  /** Whether the leader has the highest term; a stale leader steps down soon. */
+  private static boolean hasHighestTerm(ServerStatus leader, ClusterStatus clusterStatus) {
     return clusterStatus.statuses().values().stream()
         .filter(status -> !status.detached())
         .allMatch(status -> status.term() <= leader.term());
   }
 
   private static int countConnectedVoters(
-      ClusterStatus clusterStatus, Set<NodeId> voters, NodeId gone) {
+      ClusterStatus clusterStatus, Set<NodeId> voters, NodeId lostNode) {
     return (int)
         clusterStatus.statuses().values().stream()
-            .filter(status -> !status.detached() && !status.self().equals(gone))
+            .filter(status -> !status.detached() && !status.self().equals(lostNode))
             .filter(status -> voters.contains(status.self()))
             .count();
   }

@@ -50,7 +50,7 @@ final class MemberVerbs {
     Optional<NodeId> target = arguments.stream().findFirst().map(NodeId::new);
     CallOutcome outcome = session.administer(new ClusterAdminRequest.Transfer(target));
     return outcome instanceof CallOutcome.Administered(ClusterView view)
-        ? VerbResult.ok(leader(view))
+        ? VerbResult.ok(describeLeader(view))
         : ReplyText.result(outcome);
   }
 
@@ -62,21 +62,21 @@ final class MemberVerbs {
     List<String> nodes = arguments.subList(1, arguments.size());
     return switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
       case "add" -> {
-        boolean learner = nodes.size() == 2 && nodes.get(1).equals("learner");
-        requireUsage(nodes.size() == 1 || learner, ADD_USAGE);
-        yield change(
+        boolean isLearner = nodes.size() == 2 && nodes.get(1).equals("learner");
+        requireUsage(nodes.size() == 1 || isLearner, ADD_USAGE);
+        yield applyChange(
             session,
             NO_CHANGE,
             parseNewServers(nodes.subList(0, 1)),
-            learner ? MembershipChange::addLearner : MembershipChange::add);
+            isLearner ? MembershipChange::addLearner : MembershipChange::add);
       }
       case "remove" -> {
         requireUsage(nodes.size() == 1, REMOVE_USAGE);
-        yield change(session, removal(session, nodes), List.of(), MembershipChange::add);
+        yield applyChange(session, removal(session, nodes), List.of(), MembershipChange::add);
       }
       case "replace" -> {
         requireUsage(nodes.size() >= 2, REPLACE_USAGE);
-        yield change(
+        yield applyChange(
             session,
             removal(session, nodes),
             parseNewServers(nodes.subList(1, nodes.size())),
@@ -95,8 +95,8 @@ final class MemberVerbs {
     return MembershipChange.remove(ClusterVerbs.requireKnownNode(session, nodes.getFirst()));
   }
 
-  private static List<JoiningServer> parseNewServers(List<String> words) {
-    return words.stream().map(JoiningServer::parse).toList();
+  private static List<JoiningServer> parseNewServers(List<String> arguments) {
+    return arguments.stream().map(JoiningServer::parse).toList();
   }
 
   private static void requireUsage(boolean isValid, String usage) {
@@ -116,25 +116,26 @@ final class MemberVerbs {
       case EmbeddedCluster cluster -> {}
     }
     return new VerbResult.Ok(
-        leader(view) + (view.membership().isJoint() ? "; a membership change is in progress" : ""),
+        describeLeader(view)
+            + (view.membership().isJoint() ? "; a membership change is in progress" : ""),
         table(view.membership()));
   }
 
   /** Starts new servers before the change, and stops them again if it is rejected. */
-  private static VerbResult change(
+  private static VerbResult applyChange(
       ShellSession session,
       MembershipChange removal,
       List<JoiningServer> newServers,
       BiFunction<NodeId, String, MembershipChange> addition)
       throws ClusterFailed {
-    Set<NodeId> before = Set.copyOf(session.cluster().addresses().keySet());
+    Set<NodeId> oldNodes = Set.copyOf(session.cluster().addresses().keySet());
     List<NodeId> started = new ArrayList<>();
     MembershipChange change = removal;
     boolean mayHaveApplied = false;
     try {
       for (JoiningServer newServer : newServers) {
         String address = newServer.prepareJoin(session);
-        if (!before.contains(newServer.node())) {
+        if (!oldNodes.contains(newServer.node())) {
           started.add(newServer.node());
         }
         change = change.and(addition.apply(newServer.node(), address));
@@ -142,7 +143,7 @@ final class MemberVerbs {
 
       CallOutcome outcome = session.administer(new ClusterAdminRequest.Change(change));
       mayHaveApplied = !(outcome instanceof CallOutcome.Rejected);
-      return afterChange(session, before, outcome);
+      return afterChange(session, oldNodes, outcome);
     } finally {
       if (!mayHaveApplied) {
         for (NodeId server : started) {
@@ -153,24 +154,26 @@ final class MemberVerbs {
   }
 
   private static VerbResult afterChange(
-      ShellSession session, Set<NodeId> before, CallOutcome outcome) throws ClusterFailed {
+      ShellSession session, Set<NodeId> oldNodes, CallOutcome outcome) throws ClusterFailed {
     if (!(outcome instanceof CallOutcome.Administered(ClusterView view))) {
       return ReplyText.result(outcome);
     }
     session.adoptMembership(view.membership());
-    Set<NodeId> gone = new TreeSet<>(before);
-    gone.removeAll(session.cluster().addresses().keySet());
+    Set<NodeId> removedNodes = new TreeSet<>(oldNodes);
+    removedNodes.removeAll(session.cluster().addresses().keySet());
     String stoppedText =
         switch (session.cluster()) {
           case EmbeddedCluster cluster ->
-              gone.stream().map(node -> "; " + node + " is stopped").collect(Collectors.joining());
+              removedNodes.stream()
+                  .map(node -> "; " + node + " is stopped")
+                  .collect(Collectors.joining());
           case ConnectedCluster cluster -> "";
         };
-    return VerbResult.ok(view.membership() + "; " + leader(view) + stoppedText);
+    return VerbResult.ok(view.membership() + "; " + describeLeader(view) + stoppedText);
   }
 
   /** Describes the leader. A removed leader still answers, but is ignored. */
-  private static String leader(ClusterView view) {
+  private static String describeLeader(ClusterView view) {
     return view.leader()
         .filter(node -> view.membership().members().containsKey(node))
         .map(leader -> leader + " leads term " + view.term())

@@ -42,7 +42,7 @@ final class ObjectVerbs {
         change(
             "add COUNTER AMOUNT",
             "add to a counter (initially 0) and show the sum",
-            a -> new StoredCounter.Add(a.get(0), ShellWords.number(a.get(1)))),
+            a -> new StoredCounter.Add(a.get(0), ShellWords.parseNumber(a.get(1)))),
         query("sum COUNTER", "read a counter", a -> new StoredCounter.Read(a.get(0))),
         change(
             "sadd SET ELEMENT",
@@ -82,19 +82,19 @@ final class ObjectVerbs {
         change(
             "push QID ITEM",
             "append an item to a queue",
-            a -> new StoredQueue.Push(ShellWords.number(a.get(0)), a.get(1))),
+            a -> new StoredQueue.Push(ShellWords.parseNumber(a.get(0)), a.get(1))),
         change(
             "pop QID",
             "remove the oldest item of a queue",
-            a -> new StoredQueue.Pop(ShellWords.number(a.get(0)))),
+            a -> new StoredQueue.Pop(ShellWords.parseNumber(a.get(0)))),
         query(
             "top QID",
             "show the oldest item of a queue",
-            a -> new StoredQueue.Top(ShellWords.number(a.get(0)))),
+            a -> new StoredQueue.Top(ShellWords.parseNumber(a.get(0)))),
         query(
             "qsize QID",
             "show the number of items in a queue",
-            a -> new StoredQueue.Size(ShellWords.number(a.get(0)))));
+            a -> new StoredQueue.Size(ShellWords.parseNumber(a.get(0)))));
   }
 
   private static List<Verb> locks() {
@@ -143,7 +143,7 @@ final class ObjectVerbs {
         help,
         (session, arguments) -> {
           ClientCall call = parser.apply(arguments);
-          session.remember(arguments.getFirst());
+          session.rememberName(arguments.getFirst());
           return ReplyText.result(session.call(call));
         });
   }

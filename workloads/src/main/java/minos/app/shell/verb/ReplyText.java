@@ -34,7 +34,7 @@ final class ReplyText {
       case Reply.Amount(long amount) -> VerbResult.ok("" + amount);
       case Reply.Changed(boolean changed) -> VerbResult.ok(changed ? "changed" : "unchanged");
       case Reply.Found(boolean found) -> VerbResult.ok(found ? "yes" : "no");
-      case Reply.Values(List<String> values) -> VerbResult.ok(list(values));
+      case Reply.Values(List<String> values) -> VerbResult.ok(formatList(values));
       case Reply.QueueId(OptionalLong id) ->
           VerbResult.ok(id.isPresent() ? "queue " + id.getAsLong() : NONE);
       case Reply.Acquired(long token) -> VerbResult.ok("acquired, fencing token " + token);
@@ -44,7 +44,7 @@ final class ReplyText {
           VerbResult.ok(
               owner.map(ShellWords::quoted).orElse(NONE) + ", last fencing token " + token);
       case Reply.Reads(List<List<String>> lists) ->
-          VerbResult.ok(lists.stream().map(ReplyText::list).collect(Collectors.joining(" ")));
+          VerbResult.ok(lists.stream().map(ReplyText::formatList).collect(Collectors.joining(" ")));
       case Reply.WrongKind(String name, var found) ->
           new VerbResult.Failed(
               ShellWords.quoted(name)
@@ -57,7 +57,7 @@ final class ReplyText {
     };
   }
 
-  private static String list(List<String> values) {
+  private static String formatList(List<String> values) {
     return values.stream().map(ShellWords::quoted).collect(Collectors.joining(" ", "[", "]"));
   }
 }

@@ -25,7 +25,7 @@ import minos.time.RealTime;
  */
 public final class ShellSession implements AutoCloseable {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
-  private static final int NAMES_MAX = 1000;
+  private static final int MAX_OBJECT_NAMES = 1000;
 
   private final RealTime clock = new RealTime();
   private final ShellCluster cluster;
@@ -33,7 +33,7 @@ public final class ShellSession implements AutoCloseable {
   private final boolean interactive;
   private SocketClient client;
   private Map<NodeId, InetSocketAddress> connectedAddresses;
-  private final Set<String> names = new TreeSet<>();
+  private final Set<String> objectNames = new TreeSet<>();
 
   /**
    * Opens a session.
@@ -77,13 +77,13 @@ public final class ShellSession implements AutoCloseable {
   }
 
   /** The names of all objects that were used so far, for completion. */
-  public synchronized Set<String> names() {
-    return new TreeSet<>(names);
+  public synchronized Set<String> objectNames() {
+    return new TreeSet<>(objectNames);
   }
 
-  synchronized void remember(String name) {
-    if (names.size() < NAMES_MAX) {
-      names.add(name);
+  synchronized void rememberName(String name) {
+    if (objectNames.size() < MAX_OBJECT_NAMES) {
+      objectNames.add(name);
     }
   }
 
@@ -105,7 +105,7 @@ public final class ShellSession implements AutoCloseable {
   }
 
   /**
-   * Adopts a new membership of the cluster, and connects again if it changed.
+   * Adopts a new cluster membership, and reconnects if the addresses changed.
    *
    * @throws ClusterFailed if a removed server cannot be stopped
    */

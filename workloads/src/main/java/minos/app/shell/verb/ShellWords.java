@@ -5,10 +5,10 @@ import minos.local.CommandSplitter;
 import minos.node.json.JsonFormatter;
 
 /**
- * Splits a line into words, and quotes words so that they can be split again.
+ * Splits a line into words, and quotes words for such a line.
  *
- * <p>Words are separated by spaces. {@code "..."} and {@code '...'} quote, and {@code \} escapes
- * the next character.
+ * <p>Spaces separate words. {@code "..."} and {@code '...'} quote, and {@code \} escapes the next
+ * character.
  */
 public final class ShellWords {
   private ShellWords() {}
@@ -27,7 +27,7 @@ public final class ShellWords {
    *
    * @throws IllegalArgumentException with a one-line message
    */
-  static long number(String word) {
+  static long parseNumber(String word) {
     try {
       return Long.parseLong(word);
     } catch (NumberFormatException e) {
@@ -35,9 +35,9 @@ public final class ShellWords {
     }
   }
 
-  /** Parses a positive number; throws the same exception as {@link #number}. */
-  static int count(String word) {
-    long count = number(word);
+  /** Parses a positive number; throws the same exception as {@link #parseNumber}. */
+  static int parseCount(String word) {
+    long count = parseNumber(word);
     if (count < 1 || count > Integer.MAX_VALUE) {
       throw new IllegalArgumentException(count + " is not a valid count; use 1 or more");
     }

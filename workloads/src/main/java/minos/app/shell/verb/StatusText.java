@@ -9,16 +9,16 @@ import minos.client.ServerAdminResponse.ServerStatus;
 import minos.raft.NodeId;
 import minos.text.TextTable;
 
-/** Prints the status of the cluster as a table. */
+/** Formats the cluster's status as a table. */
 final class StatusText {
-  private static final List<String> HEAD =
+  private static final List<String> HEADER =
       List.of("node", "role", "leader", "term", "commit", "applied", "last", "");
 
   private StatusText() {}
 
   static List<String> table(ClusterStatus clusterStatus) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(HEAD);
+    rows.add(HEADER);
     Set<NodeId> learners = clusterStatus.learners();
     clusterStatus.statuses().forEach((node, status) -> rows.add(row(node, status, learners)));
     clusterStatus

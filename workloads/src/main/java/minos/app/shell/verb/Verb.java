@@ -43,9 +43,10 @@ public record Verb(String name, List<String> parameters, String help, Action act
   }
 
   /** Whether the command accepts this number of arguments. */
-  public boolean acceptsArgumentCount(int arguments) {
-    long needed = parameters.stream().filter(parameter -> !parameter.startsWith("[")).count();
-    return arguments >= needed && (isVariadic() || arguments <= parameters.size());
+  public boolean acceptsArgumentCount(int count) {
+    long requiredCount =
+        parameters.stream().filter(parameter -> !parameter.startsWith("[")).count();
+    return count >= requiredCount && (isVariadic() || count <= parameters.size());
   }
 
   /**

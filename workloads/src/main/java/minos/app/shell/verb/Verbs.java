@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 
 /** All commands of the shell. */
 public final class Verbs {
-  private static final List<Verb> OBJECTS = ObjectVerbs.all();
-  private static final List<Verb> SERVERS =
+  private static final List<Verb> OBJECT_VERBS = ObjectVerbs.all();
+  private static final List<Verb> SERVER_VERBS =
       Stream.of(ClusterVerbs.all(), MemberVerbs.all(), List.of(WatchVerb.verb()))
           .flatMap(List::stream)
           .toList();
-  private static final List<Verb> SHELL =
+  private static final List<Verb> SHELL_VERBS =
       List.of(
           Verb.of("help [COMMAND]", "show this list, or help for one command", Verbs::help),
           Verb.of("quit", "end the shell and stop the cluster that it started", Verbs::quit),
@@ -36,7 +36,7 @@ public final class Verbs {
 
   private static Map<String, Verb> buildIndex() {
     Map<String, Verb> verbs = new TreeMap<>();
-    for (List<Verb> group : List.of(OBJECTS, SERVERS, SHELL)) {
+    for (List<Verb> group : List.of(OBJECT_VERBS, SERVER_VERBS, SHELL_VERBS)) {
       group.forEach(verb -> verbs.put(verb.name(), verb));
     }
     return verbs;
@@ -50,13 +50,13 @@ public final class Verbs {
               new VerbResult.Failed("unknown command " + ShellWords.quoted(arguments.getFirst())));
     }
     List<String> lines = new ArrayList<>();
-    describe("objects", OBJECTS, lines);
-    describe("servers", SERVERS, lines);
-    describe("shell", SHELL, lines);
+    appendHelp("objects", OBJECT_VERBS, lines);
+    appendHelp("servers", SERVER_VERBS, lines);
+    appendHelp("shell", SHELL_VERBS, lines);
     return new VerbResult.Ok("", lines);
   }
 
-  private static void describe(String heading, List<Verb> verbs, List<String> lines) {
+  private static void appendHelp(String heading, List<Verb> verbs, List<String> lines) {
     lines.add(heading);
     verbs.forEach(verb -> lines.add("  %-24s %s".formatted(verb.usage(), verb.help())));
   }

@@ -18,14 +18,14 @@ import minos.raft.NodeId;
  */
 final class WatchVerb {
   private final ShellSession session;
-  private final long count;
+  private final long maxEntries;
   private long nextIndex;
-  private long printed;
+  private long printedCount;
 
-  private WatchVerb(ShellSession session, long from, long count) {
+  private WatchVerb(ShellSession session, long from, long maxEntries) {
     this.session = session;
     this.nextIndex = from;
-    this.count = count;
+    this.maxEntries = maxEntries;
   }
 
   static Verb verb() {
@@ -46,15 +46,15 @@ final class WatchVerb {
       throw new ClusterFailed("no server answers");
     }
     long from =
-        arguments.isEmpty() ? nextIndex(clusterStatus) : ShellWords.number(arguments.get(0));
-    long count = arguments.size() < 2 ? Long.MAX_VALUE : ShellWords.count(arguments.get(1));
-    NodeId first =
+        arguments.isEmpty() ? nextIndex(clusterStatus) : ShellWords.parseNumber(arguments.get(0));
+    long count = arguments.size() < 2 ? Long.MAX_VALUE : ShellWords.parseCount(arguments.get(1));
+    NodeId firstServer =
         clusterStatus
             .leader()
             .map(ServerStatus::self)
             .orElseGet(() -> clusterStatus.statuses().firstKey());
     session.printLine(LogEntryText.header());
-    return new WatchVerb(session, from, count).follow(first);
+    return new WatchVerb(session, from, count).follow(firstServer);
   }
 
   private static long nextIndex(ClusterStatus clusterStatus) {
@@ -65,12 +65,12 @@ final class WatchVerb {
             .orElse(0);
   }
 
-  private VerbResult follow(NodeId first) throws ClusterFailed {
-    NodeId server = first;
-    while (printed < count) {
+  private VerbResult follow(NodeId firstServer) throws ClusterFailed {
+    NodeId server = firstServer;
+    while (printedCount < maxEntries) {
       try (Subscription entries =
           Subscription.open(address(server), session.cluster().credentials(), nextIndex)) {
-        for (; printed < count; printed++, nextIndex++) {
+        for (; printedCount < maxEntries; printedCount++, nextIndex++) {
           session.printLine(LogEntryText.line(entries.take()));
         }
       } catch (Subscription.CompactedException e) {
@@ -82,20 +82,20 @@ final class WatchVerb {
         server = failOver(server, String.valueOf(e.getMessage()));
       }
     }
-    return VerbResult.ok(printed + " entries; the next index is " + nextIndex);
+    return VerbResult.ok(printedCount + " entries; the next index is " + nextIndex);
   }
 
   /** The server to continue with. */
-  private NodeId failOver(NodeId lost, String reason) throws ClusterFailed {
-    Map<NodeId, ServerStatus> known = ClusterStatus.of(session.cluster()).statuses();
+  private NodeId failOver(NodeId lostServer, String reason) throws ClusterFailed {
+    Map<NodeId, ServerStatus> statuses = ClusterStatus.of(session.cluster()).statuses();
     NodeId other =
-        known.keySet().stream()
-            .filter(node -> !node.equals(lost))
+        statuses.keySet().stream()
+            .filter(node -> !node.equals(lostServer))
             .findFirst()
-            .or(() -> known.keySet().stream().findFirst())
+            .or(() -> statuses.keySet().stream().findFirst())
             .orElseThrow(
                 () -> new ClusterFailed("no server answers; the next index is " + nextIndex));
-    session.printLine("  " + lost + " is lost (" + reason + "); continuing with " + other);
+    session.printLine("  " + lostServer + " is lost (" + reason + "); continuing with " + other);
     return other;
   }
 

@@ -121,7 +121,7 @@ class RequestProbeTest {
     try (RequestSender sender = new RequestSender(Path.of("."), Optional.empty())) {
       CurlCommand write = new CurlCommand("PUT", port, path, List.of(headers), "");
       CurlCommand read = new CurlCommand("GET", port, "/a", List.of(), "");
-      new RequestProbe(sender, List.of(port), write, read).describe(text);
+      new RequestProbe(sender, List.of(port), write, read).probeAndDescribe(text);
     } finally {
       server.stop(0);
     }

@@ -38,9 +38,9 @@ class ServerCommandTest {
     Instant built = Files.getLastModifiedTime(Files.createFile(project.resolve("kv"))).toInstant();
 
     assertEquals(
-        1, ServerCommand.questions("./kv {client}", project, built.minusSeconds(1)).count());
+        1, ServerCommand.openQuestions("./kv {client}", project, built.minusSeconds(1)).count());
     assertEquals(
-        0, ServerCommand.questions("./kv {client}", project, built.plusSeconds(1)).count());
+        0, ServerCommand.openQuestions("./kv {client}", project, built.plusSeconds(1)).count());
   }
 
   @Test

@@ -28,7 +28,8 @@ class ServerPathsTest {
         new ServerPaths(
             new WatchedServer(List.of(), List.of(), folder, List.of()), folder, Instant.EPOCH);
 
-    assertEquals("kv --filename {data}/1.db", paths.withData("kv --filename 1.db", List.of()));
+    assertEquals(
+        "kv --filename {data}/1.db", paths.replaceDataPaths("kv --filename 1.db", List.of()));
     assertTrue(paths.detectWorkingFolderData());
   }
 
@@ -43,6 +44,6 @@ class ServerPathsTest {
 
     assertEquals(
         "db --dir {data} '{data}/log'",
-        paths.withData("db --dir db '" + folder + "/log'", List.of()));
+        paths.replaceDataPaths("db --dir db '" + folder + "/log'", List.of()));
   }
 }

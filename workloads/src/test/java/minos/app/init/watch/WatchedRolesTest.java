@@ -37,8 +37,8 @@ class WatchedRolesTest {
   @Test
   void that_are_told_of_no_peer_keep_their_ports() {
     WatchedPorts ports = WatchedPorts.of(ROUTED, 0);
-    assertTrue(ports.lacksPeers("kv.py 8081"));
-    assertFalse(ports.lacksPeers("kv.py 8081 --join localhost:8000"));
+    assertTrue(ports.omitsPeerPorts("kv.py 8081"));
+    assertFalse(ports.omitsPeerPorts("kv.py 8081 --join localhost:8000"));
 
     ports.describe(text, "");
     text.line("command: ./kv {client}\nclient: {redis: '{address}:{client}'}");

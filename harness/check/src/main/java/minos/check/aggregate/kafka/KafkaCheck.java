@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * behind, but no client may miss a message or receive it twice.
  */
 public final class KafkaCheck {
-  /** The field of an assign after which the client reads its logs from their beginning. */
+  /** Marks an assign that rewinds the client to the start of its logs. */
   public static final String REWIND_FIELD = "seek-to-beginning?";
 
-  /** The field of an operation during which the client's logs were reassigned. */
+  /** Marks an operation during which the client's logs were rebalanced. */
   public static final String REBALANCE_FIELD = "rebalance-log";
 
   private static final String ASSIGN = "assign";
@@ -55,7 +55,7 @@ public final class KafkaCheck {
   private final Map<Integer, Map<String, KafkaSteps.Message>> lastPolled = new HashMap<>();
 
   /** Has an edge from each transaction that sent a message to the transactions that polled it. */
-  private final DependencyGraph.Builder deliveries;
+  private final DependencyGraph.Builder deliveryGraph;
 
   /** Whether the broker moves logs between clients, which then resume from the committed offset. */
   private final boolean hasConsumerGroups;
@@ -64,9 +64,10 @@ public final class KafkaCheck {
     this.history = history;
     this.findings = new CheckFindings(history);
     steps = new KafkaSteps(history);
-    hasConsumerGroups = history.has(SUBSCRIBE);
-    deliveries =
-        new DependencyGraph.Builder(history.has(KafkaSteps.TXN) ? history.columns().size() : 0);
+    hasConsumerGroups = history.hasOperation(SUBSCRIBE);
+    deliveryGraph =
+        new DependencyGraph.Builder(
+            history.hasOperation(KafkaSteps.TXN) ? history.columns().size() : 0);
   }
 
   public static CheckFindings of(ObjectHistory history) {
@@ -74,14 +75,15 @@ public final class KafkaCheck {
     history.validateEach(
         "kafka",
         OPERATIONS,
-        operation -> check.steps.of(operation).forEach(message -> check.log(message).add(message)));
+        operation ->
+            check.steps.messagesOf(operation).forEach(message -> check.log(message).add(message)));
     history.operations().filter(history::isUnknown).forEach(check::recordIfCommitted);
     history.operations().forEach(check::recordAbortedPolls);
     history.operations().filter(history::isOk).forEach(check::checkClientPosition);
     check.findings.checkAcyclic(
         "Each of these polled a message of the one before it, and the first one of the last (G1c):"
             + " %s.",
-        check.deliveries, history::describe);
+        check.deliveryGraph, history::describe);
     history.operations().filter(history::isOk).forEach(check::checkSentBeforePolled);
     new KafkaLossCheck(history, check.steps, check.findings).check(check.logs.values());
     return check.findings;
@@ -93,17 +95,17 @@ public final class KafkaCheck {
 
   /** A transaction of unknown outcome has committed if one of its messages was polled. */
   private void recordIfCommitted(int operation) {
-    if (steps.of(operation).stream().anyMatch(message -> log(message).isPolled(message))) {
-      steps.beforeError(operation).stream()
-          .filter(KafkaSteps.Message::isSent)
+    if (steps.messagesOf(operation).stream().anyMatch(message -> log(message).isPolled(message))) {
+      steps.messagesBeforeError(operation).stream()
+          .filter(KafkaSteps.Message::isSend)
           .forEach(message -> log(message).recordOffset(message));
     }
   }
 
   /** A poll must return committed messages even if its own transaction does not commit. */
   private void recordAbortedPolls(int operation) {
-    steps.beforeError(operation).stream()
-        .filter(message -> !message.isSent())
+    steps.messagesBeforeError(operation).stream()
+        .filter(message -> !message.isSend())
         .forEach(message -> log(message).recordOffset(message));
   }
 
@@ -126,24 +128,25 @@ public final class KafkaCheck {
       polled.keySet().retainAll(assigned.stream().map(String::valueOf).collect(Collectors.toSet()));
     }
     boolean isRebalanced =
-        history.field(operation, REBALANCE_FIELD) instanceof List<?> changes && !changes.isEmpty();
-    for (KafkaSteps.Message message : steps.of(operation)) {
-      if (!message.isSent()) {
+        history.extraField(operation, REBALANCE_FIELD) instanceof List<?> changes
+            && !changes.isEmpty();
+    for (KafkaSteps.Message message : steps.messagesOf(operation)) {
+      if (!message.isSend()) {
         checkSender(message);
-        KafkaSteps.Message before = polled.put(message.log(), message);
-        if (before != null && !isRebalanced) {
-          checkOrder(before, message);
-        } else if (before == null && f.equals(KafkaSteps.POLL_ALL)) {
-          checkIsFirst(message);
+        KafkaSteps.Message previous = polled.put(message.log(), message);
+        if (previous != null && !isRebalanced) {
+          checkPollOrder(previous, message);
+        } else if (previous == null && f.equals(KafkaSteps.POLL_ALL)) {
+          checkLogStart(message);
         }
       } else if (message.offset().isPresent()) {
-        checkSend(sent.put(message.log(), message), message);
+        checkSendOrder(sent.put(message.log(), message), message);
       }
     }
   }
 
-  private void checkSend(KafkaSteps.@Nullable Message before, KafkaSteps.Message message) {
-    if (before != null && before.knownOffset() >= message.knownOffset()) {
+  private void checkSendOrder(KafkaSteps.@Nullable Message previous, KafkaSteps.Message message) {
+    if (previous != null && previous.knownOffset() >= message.knownOffset()) {
       findings.addViolation(
           Reason.of(
                   "%s received offset %d in log %s, but an earlier message of the same client has"
@@ -152,9 +155,9 @@ public final class KafkaCheck {
                   history.describe(message.operation()),
                   message.knownOffset(),
                   message.log(),
-                  before.knownOffset()),
+                  previous.knownOffset()),
           message.operation(),
-          before.operation());
+          previous.operation());
     }
   }
 
@@ -180,7 +183,7 @@ public final class KafkaCheck {
           Reason.of(describePoll(message), ", which it had sent itself and not yet committed."),
           poll);
     } else if (history.f(poll).equals(KafkaSteps.TXN)) {
-      deliveries.addEdge(send.get(), poll, DependencyGraph.WR, 0);
+      deliveryGraph.addEdge(send.get(), poll, DependencyGraph.WR, 0);
     }
   }
 
@@ -190,20 +193,20 @@ public final class KafkaCheck {
   }
 
   /** Checks that a client receives the messages of a log in order and misses none. */
-  private void checkOrder(KafkaSteps.Message before, KafkaSteps.Message message) {
-    if (before.knownOffset() >= message.knownOffset()) {
+  private void checkPollOrder(KafkaSteps.Message previous, KafkaSteps.Message message) {
+    if (previous.knownOffset() >= message.knownOffset()) {
       findings.addViolation(
-          Reason.of(describePollOrder(before, message), "."),
+          Reason.of(describePollOrder(previous, message), "."),
           message.operation(),
-          before.operation());
+          previous.operation());
       return;
     }
-    KafkaSteps.Message next = log(message).after(before.knownOffset());
+    KafkaSteps.Message next = log(message).messageAfter(previous.knownOffset());
     if (next.knownOffset() < message.knownOffset()) {
       findings.addViolation(
           Reason.of("%s, and skipped the message at offset %d, which is known from %s.")
               .formatted(
-                  describePollOrder(before, message),
+                  describePollOrder(previous, message),
                   next.knownOffset(),
                   history.describe(next.operation())),
           message.operation(),
@@ -212,8 +215,8 @@ public final class KafkaCheck {
   }
 
   /** Checks that a read from the beginning of a log misses none of its first messages. */
-  private void checkIsFirst(KafkaSteps.Message message) {
-    KafkaSteps.Message first = log(message).first();
+  private void checkLogStart(KafkaSteps.Message message) {
+    KafkaSteps.Message first = log(message).firstMessage();
     if (first.knownOffset() < message.knownOffset()) {
       findings.addViolation(
           Reason.of(
@@ -230,21 +233,21 @@ public final class KafkaCheck {
     }
   }
 
-  private Reason describePollOrder(KafkaSteps.Message before, KafkaSteps.Message message) {
+  private Reason describePollOrder(KafkaSteps.Message previous, KafkaSteps.Message message) {
     return Reason.of("%s returned offset %d of log %s after offset %d")
         .formatted(
             history.describe(message.operation()),
             message.knownOffset(),
             message.log(),
-            before.knownOffset());
+            previous.knownOffset());
   }
 
   /** Checks that a poll returned no message whose send began after the poll had completed. */
   private void checkSentBeforePolled(int poll) {
-    for (KafkaSteps.Message message : steps.of(poll)) {
+    for (KafkaSteps.Message message : steps.messagesOf(poll)) {
       log(message)
           .sender(message.payload())
-          .filter(send -> !message.isSent() && history.invoked(send) > history.completed(poll))
+          .filter(send -> !message.isSend() && history.invokedAt(send) > history.completedAt(poll))
           .ifPresent(send ->
               findings.addViolation(
                   Reason.of("%s before %s began.")

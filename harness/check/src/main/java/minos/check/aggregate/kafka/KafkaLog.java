@@ -11,7 +11,7 @@ import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
 
-/** What is known of one log: who sent each message, which offset it has, and whether it arrived. */
+/** The observations of one log: each message's sender and offset, and whether it was polled. */
 final class KafkaLog {
   private final ObjectHistory history;
   private final CheckFindings findings;
@@ -21,7 +21,7 @@ final class KafkaLog {
 
   private final TreeMap<Long, KafkaSteps.Message> byOffset = new TreeMap<>();
   private final Map<String, KafkaSteps.Message> firstByPayload = new HashMap<>();
-  private final Set<String> polled = new HashSet<>();
+  private final Set<String> polledPayloads = new HashSet<>();
   private long maxPolledOffset = Long.MIN_VALUE;
 
   KafkaLog(ObjectHistory history, CheckFindings findings) {
@@ -30,14 +30,14 @@ final class KafkaLog {
   }
 
   void add(KafkaSteps.Message message) {
-    if (message.isSent()) {
+    if (message.isSend()) {
       // A failed send may be retried; then the retry appended the message.
       sends.merge(
           message.payload(),
           message.operation(),
           (one, other) -> history.isFailed(one) ? other : one);
     } else {
-      polled.add(message.payload());
+      polledPayloads.add(message.payload());
       maxPolledOffset = Math.max(maxPolledOffset, message.knownOffset());
     }
     if (message.offset().isPresent()) {
@@ -80,30 +80,30 @@ final class KafkaLog {
     }
   }
 
-  Optional<Integer> sender(String message) {
-    return Optional.ofNullable(sends.get(message));
+  Optional<Integer> sender(String payload) {
+    return Optional.ofNullable(sends.get(payload));
   }
 
   /** The next known message after an offset; there must be one. */
-  KafkaSteps.Message after(long offset) {
+  KafkaSteps.Message messageAfter(long offset) {
     return byOffset.higherEntry(offset).getValue();
   }
 
   /** The known message with the lowest offset; there must be one. */
-  KafkaSteps.Message first() {
+  KafkaSteps.Message firstMessage() {
     return byOffset.firstEntry().getValue();
   }
 
   /** The messages that have committed, by offset. */
-  List<KafkaSteps.Message> messages() {
+  List<KafkaSteps.Message> committedMessages() {
     return byOffset.values().stream()
-        .filter(message -> message.isSent() || history.isOk(message.operation()))
+        .filter(message -> message.isSend() || history.isOk(message.operation()))
         .toList();
   }
 
   /** Whether a successful poll returned this message. */
   boolean isPolled(KafkaSteps.Message message) {
-    return polled.contains(message.payload());
+    return polledPayloads.contains(message.payload());
   }
 
   /** Whether some poll returned a message after this one. */

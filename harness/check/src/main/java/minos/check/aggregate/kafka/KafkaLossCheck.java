@@ -11,11 +11,11 @@ import minos.check.aggregate.ObjectHistory;
 import minos.check.aggregate.kafka.KafkaSteps.Message;
 import minos.check.proof.Reason;
 
-/** Checks that the logs still have, in the end, every message that was acknowledged or polled. */
+/** Checks that every acknowledged or polled message is still in its log at the end. */
 record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings findings) {
 
   void check(Collection<KafkaLog> logs) {
-    if (logs.stream().allMatch(log -> log.messages().isEmpty())) {
+    if (logs.stream().allMatch(log -> log.committedMessages().isEmpty())) {
       findings.addDoubt("Not checked: no message was acknowledged or read.");
       return;
     }
@@ -23,17 +23,18 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
     OptionalInt finalRead = finalRead();
     int unpolledCount = 0;
     for (KafkaLog log : logs) {
-      List<Message> unseen = log.messages().stream().filter(one -> !log.isPolled(one)).toList();
-      unpolledCount += unseen.size();
+      List<Message> unpolled =
+          log.committedMessages().stream().filter(it -> !log.isPolled(it)).toList();
+      unpolledCount += unpolled.size();
       if (finalRead.isPresent()) {
-        checkReceived(unseen, finalRead.getAsInt());
+        checkReceived(unpolled, finalRead.getAsInt());
         // The final polls wait only for the messages of successful operations.
         reportSkipped(
-            unseen.stream()
-                .filter(one -> !history.isOk(one.operation()) && log.isBeforeLastPolled(one))
+            unpolled.stream()
+                .filter(it -> !history.isOk(it.operation()) && log.isBeforeLastPolled(it))
                 .toList());
       } else if (isJepsenFormat) {
-        reportSkipped(unseen.stream().filter(log::isBeforeLastPolled).toList());
+        reportSkipped(unpolled.stream().filter(log::isBeforeLastPolled).toList());
       }
     }
     if (finalRead.isPresent() && isPollAll(finalRead.getAsInt())) {
@@ -49,21 +50,21 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
   }
 
   /**
-   * The operation that began the last read of all logs. In Jepsen it is an assign, provided that
-   * later polls returned messages; in Maelstrom 0.2.3 they never do.
+   * The operation that starts the final read of all logs. In Jepsen histories this is an assign, if
+   * later polls returned messages (in Maelstrom 0.2.3 they never do).
    */
   private OptionalInt finalRead() {
     int lastPoll =
         history
             .operations()
-            .filter(one ->
-                history.isOk(one) && steps.of(one).stream().anyMatch(message -> !message.isSent()))
+            .filter(op ->
+                history.isOk(op)
+                    && steps.messagesOf(op).stream().anyMatch(message -> !message.isSend()))
             .max()
             .orElse(0);
     return history
         .operations()
-        .filter(
-            one -> history.isOk(one) && (isPollAll(one) || (steps.rewinds(one) && one < lastPoll)))
+        .filter(op -> history.isOk(op) && (isPollAll(op) || (steps.rewinds(op) && op < lastPoll)))
         .max();
   }
 
@@ -71,8 +72,8 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
     return history.f(operation).equals(KafkaSteps.POLL_ALL);
   }
 
-  private void checkReceived(List<Message> unseen, int finalRead) {
-    List<Message> lost = unseen.stream().filter(one -> isKnownBefore(one, finalRead)).toList();
+  private void checkReceived(List<Message> unpolled, int finalRead) {
+    List<Message> lost = unpolled.stream().filter(it -> isKnownBefore(it, finalRead)).toList();
     if (!lost.isEmpty()) {
       reportLoss("Nobody ever received " + describeMessages(lost), lost.getFirst(), finalRead);
     }
@@ -83,12 +84,12 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
    * reads to the end of the logs; the final polls of Jepsen may stop anywhere.
    */
   private void checkRetained(Collection<KafkaLog> logs, int finalRead) {
-    Set<List<String>> kept = finallyPolled(finalRead);
+    Set<List<String>> finalIds = finalPollIds(finalRead);
     for (KafkaLog log : logs) {
       List<Message> lost =
-          log.messages().stream()
-              .filter(one -> log.isPolled(one) && isKnownBefore(one, finalRead))
-              .filter(one -> !kept.contains(one.id()))
+          log.committedMessages().stream()
+              .filter(it -> log.isPolled(it) && isKnownBefore(it, finalRead))
+              .filter(it -> !finalIds.contains(it.id()))
               .toList();
       if (!lost.isEmpty()) {
         reportLoss(
@@ -100,28 +101,30 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
   }
 
   /**
-   * Checks that the final polls return all messages of a transaction of unknown outcome if any of
-   * them was polled. A transaction that commits during the final polls may be partly visible.
+   * Checks that an indeterminate transaction is atomic: if one of its messages was polled, the
+   * final polls return all. A transaction that commits during the final polls may be partly
+   * visible.
    */
   private void checkAtomicity(int finalRead) {
-    Set<List<String>> kept = finallyPolled(finalRead);
-    Set<List<String>> seen = new HashSet<>();
+    Set<List<String>> finalIds = finalPollIds(finalRead);
+    Set<List<String>> polledIds = new HashSet<>();
     history
         .operations()
-        .filter(one -> history.f(one).equals(KafkaSteps.POLL) || isPollAll(one))
-        .mapToObj(steps::of)
+        .filter(it -> history.f(it).equals(KafkaSteps.POLL) || isPollAll(it))
+        .mapToObj(steps::messagesOf)
         .flatMap(List::stream)
-        .filter(one -> isKnownBefore(one, finalRead))
-        .forEach(one -> seen.add(one.id()));
+        .filter(it -> isKnownBefore(it, finalRead))
+        .forEach(it -> polledIds.add(it.id()));
     for (int commit :
         history
             .operations()
-            .filter(one -> history.isUnknown(one) && history.f(one).equals(KafkaSteps.COMMIT))
+            .filter(it -> history.isUnknown(it) && history.f(it).equals(KafkaSteps.COMMIT))
             .toArray()) {
-      List<Message> sent = steps.of(commit);
-      Optional<Message> polled = sent.stream().filter(one -> seen.contains(one.id())).findFirst();
-      Optional<Message> lost = sent.stream().filter(one -> !kept.contains(one.id())).findFirst();
-      if (polled.isPresent() && lost.isPresent() && !seen.contains(lost.get().id())) {
+      List<Message> sent = steps.messagesOf(commit);
+      Optional<Message> polled =
+          sent.stream().filter(it -> polledIds.contains(it.id())).findFirst();
+      Optional<Message> lost = sent.stream().filter(it -> !finalIds.contains(it.id())).findFirst();
+      if (polled.isPresent() && lost.isPresent() && !polledIds.contains(lost.get().id())) {
         findings.addViolation(
             Reason.of("%s is torn: clients received %s of log %s, but never %s of log %s.")
                 .formatted(
@@ -140,18 +143,18 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
    * The log and the payload of each message that a {@code poll-all} returned after the load. Every
    * such poll counts, since a single server may lag behind.
    */
-  private Set<List<String>> finallyPolled(int finalRead) {
+  private Set<List<String>> finalPollIds(int finalRead) {
     int endOfLoad =
         history
             .operations()
-            .filter(one -> one < finalRead && !isPollAll(one))
-            .map(history::invoked)
+            .filter(op -> op < finalRead && !isPollAll(op))
+            .map(history::invokedAt)
             .max()
             .orElse(-1);
     Set<List<String>> polled = new HashSet<>();
     for (int poll : history.okByCompletion(KafkaSteps.POLL_ALL)) {
-      if (history.completed(poll) > endOfLoad) {
-        steps.of(poll).forEach(message -> polled.add(message.id()));
+      if (history.completedAt(poll) > endOfLoad) {
+        steps.messagesOf(poll).forEach(message -> polled.add(message.id()));
       }
     }
     return polled;
@@ -159,7 +162,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
 
   private boolean isKnownBefore(Message message, int finalRead) {
     return history.isOk(message.operation())
-        && history.completed(message.operation()) < history.invoked(finalRead);
+        && history.completedAt(message.operation()) < history.invokedAt(finalRead);
   }
 
   private void reportLoss(String loss, Message example, int finalRead) {
@@ -168,7 +171,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
             .formatted(
                 loss,
                 history.describe(example.operation()),
-                example.isSent() ? "was acknowledged" : "returned " + example.payload(),
+                example.isSend() ? "was acknowledged" : "returned " + example.payload(),
                 history.describe(finalRead)),
         finalRead,
         example.operation());

@@ -27,7 +27,7 @@ record KafkaSteps(ObjectHistory history) {
    *
    * @param offset empty for a send that got no answer
    */
-  record Message(int operation, boolean isSent, String log, OptionalLong offset, String payload) {
+  record Message(int operation, boolean isSend, String log, OptionalLong offset, String payload) {
     long knownOffset() {
       return offset.orElseThrow();
     }
@@ -45,11 +45,11 @@ record KafkaSteps(ObjectHistory history) {
 
   /** Whether the client reads its logs from their beginning after the operation. */
   boolean rewinds(int operation) {
-    return Boolean.TRUE.equals(history.field(operation, KafkaCheck.REWIND_FIELD));
+    return Boolean.TRUE.equals(history.extraField(operation, KafkaCheck.REWIND_FIELD));
   }
 
   /** The messages in the order in which the operation sent and received them. */
-  List<Message> of(int operation) {
+  List<Message> messagesOf(int operation) {
     boolean isOk = history.isOk(operation);
     if (isJepsenFormat(operation)) {
       return parseJepsenSteps(operation, isOk);
@@ -83,14 +83,14 @@ record KafkaSteps(ObjectHistory history) {
     }
   }
 
-  /** The messages with offsets that an operation of Jepsen got before it failed or timed out. */
-  List<Message> beforeError(int operation) {
+  /** The messages with offsets that a Jepsen-format operation got before it failed or timed out. */
+  List<Message> messagesBeforeError(int operation) {
     if (history.isOk(operation) || !isJepsenFormat(operation)) {
       return List.of();
     }
     try {
       return parseJepsenSteps(operation, true).stream()
-          .filter(one -> one.offset().isPresent())
+          .filter(it -> it.offset().isPresent())
           .toList();
     } catch (IllegalArgumentException e) {
       return List.of(); // Such a completion may have any value, or none.
@@ -150,7 +150,7 @@ record KafkaSteps(ObjectHistory history) {
     }
     byLog.forEach((log, pairs) -> {
       for (Object pair : pairs instanceof List<?> list ? list : List.of(String.valueOf(pairs))) {
-        if (!(pair instanceof List<?> both) || both.size() != 2) {
+        if (!(pair instanceof List<?> entry) || entry.size() != 2) {
           throw history.badInput(
               operation, "a poll returns pairs of offset and message, not " + pair);
         }
@@ -159,8 +159,8 @@ record KafkaSteps(ObjectHistory history) {
                 operation,
                 false,
                 String.valueOf(log),
-                offset(operation, both.getFirst()),
-                String.valueOf(both.getLast())));
+                offset(operation, entry.getFirst()),
+                String.valueOf(entry.getLast())));
       }
     });
   }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of one key at one revision, as an operation observed it.
  *
- * @param source the observing operation
+ * @param observer the observing operation
  * @param key empty if the store does not report the key
  * @param value null for a deletion
  */
-record Change(int source, long revision, String key, @Nullable Object value) {
+record Change(int observer, long revision, String key, @Nullable Object value) {
   /**
    * Describes the change, such as {@code process 3's watch (ops 12-17) got the value 5 of a at
    * revision 8}.
@@ -19,8 +19,8 @@ record Change(int source, long revision, String key, @Nullable Object value) {
   Reason describe(ObjectHistory history) {
     return Reason.of("%s %s %s%s at revision %d")
         .formatted(
-            history.describe(source),
-            ChangeLog.isWrite(history.f(source)) ? "has" : "got",
+            history.describe(observer),
+            ChangeLog.isWrite(history.f(observer)) ? "has" : "got",
             value == null ? "the deletion" : "the value " + value,
             key.isEmpty() ? "" : " of " + key,
             revision);

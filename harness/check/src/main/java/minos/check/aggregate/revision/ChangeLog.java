@@ -14,13 +14,13 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of a store by revision, as far as operations have observed them. All operations must
- * observe the same log. Revisions may have gaps, since other clients use the store, too.
+ * A store's observed changes, by revision. All operations must observe the same log. Revisions may
+ * have gaps, since other clients use the store, too.
  */
 final class ChangeLog {
   private final ObjectHistory history;
   private final Violations violations;
-  private final Map<Object, Integer> writers = new HashMap<>();
+  private final Map<Object, Integer> writerByValue = new HashMap<>();
   private final Map<String, Integer> firstPossibleDelete = new HashMap<>();
   private final Map<Object, Change> byValue = new HashMap<>();
   private final NavigableMap<Long, Map<String, Change>> byRevision = new TreeMap<>();
@@ -30,7 +30,7 @@ final class ChangeLog {
    * The acknowledged transaction that created each revision; all changes of such a revision are
    * known.
    */
-  private final Map<Long, Integer> owners = new HashMap<>();
+  private final Map<Long, Integer> txnByRevision = new HashMap<>();
 
   ChangeLog(ObjectHistory history, Violations violations) {
     this.history = history;
@@ -42,12 +42,12 @@ final class ChangeLog {
   }
 
   void addPossibleWrite(int operation, Object value) {
-    if (writers.put(value, operation) != null) {
+    if (writerByValue.put(value, operation) != null) {
       throw history.badInput(operation, "a value is written again; write each only once");
     }
   }
 
-  /** Notes a deletion of unknown outcome; to be called in the order of the invocations. */
+  /** Records a deletion of unknown outcome; call in invocation order. */
   void addPossibleDelete(int operation, String key) {
     firstPossibleDelete.putIfAbsent(key, operation);
   }
@@ -55,7 +55,7 @@ final class ChangeLog {
   /** Whether a deletion of unknown outcome has begun before an operation ended. */
   boolean mayBeDeleted(String key, int operation) {
     Integer delete = firstPossibleDelete.get(key);
-    return delete != null && history.invoked(delete) < history.completed(operation);
+    return delete != null && history.invokedAt(delete) < history.completedAt(operation);
   }
 
   Set<String> keys() {
@@ -63,9 +63,9 @@ final class ChangeLog {
   }
 
   /** Adds all changes of an acknowledged transaction. */
-  void addAll(int transaction, long revision, Map<String, @Nullable Object> changes) {
+  void addTransaction(int transaction, long revision, Map<String, @Nullable Object> changes) {
     changes.forEach((key, value) -> add(new Change(transaction, revision, key, value)));
-    Integer other = changes.isEmpty() ? null : owners.putIfAbsent(revision, transaction);
+    Integer other = changes.isEmpty() ? null : txnByRevision.putIfAbsent(revision, transaction);
     if (other != null) {
       reportConflict(
           Reason.of("%s and %s have both made revision %d.")
@@ -81,27 +81,28 @@ final class ChangeLog {
       return;
     }
     if (value == null
-        && !isWrite(history.f(change.source()))
-        && !owners.containsKey(change.revision())
-        && !mayBeDeleted(change.key(), change.source())) {
-      reportConflict(Reason.of(change.describe(history), ", which nobody made."), change.source());
+        && !isWrite(history.f(change.observer()))
+        && !txnByRevision.containsKey(change.revision())
+        && !mayBeDeleted(change.key(), change.observer())) {
+      reportConflict(
+          Reason.of(change.describe(history), ", which nobody made."), change.observer());
       return;
     }
     Map<String, Change> sameRevision =
         byRevision.computeIfAbsent(change.revision(), any -> new TreeMap<>());
-    Optional<Change> other =
+    Optional<Change> conflict =
         Optional.ofNullable(value == null ? null : byValue.get(value))
             .filter(it -> it.revision() != change.revision() || !it.key().equals(change.key()))
             .or(() ->
                 sameRevision.values().stream()
                     .filter(it -> conflicts(it, change, sameRevision))
                     .findFirst());
-    if (other.isPresent()) {
+    if (conflict.isPresent()) {
       reportConflict(
           Reason.of("%s, but %s.")
-              .formatted(change.describe(history), other.get().describe(history)),
-          change.source(),
-          other.get().source());
+              .formatted(change.describe(history), conflict.get().describe(history)),
+          change.observer(),
+          conflict.get().observer());
     } else if (sameRevision.putIfAbsent(change.key(), change) == null) {
       byKey.computeIfAbsent(change.key(), any -> new TreeMap<>()).put(change.revision(), change);
       if (value != null) {
@@ -114,19 +115,21 @@ final class ChangeLog {
   }
 
   private boolean checkWriter(Change change, Object value) {
-    Integer writer = writers.get(value);
+    Integer writer = writerByValue.get(value);
     if (writer == null) {
-      reportConflict(Reason.of(change.describe(history), ", which nobody wrote."), change.source());
+      reportConflict(
+          Reason.of(change.describe(history), ", which nobody wrote."), change.observer());
       return false;
     }
-    if (history.isFailed(writer) || history.invoked(writer) > history.completed(change.source())) {
+    if (history.isFailed(writer)
+        || history.invokedAt(writer) > history.completedAt(change.observer())) {
       reportConflict(
           Reason.of("%s, although %s %s.")
               .formatted(
                   change.describe(history),
                   history.describe(writer),
                   history.isFailed(writer) ? "had failed" : "began only later"),
-          change.source(),
+          change.observer(),
           writer);
       return false;
     }
@@ -135,7 +138,7 @@ final class ChangeLog {
 
   /** Whether two changes cannot share a revision, since a revision belongs to one transaction. */
   private boolean conflicts(Change known, Change change, Map<String, Change> sameRevision) {
-    if (owners.containsKey(known.revision()) && !sameRevision.containsKey(change.key())) {
+    if (txnByRevision.containsKey(known.revision()) && !sameRevision.containsKey(change.key())) {
       return true;
     }
     return known.key().equals(change.key())
@@ -148,11 +151,13 @@ final class ChangeLog {
   /** The operation that has made a change; empty for a deletion of unknown outcome. */
   Optional<Integer> writer(Change change) {
     return Optional.ofNullable(
-        change.value() == null ? owners.get(change.revision()) : writers.get(change.value()));
+        change.value() == null
+            ? txnByRevision.get(change.revision())
+            : writerByValue.get(change.value()));
   }
 
-  Optional<Integer> owner(long revision) {
-    return Optional.ofNullable(owners.get(revision));
+  Optional<Integer> transactionAt(long revision) {
+    return Optional.ofNullable(txnByRevision.get(revision));
   }
 
   boolean containsValue(Object value) {
@@ -167,21 +172,21 @@ final class ChangeLog {
     return byRevision.getOrDefault(revision, Map.of()).values();
   }
 
-  /** The first change after one revision and up to another. */
-  Optional<Change> first(long after, long upTo) {
+  /** The first change with a revision in {@code (after, upTo]}. */
+  Optional<Change> firstChange(long after, long upTo) {
     return Optional.ofNullable(byRevision.higherKey(after))
         .filter(it -> it <= upTo)
         .flatMap(it -> changesAt(it).stream().findFirst());
   }
 
   /** The last change of a key up to a revision. */
-  Optional<Change> last(String key, long upTo) {
+  Optional<Change> lastChange(String key, long upTo) {
     return Optional.ofNullable(byKey.get(key))
         .map(it -> it.floorEntry(upTo))
         .map(Map.Entry::getValue);
   }
 
-  private void reportConflict(Reason sentence, int refused, int... others) {
-    violations.add(Violations.Rule.ONE_HISTORY, sentence, refused, others);
+  private void reportConflict(Reason sentence, int offender, int... others) {
+    violations.add(Violations.Rule.ONE_HISTORY, sentence, offender, others);
   }
 }

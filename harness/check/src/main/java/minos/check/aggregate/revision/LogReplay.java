@@ -33,9 +33,9 @@ final class LogReplay {
   /** The ranges that watches have covered, as a map from first to last revision. */
   private final NavigableMap<Long, Long> watchedRanges = new TreeMap<>();
 
-  private final NavigableMap<Long, List<Integer>> reads = new TreeMap<>();
+  private final NavigableMap<Long, List<Integer>> readsByRevision = new TreeMap<>();
   private @Nullable Map<String, EtcdStore.Entry> entries;
-  private int unchecked;
+  private int uncheckedCount;
 
   LogReplay(
       ObjectHistory history, ChangeLog log, Violations violations, List<WatchResult> watches) {
@@ -43,41 +43,43 @@ final class LogReplay {
     this.log = log;
     this.violations = violations;
     for (WatchResult watch :
-        watches.stream().sorted(Comparator.comparingLong(WatchResult::after)).toList()) {
+        watches.stream().sorted(Comparator.comparingLong(WatchResult::baseRevision)).toList()) {
       Map.Entry<Long, Long> last = watchedRanges.lastEntry();
-      boolean continues = last != null && watch.after() <= last.getValue();
+      boolean extendsLast = last != null && watch.baseRevision() <= last.getValue();
       watchedRanges.merge(
-          continues ? watchedRanges.lastKey() : watch.after() + 1,
+          extendsLast ? watchedRanges.lastKey() : watch.baseRevision() + 1,
           watch.revisionAfter(watch.changes().size()),
           Math::max);
     }
   }
 
-  /** Adds an operation that has changed nothing, and has seen the store at this revision. */
+  /** Adds a read-only operation that observed this revision. */
   void addRead(int operation, long revision) {
-    reads.computeIfAbsent(revision, any -> new ArrayList<>()).add(operation);
+    readsByRevision.computeIfAbsent(revision, any -> new ArrayList<>()).add(operation);
   }
 
   /** Replays the log, and returns how many results could not be checked. */
   int run() {
     NavigableSet<Long> revisions = new TreeSet<>(log.revisions());
-    revisions.addAll(reads.keySet());
+    revisions.addAll(readsByRevision.keySet());
     long previous = 0;
     for (long revision : revisions) {
-      long lastHidden =
-          log.changesAt(revision).isEmpty() || log.owner(revision).isEmpty()
+      long gapEnd =
+          log.changesAt(revision).isEmpty() || log.transactionAt(revision).isEmpty()
               ? revision
               : revision - 1;
       Map.Entry<Long, Long> watchedRange = watchedRanges.floorEntry(previous + 1);
-      if (lastHidden > previous && (watchedRange == null || watchedRange.getValue() < lastHidden)) {
+      if (gapEnd > previous && (watchedRange == null || watchedRange.getValue() < gapEnd)) {
         entries = null;
       }
-      log.owner(revision).ifPresent(owner -> check(owner, revision - 1));
+      log.transactionAt(revision).ifPresent(txn -> checkResult(txn, revision - 1));
       apply(revision);
-      reads.getOrDefault(revision, List.of()).forEach(read -> check(read, revision));
+      readsByRevision
+          .getOrDefault(revision, List.of())
+          .forEach(read -> checkResult(read, revision));
       previous = revision;
     }
-    return unchecked;
+    return uncheckedCount;
   }
 
   /**
@@ -102,8 +104,8 @@ final class LogReplay {
     entries = after;
     EtcdStore.State state = new EtcdStore.State(revision - 1, before, Set.of());
     for (Change change :
-        log.owner(revision).isPresent() ? List.<Change>of() : log.changesAt(revision)) {
-      boolean fits =
+        log.transactionAt(revision).isPresent() ? List.<Change>of() : log.changesAt(revision)) {
+      boolean matchesModel =
           log.writer(change)
               .filter(writer -> history.f(writer).equals("txn"))
               .map(writer ->
@@ -112,20 +114,20 @@ final class LogReplay {
                       .filter(it -> it.entries().equals(after))
                       .isPresent())
               .orElse(change.value() != null || before.containsKey(change.key()));
-      if (!fits) {
+      if (!matchesModel) {
         violations.add(
             Violations.Rule.RESULTS,
             Reason.of("%s, but no transaction makes that revision of %s.")
                 .formatted(change.describe(history), MODEL.describe(state)),
-            change.source());
+            change.observer());
       }
     }
   }
 
-  private void check(int operation, long revision) {
+  private void checkResult(int operation, long revision) {
     Call call = Call.of(history.operation(operation));
     if (entries == null) {
-      unchecked++;
+      uncheckedCount++;
       entries = EtcdStore.allEntries(call).orElse(null);
       return;
     }

@@ -37,11 +37,11 @@ final class Violations {
   /**
    * Reports a violation if it is the first of its rule.
    *
-   * @param refused the operation that contradicts the others
+   * @param offender the operation that contradicts the others
    */
-  void add(Rule rule, Reason sentence, int refused, int... others) {
+  void add(Rule rule, Reason sentence, int offender, int... others) {
     if (violated.add(rule)) {
-      findings.addViolation(rule.anomaly, sentence, refused, others);
+      findings.addViolation(rule.anomaly, sentence, offender, others);
     }
   }
 

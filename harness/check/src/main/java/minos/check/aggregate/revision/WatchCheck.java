@@ -36,7 +36,7 @@ public final class WatchCheck {
   /**
    * For each operation, the revision that it created, or else the revision that it read, if known.
    */
-  private final Map<Integer, Long> revisions = new HashMap<>();
+  private final Map<Integer, Long> revisionByOp = new HashMap<>();
 
   private WatchCheck(ObjectHistory history) {
     this.history = history;
@@ -51,7 +51,7 @@ public final class WatchCheck {
         "watch",
         List.of(WRITE, "txn", "range", "compact", "watch", WATCH_ALL),
         check::recordPossibleWrites);
-    List<Integer> results =
+    List<Integer> txnsAndRanges =
         Stream.of("txn", "range").flatMap(f -> history.okByCompletion(f).stream()).toList();
     List<WatchResult> watches =
         history
@@ -59,16 +59,16 @@ public final class WatchCheck {
             .filter(it -> history.isOk(it) && history.f(it).startsWith("watch"))
             .mapToObj(it -> WatchResult.of(history, it))
             .toList();
-    results.forEach(check::recordChanges);
+    txnsAndRanges.forEach(check::recordChanges);
     watches.forEach(watch -> watch.changes().forEach(check.log::add));
-    results.forEach(check::recordReadValues);
+    txnsAndRanges.forEach(check::recordReadValues);
     watches.forEach(watch -> watch.check(history, check.log, check.violations));
     watches.stream()
         .filter(watch -> history.f(watch.operation()).equals(WATCH_ALL))
         .forEach(check::checkFinalWatch);
     check.checkRealTime();
-    check.checkResults(results, watches);
-    check.checkLost();
+    check.checkResults(txnsAndRanges, watches);
+    check.checkLostWrites();
     return check.findings;
   }
 
@@ -80,10 +80,11 @@ public final class WatchCheck {
     if (history.f(operation).equals(WRITE)) {
       log.addPossibleWrite(operation, history.element(operation));
     } else if (history.f(operation).equals("txn")) {
-      EtcdCalls.puts(call(operation))
+      EtcdCalls.possiblePuts(call(operation))
           .forEach(put -> log.addPossibleWrite(operation, put.getValue()));
       if (history.isUnknown(operation)) {
-        EtcdCalls.deletes(call(operation)).forEach(key -> log.addPossibleDelete(operation, key));
+        EtcdCalls.possibleDeletes(call(operation))
+            .forEach(key -> log.addPossibleDelete(operation, key));
       }
     }
   }
@@ -93,20 +94,20 @@ public final class WatchCheck {
     long revision =
         EtcdCalls.revision(call)
             .orElseThrow(() -> history.badInput(operation, "the result has no \"revision\""));
-    revisions.put(operation, revision);
-    log.addAll(operation, revision, EtcdCalls.changes(call));
+    revisionByOp.put(operation, revision);
+    log.addTransaction(operation, revision, EtcdCalls.knownChanges(call));
   }
 
   private void recordReadValues(int operation) {
-    for (EtcdCalls.Found found : EtcdCalls.observedKeys(call(operation))) {
-      if (found.value() != null) {
-        log.add(new Change(operation, found.revision(), found.key(), found.value()));
+    for (EtcdCalls.Found observed : EtcdCalls.observedKeys(call(operation))) {
+      if (observed.value() != null) {
+        log.add(new Change(operation, observed.revision(), observed.key(), observed.value()));
       }
     }
   }
 
   /**
-   * Checks that revisions never decrease in real-time order, and that each change increases them.
+   * Checks that the revision never decreases in real-time order, and that each change increases it.
    */
   private void checkRealTime() {
     Set<Integer> writers = new HashSet<>();
@@ -115,14 +116,14 @@ public final class WatchCheck {
           .flatMap(change -> log.writer(change).stream())
           .forEach(writer -> {
             writers.add(writer);
-            revisions.putIfAbsent(writer, revision);
+            revisionByOp.putIfAbsent(writer, revision);
           });
     }
     int highestOperation = -1;
     for (int event : history.events()) {
       int operation = event >> 1;
-      Long revision = revisions.get(operation);
-      long highestRevision = revisions.getOrDefault(highestOperation, Long.MIN_VALUE);
+      Long revision = revisionByOp.get(operation);
+      long highestRevision = revisionByOp.getOrDefault(highestOperation, Long.MIN_VALUE);
       if (revision == null) {
         continue;
       }
@@ -148,8 +149,8 @@ public final class WatchCheck {
     }
   }
 
-  private void checkResults(List<Integer> results, List<WatchResult> watches) {
-    if (results.isEmpty() || violations.has(Violations.Rule.ONE_HISTORY)) {
+  private void checkResults(List<Integer> txnsAndRanges, List<WatchResult> watches) {
+    if (txnsAndRanges.isEmpty() || violations.has(Violations.Rule.ONE_HISTORY)) {
       return;
     }
     // A watch that has missed a change would make right results look wrong.
@@ -157,49 +158,49 @@ public final class WatchCheck {
         violations.has(Violations.Rule.NONE_MISSED)
             || violations.has(Violations.Rule.NO_DELETION_MISSED);
     LogReplay replay = new LogReplay(history, log, violations, isAnyMissed ? List.of() : watches);
-    for (int operation : results) {
+    for (int operation : txnsAndRanges) {
       Call call = call(operation);
-      EtcdCalls.observedKeys(call).forEach(found -> checkNotStale(operation, found));
-      EtcdStore.allEntries(call).ifPresent(all -> checkAbsent(operation, all.keySet()));
-      if (EtcdCalls.changes(call).isEmpty()) {
+      EtcdCalls.observedKeys(call).forEach(observed -> checkNotStale(operation, observed));
+      EtcdStore.allEntries(call).ifPresent(all -> checkAbsentKeys(operation, all.keySet()));
+      if (EtcdCalls.knownChanges(call).isEmpty()) {
         replay.addRead(operation, EtcdCalls.readRevision(call).orElseThrow());
       }
     }
     int unchecked = replay.run();
     // The first read of all keys has nothing to be compared with.
-    if (unchecked == results.size()) {
+    if (unchecked == txnsAndRanges.size()) {
       findings.addDoubt(
           "Not checked against the model: begin with a range of {}, which reads all keys.");
     } else if (unchecked > 1) {
       findings.addNote(
           "%,d of %,d results were checked only for stale values: no watch had passed their revisions."
-              .formatted(unchecked, results.size()));
+              .formatted(unchecked, txnsAndRanges.size()));
     }
   }
 
-  private void checkNotStale(int operation, EtcdCalls.Found found) {
-    log.last(found.key(), found.until())
-        .filter(last -> last.revision() > found.revision())
+  private void checkNotStale(int operation, EtcdCalls.Found observed) {
+    log.lastChange(observed.key(), observed.until())
+        .filter(last -> last.revision() > observed.revision())
         .ifPresent(last ->
             violations.add(
                 Violations.Rule.RESULTS,
                 Reason.of("%s found %s unchanged from revision %d to %d, but %s.")
                     .formatted(
                         history.describe(operation),
-                        found.key(),
-                        found.revision(),
-                        found.until(),
+                        observed.key(),
+                        observed.revision(),
+                        observed.until(),
                         last.describe(history)),
                 operation,
-                last.source()));
+                last.observer()));
   }
 
-  private void checkAbsent(int read, Set<String> present) {
-    long revision = Objects.requireNonNull(revisions.get(read));
+  private void checkAbsentKeys(int read, Set<String> present) {
+    long revision = Objects.requireNonNull(revisionByOp.get(read));
     log.keys().stream()
         .sorted()
         .filter(key -> !present.contains(key) && !log.mayBeDeleted(key, read))
-        .flatMap(key -> log.last(key, revision).stream())
+        .flatMap(key -> log.lastChange(key, revision).stream())
         .filter(last -> last.value() != null)
         .findFirst()
         .ifPresent(last ->
@@ -209,30 +210,30 @@ public final class WatchCheck {
                     .formatted(
                         history.describe(read), last.key(), revision, last.describe(history)),
                 read,
-                last.source()));
+                last.observer()));
   }
 
   /** A final watch must reach each transaction that was acknowledged before it began. */
   private void checkFinalWatch(WatchResult finalWatch) {
     long reached = finalWatch.revisionAfter(finalWatch.changes().size());
     log.revisions().tailSet(reached, false).stream()
-        .flatMap(revision -> log.owner(revision).stream())
-        .filter(owner -> history.completed(owner) < history.invoked(finalWatch.operation()))
+        .flatMap(revision -> log.transactionAt(revision).stream())
+        .filter(txn -> history.completedAt(txn) < history.invokedAt(finalWatch.operation()))
         .findFirst()
-        .ifPresent(owner ->
+        .ifPresent(txn ->
             violations.add(
                 Violations.Rule.NONE_MISSED,
                 Reason.of("%s ended at revision %d, but %s had made revision %d before.")
                     .formatted(
                         history.describe(finalWatch.operation()),
                         reached,
-                        history.describe(owner),
-                        revisions.get(owner)),
+                        history.describe(txn),
+                        revisionByOp.get(txn)),
                 finalWatch.operation(),
-                owner));
+                txn));
   }
 
-  private void checkLost() {
+  private void checkLostWrites() {
     List<Integer> finalWatches = history.okByCompletion(WATCH_ALL);
     if (finalWatches.isEmpty()
         || (history.okByCompletion(WRITE).isEmpty() && history.okByCompletion("txn").isEmpty())) {
@@ -246,7 +247,7 @@ public final class WatchCheck {
     int finalWatch = Collections.max(finalWatches);
     history.okByCompletion(WRITE).stream()
         .filter(write ->
-            history.completed(write) < history.invoked(finalWatch)
+            history.completedAt(write) < history.invokedAt(finalWatch)
                 && !log.containsValue(history.element(write)))
         .findFirst()
         .ifPresent(write ->

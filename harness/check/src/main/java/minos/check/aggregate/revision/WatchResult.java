@@ -10,14 +10,18 @@ import minos.check.proof.Reason;
 
 /**
  * The result of a watch: <code>{"after": 7, "changes": [[8, value, key], [9, null, key], [12]]}
- * </code> is a put, a deletion, and a progress notification that all changes up to revision 12 have
- * been sent. The key may be missing if there are no deletions. If the watch continues a stream,
- * {@code "start"} is the {@code "after"} with which that stream was requested.
+ * </code> is a put, a deletion, and a progress notification for revision 12. The key is optional if
+ * there are no deletions. If the watch continues a stream, {@code "start"} is the stream's original
+ * {@code "after"}.
  *
- * @param changes in order of arrival
+ * @param changes the changes in order of arrival
  */
 record WatchResult(
-    int operation, long start, long after, List<Change> changes, List<Progress> notifications) {
+    int operation,
+    long streamStart,
+    long baseRevision,
+    List<Change> changes,
+    List<Progress> notifications) {
   /**
    * A progress notification.
    *
@@ -66,7 +70,7 @@ record WatchResult(
 
   /** The revision that the watch had reached after its first {@code count} changes. */
   long revisionAfter(int count) {
-    return count == 0 ? after : changes.get(count - 1).revision();
+    return count == 0 ? baseRevision : changes.get(count - 1).revision();
   }
 
   /**
@@ -74,24 +78,24 @@ record WatchResult(
    * notification too early.
    */
   void check(ObjectHistory history, ChangeLog log, Violations violations) {
-    Set<String> keys = new HashSet<>();
+    Set<String> keysInRevision = new HashSet<>();
     for (int i = 0; i < changes.size(); i++) {
       Change change = changes.get(i);
       long reachedRevision = revisionAfter(i);
       if (i == 0 || change.revision() != reachedRevision) {
-        keys.clear();
+        keysInRevision.clear();
       }
-      if (change.revision() <= start) {
+      if (change.revision() <= streamStart) {
         violations.add(
             Violations.Rule.NOT_BEFORE_START,
             Reason.of("%s, although it had asked for the changes after revision %d.")
-                .formatted(change.describe(history), start),
+                .formatted(change.describe(history), streamStart),
             operation);
         return;
       }
-      if (change.revision() <= after
+      if (change.revision() <= baseRevision
           || change.revision() < reachedRevision
-          || !keys.add(change.key())) {
+          || !keysInRevision.add(change.key())) {
         violations.add(
             Violations.Rule.ONCE_IN_ORDER,
             Reason.of("%s after revision %d: again, or out of order.")
@@ -100,10 +104,10 @@ record WatchResult(
         return;
       }
       boolean endsRevision = i + 1 == changes.size() || revisionAfter(i + 2) != change.revision();
-      log.first(reachedRevision, change.revision() - 1)
+      log.firstChange(reachedRevision, change.revision() - 1)
           .or(() ->
               log.changesAt(change.revision()).stream()
-                  .filter(it -> endsRevision && !keys.contains(it.key()))
+                  .filter(it -> endsRevision && !keysInRevision.contains(it.key()))
                   .findFirst())
           .ifPresent(missed ->
               violations.add(
@@ -114,7 +118,7 @@ record WatchResult(
                       .formatted(
                           change.describe(history), reachedRevision, missed.describe(history)),
                   operation,
-                  missed.source()));
+                  missed.observer()));
     }
     notifications.forEach(notification -> check(notification, history, log, violations));
   }
@@ -131,12 +135,12 @@ record WatchResult(
           Reason.of(description, ": its progress goes back."),
           operation);
     }
-    log.first(reachedRevision, notification.revision())
+    log.firstChange(reachedRevision, notification.revision())
         .ifPresent(missed ->
             violations.add(
                 Violations.Rule.PROGRESS_AFTER_CHANGES,
                 Reason.of("%s, but %s.").formatted(description, missed.describe(history)),
                 operation,
-                missed.source()));
+                missed.observer()));
   }
 }

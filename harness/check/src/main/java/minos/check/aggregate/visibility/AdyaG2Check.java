@@ -6,9 +6,9 @@ import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
 
 /**
- * Checks Jepsen's test of Adya's anomaly G2: two transactions each {@code insert} a row for a key
- * if they find none, into different tables. At most one of them may succeed, and no {@code read}
- * returns both rows.
+ * Checks Jepsen's test of Adya's anomaly G2: two transactions each {@code insert} a row into a
+ * different table if the key has no row yet. At most one may succeed, and no {@code read} returns
+ * both rows.
  */
 public final class AdyaG2Check {
   private AdyaG2Check() {}
@@ -48,7 +48,7 @@ public final class AdyaG2Check {
       int insert = inserts.getFirst();
       history.okByCompletion("read").stream()
           .filter(read ->
-              history.completed(insert) < history.invoked(read)
+              history.completedAt(insert) < history.invokedAt(read)
                   && !history.resultList(read).orElse(List.of()).contains(history.element(insert)))
           .findFirst()
           .ifPresent(read ->

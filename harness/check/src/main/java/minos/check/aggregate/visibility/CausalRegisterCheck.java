@@ -24,11 +24,11 @@ public final class CausalRegisterCheck {
   private final CheckFindings findings;
 
   /**
-   * The values that the register may hold: the last certain one, and later writes that timed out.
+   * The register's possible values: the last acknowledged value, and later writes that timed out.
    */
   private final Set<Object> possibleValues = new LinkedHashSet<>(List.of(0L));
 
-  private int previous = -1;
+  private int previousOp = -1;
 
   private CausalRegisterCheck(ObjectHistory history) {
     this.history = history;
@@ -42,23 +42,23 @@ public final class CausalRegisterCheck {
   }
 
   private void checkOperation(int operation) {
-    if (previous >= 0 && history.completed(previous) > history.invoked(operation)) {
+    if (previousOp >= 0 && history.completedAt(previousOp) > history.invokedAt(operation)) {
       throw history.badInput(
           operation,
           "causal needs one operation at a time on each key; for others use --consistency"
               + " sequential");
     }
-    boolean writes = history.f(operation).equals("write");
+    boolean isWrite = history.f(operation).equals("write");
     if (!history.isOk(operation)) {
-      if (writes && history.isUnknown(operation)) {
+      if (isWrite && history.isUnknown(operation)) {
         possibleValues.add(history.element(operation));
       }
       return;
     }
     checkLink(operation);
-    Object value = writes ? history.element(operation) : history.result(operation);
+    Object value = isWrite ? history.element(operation) : history.result(operation);
     boolean isNilRead = value == null && history.f(operation).equals("read");
-    if (writes) {
+    if (isWrite) {
       possibleValues.clear();
       possibleValues.add(history.element(operation));
     } else if (isNilRead && !possibleValues.contains(0L)) {
@@ -73,20 +73,20 @@ public final class CausalRegisterCheck {
                   value == null ? "nil" : value,
                   possibleValues.stream().map(String::valueOf).collect(Collectors.joining(" or "))),
           operation,
-          previous < 0 ? operation : previous);
+          previousOp < 0 ? operation : previousOp);
     }
-    previous = operation;
+    previousOp = operation;
   }
 
   private void checkLink(int operation) {
-    Object link = history.field(operation, LINK);
-    Object position = previous < 0 ? null : history.field(previous, POSITION);
+    Object link = history.extraField(operation, LINK);
+    Object position = previousOp < 0 ? null : history.extraField(previousOp, POSITION);
     if (!"init".equals(link) && !Objects.equals(link, position)) {
       findings.addViolation(
           Reason.of("%s follows position %s, but the last one seen is %s.")
               .formatted(history.describe(operation), link, position),
           operation,
-          previous < 0 ? operation : previous);
+          previousOp < 0 ? operation : previousOp);
     }
   }
 }

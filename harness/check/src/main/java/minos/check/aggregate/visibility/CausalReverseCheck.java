@@ -10,8 +10,8 @@ import minos.check.proof.Reason;
 
 /**
  * Checks Jepsen's workload {@code causal-reverse}. Each write inserts an element, and a read
- * returns all. A read that finds an element must also find those whose writes had completed before
- * the write of that element began.
+ * returns all elements. If write A completed before write B began, a read that sees B must also see
+ * A.
  */
 public final class CausalReverseCheck {
   private CausalReverseCheck() {}
@@ -24,12 +24,12 @@ public final class CausalReverseCheck {
   public static CheckFindings of(ObjectHistory history, boolean strict) {
     CheckFindings findings = new CheckFindings(history, strict);
     history.validateEach("causal-reverse", List.of("write", "read"), operation -> {});
-    Map<Object, Integer> writes = history.writes();
+    Map<Object, Integer> writes = history.writesByElement();
     List<Integer> acknowledged = history.okByCompletion("write");
     for (int read : history.okByCompletion("read")) {
-      Set<Object> found = new HashSet<>(history.resultList(read).orElse(List.of()));
+      Set<Object> elementsRead = new HashSet<>(history.resultList(read).orElse(List.of()));
       int lastSeenWrite = -1;
-      for (Object element : found) {
+      for (Object element : elementsRead) {
         Integer write = writes.get(element);
         if (write == null || history.isFailed(write)) {
           findings.addStrictViolation(
@@ -42,23 +42,24 @@ public final class CausalReverseCheck {
         }
         lastSeenWrite = write == null ? lastSeenWrite : Math.max(lastSeenWrite, write);
       }
-      int later = lastSeenWrite;
+      int laterWrite = lastSeenWrite;
       acknowledged.stream()
-          .takeWhile(write -> later >= 0 && history.completed(write) < history.invoked(later))
-          .filter(write -> !found.contains(history.element(write)))
+          .takeWhile(write ->
+              laterWrite >= 0 && history.completedAt(write) < history.invokedAt(laterWrite))
+          .filter(write -> !elementsRead.contains(history.element(write)))
           .findFirst()
           .ifPresent(missed ->
               findings.addViolation(
                   Reason.of("%s found %s, but not %s, although %s had completed before %s began.")
                       .formatted(
                           history.describe(read),
-                          history.element(later),
+                          history.element(laterWrite),
                           history.element(missed),
                           history.describe(missed),
-                          history.describe(later)),
+                          history.describe(laterWrite)),
                   read,
                   missed,
-                  later));
+                  laterWrite));
     }
     return findings;
   }

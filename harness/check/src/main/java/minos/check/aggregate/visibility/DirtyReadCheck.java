@@ -34,9 +34,9 @@ public final class DirtyReadCheck {
     CheckFindings findings = new CheckFindings(history, strict);
     if (history
         .operations()
-        .allMatch(one ->
-            history.f(one).equals("write")
-                || (history.f(one).equals("read") && history.argument(one) == null))) {
+        .allMatch(op ->
+            history.f(op).equals("write")
+                || (history.f(op).equals("read") && history.argument(op) == null))) {
       checkRows(history, findings);
     } else {
       checkElements(history, findings);
@@ -45,7 +45,7 @@ public final class DirtyReadCheck {
   }
 
   private static void checkRows(ObjectHistory history, CheckFindings findings) {
-    Map<Object, Integer> writes = history.writes();
+    Map<Object, Integer> writes = history.writesByElement();
     for (int read : findings.requireReads()) {
       List<?> values = history.resultList(read).orElse(List.of()).stream().distinct().toList();
       for (Object value : values) {
@@ -85,9 +85,9 @@ public final class DirtyReadCheck {
             .orElse(List.of())
             .forEach(element -> provenBy.putIfAbsent(element, read)));
     for (int read : strongReads) {
-      Set<Object> found = new HashSet<>(history.resultList(read).orElse(List.of()));
+      Set<Object> elementsRead = new HashSet<>(history.resultList(read).orElse(List.of()));
       List<Object> missing =
-          provenBy.keySet().stream().filter(element -> !found.contains(element)).toList();
+          provenBy.keySet().stream().filter(element -> !elementsRead.contains(element)).toList();
       if (!missing.isEmpty()) {
         int witness = Objects.requireNonNull(provenBy.get(missing.getFirst()));
         findings.addViolation(

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * increase.
  */
 public final class MonotonicCheck {
-  /** The field of a row that has its value. */
+  /** The name of a row's value field. */
   public static final String VALUE_FIELD = "val";
 
   /** The value of a counter that does not exist yet; less than its first value. */
@@ -38,7 +38,7 @@ public final class MonotonicCheck {
 
   public static CheckFindings of(ObjectHistory history) {
     MonotonicCheck check = new MonotonicCheck(history);
-    boolean hasRows = history.has("add");
+    boolean hasRows = history.hasOperation("add");
     history.validateEach("monotonic", List.of(hasRows ? "add" : "inc", "read"), operation -> {});
     List<Integer> reads = check.findings.requireReads();
     if (!hasRows) {
@@ -52,16 +52,16 @@ public final class MonotonicCheck {
   private void checkCounters() {
     DependencyGraph.Builder graph = new DependencyGraph.Builder(history.columns().size());
     Map<Object, TreeMap<Long, List<Integer>>> byKey = new LinkedHashMap<>();
-    int afterCompletions = graph.addAuxiliaryNode();
+    int realTimeNode = graph.addAuxiliaryNode();
     for (int event : history.events()) {
       int operation = event >> 1;
       if (history.isOk(operation) && (event & 1) == 0) {
-        graph.addEdge(afterCompletions, operation, DependencyGraph.WR, 0);
+        graph.addEdge(realTimeNode, operation, DependencyGraph.WR, 0);
       } else if (history.isOk(operation)) {
         int next = graph.addAuxiliaryNode();
-        graph.addEdge(afterCompletions, next, DependencyGraph.WR, 0);
+        graph.addEdge(realTimeNode, next, DependencyGraph.WR, 0);
         graph.addEdge(operation, next, DependencyGraph.WR, 0);
-        afterCompletions = next;
+        realTimeNode = next;
         counters(operation)
             .forEach((key, value) ->
                 byKey
@@ -71,20 +71,20 @@ public final class MonotonicCheck {
       }
     }
     for (TreeMap<Long, List<Integer>> byValue : byKey.values()) {
-      int afterLowerValues = graph.addAuxiliaryNode();
+      int lowerValuesNode = graph.addAuxiliaryNode();
       for (List<Integer> operations : byValue.values()) {
         int next = graph.addAuxiliaryNode();
         for (int operation : operations) {
-          graph.addEdge(afterLowerValues, operation, DependencyGraph.WR, 0);
+          graph.addEdge(lowerValuesNode, operation, DependencyGraph.WR, 0);
           graph.addEdge(operation, next, DependencyGraph.WR, 0);
         }
-        afterLowerValues = next;
+        lowerValuesNode = next;
       }
     }
     findings.checkAcyclic(
         "A counter fell. Each of these found a lower value than the next or ended before it began,"
             + " and so did the last one with the first: %s.",
-        graph, one -> Reason.of(history.describe(one), " with ", counters(one)));
+        graph, op -> Reason.of(history.describe(op), " with ", counters(op)));
   }
 
   private Map<Object, Long> counters(int operation) {
@@ -111,22 +111,23 @@ public final class MonotonicCheck {
     for (int at = 1; at < rows.size(); at++) {
       Object before = rows.get(at - 1);
       Object row = rows.get(at);
-      if (number(read, before, VALUE_FIELD).compareTo(number(read, row, VALUE_FIELD)) >= 0
-          || number(read, before, "sts").compareTo(number(read, row, "sts")) > 0) {
+      if (numberField(read, before, VALUE_FIELD).compareTo(numberField(read, row, VALUE_FIELD)) >= 0
+          || numberField(read, before, "sts").compareTo(numberField(read, row, "sts")) > 0) {
         findings.addViolation(
             Reason.of("%s found %s after %s, but values must rise with their timestamps.")
                 .formatted(history.describe(read), row, before),
             read);
       }
     }
-    Set<BigDecimal> found =
-        rows.stream().map(row -> number(read, row, VALUE_FIELD)).collect(Collectors.toSet());
+    Set<BigDecimal> valuesRead =
+        rows.stream().map(row -> numberField(read, row, VALUE_FIELD)).collect(Collectors.toSet());
     history
-        .named("add")
+        .operationsNamed("add")
         .filter(add -> !history.isUnknown(add) && history.result(add) != null)
-        .filter(add -> history.isFailed(add) || history.completed(add) < history.invoked(read))
+        .filter(add -> history.isFailed(add) || history.completedAt(add) < history.invokedAt(read))
         .filter(add ->
-            history.isOk(add) != found.contains(number(add, history.result(add), VALUE_FIELD)))
+            history.isOk(add)
+                != valuesRead.contains(numberField(add, history.result(add), VALUE_FIELD)))
         .forEach(add ->
             findings.addViolation(
                 Reason.of(
@@ -138,7 +139,7 @@ public final class MonotonicCheck {
                 add));
   }
 
-  private BigDecimal number(int operation, @Nullable Object row, String field) {
+  private BigDecimal numberField(int operation, @Nullable Object row, String field) {
     if (row instanceof Map<?, ?> map && map.get(field) instanceof Number number) {
       return new BigDecimal(number.toString());
     }

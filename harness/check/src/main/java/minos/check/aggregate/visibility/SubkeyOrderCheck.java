@@ -9,9 +9,9 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks Jepsen's workload {@code sequential}. A write inserts the subkeys of a key one after
- * another; a read returns {@code [key, subkeys]}, which it has read in the opposite order. So after
- * the first subkey that it finds, it must find all others.
+ * Checks Jepsen's workload {@code sequential}. A write inserts a key's subkeys in order; a read
+ * fetches them in reverse and returns {@code [key, subkeys]}. So once a read finds a subkey, it
+ * must find all remaining subkeys.
  */
 public final class SubkeyOrderCheck {
   private SubkeyOrderCheck() {}

@@ -7,8 +7,8 @@ import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
 
 /**
- * Checks Jepsen's workload {@code upsert}. An {@code upsert} creates a record unless there is one,
- * and returns its id; a {@code read} returns the ids of all records. There is never more than one.
+ * Checks Jepsen's workload {@code upsert}. An {@code upsert} creates a record if none exists, and
+ * returns its id; a {@code read} returns all record ids. At most one record may exist.
  */
 public final class UpsertCheck {
   private UpsertCheck() {}
@@ -23,32 +23,36 @@ public final class UpsertCheck {
     history.validateEach("upsert", List.of("upsert", "read"), operation -> {});
     CheckFindings findings = new CheckFindings(history, strict);
     List<Integer> upserts = history.okByCompletion("upsert");
-    int first = upserts.isEmpty() ? -1 : upserts.getFirst();
+    int firstUpsert = upserts.isEmpty() ? -1 : upserts.getFirst();
     if (upserts.size() > 1) {
       findings.addViolation(
           Reason.of("%s and %s both created the record.")
-              .formatted(history.describe(first), history.describe(upserts.get(1))),
+              .formatted(history.describe(firstUpsert), history.describe(upserts.get(1))),
           upserts.get(1),
-          first);
+          firstUpsert);
     }
     // If no upsert was acknowledged, the first read reveals the id created by an upsert of unknown
     // outcome.
-    Object id = first < 0 ? null : history.result(first);
+    Object id = firstUpsert < 0 ? null : history.result(firstUpsert);
     OptionalInt firstInvocation =
-        history.named("upsert").filter(one -> !history.isFailed(one)).map(history::invoked).min();
+        history
+            .operationsNamed("upsert")
+            .filter(op -> !history.isFailed(op))
+            .map(history::invokedAt)
+            .min();
     for (int read : history.okByCompletion("read")) {
       boolean mayExist =
-          firstInvocation.isPresent() && firstInvocation.getAsInt() < history.completed(read);
+          firstInvocation.isPresent() && firstInvocation.getAsInt() < history.completedAt(read);
       List<?> ids = history.resultList(read).orElse(List.of());
       id = id == null && !ids.isEmpty() ? ids.getFirst() : id;
-      Reason found = Reason.of("%s found the records %s").formatted(history.describe(read), ids);
+      Reason readText = Reason.of("%s found the records %s").formatted(history.describe(read), ids);
       if (ids.size() > 1) {
-        findings.addViolation(Reason.of(found, ", but only one may exist."), read);
+        findings.addViolation(Reason.of(readText, ", but only one may exist."), read);
       } else if (ids.isEmpty()
-          ? first >= 0 && history.completed(first) < history.invoked(read)
+          ? firstUpsert >= 0 && history.completedAt(firstUpsert) < history.invokedAt(read)
           : !mayExist || !ids.contains(id)) {
         findings.addStrictViolation(
-            Reason.of(found, ", but ", mayExist ? "the id is " + id : "none was created", "."),
+            Reason.of(readText, ", but ", mayExist ? "the id is " + id : "none was created", "."),
             read);
       }
     }

@@ -6,31 +6,34 @@ import minos.check.anomaly.transaction.StepColumns;
 import minos.check.anomaly.transaction.Transactions;
 
 /**
- * Finds the writes that causally precede each read. Handles one process at a time: every
- * transaction has seen a prefix of that process's transactions. This needs no vector clocks, but
- * one pass for each process, from its first transaction to the last read of a key that it wrote.
+ * Finds the writes that causally precede each read. Handles one process at a time, since every
+ * transaction sees a prefix of each process's transactions. Instead of vector clocks, this needs
+ * one pass per process, from its first transaction to the last read of any key that the process
+ * wrote.
  */
 final class CausalPast {
-  private static final int NOBODY = -1;
+  private static final int NO_TRANSACTION = -1;
 
   private final Transactions transactions;
   private final StepColumns steps;
-  private final ReadSources reads;
+  private final ReadSources readSources;
   private final int[] order;
-  private final int[] previous;
+  private final int[] previousInProcess;
 
   /** The position in the order of each transaction, and of each key's last reader. */
   private final int[] positions;
 
-  private final int[] lastReads;
+  private final int[] lastReadPositions;
 
   /**
-   * For each transaction, the last transaction of the current process that it has seen, counting
+   * For each transaction, the current process's last transaction in its causal past, including
    * itself.
    */
   private final int[] lastSeen;
 
-  /** Like {@link #lastSeen}, for each version of a list: its reader sees all its appenders. */
+  /**
+   * Like {@link #lastSeen}, per list version: reading a version makes all its appenders visible.
+   */
   private final int[] lastSeenByVersion;
 
   /** The write steps of the current process, sorted by key and then by step. */
@@ -47,84 +50,87 @@ final class CausalPast {
   }
 
   /**
-   * Indexes the transactions by their order.
+   * Indexes the transactions by position.
    *
-   * @param order the committed transactions, each after all transactions that it has seen
-   * @param previous for each transaction, its predecessor in its process; negative for the first
+   * @param order the committed transactions, in causal order
+   * @param previousInProcess for each transaction, its predecessor in its process; negative for the
+   *     first
    */
-  CausalPast(Transactions transactions, ReadSources reads, int[] order, int[] previous) {
+  CausalPast(
+      Transactions transactions, ReadSources readSources, int[] order, int[] previousInProcess) {
     this.transactions = transactions;
-    this.reads = reads;
+    this.readSources = readSources;
     this.order = order;
-    this.previous = previous;
+    this.previousInProcess = previousInProcess;
     steps = transactions.steps();
     lastSeen = new int[transactions.size()];
-    lastSeenByVersion = new int[reads.firstVersion(transactions.keys())];
-    writeStarts = new int[transactions.keys()];
-    writeEnds = new int[transactions.keys()];
-    Arrays.fill(lastSeen, NOBODY);
-    Arrays.fill(lastSeenByVersion, NOBODY);
+    lastSeenByVersion = new int[readSources.firstVersion(transactions.keyCount())];
+    writeStarts = new int[transactions.keyCount()];
+    writeEnds = new int[transactions.keyCount()];
+    Arrays.fill(lastSeen, NO_TRANSACTION);
+    Arrays.fill(lastSeenByVersion, NO_TRANSACTION);
     positions = new int[transactions.size()];
-    lastReads = new int[transactions.keys()];
+    lastReadPositions = new int[transactions.keyCount()];
     for (int position = 0; position < order.length; position++) {
       positions[order[position]] = position;
-      for (int step = steps.start(order[position]);
-          step < steps.start(order[position] + 1);
+      for (int step = steps.firstStep(order[position]);
+          step < steps.firstStep(order[position] + 1);
           step++) {
-        if (reads.source(step) != ReadSources.NONE) {
-          lastReads[steps.key(step)] = position;
+        if (readSources.source(step) != ReadSources.NONE) {
+          lastReadPositions[steps.key(step)] = position;
         }
       }
     }
   }
 
   /**
-   * Visits each read together with the last write to its key that it has seen from one process,
-   * unless the source of the read had seen that write, too.
+   * Visits each read with one process's last visible write to the same key. Skips writes that were
+   * already visible to the read's source.
    *
-   * @param last the last transaction of the process
+   * @param lastTxn the last transaction of the process
    */
-  void visitProcess(int last, Visitor visitor) {
-    indexWrites(last);
+  void visitProcess(int lastTxn, Visitor visitor) {
+    indexWrites(lastTxn);
     int begin = order.length;
     int end = 0;
     for (long write : writes) {
       begin = Math.min(begin, positions[steps.transaction((int) write)]);
-      end = Math.max(end, lastReads[(int) (write >>> 32)] + 1);
+      end = Math.max(end, lastReadPositions[(int) (write >>> 32)] + 1);
     }
-    int process = transactions.process(last);
+    int process = transactions.process(lastTxn);
     for (int position = begin; position < end; position++) {
       int transaction = order[position];
-      int past = lastSeenBy(transaction);
-      lastSeen[transaction] = transactions.process(transaction) == process ? transaction : past;
-      visit(transaction, past, visitor);
+      int lastSeenTxn = lastSeenBy(transaction);
+      lastSeen[transaction] =
+          transactions.process(transaction) == process ? transaction : lastSeenTxn;
+      visit(transaction, lastSeenTxn, visitor);
     }
     for (int position = begin; position < end; position++) {
-      forget(order[position]);
+      clearLastSeen(order[position]);
     }
     Arrays.stream(writes).forEach(write -> writeEnds[(int) (write >>> 32)] = 0);
   }
 
-  private void forget(int transaction) {
-    lastSeen[transaction] = NOBODY;
-    for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
+  private void clearLastSeen(int transaction) {
+    lastSeen[transaction] = NO_TRANSACTION;
+    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
       if (isObservedAppend(step)) {
-        lastSeenByVersion[reads.version(step)] = NOBODY;
+        lastSeenByVersion[readSources.version(step)] = NO_TRANSACTION;
       }
     }
   }
 
   private boolean isObservedAppend(int step) {
     return transactions.areLists()
-        && !steps.reads(step)
-        && reads.version(step) != ReadSources.UNREAD;
+        && !steps.isRead(step)
+        && readSources.version(step) != ReadSources.UNREAD;
   }
 
-  private void indexWrites(int last) {
+  private void indexWrites(int lastTxn) {
     writes =
-        IntStream.iterate(last, one -> one >= 0, one -> previous[one])
-            .flatMap(one -> IntStream.range(steps.start(one), steps.start(one + 1)))
-            .filter(step -> !steps.reads(step))
+        IntStream.iterate(lastTxn, txn -> txn >= 0, txn -> previousInProcess[txn])
+            .flatMap(txn -> IntStream.range(steps.firstStep(txn), steps.firstStep(txn + 1)))
+            .filter(step -> !steps.isRead(step))
             .mapToLong(step -> (long) steps.key(step) << 32 | step)
             .sorted()
             .toArray();
@@ -136,39 +142,49 @@ final class CausalPast {
   }
 
   private int lastSeenBy(int transaction) {
-    int past = previous[transaction] < 0 ? NOBODY : lastSeen[previous[transaction]];
-    for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
-      past = Math.max(past, seenBySource(step));
+    int lastSeenTxn =
+        previousInProcess[transaction] < 0
+            ? NO_TRANSACTION
+            : lastSeen[previousInProcess[transaction]];
+    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
+      lastSeenTxn = Math.max(lastSeenTxn, seenBySource(step));
     }
-    return past;
+    return lastSeenTxn;
   }
 
   private int seenBySource(int read) {
-    int source = reads.source(read);
+    int source = readSources.source(read);
     return source < 0
-        ? NOBODY
-        : transactions.areLists() ? lastSeenByVersion[reads.version(read) - 1] : lastSeen[source];
+        ? NO_TRANSACTION
+        : transactions.areLists()
+            ? lastSeenByVersion[readSources.version(read) - 1]
+            : lastSeen[source];
   }
 
-  private void visit(int transaction, int past, Visitor visitor) {
-    for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
+  private void visit(int transaction, int lastSeenTxn, Visitor visitor) {
+    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
       int key = steps.key(step);
-      if (reads.source(step) != ReadSources.NONE
+      if (readSources.source(step) != ReadSources.NONE
           && writeEnds[key] > 0
-          && past > seenBySource(step)) {
+          && lastSeenTxn > seenBySource(step)) {
         int found =
             Arrays.binarySearch(
-                writes, writeStarts[key], writeEnds[key], (long) key << 32 | steps.start(past + 1));
+                writes,
+                writeStarts[key],
+                writeEnds[key],
+                (long) key << 32 | steps.firstStep(lastSeenTxn + 1));
         int at = (found < 0 ? -found - 1 : found) - 1;
         if (at >= writeStarts[key] && steps.transaction((int) writes[at]) > seenBySource(step)) {
           visitor.visit(step, (int) writes[at]);
         }
       } else if (isObservedAppend(step)) {
-        int version = reads.version(step);
+        int version = readSources.version(step);
         lastSeenByVersion[version] =
             Math.max(
                 lastSeen[transaction],
-                version == reads.firstVersion(key) ? NOBODY : lastSeenByVersion[version - 1]);
+                version == readSources.firstVersion(key)
+                    ? NO_TRANSACTION
+                    : lastSeenByVersion[version - 1]);
       }
     }
   }

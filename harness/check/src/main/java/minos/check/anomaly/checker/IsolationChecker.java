@@ -26,11 +26,10 @@ import minos.model.NilReads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether a history of transactions satisfies an isolation level. Cycles of dependencies
- * show most anomalies (Adya 1999; Kingsbury and Alvaro, "Elle", VLDB 2020). If there are none, a
- * history is valid only if an order of commits is found in which every transaction passes the
- * commit test of the level (Crooks et al. 2017). Takes about linear time for histories of ordinary
- * databases.
+ * Checks whether a history of transactions satisfies an isolation level. Dependency cycles reveal
+ * most anomalies (Adya 1999; Kingsbury and Alvaro, "Elle", VLDB 2020). An acyclic history is valid
+ * only if a commit order is found in which every transaction passes the level's commit test (Crooks
+ * et al. 2017). Takes about linear time for histories of ordinary databases.
  */
 public final class IsolationChecker implements Checker {
   private final Isolation isolation;
@@ -57,7 +56,7 @@ public final class IsolationChecker implements Checker {
   }
 
   /** Returns a copy of this checker for registers with the given initial value. */
-  public IsolationChecker startingWith(Object value) {
+  public IsolationChecker withInitialValue(Object value) {
     return new IsolationChecker(isolation, value, initialValues.nilReads());
   }
 
@@ -101,13 +100,14 @@ public final class IsolationChecker implements Checker {
     return switch (IsolationResult.of(transactions, isolation, isTimedOut)) {
       case IsolationResult.Valid valid -> Verdict.valid(name);
       case IsolationResult.Violated violated ->
-          new Invalid(name, transactions, violated.anomalies()).verdict();
+          new ViolationReport(name, transactions, violated.anomalies()).verdict();
       case IsolationResult.Undecided undecided -> Verdicts.unknown(name, undecided.reason());
     };
   }
 
   /** Explains how a history violates the isolation level. */
-  private record Invalid(String name, Transactions transactions, List<FoundAnomaly> anomalies) {
+  private record ViolationReport(
+      String name, Transactions transactions, List<FoundAnomaly> anomalies) {
 
     Verdict verdict() {
       FoundAnomaly worst = anomalies.getFirst();
@@ -131,7 +131,7 @@ public final class IsolationChecker implements Checker {
     private String summary() {
       List<Isolation> violated =
           Isolation.all().stream()
-              .filter(model -> anomalies.stream().anyMatch(one -> one.anomaly().violates(model)))
+              .filter(model -> anomalies.stream().anyMatch(it -> it.anomaly().violates(model)))
               .toList();
       String weakest =
           violated.stream()
@@ -145,7 +145,7 @@ public final class IsolationChecker implements Checker {
       List<Operation> core =
           found.transactions().stream().sorted().map(transactions::operation).toList();
       return new Counterexample(
-          transactions.operation(found.unexplained()),
+          transactions.operation(found.offender()),
           List.of(),
           new Certificate.Told(found.anomaly().name(), core, evidence(found), true));
     }

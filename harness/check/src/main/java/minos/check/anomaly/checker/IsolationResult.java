@@ -13,7 +13,7 @@ public sealed interface IsolationResult {
   /** Checks transactions on one database, at least one of which reads. */
   static IsolationResult of(
       Transactions transactions, Isolation level, BooleanSupplier isTimedOut) {
-    return transactions.hasRepeated()
+    return transactions.hasRepeatedValues()
         ? RepeatedValueHistoryChecker.check(transactions, level, isTimedOut)
         : UniqueValueHistoryChecker.of(transactions, level, isTimedOut);
   }

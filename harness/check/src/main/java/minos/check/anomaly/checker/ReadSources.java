@@ -13,7 +13,7 @@ import minos.history.Values;
  * been written to its key only once.
  */
 final class ReadSources {
-  /** The source of a read that found the initial value or an empty list. */
+  /** The source of a read of the initial value or an empty list. */
   static final int INITIAL = -1;
 
   /** The source of every step other than a transaction's first external read of a key. */
@@ -29,8 +29,8 @@ final class ReadSources {
   /** The appends that were read, grouped by key, in the order of each key's longest read. */
   private final int[] appends;
 
-  /** For each key, where its appends begin. */
-  private final int[] starts;
+  /** For each key, its start index in {@link #appends}. */
+  private final int[] keyStarts;
 
   /**
    * For an append, its index in {@link #appends}; for a read, the index of the first append that it
@@ -52,7 +52,7 @@ final class ReadSources {
     sources = new int[steps.size()];
     appends = new int[transactions.areLists() ? steps.size() : 0];
     versions = new int[appends.length];
-    starts = new int[transactions.keys() + 1];
+    keyStarts = new int[transactions.keyCount() + 1];
     writeByValue = new int[transactions.values().size()];
     Arrays.fill(sources, NONE);
     Arrays.fill(versions, UNREAD);
@@ -60,24 +60,24 @@ final class ReadSources {
         .filter(transactions::isCommitted)
         .forEach(tookEffect::set);
     int[] lengths = transactions.areLists() ? transactions.values().lengths() : new int[0];
-    for (int key = 0; key < transactions.keys() && isWellFormed; key++) {
+    for (int key = 0; key < transactions.keyCount() && isWellFormed; key++) {
       findWrites(key, lengths);
       findSources(key, lengths);
     }
   }
 
   private void findWrites(int key, int[] lengths) {
-    Indices.Groups byKey = transactions.byKey();
+    Indices.Groups byKey = transactions.stepsByKey();
     int longest = Values.NIL;
     for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
       int value = steps.value(byKey.member(at));
-      if (!steps.reads(byKey.member(at))) {
+      if (!steps.isRead(byKey.member(at))) {
         writeByValue[value] = byKey.member(at);
       } else if (transactions.areLists() && lengths[value] > lengths[longest]) {
         longest = value;
       }
     }
-    int next = starts[key];
+    int next = keyStarts[key];
     for (int element :
         longest == Values.NIL ? new int[0] : transactions.values().elements(longest)) {
       int append = resolveWrite(key, element);
@@ -87,12 +87,12 @@ final class ReadSources {
         appends[next++] = append;
       }
     }
-    starts[key + 1] = next;
+    keyStarts[key + 1] = next;
   }
 
   /**
-   * Returns the step that wrote a value which was read, and marks its transaction as committed;
-   * {@link #NONE} if there is no such step or it aborted.
+   * Returns the step that wrote an observed value, and marks its transaction as committed; {@link
+   * #NONE} if no step wrote the value or the writer aborted.
    */
   private int resolveWrite(int key, int value) {
     int step = writeByValue[value];
@@ -106,35 +106,35 @@ final class ReadSources {
   }
 
   private void findSources(int key, int[] lengths) {
-    Indices.Groups byKey = transactions.byKey();
-    int initial = transactions.areLists() ? Values.NONE : transactions.initial(key);
+    Indices.Groups byKey = transactions.stepsByKey();
+    int initial = transactions.areLists() ? Values.NONE : transactions.initialValueId(key);
     int transaction = NONE;
-    int ownWrites = 0;
+    int ownWriteCount = 0;
     int lastWrite = NONE;
     int firstRead = NONE;
     for (int at = byKey.start(key); at < byKey.start(key + 1) && isWellFormed; at++) {
       int step = byKey.member(at);
       if (steps.transaction(step) != transaction) {
         transaction = steps.transaction(step);
-        ownWrites = 0;
+        ownWriteCount = 0;
         firstRead = NONE;
       }
       int value = steps.value(step);
-      if (!steps.reads(step)) {
-        ownWrites++;
+      if (!steps.isRead(step)) {
+        ownWriteCount++;
         lastWrite = step;
       } else if (transactions.areLists()) {
-        versions[step] = starts[key] + lengths[value] - ownWrites;
+        versions[step] = keyStarts[key] + lengths[value] - ownWriteCount;
         isWellFormed =
-            versions[step] >= starts[key]
-                && (ownWrites == 0 || versions[lastWrite] == versions[step] + ownWrites - 1)
+            versions[step] >= keyStarts[key]
+                && (ownWriteCount == 0 || versions[lastWrite] == versions[step] + ownWriteCount - 1)
                 && (firstRead == NONE || versions[firstRead] == versions[step]);
         if (isWellFormed && firstRead == NONE) {
           firstRead = step;
-          sources[step] = versions[step] == starts[key] ? INITIAL : appender(versions[step] - 1);
+          sources[step] = versions[step] == keyStarts[key] ? INITIAL : appender(versions[step] - 1);
         }
-      } else if (ownWrites > 0 || firstRead != NONE) {
-        isWellFormed = value == steps.value(ownWrites > 0 ? lastWrite : firstRead);
+      } else if (ownWriteCount > 0 || firstRead != NONE) {
+        isWellFormed = value == steps.value(ownWriteCount > 0 ? lastWrite : firstRead);
       } else {
         firstRead = step;
         int write = value == initial ? INITIAL : resolveWrite(key, value);
@@ -165,18 +165,16 @@ final class ReadSources {
   }
 
   /**
-   * For an append, its number among the appends that were read; for a read, the number of the first
-   * append that it lacks.
+   * For an append, its index among the observed appends; for a read, the index of the first append
+   * that the read lacks.
    */
   int version(int step) {
     return versions[step];
   }
 
-  /**
-   * The number of a key's first append; the key's appends end where those of the next key begin.
-   */
+  /** The index of a key's first append; the range ends at {@code firstVersion(key + 1)}. */
   int firstVersion(int key) {
-    return starts[key];
+    return keyStarts[key];
   }
 
   int appender(int version) {

@@ -36,53 +36,51 @@ final class ReadToWriteAssignments {
   private static final class Slot {
     private final List<@Nullable Object> candidates;
 
-    /**
-     * The writes that are already assigned to equal elements of the same list, and so cannot be
-     * assigned again.
-     */
-    private final Set<@Nullable Object> taken;
+    /** The writes already assigned to equal elements of this list; each may be used once. */
+    private final Set<@Nullable Object> assignedWrites;
 
     /** Whether a write is compatible with the previous choices. */
-    private final Predicate<@Nullable Object> fits;
+    private final Predicate<@Nullable Object> isCompatible;
 
-    private int chosen = -1;
+    private int chosenIndex = -1;
 
     private Slot(
         List<@Nullable Object> candidates,
-        Set<@Nullable Object> taken,
-        Predicate<@Nullable Object> fits) {
+        Set<@Nullable Object> assignedWrites,
+        Predicate<@Nullable Object> isCompatible) {
       this.candidates = candidates;
-      this.taken = taken;
-      this.fits = fits;
+      this.assignedWrites = assignedWrites;
+      this.isCompatible = isCompatible;
     }
 
-    @Nullable Object write() {
-      return candidates.get(chosen);
+    @Nullable Object chosenWrite() {
+      return candidates.get(chosenIndex);
     }
 
     /** Chooses the next possible write for a read; returns false if there is none. */
-    boolean next() {
-      reset(chosen);
+    boolean advance() {
+      reset(chosenIndex);
       do {
-        chosen++;
-      } while (chosen < candidates.size()
-          && (!fits.test(candidates.get(chosen)) || !taken.add(candidates.get(chosen))));
-      return chosen < candidates.size();
+        chosenIndex++;
+      } while (chosenIndex < candidates.size()
+          && (!isCompatible.test(candidates.get(chosenIndex))
+              || !assignedWrites.add(candidates.get(chosenIndex))));
+      return chosenIndex < candidates.size();
     }
 
     void reset(int to) {
-      if (chosen >= 0 && chosen < candidates.size()) {
-        taken.remove(candidates.get(chosen));
+      if (chosenIndex >= 0 && chosenIndex < candidates.size()) {
+        assignedWrites.remove(candidates.get(chosenIndex));
       }
-      chosen = to;
+      chosenIndex = to;
     }
   }
 
   /**
-   * A read that found repeated values.
+   * A read that returned repeated values.
    *
    * @param step its position in the transaction
-   * @param slots by position in the list that was read; a register has only one
+   * @param slots the slots by list position; a register has one slot
    */
   private record RepeatedRead(int transaction, int step, Map<Integer, Slot> slots) {
     boolean isAmbiguous() {
@@ -96,7 +94,7 @@ final class ReadToWriteAssignments {
     if (transactions.areLists()) {
       matchLists(isolation.level() == Isolation.Level.READ_UNCOMMITTED);
     } else {
-      transactions.all().forEach(one -> matchRegisters(one, isolation));
+      transactions.all().forEach(it -> matchRegisters(it, isolation));
     }
     if (!assignFrom(0)) {
       isImpossible = true;
@@ -115,20 +113,19 @@ final class ReadToWriteAssignments {
 
   private void matchRegisters(RecordedTransaction transaction, Isolation isolation) {
     boolean readsOneVersion = isolation.level().isAtLeast(Isolation.Level.READ_ATOMIC);
-    Map<MicroOp, Slot> earlier = new HashMap<>();
+    Map<MicroOp, Slot> slotByStep = new HashMap<>();
     List<MicroOp> steps = transaction.steps();
     for (int at = 0; at < steps.size(); at++) {
       MicroOp step = steps.get(at);
-      if (!step.reads() || !transactions.isRepeated(step.key(), step.value())) {
+      if (!step.isRead() || !transactions.isRepeated(step.key(), step.value())) {
         continue;
       }
-      boolean followsOwnWrite =
-          steps.subList(0, at).stream().anyMatch(one -> one.writes(step.key()));
+      boolean followsOwnWrite = steps.subList(0, at).stream().anyMatch(it -> it.writes(step.key()));
       Slot slot =
-          readsOneVersion && !followsOwnWrite && earlier.containsKey(step)
-              ? earlier.get(step)
+          readsOneVersion && !followsOwnWrite && slotByStep.containsKey(step)
+              ? slotByStep.get(step)
               : addSlot(numbering.candidateWrites(transaction, at));
-      earlier.putIfAbsent(step, slot);
+      slotByStep.putIfAbsent(step, slot);
       repeatedReads.add(new RepeatedRead(transaction.number(), at, Map.of(0, slot)));
     }
   }
@@ -148,8 +145,9 @@ final class ReadToWriteAssignments {
     Map<Integer, List<?>> longest = new HashMap<>();
     for (RecordedTransaction transaction : transactions.all()) {
       for (MicroOp step : transaction.steps()) {
-        if (step.reads()) {
-          longest.merge(step.key(), step.list(), (one, two) -> two.size() > one.size() ? two : one);
+        if (step.isRead()) {
+          longest.merge(
+              step.key(), step.list(), (it, other) -> other.size() > it.size() ? other : it);
         }
       }
     }
@@ -157,8 +155,8 @@ final class ReadToWriteAssignments {
     for (RecordedTransaction transaction : transactions.all()) {
       for (int at = 0; at < transaction.steps().size(); at++) {
         MicroOp step = transaction.steps().get(at);
-        if (!step.reads()
-            || step.list().stream().noneMatch(one -> transactions.isRepeated(step.key(), one))) {
+        if (!step.isRead()
+            || step.list().stream().noneMatch(it -> transactions.isRepeated(step.key(), it))) {
           continue;
         }
         List<?> longestList = longest.getOrDefault(step.key(), List.of());
@@ -166,59 +164,66 @@ final class ReadToWriteAssignments {
             !allowsDirtyReads && step.list().equals(longestList.subList(0, step.list().size()));
         ListRead read = new ListRead(step.key(), isPrefix ? longestList : step.list(), isPrefix);
         Map<Integer, Slot> readSlots =
-            new HashMap<>(slotsByRead.computeIfAbsent(read, one -> slots(one, allowsDirtyReads)));
-        readSlots.keySet().removeIf(place -> place >= step.list().size());
+            new HashMap<>(slotsByRead.computeIfAbsent(read, it -> slots(it, allowsDirtyReads)));
+        readSlots.keySet().removeIf(position -> position >= step.list().size());
         repeatedReads.add(new RepeatedRead(transaction.number(), at, readSlots));
       }
     }
   }
 
   private Map<Integer, Slot> slots(ListRead read, boolean allowsDirtyReads) {
-    Map<Integer, Slot> all = new HashMap<>();
-    Map<Object, Set<@Nullable Object>> taken = new HashMap<>();
-    Map<Object, Integer> seen = new HashMap<>();
-    for (int place = 0; place < read.list().size(); place++) {
-      Object element = read.list().get(place);
+    Map<Integer, Slot> slotByPosition = new HashMap<>();
+    Map<Object, Set<@Nullable Object>> assignedWrites = new HashMap<>();
+    Map<Object, Integer> countsSoFar = new HashMap<>();
+    for (int position = 0; position < read.list().size(); position++) {
+      Object element = read.list().get(position);
       if (!transactions.isRepeated(read.key(), element)) {
         continue;
       }
       List<@Nullable Object> candidates = numbering.candidateWrites(read.key(), element);
-      long needed = read.list().stream().filter(element::equals).count();
-      int earlierOccurrences = seen.merge(element, 1, Integer::sum) - 1;
-      if (needed > candidates.size() || !(read.isPrefix() || allowsDirtyReads)) {
+      long occurrences = read.list().stream().filter(element::equals).count();
+      int earlierOccurrences = countsSoFar.merge(element, 1, Integer::sum) - 1;
+      if (occurrences > candidates.size() || !(read.isPrefix() || allowsDirtyReads)) {
         // This read is an anomaly whichever write it saw, so any one will do.
-        int any = Math.min(earlierOccurrences, candidates.size() - 1);
-        all.put(place, addSlot(candidates.subList(any, any + 1)));
+        int anyIndex = Math.min(earlierOccurrences, candidates.size() - 1);
+        slotByPosition.put(position, addSlot(candidates.subList(anyIndex, anyIndex + 1)));
         continue;
       }
-      int here = place;
-      Predicate<@Nullable Object> fits =
+      int slotPosition = position;
+      Predicate<@Nullable Object> isCompatible =
           write ->
               !read.isPrefix()
                   || isImpossible
                   || numbering.mayFollow(
-                      read.key(), here == 0 ? null : write(read, all, here - 1), write);
-      all.put(
-          place,
+                      read.key(),
+                      slotPosition == 0
+                          ? null
+                          : chosenWrite(read, slotByPosition, slotPosition - 1),
+                      write);
+      slotByPosition.put(
+          position,
           addSlot(
-              new Slot(candidates, taken.computeIfAbsent(element, none -> new HashSet<>()), fits)));
+              new Slot(
+                  candidates,
+                  assignedWrites.computeIfAbsent(element, none -> new HashSet<>()),
+                  isCompatible)));
     }
-    return all;
+    return slotByPosition;
   }
 
-  private static Object write(ListRead read, Map<Integer, Slot> slots, int place) {
-    Slot slot = slots.get(place);
-    return Objects.requireNonNull(slot == null ? read.list().get(place) : slot.write());
+  private static Object chosenWrite(ListRead read, Map<Integer, Slot> slots, int position) {
+    Slot slot = slots.get(position);
+    return Objects.requireNonNull(slot == null ? read.list().get(position) : slot.chosenWrite());
   }
 
   /**
-   * Chooses a write for each slot from an index on, and changes earlier choices if needed; returns
-   * false if no choice is left.
+   * Assigns writes to the slots from this index on, with backtracking; returns false if no
+   * assignment is left.
    */
   private boolean assignFrom(int from) {
     int at = from;
     while (at >= 0 && at < slots.size()) {
-      if (slots.get(at).next()) {
+      if (slots.get(at).advance()) {
         at++;
       } else {
         slots.get(at).reset(-1);
@@ -229,7 +234,7 @@ final class ReadToWriteAssignments {
   }
 
   /** Advances to the next assignment; returns false if there is none. */
-  boolean next() {
+  boolean advance() {
     return !isImpossible && assignFrom(slots.size() - 1);
   }
 
@@ -240,7 +245,7 @@ final class ReadToWriteAssignments {
 
   /** The transactions under the current assignment: each read returns the value of its write. */
   Transactions current() {
-    List<List<MicroOp>> steps = numbering.steps();
+    List<List<MicroOp>> steps = numbering.copySteps();
     for (RepeatedRead repeatedRead : repeatedReads) {
       MicroOp step = transactions.get(repeatedRead.transaction()).steps().get(repeatedRead.step());
       steps
@@ -252,38 +257,37 @@ final class ReadToWriteAssignments {
 
   private @Nullable Object assignedValue(MicroOp step, RepeatedRead repeatedRead) {
     if (!transactions.areLists()) {
-      return repeatedRead.slots().values().iterator().next().write();
+      return repeatedRead.slots().values().iterator().next().chosenWrite();
     }
     List<@Nullable Object> list = new ArrayList<>(step.list());
-    repeatedRead.slots().forEach((place, slot) -> list.set(place, slot.write()));
+    repeatedRead.slots().forEach((position, slot) -> list.set(position, slot.chosenWrite()));
     return list;
   }
 
-  /** The transactions without those reads that may have seen several writes. */
+  /** The transactions without the reads that have several candidate writes. */
   Transactions withoutAmbiguousReads() {
-    return without(current(), repeatedReads.stream().filter(RepeatedRead::isAmbiguous).toList());
+    return withoutReads(
+        current(), repeatedReads.stream().filter(RepeatedRead::isAmbiguous).toList());
   }
 
-  /**
-   * For each read that may have seen several writes, the transactions without all other reads of
-   * that kind.
-   */
+  /** One variant of the history per ambiguous read, with all other ambiguous reads removed. */
   Stream<Transactions> withOneAmbiguousRead() {
     List<RepeatedRead> ambiguous =
         repeatedReads.stream().filter(RepeatedRead::isAmbiguous).toList();
     return ambiguous.stream()
-        .map(one ->
-            without(transactions, ambiguous.stream().filter(two -> !two.equals(one)).toList()));
+        .map(keptRead ->
+            withoutReads(
+                transactions,
+                ambiguous.stream().filter(other -> !other.equals(keptRead)).toList()));
   }
 
   /**
    * @param repeatedReads in the order of their transactions and steps
    */
-  private static Transactions without(Transactions transactions, List<RepeatedRead> repeatedReads) {
+  private static Transactions withoutReads(
+      Transactions transactions, List<RepeatedRead> repeatedReads) {
     List<List<MicroOp>> steps =
-        transactions.all().stream()
-            .<List<MicroOp>>map(one -> new ArrayList<>(one.steps()))
-            .toList();
+        transactions.all().stream().<List<MicroOp>>map(it -> new ArrayList<>(it.steps())).toList();
     repeatedReads
         .reversed()
         .forEach(repeatedRead -> steps.get(repeatedRead.transaction()).remove(repeatedRead.step()));
@@ -291,17 +295,17 @@ final class ReadToWriteAssignments {
   }
 
   /** Explains in one sentence why not everything could be checked. */
-  Reason doubt() {
+  Reason ambiguityReason() {
     RepeatedRead repeatedRead =
         repeatedReads.stream().filter(RepeatedRead::isAmbiguous).findFirst().orElseThrow();
     MicroOp step = transactions.get(repeatedRead.transaction()).steps().get(repeatedRead.step());
     Object value =
         transactions.areLists()
             ? step.list().stream()
-                .filter(one -> transactions.isRepeated(step.key(), one))
+                .filter(it -> transactions.isRepeated(step.key(), it))
                 .findFirst()
                 .orElseThrow()
             : step.value();
-    return numbering.doubt(step.key(), value);
+    return numbering.ambiguityReason(step.key(), value);
   }
 }

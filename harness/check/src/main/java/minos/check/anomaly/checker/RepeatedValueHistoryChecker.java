@@ -10,18 +10,15 @@ import minos.check.anomaly.transaction.Transactions;
 import minos.check.proof.Reason;
 
 /**
- * Checks histories in which a value was written several times, so that it is unknown which write a
- * read saw. First the other reads are checked, then all ways to match such reads with writes, the
- * most likely first, up to a limit.
+ * Checks histories in which a value was written several times, so that its reads are ambiguous.
+ * Checks the unambiguous reads first, then tries assignments of reads to writes, the most likely
+ * first, up to a limit.
  */
 record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedOut) {
-  /** Limit on transactions to check, summed over all matches. */
+  /** The limit on checked transactions, summed over all assignments. */
   private static final int WORK_MAX = 20_000;
 
-  /**
-   * The maximum number of transactions to check while reads of repeated values are examined one by
-   * one.
-   */
+  /** The same limit for the phase that examines one ambiguous read at a time. */
   private static final int SINGLE_READ_WORK_MAX = 500_000;
 
   private static final int TRIES_MIN = 5;
@@ -48,7 +45,7 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
     if (unambiguousResult instanceof IsolationResult.Violated) {
       return unambiguousResult;
     }
-    IsolationResult fullResult = tryAll(assignments, transactions.size());
+    IsolationResult fullResult = tryAssignments(assignments, transactions.size());
     if (!(fullResult instanceof IsolationResult.Undecided)) {
       return fullResult;
     }
@@ -58,7 +55,7 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
         && work < SINGLE_READ_WORK_MAX
         && !isTimedOut.getAsBoolean()) {
       Transactions variant = singleReadVariants.next();
-      if (tryAll(new ReadToWriteAssignments(variant, isolation), variant.size())
+      if (tryAssignments(new ReadToWriteAssignments(variant, isolation), variant.size())
           instanceof IsolationResult.Violated violated) {
         return violated;
       }
@@ -67,17 +64,17 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
     return fullResult;
   }
 
-  /** Tries, one after another, the ways to match reads with writes. */
-  private IsolationResult tryAll(ReadToWriteAssignments assignments, int size) {
+  /** Tries each assignment of reads to writes in turn. */
+  private IsolationResult tryAssignments(ReadToWriteAssignments assignments, int size) {
     IsolationResult first =
         UniqueValueHistoryChecker.of(assignments.current(), isolation, isTimedOut);
     IsolationResult latest = first;
     for (int tries = 1; latest instanceof IsolationResult.Violated; tries++) {
-      if (!assignments.next()) {
+      if (!assignments.advance()) {
         return withAmbiguityNote(first);
       }
       if (tries >= Math.max(TRIES_MIN, WORK_MAX / size) || isTimedOut.getAsBoolean()) {
-        return new IsolationResult.Undecided(assignments.doubt());
+        return new IsolationResult.Undecided(assignments.ambiguityReason());
       }
       latest = UniqueValueHistoryChecker.of(assignments.current(), isolation, isTimedOut);
     }

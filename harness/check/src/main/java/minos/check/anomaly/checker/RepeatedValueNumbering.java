@@ -25,7 +25,7 @@ final class RepeatedValueNumbering {
   private final Isolation isolation;
 
   /** Writes by key and value. */
-  private final List<Map<@Nullable Object, List<Source>>> sources = new ArrayList<>();
+  private final List<Map<@Nullable Object, List<NumberedWrite>>> sources = new ArrayList<>();
 
   private final List<List<MicroOp>> steps = new ArrayList<>();
   private int nextNumber;
@@ -36,14 +36,15 @@ final class RepeatedValueNumbering {
   /**
    * One write of a repeated value.
    *
-   * @param last whether it is the transaction's last write to the key
+   * @param isLastWrite whether it is the transaction's last write to the key
    */
-  private record Source(NumberedValue numberedValue, RecordedTransaction writer, boolean last) {}
+  private record NumberedWrite(
+      NumberedValue numberedValue, RecordedTransaction writer, boolean isLastWrite) {}
 
   RepeatedValueNumbering(Transactions transactions, Isolation isolation) {
     this.transactions = transactions;
     this.isolation = isolation;
-    for (int key = 0; key < transactions.keys(); key++) {
+    for (int key = 0; key < transactions.keyCount(); key++) {
       sources.add(new HashMap<>());
     }
     transactions.all().forEach(this::numberWrites);
@@ -54,32 +55,32 @@ final class RepeatedValueNumbering {
     List<MicroOp> numbered = new ArrayList<>(transaction.steps());
     for (int at = 0; at < numbered.size(); at++) {
       MicroOp step = numbered.get(at);
-      if (!step.reads() && transactions.isRepeated(step.key(), step.value())) {
-        NumberedValue name = new NumberedValue(step.value(), nextNumber++);
-        boolean last =
+      if (!step.isRead() && transactions.isRepeated(step.key(), step.value())) {
+        NumberedValue numberedValue = new NumberedValue(step.value(), nextNumber++);
+        boolean isLastWrite =
             numbered.subList(at + 1, numbered.size()).stream()
                 .noneMatch(one -> one.writes(step.key()));
         sources
             .get(step.key())
             .computeIfAbsent(step.value(), none -> new ArrayList<>())
-            .add(new Source(name, transaction, last));
-        numbered.set(at, step.withValue(name));
+            .add(new NumberedWrite(numberedValue, transaction, isLastWrite));
+        numbered.set(at, step.withValue(numberedValue));
       }
     }
     steps.add(numbered);
   }
 
   /** Copies all transactions with numbers for the written values; reads are unchanged. */
-  List<List<MicroOp>> steps() {
+  List<List<MicroOp>> copySteps() {
     return steps.stream().<List<MicroOp>>map(ArrayList::new).toList();
   }
 
   /** The writes that an element of a list may come from, in the order of their commits. */
   List<@Nullable Object> candidateWrites(int key, Object element) {
-    List<Source> all = sources.get(key).getOrDefault(element, List.of());
-    return all.stream()
-        .sorted(Comparator.comparingInt(source -> source.writer().completed()))
-        .<@Nullable Object>map(Source::numberedValue)
+    List<NumberedWrite> writes = sources.get(key).getOrDefault(element, List.of());
+    return writes.stream()
+        .sorted(Comparator.comparingInt(source -> source.writer().completedAt()))
+        .<@Nullable Object>map(NumberedWrite::numberedValue)
         .toList();
   }
 
@@ -90,9 +91,9 @@ final class RepeatedValueNumbering {
    * @param before null at the beginning
    */
   boolean mayFollow(int key, @Nullable Object before, @Nullable Object element) {
-    Write write = numbered.writer(key, element).orElseThrow();
-    Optional<Write> previous = before == null ? Optional.empty() : numbered.writer(key, before);
-    if (previous.isEmpty() || previous.get().last()) {
+    Write write = numbered.findWrite(key, element).orElseThrow();
+    Optional<Write> previous = before == null ? Optional.empty() : numbered.findWrite(key, before);
+    if (previous.isEmpty() || previous.get().isLast()) {
       return write.index() == 0;
     }
     return write.transaction() == previous.get().transaction()
@@ -100,14 +101,15 @@ final class RepeatedValueNumbering {
   }
 
   /**
-   * The writes that a read of a register may have seen, the most likely first; if there is none,
-   * one impossible write. An unnumbered value represents the initial value.
+   * The candidate writes of a register read, the most likely first; falls back to one impossible
+   * write. An unnumbered value represents the initial value.
    */
   List<@Nullable Object> candidateWrites(RecordedTransaction reader, int at) {
     MicroOp read = reader.steps().get(at);
-    List<Source> all = sources.get(read.key()).getOrDefault(read.value(), List.of());
+    List<NumberedWrite> writes = sources.get(read.key()).getOrDefault(read.value(), List.of());
     boolean isInitial = transactions.isInitial(read.key(), read.value());
-    Object fallback = isInitial || all.isEmpty() ? read.value() : all.getFirst().numberedValue();
+    Object fallback =
+        isInitial || writes.isEmpty() ? read.value() : writes.getFirst().numberedValue();
     if (isolation.level() == Level.READ_UNCOMMITTED) {
       return singletonList(fallback);
     }
@@ -121,10 +123,10 @@ final class RepeatedValueNumbering {
             && ownWrites.isEmpty()
             && reader.steps().stream().anyMatch(step -> step.writes(read.key()));
     if (isolation.level().readsAnyVersion() && !isCursor) {
-      for (Object name : ownWrites) {
-        if (name instanceof NumberedValue numbered
+      for (Object ownValue : ownWrites) {
+        if (ownValue instanceof NumberedValue numbered
             && Objects.equals(numbered.value(), read.value())) {
-          return singletonList(name);
+          return singletonList(ownValue);
         }
       }
       if (isInitial) {
@@ -136,47 +138,48 @@ final class RepeatedValueNumbering {
               && Objects.equals(numbered.value(), read.value());
       return singletonList(isLast ? ownWrites.getLast() : fallback);
     }
-    List<@Nullable Object> possible = new ArrayList<>();
-    all.stream()
-        .filter(source -> source.last() && isPossible(source.writer(), reader))
+    List<@Nullable Object> candidates = new ArrayList<>();
+    writes.stream()
+        .filter(source -> source.isLastWrite() && mayBeVisibleTo(source.writer(), reader))
         .sorted(Comparator.comparingInt(source -> age(source.writer(), reader)))
-        .forEach(source -> possible.add(source.numberedValue()));
+        .forEach(source -> candidates.add(source.numberedValue()));
     if (isInitial) {
-      possible.add(read.value());
+      candidates.add(read.value());
     }
-    return possible.isEmpty() ? singletonList(fallback) : possible;
+    return candidates.isEmpty() ? singletonList(fallback) : candidates;
   }
 
-  private boolean isPossible(RecordedTransaction writer, RecordedTransaction reader) {
+  private boolean mayBeVisibleTo(RecordedTransaction writer, RecordedTransaction reader) {
     return writer.number() != reader.number()
         && !writer.isAborted()
-        && (isolation.order() != Order.REALTIME || writer.invoked() < reader.completed());
+        && (isolation.order() != Order.REALTIME || writer.invokedAt() < reader.completedAt());
   }
 
   /**
-   * Returns a sort key for writers: those that began shortly before the reader ended come first,
-   * and those that began after that come last.
+   * A sort key: the time from the writer's invocation to the reader's completion. Writers invoked
+   * after that completion sort last.
    */
   private static int age(RecordedTransaction writer, RecordedTransaction reader) {
-    int age = reader.completed() - writer.invoked();
+    int age = reader.completedAt() - writer.invokedAt();
     return age >= 0 ? age : Integer.MAX_VALUE / 2 - age;
   }
 
-  Reason doubt(int key, @Nullable Object value) {
-    List<Source> all = sources.get(key).getOrDefault(value, List.of());
-    Reason by =
-        all.size() == 1
+  Reason ambiguityReason(int key, @Nullable Object value) {
+    List<NumberedWrite> writes = sources.get(key).getOrDefault(value, List.of());
+    Reason writersText =
+        writes.size() == 1
             ? Reason.of(
-                "was the initial value and was written again by ", describeWriter(all.getFirst()))
+                "was the initial value and was written again by ",
+                describeWriter(writes.getFirst()))
             : Reason.of("was written twice, by %s and by %s")
-                .formatted(describeWriter(all.get(0)), describeWriter(all.get(1)));
+                .formatted(describeWriter(writes.get(0)), describeWriter(writes.get(1)));
     return Reason.of(
             "Not everything could be checked: %s of key %s %s, so it is unknown which write a read"
                 + " saw. Write each value only once.")
-        .formatted(value == null ? "nil" : value, transactions.key(key), by);
+        .formatted(value == null ? "nil" : value, transactions.key(key), writersText);
   }
 
-  private Reason describeWriter(Source source) {
+  private Reason describeWriter(NumberedWrite source) {
     return transactions.describe(source.writer().number());
   }
 }

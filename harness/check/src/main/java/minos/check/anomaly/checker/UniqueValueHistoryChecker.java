@@ -67,7 +67,10 @@ final class UniqueValueHistoryChecker {
         () -> new UniqueValueHistoryChecker(transactions, isolation, isTimedOut).check());
   }
 
-  /** Whether an order in real time is found easily, as in most histories of ordinary databases. */
+  /**
+   * Fast path: whether a strictly serializable order is easy to find, as for most ordinary
+   * databases.
+   */
   private static boolean isStrictlySerializable(Transactions transactions, Isolation isolation) {
     Optional<int[]> order = SerialOrderSearch.search(transactions);
     if (order.isEmpty()) {
@@ -84,14 +87,14 @@ final class UniqueValueHistoryChecker {
     List<FoundAnomaly> anomalies = new ArrayList<>(dependencies.anomalies());
     boolean isCyclic =
         !StronglyConnectedComponents.of(FilteredDependencyGraph.of(dependencies.graph(), isolation))
-            .cyclic()
+            .cyclicComponents()
             .isEmpty();
     if (isCyclic) {
       anomalies.addAll(cycles());
     }
-    anomalies.removeIf(one -> !one.anomaly().violates(isolation));
+    anomalies.removeIf(it -> !it.anomaly().violates(isolation));
     if (!anomalies.isEmpty()) {
-      anomalies.sort(Comparator.comparing(one -> one.anomaly().kind()));
+      anomalies.sort(Comparator.comparing(it -> it.anomaly().kind()));
       return new IsolationResult.Violated(anomalies);
     }
     if (isCyclic || isTimedOut.getAsBoolean()) {
@@ -119,7 +122,7 @@ final class UniqueValueHistoryChecker {
     AnomalyText anomalyText = new AnomalyText(transactions);
     DependencyGraph graph = cyclicSubgraph();
     List<FoundAnomaly> anomalies = new ArrayList<>();
-    Map<Set<Integer>, List<AnomalyType>> known = new HashMap<>();
+    Map<Set<Integer>, List<AnomalyType>> reportedByCycle = new HashMap<>();
     for (Order order : Order.values()) {
       if (order.compareTo(isolation.order()) > 0) {
         break;
@@ -139,15 +142,16 @@ final class UniqueValueHistoryChecker {
         if (isTimedOut.getAsBoolean()) {
           return anomalies;
         }
-        for (Cycle cycle : search.cycles(CYCLES_MAX)) {
-          AnomalyType anomaly = anomaly(cycle);
-          List<AnomalyType> before =
-              known.computeIfAbsent(Set.copyOf(cycle.transactions()), none -> new ArrayList<>());
-          if (before.stream().noneMatch(worse -> worse.covers(anomaly))) {
-            before.add(anomaly);
+        for (Cycle cycle : search.findCycles(CYCLES_MAX)) {
+          AnomalyType anomaly = classify(cycle);
+          List<AnomalyType> reportedTypes =
+              reportedByCycle.computeIfAbsent(
+                  Set.copyOf(cycle.transactions()), none -> new ArrayList<>());
+          if (reportedTypes.stream().noneMatch(reported -> reported.subsumes(anomaly))) {
+            reportedTypes.add(anomaly);
             anomalies.add(
                 new FoundAnomaly(
-                    anomaly, cycle.transactions(), unexplained(cycle), anomalyText.of(cycle)));
+                    anomaly, cycle.transactions(), offender(cycle), anomalyText.explain(cycle)));
           }
         }
       }
@@ -174,7 +178,7 @@ final class UniqueValueHistoryChecker {
     };
   }
 
-  private AnomalyType anomaly(Cycle cycle) {
+  private AnomalyType classify(Cycle cycle) {
     return levelSpecificKind()
         .filter(kind -> cycle.links().stream().anyMatch(Cycle.Link::isRw))
         .map(kind -> new AnomalyType(kind, cycle.anomaly().order()))
@@ -185,34 +189,34 @@ final class UniqueValueHistoryChecker {
   private DependencyGraph cyclicSubgraph() {
     DependencyGraph graph = dependencies.graph();
     int kinds = DependencyGraph.DATA | FilteredDependencyGraph.kinds(isolation.order());
-    BitSet nodes = new BitSet(graph.nodes());
+    BitSet nodes = new BitSet(graph.nodeCount());
     StronglyConnectedComponents.of(new FilteredDependencyGraph(graph, kinds, false))
-        .cyclic()
+        .cyclicComponents()
         .forEach(component -> Arrays.stream(component).forEach(nodes::set));
     return graph.subgraph(nodes);
   }
 
   /**
-   * Returns the transaction to report as unexplained: the last one whose read is part of the cycle
-   * or, if there is none, the last one of the cycle.
+   * The transaction to blame: the cycle's last reader or, without readers, its last transaction.
    */
-  private int unexplained(Cycle cycle) {
+  private int offender(Cycle cycle) {
     List<Integer> readers = cycle.readers();
     return transactions.lastToEnd(readers.isEmpty() ? cycle.transactions() : readers);
   }
 
-  private int unexplained(OrderSearch.OrderConflict conflict) {
+  private int offender(OrderSearch.OrderConflict conflict) {
     return conflict.reader() >= 0
         ? conflict.reader()
-        : transactions.lastToEnd(List.of(conflict.writer(), conflict.other()));
+        : transactions.lastToEnd(List.of(conflict.writer(), conflict.otherWriter()));
   }
 
   private CommitOrder search(Isolation level) {
-    DependencyFinder.Result known =
+    DependencyFinder.Result levelDependencies =
         level.order() == isolation.order()
             ? dependencies
             : DependencyFinder.of(transactions, level);
-    return CommitOrder.search(transactions, level, known, Integer.MAX_VALUE, isTimedOut);
+    return CommitOrder.search(
+        transactions, level, levelDependencies, Integer.MAX_VALUE, isTimedOut);
   }
 
   private boolean passesCommitTest(int[] events) {
@@ -231,15 +235,15 @@ final class UniqueValueHistoryChecker {
       if (isSearched && !weaker.equals(isolation) && isolation.isAtLeast(weaker)) {
         OrderSearch.Contradiction weakerContradiction = search(weaker).contradiction();
         if (weakerContradiction != null) {
-          addUnlessCovered(anomalies, weaker, weakerContradiction);
+          addUnlessSubsumed(anomalies, weaker, weakerContradiction);
         }
       }
     }
-    addUnlessCovered(anomalies, isolation, contradiction);
+    addUnlessSubsumed(anomalies, isolation, contradiction);
     return anomalies;
   }
 
-  private void addUnlessCovered(
+  private void addUnlessSubsumed(
       List<FoundAnomaly> anomalies, Isolation level, OrderSearch.Contradiction contradiction) {
     AnomalyType.Kind kind =
         switch (level.level()) {
@@ -255,13 +259,13 @@ final class UniqueValueHistoryChecker {
               AnomalyType.Kind.NO_SERIAL_ORDER;
         };
     AnomalyType anomaly = new AnomalyType(kind, level.order());
-    if (anomalies.stream().noneMatch(worse -> worse.anomaly().covers(anomaly))) {
+    if (anomalies.stream().noneMatch(reported -> reported.anomaly().subsumes(anomaly))) {
       anomalies.add(
           new FoundAnomaly(
               anomaly,
               contradiction.transactions(),
-              unexplained(contradiction.conflict()),
-              new AnomalyText(transactions).of(contradiction)));
+              offender(contradiction.conflict()),
+              new AnomalyText(transactions).explain(contradiction)));
     }
   }
 }

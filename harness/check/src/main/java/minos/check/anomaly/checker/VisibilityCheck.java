@@ -33,35 +33,33 @@ import minos.history.DenseNumbering;
  * constraints.
  */
 final class VisibilityCheck {
-  private static final int NOBODY = -1;
+  private static final int NONE = -1;
 
   private final Transactions transactions;
   private final StepColumns steps;
   private final Isolation isolation;
-  private final ReadSources reads;
+  private final ReadSources readSources;
   private final DependencyGraph.Builder graph;
 
-  /** For each transaction, the one before it in its process, if that order counts. */
-  private final int[] previous;
+  /** Each transaction's predecessor in its process, if session order applies. */
+  private final int[] previousInProcess;
 
   private final Map<Integer, Integer> lastOfProcess = new TreeMap<>();
 
-  /**
-   * A read that misses a visible write, where no order can put that write before the read's source.
-   */
-  private int staleRead = NOBODY;
+  /** A read that misses a visible write under every version order. */
+  private int staleRead = NONE;
 
   private int missedWrite;
   private boolean hasNewEdges;
 
-  private VisibilityCheck(Transactions transactions, Isolation isolation, ReadSources reads) {
+  private VisibilityCheck(Transactions transactions, Isolation isolation, ReadSources readSources) {
     this.transactions = transactions;
     this.isolation = isolation;
-    this.reads = reads;
+    this.readSources = readSources;
     steps = transactions.steps();
     graph = new DependencyGraph.Builder(transactions.size());
-    previous = new int[transactions.size()];
-    Arrays.fill(previous, NOBODY);
+    previousInProcess = new int[transactions.size()];
+    Arrays.fill(previousInProcess, NONE);
   }
 
   /**
@@ -75,33 +73,33 @@ final class VisibilityCheck {
           new IsolationResult.Undecided(
               "Not checked: Minos has no check for this level with this order."));
     }
-    ReadSources reads = new ReadSources(transactions);
-    if (!reads.isWellFormed()) {
+    ReadSources readSources = new ReadSources(transactions);
+    if (!readSources.isWellFormed()) {
       return Optional.empty();
     }
-    VisibilityCheck check = new VisibilityCheck(transactions, isolation, reads);
+    VisibilityCheck check = new VisibilityCheck(transactions, isolation, readSources);
     return check.readCommittedOrder().map(order -> check.check(order, isTimedOut));
   }
 
   /** An order of commits that satisfies read committed. */
   private Optional<int[]> readCommittedOrder() {
     for (int transaction = 0; transaction < transactions.size(); transaction++) {
-      if (reads.tookEffect(transaction)) {
+      if (readSources.tookEffect(transaction)) {
         addDependencies(transaction);
       }
     }
     FilteredDependencyGraph view = view();
-    if (!StronglyConnectedComponents.of(view).cyclic().isEmpty()) {
+    if (!StronglyConnectedComponents.of(view).cyclicComponents().isEmpty()) {
       return Optional.empty();
     }
     int[] priorities =
-        IntStream.range(0, transactions.size()).map(transactions::completed).toArray();
+        IntStream.range(0, transactions.size()).map(transactions::completedAt).toArray();
     int[] order =
-        Arrays.stream(new InitialTopologicalOrder(view, priorities).states())
-            .filter(reads::tookEffect)
+        Arrays.stream(new InitialTopologicalOrder(view, priorities).sortStates())
+            .filter(readSources::tookEffect)
             .toArray();
     Isolation committed = new Isolation(Isolation.Level.READ_COMMITTED, isolation.order());
-    return new CommitOrderCheck(transactions, committed, reads::tookEffect).replay(order)
+    return new CommitOrderCheck(transactions, committed, readSources::tookEffect).replay(order)
         ? Optional.of(order)
         : Optional.empty();
   }
@@ -117,17 +115,17 @@ final class VisibilityCheck {
             ? null
             : lastOfProcess.put(transactions.process(transaction), transaction);
     if (before != null) {
-      previous[transaction] = before;
+      previousInProcess[transaction] = before;
       graph.addEdge(before, transaction, DependencyGraph.PROCESS, 0);
     }
-    for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
+    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
       int key = steps.key(step);
-      if (reads.source(step) >= 0) {
-        graph.addEdge(reads.source(step), transaction, DependencyGraph.WR, key);
-      } else if (transactions.areLists() && !steps.reads(step)) {
-        int version = Math.min(reads.version(step), reads.firstVersion(key + 1));
-        if (version > reads.firstVersion(key)) {
-          graph.addEdge(reads.appender(version - 1), transaction, DependencyGraph.WW, key);
+      if (readSources.source(step) >= 0) {
+        graph.addEdge(readSources.source(step), transaction, DependencyGraph.WR, key);
+      } else if (transactions.areLists() && !steps.isRead(step)) {
+        int version = Math.min(readSources.version(step), readSources.firstVersion(key + 1));
+        if (version > readSources.firstVersion(key)) {
+          graph.addEdge(readSources.appender(version - 1), transaction, DependencyGraph.WW, key);
         }
       }
     }
@@ -140,28 +138,28 @@ final class VisibilityCheck {
   private IsolationResult check(int[] order, BooleanSupplier isTimedOut) {
     markSourcesVisible(order);
     Optional<FoundAnomaly> found =
-        violation(
+        findViolation(
             AnomalyType.Kind.FRACTURED_READ,
             Isolation.Order.NONE,
             "of which it read another write");
     if (found.isEmpty() && isolation.order() == Isolation.Order.SESSION) {
       markSessionVisible(order);
       found =
-          violation(
+          findViolation(
               AnomalyType.Kind.FRACTURED_READ,
               Isolation.Order.SESSION,
               "which was before it in its process");
     }
     if (found.isEmpty() && isolation.level() == Isolation.Level.CAUSAL) {
-      CausalPast past = new CausalPast(transactions, reads, order, previous);
+      CausalPast past = new CausalPast(transactions, readSources, order, previousInProcess);
       for (int last : lastOfProcess.values()) {
-        if (isTimedOut.getAsBoolean() && staleRead == NOBODY) {
+        if (isTimedOut.getAsBoolean() && staleRead == NONE) {
           return new IsolationResult.Undecided(UniqueValueHistoryChecker.TIMEOUT_REASON);
         }
         past.visitProcess(last, this::markVisible);
       }
       found =
-          violation(
+          findViolation(
               AnomalyType.Kind.CAUSALITY_VIOLATION,
               Isolation.Order.SESSION,
               "which it had seen through others");
@@ -173,29 +171,29 @@ final class VisibilityCheck {
 
   /** Applies the rule that a transaction sees every transaction that it read from. */
   private void markSourcesVisible(int[] order) {
-    int[] readByKey = new int[transactions.keys()];
+    int[] readByKey = new int[transactions.keyCount()];
     int[] seenBy = new int[transactions.size()];
-    Arrays.fill(readByKey, NOBODY);
-    Arrays.fill(seenBy, NOBODY);
+    Arrays.fill(readByKey, NONE);
+    Arrays.fill(seenBy, NONE);
     for (int reader : order) {
-      int first = steps.start(reader);
-      int end = steps.start(reader + 1);
-      int keys = 0;
+      int first = steps.firstStep(reader);
+      int end = steps.firstStep(reader + 1);
+      int keyCount = 0;
       for (int step = first; step < end; step++) {
-        if (reads.source(step) != ReadSources.NONE) {
+        if (readSources.source(step) != ReadSources.NONE) {
           readByKey[steps.key(step)] = step;
-          keys++;
+          keyCount++;
         }
       }
-      // Read committed has covered a transaction that reads one key only.
-      for (int step = first; step < end && keys > 1; step++) {
-        if (reads.source(step) >= 0 && !transactions.areLists()) {
-          markWritesVisible(reads.source(step), reader, readByKey, seenBy);
-        } else if (reads.source(step) >= 0) {
-          for (int version = reads.firstVersion(steps.key(step));
-              version < reads.version(step);
+      // The read-committed check already covers single-key readers.
+      for (int step = first; step < end && keyCount > 1; step++) {
+        if (readSources.source(step) >= 0 && !transactions.areLists()) {
+          markWritesVisible(readSources.source(step), reader, readByKey, seenBy);
+        } else if (readSources.source(step) >= 0) {
+          for (int version = readSources.firstVersion(steps.key(step));
+              version < readSources.version(step);
               version++) {
-            markWritesVisible(reads.appender(version), reader, readByKey, seenBy);
+            markWritesVisible(readSources.appender(version), reader, readByKey, seenBy);
           }
         }
       }
@@ -207,9 +205,9 @@ final class VisibilityCheck {
       return;
     }
     seenBy[writer] = reader;
-    for (int step = steps.start(writer); step < steps.start(writer + 1); step++) {
-      int read = steps.reads(step) ? NOBODY : readByKey[steps.key(step)];
-      if (read != NOBODY && steps.transaction(read) == reader) {
+    for (int step = steps.firstStep(writer); step < steps.firstStep(writer + 1); step++) {
+      int read = steps.isRead(step) ? NONE : readByKey[steps.key(step)];
+      if (read != NONE && steps.transaction(read) == reader) {
         markVisible(read, step);
       }
     }
@@ -217,23 +215,23 @@ final class VisibilityCheck {
 
   /** Applies the rule that a transaction sees the earlier transactions of its process. */
   private void markSessionVisible(int[] order) {
-    DenseNumbering written = new DenseNumbering();
+    DenseNumbering processKeyIds = new DenseNumbering();
     int[] lastWrite = new int[steps.size()];
     for (int transaction : order) {
       long process = (long) transactions.process(transaction) << 32;
-      int end = steps.start(transaction + 1);
-      for (int step = steps.start(transaction); step < end; step++) {
-        int known =
-            reads.source(step) == ReadSources.NONE
-                ? NOBODY
-                : written.find(process | steps.key(step));
-        if (known >= 0) {
-          markVisible(step, lastWrite[known]);
+      int end = steps.firstStep(transaction + 1);
+      for (int step = steps.firstStep(transaction); step < end; step++) {
+        int pairId =
+            readSources.source(step) == ReadSources.NONE
+                ? NONE
+                : processKeyIds.find(process | steps.key(step));
+        if (pairId >= 0) {
+          markVisible(step, lastWrite[pairId]);
         }
       }
-      for (int step = steps.start(transaction); step < end; step++) {
-        if (!steps.reads(step)) {
-          lastWrite[written.of(process | steps.key(step))] = step;
+      for (int step = steps.firstStep(transaction); step < end; step++) {
+        if (!steps.isRead(step)) {
+          lastWrite[processKeyIds.intern(process | steps.key(step))] = step;
         }
       }
     }
@@ -241,16 +239,16 @@ final class VisibilityCheck {
 
   /** Notes that the transaction of a read has seen a write to the same key. */
   private void markVisible(int read, int write) {
-    int source = reads.source(read);
+    int source = readSources.source(read);
     boolean isMissed =
         transactions.areLists()
-            ? reads.version(write) >= reads.version(read)
+            ? readSources.version(write) >= readSources.version(read)
             : source == ReadSources.INITIAL;
-    if (isMissed && staleRead == NOBODY) {
+    if (isMissed && staleRead == NONE) {
       staleRead = read;
       missedWrite = write;
     } else if (!isMissed && !transactions.areLists() && steps.transaction(write) != source) {
-      graph.addEdge(steps.transaction(write), source, DependencyGraph.SEEN, read);
+      graph.addEdge(steps.transaction(write), source, DependencyGraph.VISIBILITY, read);
       hasNewEdges = true;
     }
   }
@@ -258,14 +256,14 @@ final class VisibilityCheck {
   /**
    * @param howSeen a phrase that says why the missed write is visible to the reader
    */
-  private Optional<FoundAnomaly> violation(
+  private Optional<FoundAnomaly> findViolation(
       AnomalyType.Kind kind, Isolation.Order order, String howSeen) {
     AnomalyText text = new AnomalyText(transactions);
-    if (staleRead != NOBODY) {
+    if (staleRead != NONE) {
       int reader = steps.transaction(staleRead);
       int writer = steps.transaction(missedWrite);
       List<Integer> involved =
-          Stream.concat(path(writer, reader).stream(), Stream.of(writer, reader))
+          Stream.concat(visibilityChain(writer, reader).stream(), Stream.of(writer, reader))
               .distinct()
               .toList();
       return Optional.of(
@@ -273,10 +271,10 @@ final class VisibilityCheck {
               new AnomalyType(kind, order),
               involved,
               reader,
-              text.ofMissedWrite(staleRead, writer, howSeen)));
+              text.explainMissedWrite(staleRead, writer, howSeen)));
     }
     List<Cycle> cycles =
-        hasNewEdges ? new CycleSearch(view(), DependencyGraph.RW).cycles(1) : List.of();
+        hasNewEdges ? new CycleSearch(view(), DependencyGraph.RW).findCycles(1) : List.of();
     hasNewEdges = false;
     return cycles.stream()
         .findFirst()
@@ -286,12 +284,13 @@ final class VisibilityCheck {
                   .filter(Cycle.Link::isRw)
                   .map(link -> steps.transaction(link.key()))
                   .toList();
-          Isolation.Order needed = order == Isolation.Order.NONE ? cycle.anomaly().order() : order;
+          Isolation.Order requiredOrder =
+              order == Isolation.Order.NONE ? cycle.anomaly().order() : order;
           return new FoundAnomaly(
-              new AnomalyType(kind, needed),
+              new AnomalyType(kind, requiredOrder),
               Stream.concat(cycle.transactions().stream(), readers.stream()).distinct().toList(),
               transactions.lastToEnd(readers),
-              text.of(cycle));
+              text.explain(cycle));
         });
   }
 
@@ -299,34 +298,36 @@ final class VisibilityCheck {
    * The shortest chain of transactions through which the reader has seen another transaction; for
    * reports.
    */
-  private List<Integer> path(int seen, int reader) {
+  private List<Integer> visibilityChain(int writer, int reader) {
     Map<Integer, Integer> seenBy = new HashMap<>(Map.of(reader, reader));
-    Deque<Integer> open = new ArrayDeque<>(List.of(reader));
-    while (!open.isEmpty() && !seenBy.containsKey(seen)) {
-      int next = open.remove();
+    Deque<Integer> queue = new ArrayDeque<>(List.of(reader));
+    while (!queue.isEmpty() && !seenBy.containsKey(writer)) {
+      int next = queue.remove();
       IntStream.concat(
-              IntStream.of(previous[next]),
-              IntStream.range(steps.start(next), steps.start(next + 1)).flatMap(this::sources))
+              IntStream.of(previousInProcess[next]),
+              IntStream.range(steps.firstStep(next), steps.firstStep(next + 1))
+                  .flatMap(this::sources))
           .filter(source -> source >= 0 && seenBy.putIfAbsent(source, next) == null)
-          .forEach(open::add);
+          .forEach(queue::add);
     }
-    List<Integer> all =
-        Stream.iterate(seen, one -> one != reader, one -> seenBy.getOrDefault(one, reader))
+    List<Integer> chain =
+        Stream.iterate(writer, txn -> txn != reader, txn -> seenBy.getOrDefault(txn, reader))
             .toList();
     // Keep only the first and the last of consecutive transactions of one process.
-    return IntStream.range(0, all.size())
+    return IntStream.range(0, chain.size())
         .filter(at ->
             at == 0
-                || previous[all.get(at)] != all.get(at - 1)
-                || previous[at + 1 < all.size() ? all.get(at + 1) : reader] != all.get(at))
-        .mapToObj(all::get)
+                || previousInProcess[chain.get(at)] != chain.get(at - 1)
+                || previousInProcess[at + 1 < chain.size() ? chain.get(at + 1) : reader]
+                    != chain.get(at))
+        .mapToObj(chain::get)
         .toList();
   }
 
   private IntStream sources(int step) {
-    return transactions.areLists() && reads.source(step) >= 0
-        ? IntStream.range(reads.firstVersion(steps.key(step)), reads.version(step))
-            .map(reads::appender)
-        : IntStream.of(reads.source(step));
+    return transactions.areLists() && readSources.source(step) >= 0
+        ? IntStream.range(readSources.firstVersion(steps.key(step)), readSources.version(step))
+            .map(readSources::appender)
+        : IntStream.of(readSources.source(step));
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Checks transactions against an isolation level: finds an anomaly, or an order in which all can
- * have committed. {@code UniqueValueHistoryChecker} has the steps. Read {@link
+ * Checks transactions against an isolation level: finds an anomaly or a valid commit order. The
+ * algorithm is in {@code UniqueValueHistoryChecker}. Read {@link
  * minos.check.anomaly.checker.IsolationChecker} first.
  */
 @NullMarked

@@ -21,12 +21,10 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the dependencies between transactions, and the anomalies that are visible without a cycle
- * of dependencies.
+ * Finds the dependencies between transactions, and the anomalies that need no cycle.
  *
- * <p>Every edge holds in each execution that can have produced this history, unless the execution
- * violates read committed anyway. The number of edges is about the number of operations in
- * transactions, times the logarithm of the number of writers of a key.
+ * <p>Every edge holds in all read-committed executions that could produce this history. There are
+ * O(steps * log(writers per key)) edges.
  */
 public abstract class DependencyFinder {
   final Transactions transactions;
@@ -40,7 +38,7 @@ public abstract class DependencyFinder {
   final Set<Integer> observedWriters = new HashSet<>();
 
   /** The versions of keys whose order does not follow from the dependencies. */
-  final List<UnorderedWrites> unordered = new ArrayList<>();
+  final List<UnorderedWrites> unorderedWrites = new ArrayList<>();
 
   /** For each transaction, its reads and writes by key. */
   final List<Collection<TransactionKeyEffect>> accesses;
@@ -48,10 +46,7 @@ public abstract class DependencyFinder {
   /** Whether a read must be current only if its transaction then writes the key. */
   private boolean isCursorStability;
 
-  /**
-   * Whether a transaction may commit after another writer of the same key that is not in its
-   * snapshot.
-   */
+  /** Whether two concurrent transactions may both commit a write to the same key. */
   boolean allowsWriteConflicts;
 
   DependencyFinder(Transactions transactions) {
@@ -68,14 +63,14 @@ public abstract class DependencyFinder {
    *
    * @param graph the graph of all transactions that may have committed
    * @param anomalies anomalies that need no cycle
-   * @param unordered versions whose order does not follow from the graph
+   * @param unorderedWrites versions whose order does not follow from the graph
    * @param observedWriters transactions of unknown outcome that committed, unless dirty reads are
    *     allowed
    */
   public record Result(
       DependencyGraph graph,
       List<FoundAnomaly> anomalies,
-      List<UnorderedWrites> unordered,
+      List<UnorderedWrites> unorderedWrites,
       Set<Integer> observedWriters) {}
 
   public static Result of(Transactions transactions, Isolation isolation) {
@@ -98,13 +93,13 @@ public abstract class DependencyFinder {
     return new Result(
         dependencies.graph.build(),
         dependencies.anomalies,
-        dependencies.unordered,
+        dependencies.unorderedWrites,
         dependencies.observedWriters);
   }
 
   abstract void addDataEdges();
 
-  /** Whether a transaction must precede the transactions that overwrote the value that it read. */
+  /** Whether this access gets rw edges to the overwriters of the version read. */
   boolean hasAntiDependencies(TransactionKeyEffect access) {
     return access.hasExternalRead() && (!isCursorStability || access.writes());
   }
@@ -116,19 +111,19 @@ public abstract class DependencyFinder {
 
   /** Called for each read, with the number of earlier writes of the transaction to the same key. */
   interface ReadVisitor {
-    void visit(MicroOp read, int ownWrites);
+    void visit(MicroOp read, int ownWriteCount);
   }
 
-  static void eachRead(RecordedTransaction transaction, ReadVisitor visitor) {
+  static void forEachRead(RecordedTransaction transaction, ReadVisitor visitor) {
     List<MicroOp> steps = transaction.steps();
     for (int at = 0; at < steps.size(); at++) {
       MicroOp read = steps.get(at);
-      if (read.reads()) {
-        int ownWrites = 0;
+      if (read.isRead()) {
+        int ownWriteCount = 0;
         for (int before = 0; before < at; before++) {
-          ownWrites += steps.get(before).writes(read.key()) ? 1 : 0;
+          ownWriteCount += steps.get(before).writes(read.key()) ? 1 : 0;
         }
-        visitor.visit(read, ownWrites);
+        visitor.visit(read, ownWriteCount);
       }
     }
   }
@@ -182,8 +177,8 @@ public abstract class DependencyFinder {
   private record Version(int key, @Nullable Object value) {}
 
   /**
-   * Finds transactions that read the same version of a key and then wrote it: only one of them can
-   * be right.
+   * Finds transactions that read the same version of a key and then wrote the key; at most one may
+   * commit.
    */
   private void findLostUpdates() {
     Map<Version, List<Integer>> updates = new HashMap<>();
@@ -220,10 +215,10 @@ public abstract class DependencyFinder {
   }
 
   private void addProcessEdges() {
-    Map<Integer, Integer> latest = new HashMap<>();
+    Map<Integer, Integer> lastByProcess = new HashMap<>();
     for (RecordedTransaction transaction : transactions.all()) {
       if (!transaction.isAborted()) {
-        Integer before = latest.put(transaction.process(), transaction.number());
+        Integer before = lastByProcess.put(transaction.process(), transaction.number());
         if (before != null) {
           graph.addEdge(before, transaction.number(), DependencyGraph.PROCESS, 0);
         }
@@ -238,24 +233,24 @@ public abstract class DependencyFinder {
   private void addRealTimeEdges() {
     int[] completed = transactions.byCompletion();
     int next = 0;
-    int chain = -1;
+    int chainTail = -1;
     for (RecordedTransaction transaction : transactions.all()) {
       while (next < completed.length
-          && transactions.get(completed[next]).completed() < transaction.invoked()) {
+          && transactions.get(completed[next]).completedAt() < transaction.invokedAt()) {
         int auxiliaryNode = graph.addAuxiliaryNode();
         graph.addEdge(completed[next++], auxiliaryNode, DependencyGraph.REALTIME, 0);
-        if (chain >= 0) {
-          graph.addEdge(chain, auxiliaryNode, 0, 0);
+        if (chainTail >= 0) {
+          graph.addEdge(chainTail, auxiliaryNode, 0, 0);
         }
-        chain = auxiliaryNode;
+        chainTail = auxiliaryNode;
       }
-      if (chain >= 0 && !transaction.isAborted()) {
-        graph.addEdge(chain, transaction.number(), 0, 0);
+      if (chainTail >= 0 && !transaction.isAborted()) {
+        graph.addEdge(chainTail, transaction.number(), 0, 0);
       }
     }
   }
 
-  static int[] sorted(Collection<Integer> numbers) {
+  static int[] sortedDistinct(Collection<Integer> numbers) {
     return numbers.stream().mapToInt(Integer::intValue).distinct().sorted().toArray();
   }
 }

@@ -26,10 +26,10 @@ import minos.check.proof.Reason;
  */
 final class ListDependencyFinder extends DependencyFinder {
 
-  /** An order of appends that only holds if nobody reads uncommitted writes. */
+  /** A ww edge that holds only if there are no dirty reads. */
   private static final int WW_IN_DOUBT = DependencyGraph.WW | DependencyGraph.WR;
 
-  private final ListReadCheck check = new ListReadCheck(this);
+  private final ListReadCheck readCheck = new ListReadCheck(this);
 
   ListDependencyFinder(Transactions transactions) {
     super(transactions);
@@ -49,98 +49,103 @@ final class ListDependencyFinder extends DependencyFinder {
 
   @Override
   void addDataEdges() {
-    Map<Integer, KeyAccesses> keys = new HashMap<>();
+    Map<Integer, KeyAccesses> accessesByKey = new HashMap<>();
     transactions.all().stream()
         .filter(RecordedTransaction::isCommitted)
-        .forEach(transaction -> collectReads(transaction, keys));
-    keys.forEach((keyId, key) -> markWritersObserved(keyId, ListRead.longest(key.reads)));
+        .forEach(transaction -> collectReads(transaction, accessesByKey));
+    accessesByKey.forEach((keyId, key) -> markWritersObserved(keyId, ListRead.longest(key.reads)));
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
         if (access.writes() && tookEffect(transaction)) {
-          of(keys, access.key()).appenders.add(transaction.number());
+          of(accessesByKey, access.key()).appenders.add(transaction.number());
         }
       }
     }
-    keys.forEach(this::addKeyEdges);
+    accessesByKey.forEach(this::addKeyEdges);
   }
 
-  private static KeyAccesses of(Map<Integer, KeyAccesses> keys, int keyId) {
-    return keys.computeIfAbsent(keyId, none -> new KeyAccesses());
+  private static KeyAccesses of(Map<Integer, KeyAccesses> accessesByKey, int keyId) {
+    return accessesByKey.computeIfAbsent(keyId, none -> new KeyAccesses());
   }
 
-  private void collectReads(RecordedTransaction transaction, Map<Integer, KeyAccesses> keys) {
-    eachRead(
+  private void collectReads(
+      RecordedTransaction transaction, Map<Integer, KeyAccesses> accessesByKey) {
+    forEachRead(
         transaction,
-        (step, own) ->
-            of(keys, step.key()).reads.add(new ListRead(transaction.number(), step.list(), own)));
+        (step, ownAppends) ->
+            of(accessesByKey, step.key())
+                .reads
+                .add(new ListRead(transaction.number(), step.list(), ownAppends)));
     for (TransactionKeyEffect access : accesses.get(transaction.number())) {
       if (hasAntiDependencies(access)) {
         ExternalRead externalRead =
             new ExternalRead(transaction.number(), access.externalList().size());
-        of(keys, access.key()).externalReads.add(externalRead);
+        of(accessesByKey, access.key()).externalReads.add(externalRead);
       }
     }
   }
 
   private void markWritersObserved(int keyId, ListRead longest) {
     for (Object element : longest.list()) {
-      int writer = check.writer(keyId, element);
-      if (writer != ListReadCheck.NOBODY && !transactions.get(writer).isAborted()) {
+      int writer = readCheck.writer(keyId, element);
+      if (writer != ListReadCheck.NO_TRANSACTION && !transactions.get(writer).isAborted()) {
         observedWriters.add(writer);
       }
     }
   }
 
-  private void addKeyEdges(int keyId, KeyAccesses key) {
-    ListRead longest = ListRead.longest(key.reads);
+  private void addKeyEdges(int keyId, KeyAccesses keyAccesses) {
+    ListRead longest = ListRead.longest(keyAccesses.reads);
     // The longest read, and all reads that are not prefixes of it.
     List<ListRead> decisiveReads = new ArrayList<>(List.of(longest));
-    key.reads.stream().filter(read -> !read.isPrefixOf(longest)).forEach(decisiveReads::add);
-    if (decisiveReads.stream().anyMatch(read -> check.reportIfImpossible(keyId, read))) {
+    keyAccesses.reads.stream()
+        .filter(read -> !read.isPrefixOf(longest))
+        .forEach(decisiveReads::add);
+    if (decisiveReads.stream().anyMatch(read -> readCheck.reportIfImpossible(keyId, read))) {
       return;
     }
     List<ListRead> committed =
         decisiveReads.stream().map(read -> onlyCommitted(keyId, read)).toList();
-    Set<Integer> appenders = new HashSet<>(key.appenders);
+    Set<Integer> appenders = new HashSet<>(keyAccesses.appenders);
     boolean allCommitted = !appenders.removeIf(appender -> !transactions.isCommitted(appender));
     for (int at = 0; at < decisiveReads.size(); at++) {
       allCommitted &= decisiveReads.get(at).list().size() == committed.get(at).list().size();
     }
-    if (!check.checkPrefixes(keyId, committed, Kind.INCOMPATIBLE_ORDER)) {
+    if (!readCheck.checkPrefixes(keyId, committed, Kind.INCOMPATIBLE_ORDER)) {
       return;
     }
-    Optional<Appends> appends =
-        Appends.of(this, keyId, ListRead.longest(committed), appenders, DependencyGraph.WW);
+    Optional<AppendOrder> appends =
+        AppendOrder.of(this, keyId, ListRead.longest(committed), appenders, DependencyGraph.WW);
     if (!allCommitted && appends.isPresent()) {
-      if (check.reportAbortedRead(keyId, decisiveReads)
-          || !check.checkPrefixes(keyId, decisiveReads, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
+      if (readCheck.reportAbortedRead(keyId, decisiveReads)
+          || !readCheck.checkPrefixes(keyId, decisiveReads, Kind.INCOMPATIBLE_ORDER_IN_DOUBT)) {
         return;
       }
-      appends = Appends.of(this, keyId, longest, key.appenders, WW_IN_DOUBT);
+      appends = AppendOrder.of(this, keyId, longest, keyAccesses.appenders, WW_IN_DOUBT);
     }
-    appends.ifPresent(order -> addReadEdges(key, order));
+    appends.ifPresent(order -> addReadEdges(keyAccesses, order));
   }
 
   /** Returns a read without the elements whose transactions may have aborted. */
   private ListRead onlyCommitted(int keyId, ListRead read) {
     if (read.list().stream()
-        .allMatch(element -> transactions.isCommitted(check.writer(keyId, element)))) {
+        .allMatch(element -> transactions.isCommitted(readCheck.writer(keyId, element)))) {
       return read;
     }
     List<?> committed =
         read.list().stream()
-            .filter(element -> transactions.isCommitted(check.writer(keyId, element)))
+            .filter(element -> transactions.isCommitted(readCheck.writer(keyId, element)))
             .toList();
     return new ListRead(read.transaction(), committed, read.ownAppends());
   }
 
-  private void addReadEdges(KeyAccesses key, Appends order) {
-    key.reads.forEach(read -> addWrEdge(order, read));
-    for (ExternalRead externalRead : key.externalReads) {
+  private void addReadEdges(KeyAccesses keyAccesses, AppendOrder order) {
+    keyAccesses.reads.forEach(read -> addWrEdge(order, read));
+    for (ExternalRead externalRead : keyAccesses.externalReads) {
       if (allowsWriteConflicts && externalRead.size() > 0) {
         // A read that ends with own appends has no other edge to the snapshot.
         graph.addEdge(
-            order.at(externalRead.size() - 1).transaction(),
+            order.writeAt(externalRead.size() - 1).transaction(),
             externalRead.transaction(),
             DependencyGraph.WR,
             order.key);
@@ -148,33 +153,30 @@ final class ListDependencyFinder extends DependencyFinder {
       if (externalRead.size() < order.size()) {
         graph.addEdge(
             externalRead.transaction(),
-            order.at(externalRead.size()).transaction(),
+            order.writeAt(externalRead.size()).transaction(),
             DependencyGraph.RW,
             order.key);
       } else {
-        order.unread.addEdges(externalRead.transaction(), 0, DependencyGraph.RW, order.key);
+        order.edgesToUnread.addEdges(externalRead.transaction(), 0, DependencyGraph.RW, order.key);
       }
     }
     if (order.unreadAppenders.length > 1) {
-      unordered.add(UnorderedWrites.unread(order.key, order.unreadAppenders));
+      unorderedWrites.add(UnorderedWrites.withoutReaders(order.key, order.unreadAppenders));
     }
   }
 
-  /**
-   * Adds the dependency of a read on the writer of the last element that it found, or reports an
-   * anomaly.
-   */
-  private void addWrEdge(Appends order, ListRead read) {
+  /** Adds the wr edge from the writer of the read's last element, or reports an anomaly. */
+  private void addWrEdge(AppendOrder order, ListRead read) {
     if (read.list().isEmpty()) {
       return;
     }
-    Write write = order.at(read.list().size() - 1);
+    Write write = order.writeAt(read.list().size() - 1);
     int reader = read.transaction();
     int writer = write.transaction();
     if (writer == reader && write.index() >= read.ownAppends()) {
       String why = "but appended %s itself only later".formatted(read.list().getLast());
       report(Kind.FUTURE_READ, reader, order.key, read.list(), why);
-    } else if (writer != reader && !write.last()) {
+    } else if (writer != reader && !write.isLast()) {
       Reason why = Reason.of("in the middle of what %s appended").formatted(describe(writer));
       report(Kind.G1B, reader, order.key, read.list(), why, writer);
     } else {
@@ -185,56 +187,59 @@ final class ListDependencyFinder extends DependencyFinder {
   /**
    * The order of appends to one key.
    *
-   * @param writes writes of the elements that were read
-   * @param unreadAppenders transactions whose appends nobody read; they came after all that were
-   *     read, in any order
+   * @param writes the writes of the observed elements
+   * @param unreadAppenders transactions with unobserved appends; these follow all observed appends,
+   *     in any order
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Appends(int key, Write[] writes, int[] unreadAppenders, RangeEdgeBuilder unread) {
+  private record AppendOrder(
+      int key, Write[] writes, int[] unreadAppenders, RangeEdgeBuilder edgesToUnread) {
     /**
      * Derives the order of the appends to one key from its longest read; empty if that read shows
      * the appends of a transaction with a gap or in the wrong order.
      */
-    static Optional<Appends> of(
+    static Optional<AppendOrder> of(
         ListDependencyFinder finder, int key, ListRead longest, Set<Integer> appenders, int kinds) {
       Write[] writes =
           longest.list().stream()
-              .map(element -> finder.transactions.writer(key, element).orElseThrow())
+              .map(element -> finder.transactions.findWrite(key, element).orElseThrow())
               .toArray(Write[]::new);
       Set<Integer> unread = new HashSet<>(appenders);
-      Map<Integer, Integer> unfinished = new HashMap<>();
+      Map<Integer, Integer> nextAppendByWriter = new HashMap<>();
       for (int at = 0; at < writes.length; at++) {
         int writer = writes[at].transaction();
-        int expected = unfinished.getOrDefault(writer, 0);
+        int expected = nextAppendByWriter.getOrDefault(writer, 0);
         if (writes[at].index() != expected) {
-          finder.check.reportTornWrite(key, writer, longest);
+          finder.readCheck.reportTornWrite(key, writer, longest);
           return Optional.empty();
         }
         unread.remove(writer);
-        if (!writes[at].last()) {
-          unfinished.put(writer, expected + 1);
+        if (!writes[at].isLast()) {
+          nextAppendByWriter.put(writer, expected + 1);
         } else if (expected > 0) {
-          unfinished.remove(writer);
+          nextAppendByWriter.remove(writer);
         }
         if (at > 0) {
           finder.graph.addEdge(writes[at - 1].transaction(), writer, kinds, key);
         }
       }
-      int[] later = sorted(unread);
+      int[] later = sortedDistinct(unread);
       RangeEdgeBuilder rangeEdges = new RangeEdgeBuilder(finder.graph, later);
       if (writes.length > 0) {
         int last = writes[writes.length - 1].transaction();
-        unfinished.keySet().forEach(writer -> finder.graph.addEdge(last, writer, kinds, key));
+        nextAppendByWriter
+            .keySet()
+            .forEach(writer -> finder.graph.addEdge(last, writer, kinds, key));
         rangeEdges.addEdges(last, 0, kinds, key);
       }
-      return Optional.of(new Appends(key, writes, later, rangeEdges));
+      return Optional.of(new AppendOrder(key, writes, later, rangeEdges));
     }
 
     int size() {
       return writes.length;
     }
 
-    Write at(int place) {
+    Write writeAt(int place) {
       return writes[place];
     }
   }

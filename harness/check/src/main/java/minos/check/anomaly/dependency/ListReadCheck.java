@@ -12,7 +12,7 @@ import minos.check.proof.Reason;
 
 /** Reports the reads of a list that no order of its appends explains. */
 final class ListReadCheck {
-  static final int NOBODY = -1;
+  static final int NO_TRANSACTION = -1;
 
   private final DependencyFinder finder;
   private final Transactions transactions;
@@ -23,9 +23,9 @@ final class ListReadCheck {
     transactions = finder.transactions;
   }
 
-  /** The transaction that appended an element, or {@link #NOBODY}. */
+  /** The transaction that appended an element, or {@link #NO_TRANSACTION}. */
   int writer(int key, Object element) {
-    return transactions.writer(key, element).map(Write::transaction).orElse(NOBODY);
+    return transactions.findWrite(key, element).map(Write::transaction).orElse(NO_TRANSACTION);
   }
 
   /**
@@ -33,13 +33,13 @@ final class ListReadCheck {
    * one.
    */
   boolean reportIfImpossible(int key, ListRead read) {
-    Set<Object> once = new HashSet<>();
+    Set<Object> seenElements = new HashSet<>();
     for (Object element : read.list()) {
-      if (writer(key, element) == NOBODY) {
+      if (writer(key, element) == NO_TRANSACTION) {
         report(Kind.GARBAGE_READ, key, read, "but nobody ever appended " + element);
         return true;
       }
-      if (!once.add(element)) {
+      if (!seenElements.add(element)) {
         String why = "with %s more often than it was appended".formatted(element);
         report(Kind.DUPLICATE_ELEMENTS, key, read, why);
         return true;
@@ -116,7 +116,7 @@ final class ListReadCheck {
             Reason.of("%s appended %s to %s, but %s read %s")
                 .formatted(
                     finder.describe(writer),
-                    transactions.effect(writer, key).written(),
+                    transactions.effect(writer, key).writtenValues(),
                     finder.keyName(key),
                     finder.describe(read.transaction()),
                     read.list()),

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import minos.check.anomaly.graph.DependencyGraph;
 
 /**
- * Adds edges from one transaction to a range of others; needs only few edges, since it uses a
- * binary tree of auxiliary nodes.
+ * Adds edges from one transaction to a range of others, using O(log n) edges into a segment tree of
+ * auxiliary nodes.
  */
 final class RangeEdgeBuilder {
   private final DependencyGraph.Builder graph;

@@ -19,10 +19,10 @@ import minos.check.anomaly.transaction.Transactions.Write;
 import minos.check.proof.Reason;
 
 /**
- * Finds the dependencies between transactions on registers. Little is known of the order of
- * versions: the initial one comes first; a transaction's write comes after the version that it
- * read; and if the order of processes or real time counts, a write comes after all versions known
- * before it. The rest is left as {@link UnorderedWrites}.
+ * Finds the dependencies between transactions on registers. The version order is only partly known:
+ * the initial version comes first; a transaction's write follows the version that it read; and
+ * under session or real-time order, a write follows all versions observed earlier. The rest is
+ * returned as {@link UnorderedWrites}.
  */
 final class RegisterDependencyFinder extends DependencyFinder {
   private final Order order;
@@ -45,38 +45,44 @@ final class RegisterDependencyFinder extends DependencyFinder {
     private final Version initial = new Version();
 
     /** Versions by writer, in order of invocation, for writes that certainly happened. */
-    private final TreeMap<Integer, Version> written = new TreeMap<>();
+    private final TreeMap<Integer, Version> byWriter = new TreeMap<>();
   }
 
   @Override
   void addDataEdges() {
     for (RecordedTransaction transaction : transactions.all()) {
-      eachRead(transaction, (read, ownWrites) -> addWrEdge(transaction.number(), read, ownWrites));
+      forEachRead(
+          transaction,
+          (read, ownWriteCount) -> addWrEdge(transaction.number(), read, ownWriteCount));
     }
-    Map<Integer, KeyVersions> keys = new HashMap<>();
+    Map<Integer, KeyVersions> versionsByKey = new HashMap<>();
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
-        KeyVersions key = keys.computeIfAbsent(access.key(), none -> new KeyVersions());
+        KeyVersions versions =
+            versionsByKey.computeIfAbsent(access.key(), none -> new KeyVersions());
         if (access.writes() && tookEffect(transaction)) {
-          key.written.put(transaction.number(), new Version());
+          versions.byWriter.put(transaction.number(), new Version());
         }
       }
     }
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
         if (hasAntiDependencies(access)) {
-          addReader(access, transaction.number(), Objects.requireNonNull(keys.get(access.key())));
+          addReader(
+              access,
+              transaction.number(),
+              Objects.requireNonNull(versionsByKey.get(access.key())));
         }
       }
     }
-    keys.forEach(this::addKeyEdges);
+    versionsByKey.forEach(this::addKeyEdges);
   }
 
   /** Adds the dependency of a read on the transaction that wrote the value. */
-  private void addWrEdge(int reader, MicroOp read, int ownWrites) {
+  private void addWrEdge(int reader, MicroOp read, int ownWriteCount) {
     int key = read.key();
     Object value = read.value();
-    Optional<Write> write = transactions.writer(key, value);
+    Optional<Write> write = transactions.findWrite(key, value);
     if (transactions.isInitial(key, value)) {
       return;
     }
@@ -86,7 +92,7 @@ final class RegisterDependencyFinder extends DependencyFinder {
     }
     int writer = write.get().transaction();
     if (writer == reader) {
-      if (write.get().index() >= ownWrites) {
+      if (write.get().index() >= ownWriteCount) {
         report(Kind.FUTURE_READ, reader, key, value, "but wrote that itself only later");
       }
     } else if (transactions.get(writer).isAborted()) {
@@ -97,7 +103,7 @@ final class RegisterDependencyFinder extends DependencyFinder {
     } else {
       observedWriters.add(writer);
       graph.addEdge(writer, reader, DependencyGraph.WR, key);
-      if (!write.get().last()) {
+      if (!write.get().isLast()) {
         report(
             Kind.G1B,
             reader,
@@ -109,12 +115,12 @@ final class RegisterDependencyFinder extends DependencyFinder {
     }
   }
 
-  private void addReader(TransactionKeyEffect access, int reader, KeyVersions key) {
+  private void addReader(TransactionKeyEffect access, int reader, KeyVersions versions) {
     Object value = access.externalValue();
-    Version version = key.initial;
+    Version version = versions.initial;
     if (!transactions.isInitial(access.key(), value)) {
-      Optional<Write> write = transactions.writer(access.key(), value);
-      version = write.map(known -> key.written.get(known.transaction())).orElse(null);
+      Optional<Write> write = transactions.findWrite(access.key(), value);
+      version = write.map(known -> versions.byWriter.get(known.transaction())).orElse(null);
     }
     if (version != null) {
       version.readers.add(reader);
@@ -124,44 +130,50 @@ final class RegisterDependencyFinder extends DependencyFinder {
     }
   }
 
-  private void addKeyEdges(int keyId, KeyVersions key) {
-    int[] writers = sorted(key.written.keySet());
-    RangeEdgeBuilder toWriters = new RangeEdgeBuilder(graph, writers);
-    key.initial.readers.forEach(reader -> toWriters.addEdges(reader, 0, DependencyGraph.RW, keyId));
-    for (Version version : key.written.values()) {
-      RangeEdgeBuilder updaters = new RangeEdgeBuilder(graph, sorted(version.updaters));
-      version.readers.forEach(reader -> updaters.addEdges(reader, 0, DependencyGraph.RW, keyId));
+  private void addKeyEdges(int keyId, KeyVersions versions) {
+    int[] writers = sortedDistinct(versions.byWriter.keySet());
+    RangeEdgeBuilder edgesToWriters = new RangeEdgeBuilder(graph, writers);
+    versions.initial.readers.forEach(
+        reader -> edgesToWriters.addEdges(reader, 0, DependencyGraph.RW, keyId));
+    for (Version version : versions.byWriter.values()) {
+      RangeEdgeBuilder edgesToUpdaters =
+          new RangeEdgeBuilder(graph, sortedDistinct(version.updaters));
+      version.readers.forEach(
+          reader -> edgesToUpdaters.addEdges(reader, 0, DependencyGraph.RW, keyId));
     }
     if (order == Order.REALTIME) {
-      orderByRealTime(keyId, key, writers, toWriters);
+      orderByRealTime(keyId, versions, writers, edgesToWriters);
     }
     if (order != Order.NONE) {
-      orderByProcess(keyId, key);
+      orderByProcess(keyId, versions);
     }
     int[][] readers =
-        key.written.values().stream().map(version -> sorted(version.readers)).toArray(int[][]::new);
+        versions.byWriter.values().stream()
+            .map(version -> sortedDistinct(version.readers))
+            .toArray(int[][]::new);
     if (writers.length > 1) {
-      unordered.add(new UnorderedWrites(keyId, writers, readers));
+      unorderedWrites.add(new UnorderedWrites(keyId, writers, readers));
     }
   }
 
   private void orderByRealTime(
-      int keyId, KeyVersions key, int[] writers, RangeEdgeBuilder toWriters) {
-    int[] invocations = Arrays.stream(writers).map(transactions::invoked).toArray();
-    key.written.forEach((writer, version) -> {
-      int completed = transactions.get(writer).completed();
-      toWriters.addEdges(
+      int keyId, KeyVersions versions, int[] writers, RangeEdgeBuilder edgesToWriters) {
+    int[] invocations = Arrays.stream(writers).map(transactions::invokedAt).toArray();
+    versions.byWriter.forEach((writer, version) -> {
+      int completed = transactions.get(writer).completedAt();
+      edgesToWriters.addEdges(
           writer,
           firstInvokedAfter(invocations, completed),
           DependencyGraph.WW | DependencyGraph.REALTIME,
           keyId);
       int visibleSince = completed;
       for (int reader : version.readers) {
-        visibleSince = Math.min(visibleSince, transactions.get(reader).completed());
+        visibleSince = Math.min(visibleSince, transactions.get(reader).completedAt());
       }
-      int later = firstInvokedAfter(invocations, visibleSince);
+      int firstLaterWriter = firstInvokedAfter(invocations, visibleSince);
       for (int reader : version.readers) {
-        toWriters.addEdges(reader, later, DependencyGraph.RW | DependencyGraph.REALTIME, keyId);
+        edgesToWriters.addEdges(
+            reader, firstLaterWriter, DependencyGraph.RW | DependencyGraph.REALTIME, keyId);
       }
     });
   }
@@ -175,22 +187,22 @@ final class RegisterDependencyFinder extends DependencyFinder {
    * Adds the dependencies of process order: a version that a process writes follows the last
    * version that it read or wrote.
    */
-  private void orderByProcess(int keyId, KeyVersions key) {
+  private void orderByProcess(int keyId, KeyVersions versions) {
     Map<Integer, Integer> versionByTransaction = new TreeMap<>();
-    key.written.forEach((writer, version) -> {
+    versions.byWriter.forEach((writer, version) -> {
       versionByTransaction.put(writer, writer);
       version.readers.stream()
-          .filter(reader -> !key.written.containsKey(reader))
+          .filter(reader -> !versions.byWriter.containsKey(reader))
           .forEach(reader -> versionByTransaction.put(reader, writer));
     });
-    Map<Integer, Integer> latest = new HashMap<>();
+    Map<Integer, Integer> lastByProcess = new HashMap<>();
     Map<Integer, Integer> auxiliaryNodes = new HashMap<>();
     versionByTransaction.forEach((transaction, writer) -> {
-      Integer before = latest.put(transactions.get(transaction).process(), writer);
+      Integer before = lastByProcess.put(transactions.get(transaction).process(), writer);
       if (before == null || !transaction.equals(writer) || before.equals(writer)) {
         return;
       }
-      Version version = Objects.requireNonNull(key.written.get(before));
+      Version version = Objects.requireNonNull(versions.byWriter.get(before));
       if (!version.readers.isEmpty() && !version.readers.contains(writer)) {
         int auxiliaryNode =
             auxiliaryNodes.computeIfAbsent(before, none -> addNodeAfterReaders(keyId, version));

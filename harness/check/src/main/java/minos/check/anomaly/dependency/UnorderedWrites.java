@@ -8,7 +8,7 @@ package minos.check.anomaly.dependency;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record UnorderedWrites(int key, int[] writers, int[][] readers) {
-  static UnorderedWrites unread(int key, int[] writers) {
+  static UnorderedWrites withoutReaders(int key, int[] writers) {
     return new UnorderedWrites(key, writers, new int[writers.length][0]);
   }
 }

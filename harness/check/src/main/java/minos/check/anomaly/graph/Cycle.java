@@ -29,7 +29,7 @@ public record Cycle(List<Link> links) {
     return links.stream().map(Link::transaction).toList();
   }
 
-  /** The transactions whose reads are reasons for the cycle. */
+  /** The readers of the cycle's wr and rw edges. */
   public List<Integer> readers() {
     List<Integer> readers = new ArrayList<>();
     for (int at = 0; at < links.size(); at++) {
@@ -47,7 +47,7 @@ public record Cycle(List<Link> links) {
    * Returns a subcycle that contains each transaction only once. If this cycle has no adjacent
    * anti-dependencies, neither has the result.
    */
-  Cycle simple() {
+  Cycle simpleSubcycle() {
     for (int from = 0; from < links.size(); from++) {
       for (int to = from + 1; to < links.size(); to++) {
         if (links.get(from).transaction() == links.get(to).transaction()) {
@@ -55,7 +55,8 @@ public record Cycle(List<Link> links) {
           List<Link> rest = new ArrayList<>(links.subList(0, from));
           rest.addAll(links.subList(to, links.size()));
           Cycle outer = new Cycle(rest);
-          return (inner.hasNoAdjacentRw() || !outer.hasNoAdjacentRw() ? inner : outer).simple();
+          return (inner.hasNoAdjacentRw() || !outer.hasNoAdjacentRw() ? inner : outer)
+              .simpleSubcycle();
         }
       }
     }
@@ -77,11 +78,11 @@ public record Cycle(List<Link> links) {
   }
 
   private AnomalyType.Kind kind(int allKinds) {
-    long rw = links.stream().filter(Link::isRw).count();
-    if (rw == 0) {
+    long rwCount = links.stream().filter(Link::isRw).count();
+    if (rwCount == 0) {
       return (allKinds & DependencyGraph.WR) != 0 ? AnomalyType.Kind.G1C : AnomalyType.Kind.G0;
     }
-    if (rw == 1) {
+    if (rwCount == 1) {
       return AnomalyType.Kind.G_SINGLE;
     }
     return hasNoAdjacentRw() ? AnomalyType.Kind.G_NONADJACENT : AnomalyType.Kind.G2_ITEM;

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * Finds, in each strongly connected component, a shortest cycle with an edge of a given kind, by
- * breadth-first search from each such edge. After very many steps the shortest cycle so far is
- * returned; the first search of each component is always completed.
+ * BFS from each such edge. At the step limit it returns the shortest cycle so far; each component's
+ * first search always completes.
  */
 public final class CycleSearch {
   /**
@@ -26,7 +26,7 @@ public final class CycleSearch {
   private final int[] parent;
   private final int[] parentEdge;
   private final int[] queue;
-  private int queued;
+  private int queueSize;
   private int searchId;
   private long steps;
 
@@ -40,10 +40,10 @@ public final class CycleSearch {
     this.requiredKind = requiredKind;
     graph = view.graph();
     components = StronglyConnectedComponents.of(view);
-    visitedInSearch = new int[view.states()];
-    parent = new int[view.states()];
-    parentEdge = new int[view.states()];
-    queue = new int[view.states()];
+    visitedInSearch = new int[view.stateCount()];
+    parent = new int[view.stateCount()];
+    parentEdge = new int[view.stateCount()];
+    queue = new int[view.stateCount()];
   }
 
   /**
@@ -51,15 +51,15 @@ public final class CycleSearch {
    *
    * @param maxCycles maximum number of cycles
    */
-  public List<Cycle> cycles(int maxCycles) {
+  public List<Cycle> findCycles(int maxCycles) {
     List<Cycle> cycles = new ArrayList<>();
-    for (int[] component : components.cyclic()) {
+    for (int[] component : components.cyclicComponents()) {
       if (cycles.size() == maxCycles) {
         break;
       }
       // If write conflicts are allowed, a subcycle alone may be legal.
       shortest(component)
-          .map(cycle -> view.allowsWriteConflicts() ? cycle : cycle.simple())
+          .map(cycle -> view.allowsWriteConflicts() ? cycle : cycle.simpleSubcycle())
           .ifPresent(cycles::add);
     }
     return cycles;
@@ -73,7 +73,7 @@ public final class CycleSearch {
       }
       int end = graph.firstEdge(view.node(state) + 1);
       for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
-        int next = view.step(state, edge);
+        int next = view.targetState(state, edge);
         if (next == FilteredDependencyGraph.NONE
             || (graph.kinds(edge) & requiredKind) == 0
             || !components.inSameComponent(state, next)) {
@@ -96,19 +96,19 @@ public final class CycleSearch {
     parent[target] = NO_PARENT;
     visitedInSearch[target] = searchId;
     queue[0] = target;
-    queued = 1;
+    queueSize = 1;
     int from = 0;
-    for (int length = 1; length < limit && from < queued; length++) {
+    for (int length = 1; length < limit && from < queueSize; length++) {
       // Auxiliary nodes add nothing to the length of a path.
-      for (int at = from; at < queued; at++) {
+      for (int at = from; at < queueSize; at++) {
         if (!isTransaction(queue[at])) {
           expand(queue[at]);
         }
       }
       if (visitedInSearch[source] == searchId) {
-        return Optional.of(cycle(source, edge));
+        return Optional.of(traceCycle(source, edge));
       }
-      int end = queued;
+      int end = queueSize;
       for (int at = from; at < end; at++) {
         if (isTransaction(queue[at])) {
           expand(queue[at]);
@@ -127,19 +127,19 @@ public final class CycleSearch {
     int end = graph.firstEdge(view.node(state) + 1);
     for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
       steps++;
-      int next = view.step(state, edge);
+      int next = view.targetState(state, edge);
       if (next != FilteredDependencyGraph.NONE
           && visitedInSearch[next] != searchId
           && components.inSameComponent(state, next)) {
         visitedInSearch[next] = searchId;
         parent[next] = state;
         parentEdge[next] = edge;
-        queue[queued++] = next;
+        queue[queueSize++] = next;
       }
     }
   }
 
-  private Cycle cycle(int source, int firstEdge) {
+  private Cycle traceCycle(int source, int firstEdge) {
     List<Cycle.Link> links = new ArrayList<>();
     for (int state = source; parent[state] != NO_PARENT; state = parent[state]) {
       int before = view.node(parent[state]);

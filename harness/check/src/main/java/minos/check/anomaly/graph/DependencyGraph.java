@@ -26,7 +26,7 @@ public final class DependencyGraph {
    * Both transactions wrote a key, and a third one saw the first but read the key from the second.
    * Such an edge is labelled with the step of that read instead of a key.
    */
-  public static final int SEEN = WW | RW;
+  public static final int VISIBILITY = WW | RW;
 
   /** Both transactions belong to one process, in this order. */
   public static final int PROCESS = 8;
@@ -37,73 +37,73 @@ public final class DependencyGraph {
   private static final int KIND_MASK = 31;
   private static final int KEY_SHIFT = 5;
 
-  private final int transactions;
-  private final int nodes;
-  private final int[] starts;
+  private final int transactionCount;
+  private final int nodeCount;
+  private final int[] edgeStarts;
   private final int[] targets;
   private final int[] labels;
 
   /** For a subgraph, the number of each node in the original graph; otherwise empty. */
-  private final int[] originals;
+  private final int[] originalNodes;
 
-  private DependencyGraph(Builder from, int[] originals) {
-    this.originals = originals;
-    transactions = from.transactions;
-    nodes = from.nodes;
-    starts = new int[nodes + 1];
-    targets = new int[from.size];
-    labels = new int[from.size];
-    for (int edge = 0; edge < from.size; edge++) {
-      starts[from.sources[edge] + 1]++;
+  private DependencyGraph(Builder builder, int[] originalNodes) {
+    this.originalNodes = originalNodes;
+    transactionCount = builder.transactionCount;
+    nodeCount = builder.nodeCount;
+    edgeStarts = new int[nodeCount + 1];
+    targets = new int[builder.edgeCount];
+    labels = new int[builder.edgeCount];
+    for (int edge = 0; edge < builder.edgeCount; edge++) {
+      edgeStarts[builder.sources[edge] + 1]++;
     }
-    Arrays.parallelPrefix(starts, Integer::sum);
-    int[] next = starts.clone();
-    for (int edge = 0; edge < from.size; edge++) {
-      int at = next[from.sources[edge]]++;
-      targets[at] = from.targets[edge];
-      labels[at] = from.labels[edge];
+    Arrays.parallelPrefix(edgeStarts, Integer::sum);
+    int[] next = edgeStarts.clone();
+    for (int edge = 0; edge < builder.edgeCount; edge++) {
+      int at = next[builder.sources[edge]]++;
+      targets[at] = builder.targets[edge];
+      labels[at] = builder.labels[edge];
     }
   }
 
   /** The subgraph induced by the given nodes, which are renumbered. */
   public DependencyGraph subgraph(BitSet keptNodes) {
-    int[] originals = keptNodes.stream().toArray();
-    int[] numbers = new int[nodes];
-    for (int number = 0; number < originals.length; number++) {
-      numbers[originals[number]] = number;
+    int[] originalNodes = keptNodes.stream().toArray();
+    int[] numbers = new int[nodeCount];
+    for (int number = 0; number < originalNodes.length; number++) {
+      numbers[originalNodes[number]] = number;
     }
-    Builder subgraph = new Builder(keptNodes.get(0, transactions).cardinality());
-    subgraph.nodes = originals.length;
-    for (int node : originals) {
-      for (int edge = starts[node]; edge < starts[node + 1]; edge++) {
+    Builder subgraph = new Builder(keptNodes.get(0, transactionCount).cardinality());
+    subgraph.nodeCount = originalNodes.length;
+    for (int node : originalNodes) {
+      for (int edge = edgeStarts[node]; edge < edgeStarts[node + 1]; edge++) {
         if (keptNodes.get(targets[edge])) {
           subgraph.addEdge(numbers[node], numbers[targets[edge]], kinds(edge), key(edge));
         }
       }
     }
-    return new DependencyGraph(subgraph, originals);
+    return new DependencyGraph(subgraph, originalNodes);
   }
 
   /** The number of the transaction that a node stands for. */
   int transaction(int node) {
-    return originals.length == 0 ? node : originals[node];
+    return originalNodes.length == 0 ? node : originalNodes[node];
   }
 
-  public int nodes() {
-    return nodes;
+  public int nodeCount() {
+    return nodeCount;
   }
 
-  public int transactions() {
-    return transactions;
+  public int transactionCount() {
+    return transactionCount;
   }
 
   public boolean isTransaction(int node) {
-    return node < transactions;
+    return node < transactionCount;
   }
 
-  /** The index of the node's first edge; its edges end at {@code start(node + 1)}. */
+  /** The index of the node's first edge; its edges end at {@code firstEdge(node + 1)}. */
   public int firstEdge(int node) {
-    return starts[node];
+    return edgeStarts[node];
   }
 
   int target(int edge) {
@@ -121,20 +121,20 @@ public final class DependencyGraph {
   }
 
   public static final class Builder {
-    private final int transactions;
-    private int nodes;
-    private int size;
+    private final int transactionCount;
+    private int nodeCount;
+    private int edgeCount;
     private int[] sources = new int[1024];
     private int[] targets = new int[1024];
     private int[] labels = new int[1024];
 
-    public Builder(int transactions) {
-      this.transactions = transactions;
-      nodes = transactions;
+    public Builder(int transactionCount) {
+      this.transactionCount = transactionCount;
+      nodeCount = transactionCount;
     }
 
     public int addAuxiliaryNode() {
-      return nodes++;
+      return nodeCount++;
     }
 
     /** Adds an edge, unless it leads from a node to itself. */
@@ -142,15 +142,15 @@ public final class DependencyGraph {
       if (source == target) {
         return;
       }
-      if (size == sources.length) {
-        int capacity = 2 * size;
+      if (edgeCount == sources.length) {
+        int capacity = 2 * edgeCount;
         sources = Arrays.copyOf(sources, capacity);
         targets = Arrays.copyOf(targets, capacity);
         labels = Arrays.copyOf(labels, capacity);
       }
-      sources[size] = source;
-      targets[size] = target;
-      labels[size++] = kinds | key << KEY_SHIFT;
+      sources[edgeCount] = source;
+      targets[edgeCount] = target;
+      labels[edgeCount++] = kinds | key << KEY_SHIFT;
     }
 
     public DependencyGraph build() {

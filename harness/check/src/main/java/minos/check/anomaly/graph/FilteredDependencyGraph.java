@@ -3,11 +3,11 @@ package minos.check.anomaly.graph;
 import minos.check.anomaly.Isolation;
 
 /**
- * A dependency graph that shows only some kinds of edges. If anti-dependencies must not be
- * adjacent, each node has two states, for the two ways to reach it.
+ * A view of a dependency graph with only some edge kinds. With snapshots, each node has two states:
+ * start, and commit (where rw edges arrive).
  *
  * @param kinds the visible kinds; an edge of several kinds is visible only if all of them are
- * @param hasSnapshots whether no two {@link DependencyGraph#RW} edges may be adjacent in a cycle
+ * @param hasSnapshots whether cycles with adjacent {@link DependencyGraph#RW} edges are excluded
  */
 public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean hasSnapshots) {
   public static final int NONE = -1;
@@ -24,22 +24,22 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
    */
   private static final int WRITE_CONFLICTS_ALLOWED = 1 << 11;
 
-  /** Shows the edges that matter for an isolation level: a cycle of them violates it. */
+  /** Selects the edges whose cycles violate an isolation level. */
   public static FilteredDependencyGraph of(DependencyGraph graph, Isolation isolation) {
-    int order = kinds(isolation.order());
+    int orderKinds = kinds(isolation.order());
     return switch (isolation.level()) {
       case READ_UNCOMMITTED ->
-          new FilteredDependencyGraph(graph, DependencyGraph.WW | order, false);
+          new FilteredDependencyGraph(graph, DependencyGraph.WW | orderKinds, false);
       case READ_COMMITTED, READ_ATOMIC, CAUSAL ->
           new FilteredDependencyGraph(
-              graph, DependencyGraph.WW | DependencyGraph.WR | order, false);
+              graph, DependencyGraph.WW | DependencyGraph.WR | orderKinds, false);
       case PREFIX ->
           new FilteredDependencyGraph(
-              graph, DependencyGraph.DATA | order | WRITE_CONFLICTS_ALLOWED, true);
+              graph, DependencyGraph.DATA | orderKinds | WRITE_CONFLICTS_ALLOWED, true);
       case SNAPSHOT_ISOLATION ->
-          new FilteredDependencyGraph(graph, DependencyGraph.DATA | order, true);
+          new FilteredDependencyGraph(graph, DependencyGraph.DATA | orderKinds, true);
       case CURSOR_STABILITY, REPEATABLE_READ, SERIALIZABLE ->
-          new FilteredDependencyGraph(graph, DependencyGraph.DATA | order, false);
+          new FilteredDependencyGraph(graph, DependencyGraph.DATA | orderKinds, false);
     };
   }
 
@@ -65,8 +65,8 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
     return (kinds & WRITE_CONFLICTS_ALLOWED) != 0;
   }
 
-  int states() {
-    return hasSnapshots ? 2 * graph.nodes() : graph.nodes();
+  int stateCount() {
+    return hasSnapshots ? 2 * graph.nodeCount() : graph.nodeCount();
   }
 
   public int node(int state) {
@@ -74,7 +74,7 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
   }
 
   /** The state that an edge leads to; {@link #NONE} if it is not visible. */
-  public int step(int state, int edge) {
+  public int targetState(int state, int edge) {
     int edgeKinds = graph.kinds(edge);
     boolean isHidden = edgeKinds == DependencyGraph.REALTIME && (kinds & REALTIME_WRITES_ONLY) != 0;
     if (isHidden || (edgeKinds & ~kinds) != 0) {
@@ -115,16 +115,16 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
   }
 
   /**
-   * Returns the state of a node from which an edge leads to the given state, the later one if there
-   * are two; {@link #NONE} if there is none.
+   * The source node's state from which the edge leads to the given state, preferring the commit
+   * state; {@link #NONE} if there is none.
    */
-  int stepBack(int state, int edge, int source) {
+  int sourceState(int state, int edge, int source) {
     if (!hasSnapshots) {
-      return step(source, edge) == state ? source : NONE;
+      return targetState(source, edge) == state ? source : NONE;
     }
-    if (step(2 * source + 1, edge) == state) {
+    if (targetState(2 * source + 1, edge) == state) {
       return 2 * source + 1;
     }
-    return step(2 * source, edge) == state ? 2 * source : NONE;
+    return targetState(2 * source, edge) == state ? 2 * source : NONE;
   }
 }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import minos.history.Indices;
 
 /**
- * Sorts the nodes of a {@link FilteredDependencyGraph} topologically. Transactions keep their
- * preferred order as far as possible, each right after those that must come before it.
+ * Sorts the nodes of a {@link FilteredDependencyGraph} topologically. Transactions are taken in
+ * priority order, each placed right after its predecessors.
  */
 public final class InitialTopologicalOrder {
   private final FilteredDependencyGraph view;
@@ -13,16 +13,16 @@ public final class InitialTopologicalOrder {
   private final int[] priorities;
 
   /** Edges by target. */
-  private final Indices.Groups edges;
+  private final Indices.Groups incomingEdges;
 
   /** The node at which each edge begins. */
   private final int[] sources;
 
   private final int[] states;
   private final boolean[] seen;
-  private int placed;
+  private int placedCount;
 
-  /** The stack of states that wait for others, and for each the next edge to follow. */
+  /** The DFS stack, and each state's next edge to follow. */
   private final int[] path;
 
   private final int[] nextEdge;
@@ -38,20 +38,20 @@ public final class InitialTopologicalOrder {
     this.view = view;
     this.priorities = priorities;
     graph = view.graph();
-    int size = graph.firstEdge(graph.nodes());
-    edges = Indices.grouped(size, graph.nodes(), graph::target);
+    int size = graph.firstEdge(graph.nodeCount());
+    incomingEdges = Indices.grouped(size, graph.nodeCount(), graph::target);
     sources = new int[size];
-    for (int node = 0; node < graph.nodes(); node++) {
+    for (int node = 0; node < graph.nodeCount(); node++) {
       Arrays.fill(sources, graph.firstEdge(node), graph.firstEdge(node + 1), node);
     }
-    states = new int[view.states()];
-    seen = new boolean[view.states()];
-    path = new int[view.states()];
-    nextEdge = new int[view.states()];
+    states = new int[view.stateCount()];
+    seen = new boolean[view.stateCount()];
+    path = new int[view.stateCount()];
+    nextEdge = new int[view.stateCount()];
   }
 
-  public int[] states() {
-    for (int transaction : Indices.sorted(priorities.length, one -> priorities[one])) {
+  public int[] sortStates() {
+    for (int transaction : Indices.sorted(priorities.length, txn -> priorities[txn])) {
       placeAfterPredecessors(view.commitState(transaction));
     }
     for (int state = 0; state < seen.length; state++) {
@@ -60,20 +60,20 @@ public final class InitialTopologicalOrder {
     return states;
   }
 
-  private void placeAfterPredecessors(int last) {
-    enter(last);
+  private void placeAfterPredecessors(int root) {
+    enter(root);
     while (depth > 0) {
       int state = path[depth - 1];
       int node = view.node(state);
       int at = nextEdge[state]++;
-      if (at < edges.start(node + 1)) {
-        enter(view.stepBack(state, edges.member(at), sources[edges.member(at)]));
-      } else if (at == edges.start(node + 1)) {
+      if (at < incomingEdges.start(node + 1)) {
+        enter(view.sourceState(state, incomingEdges.member(at), sources[incomingEdges.member(at)]));
+      } else if (at == incomingEdges.start(node + 1)) {
         // The snapshot comes last, so that it is as recent as possible.
         enter(view.snapshotOfCommit(state));
       } else {
         depth--;
-        states[placed++] = state;
+        states[placedCount++] = state;
       }
     }
   }
@@ -81,7 +81,7 @@ public final class InitialTopologicalOrder {
   private void enter(int state) {
     if (state != FilteredDependencyGraph.NONE && !seen[state]) {
       seen[state] = true;
-      nextEdge[state] = edges.start(view.node(state));
+      nextEdge[state] = incomingEdges.start(view.node(state));
       path[depth++] = state;
     }
   }

@@ -25,12 +25,12 @@ public final class StronglyConnectedComponents {
   /** The component of each state; {@link #UNSEEN} if the state is alone in its component. */
   private final int[] component;
 
-  private final List<int[]> cyclic = new ArrayList<>();
+  private final List<int[]> cyclicComponents = new ArrayList<>();
 
   private StronglyConnectedComponents(FilteredDependencyGraph view) {
     this.view = view;
     graph = view.graph();
-    int states = view.states();
+    int states = view.stateCount();
     lowLink = new int[states];
     index = new int[states];
     nextEdge = new int[states];
@@ -43,7 +43,7 @@ public final class StronglyConnectedComponents {
 
   public static StronglyConnectedComponents of(FilteredDependencyGraph view) {
     StronglyConnectedComponents components = new StronglyConnectedComponents(view);
-    for (int state = 0; state < view.states(); state++) {
+    for (int state = 0; state < view.stateCount(); state++) {
       if (components.index[state] == UNSEEN) {
         components.visit(state);
       }
@@ -52,8 +52,8 @@ public final class StronglyConnectedComponents {
   }
 
   /** The components with several states. */
-  public List<int[]> cyclic() {
-    return cyclic;
+  public List<int[]> cyclicComponents() {
+    return cyclicComponents;
   }
 
   /** Whether two different states are in the same component. */
@@ -70,7 +70,7 @@ public final class StronglyConnectedComponents {
         leave(state);
         continue;
       }
-      int next = view.step(state, nextEdge[state]++);
+      int next = view.targetState(state, nextEdge[state]++);
       if (next == FilteredDependencyGraph.NONE) {
         continue;
       }
@@ -106,9 +106,9 @@ public final class StronglyConnectedComponents {
     if (stackSize - from > 1) {
       int[] members = Arrays.copyOfRange(stack, from, stackSize);
       for (int member : members) {
-        component[member] = cyclic.size();
+        component[member] = cyclicComponents.size();
       }
-      cyclic.add(members);
+      cyclicComponents.add(members);
     }
     stackSize = from;
   }

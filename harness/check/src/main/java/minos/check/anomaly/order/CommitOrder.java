@@ -52,14 +52,14 @@ public record CommitOrder(
   private static CommitOrder search(
       Transactions transactions,
       FilteredDependencyGraph view,
-      List<UnorderedWrites> keys,
+      List<UnorderedWrites> writesByKey,
       int maxBacktracks,
       BooleanSupplier isTimedOut) {
     int[] priorities =
-        transactions.all().stream().mapToInt(RecordedTransaction::completed).toArray();
-    return keys.isEmpty()
-        ? of(view, new InitialTopologicalOrder(view, priorities).states())
-        : new OrderSearch(view, priorities, keys, maxBacktracks, isTimedOut).search();
+        transactions.all().stream().mapToInt(RecordedTransaction::completedAt).toArray();
+    return writesByKey.isEmpty()
+        ? of(view, new InitialTopologicalOrder(view, priorities).sortStates())
+        : new OrderSearch(view, priorities, writesByKey, maxBacktracks, isTimedOut).search();
   }
 
   static CommitOrder of(FilteredDependencyGraph view, int[] states) {
@@ -78,19 +78,18 @@ public record CommitOrder(
       Level level, DependencyFinder.Result dependencies) {
     return switch (level) {
       case READ_UNCOMMITTED, READ_COMMITTED, READ_ATOMIC, CAUSAL -> List.of();
-      case SNAPSHOT_ISOLATION -> dependencies.unordered();
+      case SNAPSHOT_ISOLATION -> dependencies.unorderedWrites();
       case CURSOR_STABILITY, PREFIX, REPEATABLE_READ, SERIALIZABLE ->
-          dependencies.unordered().stream()
+          dependencies.unorderedWrites().stream()
               .filter(key -> Arrays.stream(key.readers()).anyMatch(readers -> readers.length > 0))
               .toList();
     };
   }
 
   /**
-   * Searches for an order that satisfies even a stronger level than required. That is far easier
-   * for histories of ordinary databases, since real time leaves few ways to order versions. First
-   * all transactions must be in real-time order, then only the writes, for stores whose replicas
-   * return old values.
+   * Searches for an order that satisfies a stronger level than required. That is far easier for
+   * ordinary databases, since real time leaves few version orders. Tries real-time order for all
+   * transactions first, then for writes only, which suits stores with stale replicas.
    */
   public static Optional<int[]> searchStronger(
       Transactions transactions,
@@ -105,19 +104,20 @@ public record CommitOrder(
         isolation.equals(realTimeModel)
             ? dependencies
             : DependencyFinder.of(transactions, realTimeModel);
-    Set<FilteredDependencyGraph> stronger = new LinkedHashSet<>();
-    stronger.add(
+    Set<FilteredDependencyGraph> strongerViews = new LinkedHashSet<>();
+    strongerViews.add(
         FilteredDependencyGraph.of(realTimeDependencies.graph(), Isolation.STRICT_SERIALIZABLE));
-    stronger.add(FilteredDependencyGraph.of(realTimeDependencies.graph(), realTimeModel));
-    stronger.add(
+    strongerViews.add(FilteredDependencyGraph.of(realTimeDependencies.graph(), realTimeModel));
+    strongerViews.add(
         FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation).withRealTimeWrites());
-    stronger.remove(FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation));
-    for (FilteredDependencyGraph view : stronger) {
-      if (StronglyConnectedComponents.of(view).cyclic().isEmpty()) {
-        List<UnorderedWrites> keys =
+    strongerViews.remove(FilteredDependencyGraph.of(realTimeDependencies.graph(), isolation));
+    for (FilteredDependencyGraph view : strongerViews) {
+      if (StronglyConnectedComponents.of(view).cyclicComponents().isEmpty()) {
+        List<UnorderedWrites> writesByKey =
             relevantWrites(
                 view.hasSnapshots() ? isolation.level() : Level.SERIALIZABLE, realTimeDependencies);
-        CommitOrder order = search(transactions, view, keys, transactions.size(), isTimedOut);
+        CommitOrder order =
+            search(transactions, view, writesByKey, transactions.size(), isTimedOut);
         if (order.events != null) {
           boolean needsSnapshots = isolation.level().hasSnapshots() && !view.hasSnapshots();
           return Optional.of(needsSnapshots ? withSnapshots(order.events) : order.events);

@@ -20,7 +20,7 @@ import minos.check.anomaly.transaction.Transactions;
  * decides the remaining cases.
  */
 public final class CommitOrderCheck {
-  private static final int NOBODY = -1;
+  private static final int NO_TRANSACTION = -1;
   private static final int[] NO_VALUES = {};
 
   private final Transactions transactions;
@@ -32,9 +32,9 @@ public final class CommitOrderCheck {
   private final CommittedLists lists;
 
   private final int[] registers;
-  private final int[] initials;
+  private final int[] initialValues;
 
-  /** For read committed: all pairs of a register and a value that it ever had. */
+  /** For read committed: every (key, value) pair committed so far. */
   private final Set<Long> committedValues = new HashSet<>();
 
   /** For each key, the number of the last commit that wrote it. */
@@ -49,7 +49,7 @@ public final class CommitOrderCheck {
   private final boolean[] isReplayed;
   private final int[] snapshotAt;
   private int replayedPrefix;
-  private int commits;
+  private int commitCount;
 
   /** The last committed transaction of each process. */
   private final Map<Integer, Integer> lastByProcess = new HashMap<>();
@@ -59,10 +59,11 @@ public final class CommitOrderCheck {
   /**
    * Prepares a replay.
    *
-   * @param seen whether a transaction of unknown outcome committed; ignored if dirty reads are
-   *     allowed. All other such transactions count as aborted
+   * @param wasObserved whether a transaction of unknown outcome committed; ignored if dirty reads
+   *     are allowed. All other such transactions count as aborted
    */
-  public CommitOrderCheck(Transactions transactions, Isolation isolation, IntPredicate seen) {
+  public CommitOrderCheck(
+      Transactions transactions, Isolation isolation, IntPredicate wasObserved) {
     this.transactions = transactions;
     this.isolation = isolation;
     steps = transactions.steps();
@@ -72,14 +73,14 @@ public final class CommitOrderCheck {
       boolean isSeen =
           isolation.level() != Level.READ_UNCOMMITTED
               && !transactions.isAborted(transaction)
-              && seen.test(transaction);
+              && wasObserved.test(transaction);
       committed[transaction] = transactions.isCommitted(transaction) || isSeen;
     }
     lists = new CommittedLists(transactions);
-    registers = new int[transactions.areLists() ? 0 : transactions.keys()];
-    Arrays.setAll(registers, transactions::initial);
-    initials = registers.clone();
-    lastCommitByKey = new int[transactions.keys()];
+    registers = new int[transactions.areLists() ? 0 : transactions.keyCount()];
+    Arrays.setAll(registers, transactions::initialValueId);
+    initialValues = registers.clone();
+    lastCommitByKey = new int[transactions.keyCount()];
     isReplayed = new boolean[size];
     snapshotAt = new int[size];
     byCompletion = transactions.byCompletion();
@@ -90,13 +91,14 @@ public final class CommitOrderCheck {
   }
 
   private void indexRealTime() {
-    int ended = 0;
+    int completedCount = 0;
     for (int transaction = 0; transaction < completedBefore.length; transaction++) {
-      while (ended < byCompletion.length
-          && transactions.completed(byCompletion[ended]) < transactions.invoked(transaction)) {
-        ended++;
+      while (completedCount < byCompletion.length
+          && transactions.completedAt(byCompletion[completedCount])
+              < transactions.invokedAt(transaction)) {
+        completedCount++;
       }
-      completedBefore[transaction] = ended;
+      completedBefore[transaction] = completedCount;
     }
   }
 
@@ -105,16 +107,16 @@ public final class CommitOrderCheck {
     for (int transaction = 0; transaction < previousInProcess.length; transaction++) {
       if (committed[transaction]) {
         Integer last = before.put(transactions.process(transaction), transaction);
-        previousInProcess[transaction] = last == null ? NOBODY : last;
+        previousInProcess[transaction] = last == null ? NO_TRANSACTION : last;
       }
     }
   }
 
   /**
-   * Whether all transactions pass the test.
+   * Whether all transactions pass the commit test.
    *
-   * @param events transactions in order of commit; at levels with snapshots each twice: 2n when
-   *     transaction n takes its snapshot, 2n + 1 when it commits; aborted ones are ignored
+   * @param events the transactions in commit order. At levels with snapshots, 2n is transaction n's
+   *     snapshot and 2n + 1 its commit. Aborted transactions are ignored
    */
   public boolean replay(int[] events) {
     boolean hasSnapshots = isolation.level().hasSnapshots();
@@ -138,30 +140,30 @@ public final class CommitOrderCheck {
   }
 
   private boolean tryBegin(int transaction) {
-    snapshotAt[transaction] = commits + 1;
+    snapshotAt[transaction] = commitCount + 1;
     boolean inOrder =
         switch (isolation.order()) {
           case NONE -> true;
           case SESSION ->
-              lastByProcess.getOrDefault(transactions.process(transaction), NOBODY)
+              lastByProcess.getOrDefault(transactions.process(transaction), NO_TRANSACTION)
                   == previousInProcess[transaction];
           case REALTIME -> replayedPrefix >= completedBefore[transaction];
         };
     return inOrder
         && (isolation.level() == Level.READ_UNCOMMITTED
-            || areReadsRight(transaction, isolation.level().readsAnyVersion()));
+            || areReadsValid(transaction, isolation.level().readsAnyVersion()));
   }
 
-  private boolean areReadsRight(int transaction, boolean mayBeOld) {
-    int first = steps.start(transaction);
-    for (int step = first; step < steps.start(transaction + 1); step++) {
-      if (steps.reads(step)) {
+  private boolean areReadsValid(int transaction, boolean allowsStale) {
+    int first = steps.firstStep(transaction);
+    for (int step = first; step < steps.firstStep(transaction + 1); step++) {
+      if (steps.isRead(step)) {
         int[] ownWrites = ownWrites(first, step);
-        boolean anyVersion = mayBeOld && !isCursor(step);
+        boolean anyVersion = allowsStale && !isCursorRead(step);
         boolean isRight =
             transactions.areLists()
-                ? isListRight(steps.value(step), steps.key(step), ownWrites, anyVersion)
-                : isValueRight(steps.value(step), steps.key(step), ownWrites, anyVersion);
+                ? isListReadValid(steps.value(step), steps.key(step), ownWrites, anyVersion)
+                : isValueReadValid(steps.value(step), steps.key(step), ownWrites, anyVersion);
         if (!isRight) {
           return false;
         }
@@ -170,8 +172,8 @@ public final class CommitOrderCheck {
     return true;
   }
 
-  /** Whether cursor stability holds a key from this read until the transaction writes it. */
-  private boolean isCursor(int read) {
+  /** Whether cursor stability locks the key from this read until the transaction's write. */
+  private boolean isCursorRead(int read) {
     return isolation.level() == Level.CURSOR_STABILITY
         && steps.isWrittenAgain(read)
         && steps.writesBefore(read) == 0;
@@ -183,24 +185,25 @@ public final class CommitOrderCheck {
    * @param anyVersion whether it may also have found an earlier version, or only some of the own
    *     appends
    */
-  private boolean isListRight(int read, int key, int[] ownWrites, boolean anyVersion) {
+  private boolean isListReadValid(int read, int key, int[] ownWrites, boolean anyVersion) {
     int size = lists.size(key);
     if (!anyVersion) {
-      return lists.isPrefixPlus(read, key, size, ownWrites);
+      return lists.equalsPrefixAndSuffix(read, key, size, ownWrites);
     }
     int extraElements = lists.length(read) - size;
     return extraElements <= 0
         ? lists.wasCommitted(read, key)
         : extraElements <= ownWrites.length
-            && lists.isPrefixPlus(read, key, size, Arrays.copyOf(ownWrites, extraElements));
+            && lists.equalsPrefixAndSuffix(
+                read, key, size, Arrays.copyOf(ownWrites, extraElements));
   }
 
-  /** Like {@link #isListRight}, for a register. */
-  private boolean isValueRight(int read, int key, int[] ownWrites, boolean anyVersion) {
+  /** Like {@link #isListReadValid}, for a register. */
+  private boolean isValueReadValid(int read, int key, int[] ownWrites, boolean anyVersion) {
     if (!anyVersion) {
       return read == (ownWrites.length == 0 ? registers[key] : ownWrites[ownWrites.length - 1]);
     }
-    return read == initials[key]
+    return read == initialValues[key]
         || Arrays.stream(ownWrites).anyMatch(value -> value == read)
         || committedValues.contains(pair(key, read));
   }
@@ -230,25 +233,25 @@ public final class CommitOrderCheck {
     boolean mayOverlap = isolation.level() == Level.PREFIX;
     // A read that includes the transaction's own appends fixes their final position in the list.
     if (snapshotAt[transaction] == 0
-        || (mayOverlap && transactions.areLists() && !areReadsRight(transaction, true))) {
+        || (mayOverlap && transactions.areLists() && !areReadsValid(transaction, true))) {
       return false;
     }
-    commits++;
-    int end = steps.start(transaction + 1);
-    for (int step = steps.start(transaction); step < end; step++) {
+    commitCount++;
+    int end = steps.firstStep(transaction + 1);
+    for (int step = steps.firstStep(transaction); step < end; step++) {
       int key = steps.key(step);
-      if (steps.reads(step)) {
+      if (steps.isRead(step)) {
         continue;
       }
       if (!mayOverlap
           && lastCommitByKey[key] >= snapshotAt[transaction]
-          && lastCommitByKey[key] < commits) {
-        return false; // somebody else wrote it after the snapshot
+          && lastCommitByKey[key] < commitCount) {
+        return false; // write-write conflict since the snapshot
       }
-      lastCommitByKey[key] = commits;
+      lastCommitByKey[key] = commitCount;
       write(key, steps.value(step));
     }
-    for (int step = steps.start(transaction); step < end; step++) {
+    for (int step = steps.firstStep(transaction); step < end; step++) {
       publish(steps.key(step));
     }
     isReplayed[transaction] = true;
@@ -283,36 +286,39 @@ public final class CommitOrderCheck {
    * ones in order and without gaps.
    */
   private boolean areReadsInOrder() {
-    Map<Long, Integer> otherWrites = new HashMap<>();
+    Map<Long, Integer> writeCounts = new HashMap<>();
     for (int transaction = 0; transaction < committed.length; transaction++) {
-      for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
-        if (!steps.reads(step) && (!transactions.areLists() || !committed[transaction])) {
-          otherWrites.merge(pair(steps.key(step), steps.value(step)), 1, Integer::sum);
+      for (int step = steps.firstStep(transaction);
+          step < steps.firstStep(transaction + 1);
+          step++) {
+        if (!steps.isRead(step) && (!transactions.areLists() || !committed[transaction])) {
+          writeCounts.merge(pair(steps.key(step), steps.value(step)), 1, Integer::sum);
         }
       }
     }
     for (int step = 0; step < steps.size(); step++) {
-      if (steps.reads(step) && !isInOrder(steps.key(step), steps.value(step), otherWrites)) {
+      if (steps.isRead(step) && !isInOrder(steps.key(step), steps.value(step), writeCounts)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean isInOrder(int key, int read, Map<Long, Integer> otherWrites) {
+  private boolean isInOrder(int key, int read, Map<Long, Integer> writeCounts) {
     if (!transactions.areLists()) {
-      return read == initials[key] || otherWrites.containsKey(pair(key, read));
+      return read == initialValues[key] || writeCounts.containsKey(pair(key, read));
     }
     if (lists.length(read) == 0) {
       return true;
     }
-    Map<Long, Integer> used = new HashMap<>();
+    Map<Long, Integer> readCounts = new HashMap<>();
     int at = 0;
     for (int element : transactions.values().elements(read)) {
-      long one = pair(key, element);
+      long keyAndElement = pair(key, element);
       if (at < lists.size(key) && lists.element(key, at) == element) {
         at++;
-      } else if (used.merge(one, 1, Integer::sum) > otherWrites.getOrDefault(one, 0)) {
+      } else if (readCounts.merge(keyAndElement, 1, Integer::sum)
+          > writeCounts.getOrDefault(keyAndElement, 0)) {
         return false;
       }
     }

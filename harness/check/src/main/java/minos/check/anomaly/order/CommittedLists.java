@@ -5,8 +5,8 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * The list of each key while committed transactions are replayed. Equal lists have equal numbers,
- * so that only the elements since the last comparison are compared.
+ * The list of each key during a replay of committed transactions. Lists are interned as ids, so
+ * only elements appended since the last comparison are compared.
  */
 final class CommittedLists {
   private final Values values;
@@ -18,39 +18,39 @@ final class CommittedLists {
   private final int[] sizes;
   private final int[] elements;
 
-  /** For each element, the number of the list that ends with it, if it is known; otherwise 0. */
+  /** For each element, the id of the prefix that ends there; 0 if unknown. */
   private final int[] prefixIds;
 
   /** For each element, whether the list ended with it after some commit. */
-  private final boolean[] wasLast;
+  private final boolean[] endsCommit;
 
   /** Creates empty lists. If the transactions use registers, no method may be called. */
   CommittedLists(Transactions transactions) {
     values = transactions.values();
     lengths = transactions.areLists() ? values.lengths() : new int[0];
-    Indices.Groups byKey = transactions.byKey();
-    starts = new int[transactions.keys() + 1];
-    for (int key = 0; key < transactions.keys(); key++) {
+    Indices.Groups byKey = transactions.stepsByKey();
+    starts = new int[transactions.keyCount() + 1];
+    for (int key = 0; key < transactions.keyCount(); key++) {
       int appends = 0;
       for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
-        appends += lengths.length == 0 || transactions.steps().reads(byKey.member(at)) ? 0 : 1;
+        appends += lengths.length == 0 || transactions.steps().isRead(byKey.member(at)) ? 0 : 1;
       }
       starts[key + 1] = starts[key] + appends;
     }
-    sizes = new int[transactions.keys()];
-    elements = new int[starts[transactions.keys()]];
+    sizes = new int[transactions.keyCount()];
+    elements = new int[starts[transactions.keyCount()]];
     prefixIds = new int[elements.length];
-    wasLast = new boolean[elements.length];
+    endsCommit = new boolean[elements.length];
   }
 
   void append(int key, int element) {
     elements[starts[key] + sizes[key]++] = element;
   }
 
-  /** Ends a commit that used the key: from then on, others may read the list. */
+  /** Marks the key's current list as committed, and so as readable. */
   void publish(int key) {
     if (sizes[key] > 0) {
-      wasLast[starts[key] + sizes[key] - 1] = true;
+      endsCommit[starts[key] + sizes[key] - 1] = true;
     }
   }
 
@@ -58,37 +58,37 @@ final class CommittedLists {
     return sizes[key];
   }
 
-  int element(int key, int place) {
-    return elements[starts[key] + place];
+  int element(int key, int position) {
+    return elements[starts[key] + position];
   }
 
-  int length(int list) {
-    return lengths[list];
+  int length(int listId) {
+    return lengths[listId];
   }
 
   /** Whether a list was the value of the key at some time. */
-  boolean wasCommitted(int list, int key) {
-    int length = lengths[list];
+  boolean wasCommitted(int listId, int key) {
+    int length = lengths[listId];
     return length <= sizes[key]
-        && (length == 0 || wasLast[starts[key] + length - 1])
-        && isPrefixPlus(list, key, length, new int[0]);
+        && (length == 0 || endsCommit[starts[key] + length - 1])
+        && equalsPrefixAndSuffix(listId, key, length, new int[0]);
   }
 
   /** Whether a list consists of a prefix of the key's list, followed by the given elements. */
-  boolean isPrefixPlus(int list, int key, int prefixLength, int[] suffix) {
-    int length = lengths[list];
+  boolean equalsPrefixAndSuffix(int listId, int key, int prefixLength, int[] suffix) {
+    int length = lengths[listId];
     if (length != prefixLength + suffix.length) {
       return false;
     }
     int start = starts[key];
-    int rest = list;
+    int rest = listId;
     int remaining = length;
     for (; remaining > 2; remaining--) {
       if (remaining <= prefixLength && prefixIds[start + remaining - 1] != 0) {
         return prefixIds[start + remaining - 1] == rest
-            && rememberPrefix(list, key, prefixLength, length);
+            && rememberPrefix(listId, key, prefixLength, length);
       }
-      if (values.last(rest) != expected(start, remaining, prefixLength, suffix)) {
+      if (values.last(rest) != expectedElement(start, remaining, prefixLength, suffix)) {
         return false;
       }
       rest = values.withoutLast(rest);
@@ -96,23 +96,25 @@ final class CommittedLists {
     boolean isEqual =
         switch (remaining) {
           case 0 -> true;
-          case 1 -> values.last(rest) == expected(start, 1, prefixLength, suffix);
+          case 1 -> values.last(rest) == expectedElement(start, 1, prefixLength, suffix);
           default ->
-              values.first(rest) == expected(start, 1, prefixLength, suffix)
-                  && values.second(rest) == expected(start, 2, prefixLength, suffix);
+              values.first(rest) == expectedElement(start, 1, prefixLength, suffix)
+                  && values.second(rest) == expectedElement(start, 2, prefixLength, suffix);
         };
-    return isEqual && rememberPrefix(list, key, prefixLength, length);
+    return isEqual && rememberPrefix(listId, key, prefixLength, length);
   }
 
-  /** The element at a place, counted from 1. */
-  private int expected(int start, int place, int prefixLength, int[] suffix) {
-    return place <= prefixLength ? elements[start + place - 1] : suffix[place - prefixLength - 1];
+  /** The expected element at a 1-based position. */
+  private int expectedElement(int start, int position, int prefixLength, int[] suffix) {
+    return position <= prefixLength
+        ? elements[start + position - 1]
+        : suffix[position - prefixLength - 1];
   }
 
-  /** Remembers the number of a list that equals a prefix of the key's list; always returns true. */
-  private boolean rememberPrefix(int list, int key, int prefixLength, int length) {
+  /** Caches the list's id if it is a prefix of the key's list; always returns true. */
+  private boolean rememberPrefix(int listId, int key, int prefixLength, int length) {
     if (length == prefixLength && length > 0) {
-      prefixIds[starts[key] + length - 1] = list;
+      prefixIds[starts[key] + length - 1] = listId;
     }
     return true;
   }

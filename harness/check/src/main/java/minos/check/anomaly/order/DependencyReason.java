@@ -31,22 +31,22 @@ record DependencyReason(
   }
 
   /** A copy without one of the guesses. */
-  DependencyReason without(int guess) {
+  DependencyReason withoutGuess(int guess) {
     BitSet remaining = (BitSet) guesses.clone();
     remaining.clear(guess);
     return new DependencyReason(remaining, transactions, premises);
   }
 
   /** All transactions that the reason depends on, directly or indirectly. */
-  Set<Integer> involved() {
+  Set<Integer> allTransactions() {
     Set<Integer> involved = new HashSet<>();
     Set<DependencyReason> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-    List<DependencyReason> open = new ArrayList<>(List.of(this));
-    while (!open.isEmpty()) {
-      DependencyReason cause = open.removeLast();
-      if (visited.add(cause)) {
-        involved.addAll(cause.transactions);
-        open.addAll(cause.premises);
+    List<DependencyReason> pending = new ArrayList<>(List.of(this));
+    while (!pending.isEmpty()) {
+      DependencyReason reason = pending.removeLast();
+      if (visited.add(reason)) {
+        involved.addAll(reason.transactions);
+        pending.addAll(reason.premises);
       }
     }
     return involved;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DynamicTopologicalOrder {
 
-  private static final int NOBODY = -1;
+  private static final int NO_PARENT = -1;
 
   private final FilteredDependencyGraph view;
   private final DependencyGraph graph;
@@ -30,7 +30,7 @@ final class DynamicTopologicalOrder {
   /** For each state, its latest added edge; null if it has none. */
   private final @Nullable Edge[] newestEdge;
 
-  private final List<Edge> added = new ArrayList<>();
+  private final List<Edge> addedEdges = new ArrayList<>();
 
   private final int[] visitedInSearch;
   private final int[] parent;
@@ -38,8 +38,8 @@ final class DynamicTopologicalOrder {
   private final int[] stack;
   private int searchId;
 
-  /** An added edge, and the one that was added to the same source before it. */
-  private record Edge(int source, int target, DependencyReason cause, @Nullable Edge older) {}
+  /** An added edge, linked to the previous added edge of the same source. */
+  private record Edge(int source, int target, DependencyReason reason, @Nullable Edge older) {}
 
   /**
    * Computes the initial order.
@@ -50,7 +50,7 @@ final class DynamicTopologicalOrder {
   DynamicTopologicalOrder(FilteredDependencyGraph view, int[] priorities) {
     this.view = view;
     graph = view.graph();
-    states = new InitialTopologicalOrder(view, priorities).states();
+    states = new InitialTopologicalOrder(view, priorities).sortStates();
     positions = new int[states.length];
     for (int position = 0; position < states.length; position++) {
       positions[states[position]] = position;
@@ -70,15 +70,15 @@ final class DynamicTopologicalOrder {
     return states;
   }
 
-  /** The number of added edges, for {@link #shrinkTo}. */
-  int addedEdges() {
-    return added.size();
+  /** The number of added edges, for {@link #truncateEdges}. */
+  int addedEdgeCount() {
+    return addedEdges.size();
   }
 
-  /** Removes the latest added edges; the order may stay as it is. */
-  void shrinkTo(int size) {
-    while (added.size() > size) {
-      Edge edge = added.removeLast();
+  /** Removes the latest added edges; the order stays valid. */
+  void truncateEdges(int size) {
+    while (addedEdges.size() > size) {
+      Edge edge = addedEdges.removeLast();
       newestEdge[edge.source] = edge.older;
     }
   }
@@ -89,20 +89,20 @@ final class DynamicTopologicalOrder {
   }
 
   /** The reason for the cycle that {@link #wouldCloseCycle} found last. */
-  DependencyReason causeOfCycle(int source) {
+  DependencyReason cycleReason(int source) {
     List<Integer> transactions = new ArrayList<>();
-    List<DependencyReason> others = new ArrayList<>();
-    for (int state = source; state != NOBODY; state = parent[state]) {
+    List<DependencyReason> premises = new ArrayList<>();
+    for (int state = source; state != NO_PARENT; state = parent[state]) {
       int node = view.node(state);
       if (graph.isTransaction(node) && !transactions.contains(node)) {
         transactions.add(node);
       }
       Edge edge = parentEdge[state];
       if (edge != null) {
-        others.add(edge.cause);
+        premises.add(edge.reason);
       }
     }
-    return DependencyReason.of(transactions, others);
+    return DependencyReason.of(transactions, premises);
   }
 
   /**
@@ -110,13 +110,13 @@ final class DynamicTopologicalOrder {
    *
    * @param onMoved receives each state that moved to a later position
    */
-  void add(int source, int target, DependencyReason cause, IntConsumer onMoved) {
+  void addEdge(int source, int target, DependencyReason reason, IntConsumer onMoved) {
     if (positions[target] < positions[source]) {
       searchPath(target, source);
       move(positions[target], positions[source], onMoved);
     }
-    added.add(new Edge(source, target, cause, newestEdge[source]));
-    newestEdge[source] = added.getLast();
+    addedEdges.add(new Edge(source, target, reason, newestEdge[source]));
+    newestEdge[source] = addedEdges.getLast();
   }
 
   /**
@@ -150,7 +150,7 @@ final class DynamicTopologicalOrder {
     int limit = positions[goal];
     int size = 0;
     visitedInSearch[from] = searchId;
-    parent[from] = NOBODY;
+    parent[from] = NO_PARENT;
     parentEdge[from] = null;
     stack[size++] = from;
     while (size > 0) {
@@ -161,7 +161,7 @@ final class DynamicTopologicalOrder {
       }
       int end = graph.firstEdge(view.node(state) + 1);
       for (int edge = graph.firstEdge(view.node(state)); edge < end; edge++) {
-        size = pushIfUnvisited(view.step(state, edge), state, null, limit, size);
+        size = pushIfUnvisited(view.targetState(state, edge), state, null, limit, size);
       }
       size = pushIfUnvisited(view.commitOfSnapshot(state), state, null, limit, size);
       for (Edge edge = newestEdge[state]; edge != null; edge = edge.older) {

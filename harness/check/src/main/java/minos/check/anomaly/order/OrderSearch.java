@@ -14,21 +14,20 @@ import minos.check.anomaly.graph.FilteredDependencyGraph;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for an order of all transactions that explains each read, if the order of the writes is
- * unknown. It starts with an order that keeps all known dependencies and looks for transactions
- * that do not fit in it. Each of them can move in one of two directions. If only one is possible,
- * that is a new dependency; otherwise the search guesses, and after a contradiction returns to the
- * last guess that contributed to it.
+ * Searches for a transaction order that explains each read when the version order is unknown.
+ * Starts from a topological order of the known dependencies and looks for conflicts. Either of two
+ * edges resolves a conflict. If only one is possible, it becomes a new dependency; otherwise the
+ * search guesses, and on a contradiction backjumps to the last contributing guess.
  */
 public final class OrderSearch {
   private final FilteredDependencyGraph view;
-  private final List<UnorderedWrites> keys;
+  private final List<UnorderedWrites> writesByKey;
   private final int maxBacktracks;
   private final BooleanSupplier isTimedOut;
   private final DynamicTopologicalOrder order;
 
   /** For each transaction, the keys that it wrote or read. */
-  private final int[][] keysOf;
+  private final int[][] keysByTransaction;
 
   /** Keys to examine, as a queue and as a set. */
   private final ArrayDeque<Integer> pendingKeys = new ArrayDeque<>();
@@ -45,7 +44,7 @@ public final class OrderSearch {
    *
    * @param reader -1 if there is none, since both writers overwrote the same version
    */
-  public record OrderConflict(int key, int writer, int other, int reader) {}
+  public record OrderConflict(int key, int writer, int otherWriter, int reader) {}
 
   /** Two edges, one of which must hold. */
   private record Choice(
@@ -80,20 +79,20 @@ public final class OrderSearch {
   OrderSearch(
       FilteredDependencyGraph view,
       int[] priorities,
-      List<UnorderedWrites> keys,
+      List<UnorderedWrites> writesByKey,
       int maxBacktracks,
       BooleanSupplier isTimedOut) {
     this.maxBacktracks = maxBacktracks;
     this.view = view;
-    this.keys = keys;
+    this.writesByKey = writesByKey;
     this.isTimedOut = isTimedOut;
     order = new DynamicTopologicalOrder(view, priorities);
-    keysOf = new int[view.graph().transactions()][];
-    for (int key = 0; key < keys.size(); key++) {
-      for (int writer : keys.get(key).writers()) {
+    keysByTransaction = new int[view.graph().transactionCount()][];
+    for (int key = 0; key < writesByKey.size(); key++) {
+      for (int writer : writesByKey.get(key).writers()) {
         addKey(writer, key);
       }
-      for (int[] readers : keys.get(key).readers()) {
+      for (int[] readers : writesByKey.get(key).readers()) {
         for (int reader : readers) {
           addKey(reader, key);
         }
@@ -103,26 +102,27 @@ public final class OrderSearch {
   }
 
   private void addKey(int transaction, int key) {
-    int[] before = keysOf[transaction] == null ? new int[0] : keysOf[transaction];
-    keysOf[transaction] = Arrays.copyOf(before, before.length + 1);
-    keysOf[transaction][before.length] = key;
+    int[] before =
+        keysByTransaction[transaction] == null ? new int[0] : keysByTransaction[transaction];
+    keysByTransaction[transaction] = Arrays.copyOf(before, before.length + 1);
+    keysByTransaction[transaction][before.length] = key;
   }
 
   CommitOrder search() {
-    ArrayDeque<Integer> undecided = new ArrayDeque<>();
+    ArrayDeque<Integer> undecidedKeys = new ArrayDeque<>();
     while (true) {
       if (isTimedOut.getAsBoolean()) {
         return CommitOrder.NOT_FOUND;
       }
       mayGuess = pendingKeys.isEmpty();
-      Integer key = mayGuess ? undecided.poll() : pendingKeys.poll();
+      Integer key = mayGuess ? undecidedKeys.poll() : pendingKeys.poll();
       if (key == null) {
         return CommitOrder.of(view, order.states());
       }
       if (!mayGuess) {
         isPending.clear(key);
       }
-      Optional<DependencyReason> failure = resolveConflicts(key, undecided);
+      Optional<DependencyReason> failure = resolveConflicts(key, undecidedKeys);
       if (failure.isPresent()) {
         enqueue(key);
         if (!backtrack(failure.get())) {
@@ -144,8 +144,8 @@ public final class OrderSearch {
 
   private void onMoved(int state) {
     int node = view.node(state);
-    if (node < keysOf.length && keysOf[node] != null) {
-      for (int key : keysOf[node]) {
+    if (node < keysByTransaction.length && keysByTransaction[node] != null) {
+      for (int key : keysByTransaction[node]) {
         enqueue(key);
       }
     }
@@ -155,29 +155,29 @@ public final class OrderSearch {
    * Resolves the conflicts of one key, by guesses only if {@code mayGuess} is set; returns the
    * reason if a conflict has no solution.
    */
-  private Optional<DependencyReason> resolveConflicts(int key, ArrayDeque<Integer> undecided) {
+  private Optional<DependencyReason> resolveConflicts(int key, ArrayDeque<Integer> undecidedKeys) {
     boolean hasUnresolved = false;
-    for (Choice conflict : conflicts(keys.get(key))) {
+    for (Choice conflict : conflicts(writesByKey.get(key))) {
       Choice choice =
           distance(conflict) > distance(conflict.flipped()) ? conflict.flipped() : conflict;
       if (distance(choice) < 0) {
         continue; // resolved by an earlier move
       }
       if (order.wouldCloseCycle(choice.source, choice.target)) {
-        DependencyReason one = order.causeOfCycle(choice.source);
+        DependencyReason firstReason = order.cycleReason(choice.source);
         if (order.wouldCloseCycle(choice.otherSource, choice.otherTarget)) {
-          DependencyReason other = order.causeOfCycle(choice.otherSource);
+          DependencyReason secondReason = order.cycleReason(choice.otherSource);
           lastConflict = choice.conflict;
-          return Optional.of(DependencyReason.of(List.of(), List.of(one, other)));
+          return Optional.of(DependencyReason.of(List.of(), List.of(firstReason, secondReason)));
         }
-        order.add(choice.otherSource, choice.otherTarget, one, this::onMoved);
+        order.addEdge(choice.otherSource, choice.otherTarget, firstReason, this::onMoved);
       } else if (order.wouldCloseCycle(choice.otherSource, choice.otherTarget)) {
-        DependencyReason other = order.causeOfCycle(choice.otherSource);
-        order.add(choice.source, choice.target, other, this::onMoved);
+        DependencyReason secondReason = order.cycleReason(choice.otherSource);
+        order.addEdge(choice.source, choice.target, secondReason, this::onMoved);
       } else if (mayGuess) {
-        guesses.add(new Guess(choice, order.addedEdges()));
+        guesses.add(new Guess(choice, order.addedEdgeCount()));
         DependencyReason guess = DependencyReason.guess(guesses.size() - 1);
-        order.add(choice.source, choice.target, guess, this::onMoved);
+        order.addEdge(choice.source, choice.target, guess, this::onMoved);
       } else {
         hasUnresolved = true;
         continue;
@@ -185,74 +185,75 @@ public final class OrderSearch {
       enqueue(key);
     }
     if (hasUnresolved) {
-      undecided.add(key);
+      undecidedKeys.add(key);
     }
     return Optional.empty();
   }
 
-  /** How far the first edge goes against the order; negative if it agrees. */
+  /** How far the first edge points backwards; negative if it points forwards. */
   private int distance(Choice choice) {
     return order.position(choice.source) - order.position(choice.target);
   }
 
   /** Reverses the last guess that contributed to a contradiction; false if there was none. */
   private boolean backtrack(DependencyReason failure) {
-    DependencyReason cause = failure;
-    while (!cause.guesses().isEmpty()) {
-      int last = cause.guesses().length() - 1;
+    DependencyReason reason = failure;
+    while (!reason.guesses().isEmpty()) {
+      int last = reason.guesses().length() - 1;
       Guess guess = guesses.get(last);
-      order.shrinkTo(guess.edgesBefore);
+      order.truncateEdges(guess.edgesBefore);
       guesses.subList(last, guesses.size()).clear();
-      cause = cause.without(last);
+      reason = reason.withoutGuess(last);
       Choice flipped = guess.choice.flipped();
       if (!order.wouldCloseCycle(flipped.source, flipped.target)) {
-        order.add(flipped.source, flipped.target, cause, this::onMoved);
+        order.addEdge(flipped.source, flipped.target, reason, this::onMoved);
         return true;
       }
-      cause = DependencyReason.of(List.of(), List.of(cause, order.causeOfCycle(flipped.source)));
+      reason = DependencyReason.of(List.of(), List.of(reason, order.cycleReason(flipped.source)));
     }
     OrderConflict conflict = Objects.requireNonNull(lastConflict);
-    Set<Integer> involved = cause.involved();
-    involved.addAll(List.of(conflict.writer, conflict.other, conflict.reader));
+    Set<Integer> involved = reason.allTransactions();
+    involved.addAll(List.of(conflict.writer, conflict.otherWriter, conflict.reader));
     involved.remove(-1);
     contradiction = new Contradiction(conflict, involved.stream().sorted().toList());
     return false;
   }
 
-  /** Transactions of one key that do not fit in the order, and how each can move. */
-  private List<Choice> conflicts(UnorderedWrites key) {
-    int size = key.writers().length;
+  /** One key's conflicts in the current order, each with its two resolutions. */
+  private List<Choice> conflicts(UnorderedWrites writes) {
+    int size = writes.writers().length;
     long[] byCommit = new long[size];
     for (int at = 0; at < size; at++) {
-      byCommit[at] = (long) order.position(view.commitState(key.writers()[at])) << 32 | at;
+      byCommit[at] = (long) order.position(view.commitState(writes.writers()[at])) << 32 | at;
     }
     Arrays.sort(byCommit);
     List<Choice> choices = new ArrayList<>();
     if (view.hasSnapshots() && !view.allowsWriteConflicts()) {
       for (int at = 1; at < size; at++) {
-        int one = key.writers()[(int) byCommit[at - 1]];
-        int other = key.writers()[(int) byCommit[at]];
-        if (order.position(view.startState(other)) < order.position(view.commitState(one))) {
-          OrderConflict conflict = new OrderConflict(key.key(), one, other, -1);
+        int earlierWriter = writes.writers()[(int) byCommit[at - 1]];
+        int other = writes.writers()[(int) byCommit[at]];
+        if (order.position(view.startState(other))
+            < order.position(view.commitState(earlierWriter))) {
+          OrderConflict conflict = new OrderConflict(writes.key(), earlierWriter, other, -1);
           choices.add(
               new Choice(
                   conflict,
-                  view.commitState(one),
+                  view.commitState(earlierWriter),
                   view.startState(other),
                   view.commitState(other),
-                  view.startState(one)));
+                  view.startState(earlierWriter)));
         }
       }
     }
     for (int at = 0; at < size; at++) {
-      int writer = key.writers()[(int) byCommit[at]];
-      for (int reader : key.readers()[(int) byCommit[at]]) {
-        int between = lastBefore(byCommit, order.position(view.startState(reader)));
-        int other = key.writers()[(int) byCommit[between]];
-        if (between != at) {
+      int writer = writes.writers()[(int) byCommit[at]];
+      for (int reader : writes.readers()[(int) byCommit[at]]) {
+        int lastWriterIndex = lastBefore(byCommit, order.position(view.startState(reader)));
+        int other = writes.writers()[(int) byCommit[lastWriterIndex]];
+        if (lastWriterIndex != at) {
           choices.add(
               new Choice(
-                  new OrderConflict(key.key(), writer, other, reader),
+                  new OrderConflict(writes.key(), writer, other, reader),
                   view.startState(reader),
                   view.commitState(other),
                   view.commitState(other),
@@ -269,8 +270,8 @@ public final class OrderSearch {
    * Finds the last writer before the position of a reader; there is one, since the reader comes
    * after the writer of its value.
    */
-  private static int lastBefore(long[] byCommit, int place) {
-    int at = Arrays.binarySearch(byCommit, (long) place << 32);
+  private static int lastBefore(long[] byCommit, int position) {
+    int at = Arrays.binarySearch(byCommit, (long) position << 32);
     return (at < 0 ? -at - 1 : at) - 1;
   }
 }

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Pairs of transactions that {@link SerialOrderSearch} must place in a certain order, because the
- * opposite order failed. After a failure, the search proposes all choices that contributed. The
- * latest choice that was never changed is changed first, otherwise a random one: few transactions
- * are involved, so a random walk soon finds an order if there is one.
+ * Ordering constraints that {@link SerialOrderSearch} has learned because the opposite order
+ * failed. After a failure, the search proposes to reverse each contributing choice. This class
+ * reverses the latest choice not reversed before, or else a random choice: few transactions are
+ * involved, so a random walk soon finds an order if one exists.
  */
 final class LearnedOrder {
   /** What {@link #applyProposal} returns if nothing was proposed. */
@@ -26,19 +26,19 @@ final class LearnedOrder {
   /** For some transactions, others that must come before them. */
   private final Map<Integer, Set<Integer>> predecessors = new HashMap<>();
 
-  private final Set<Pair> changed = new HashSet<>();
-  private final List<Change> proposed = new ArrayList<>();
+  private final Set<Pair> triedPairs = new HashSet<>();
+  private final List<Proposal> proposals = new ArrayList<>();
 
   private record Pair(int first, int second) {}
 
   /**
    * A proposed change.
    *
-   * @param order the constraint to add or remove
+   * @param constraint the constraint to add or remove
    * @param position the position of the second transaction; {@link #NOT_PLACED} to remove the
    *     constraint
    */
-  private record Change(Pair order, int position) {}
+  private record Proposal(Pair constraint, int position) {}
 
   /**
    * An unplaced transaction that must precede the given one; negative if there is none.
@@ -64,9 +64,9 @@ final class LearnedOrder {
    */
   void propose(int transaction, int blocker, int alternative, int position) {
     if (predecessors.getOrDefault(transaction, Set.of()).contains(blocker)) {
-      proposed.add(new Change(new Pair(blocker, transaction), NOT_PLACED));
+      proposals.add(new Proposal(new Pair(blocker, transaction), NOT_PLACED));
     } else if (alternative >= 0) {
-      proposed.add(new Change(new Pair(transaction, alternative), position));
+      proposals.add(new Proposal(new Pair(transaction, alternative), position));
     }
   }
 
@@ -75,25 +75,25 @@ final class LearnedOrder {
    * wrong.
    */
   int applyProposal() {
-    if (proposed.isEmpty()) {
+    if (proposals.isEmpty()) {
       return NO_CHOICE;
     }
-    Change choice = proposed.get(random.nextInt(proposed.size()));
+    Proposal choice = proposals.get(random.nextInt(proposals.size()));
     int latest = NOT_PLACED;
-    for (Change change : proposed) {
-      if (change.position > latest && !changed.contains(change.order)) {
+    for (Proposal change : proposals) {
+      if (change.position > latest && !triedPairs.contains(change.constraint)) {
         choice = change;
         latest = change.position;
       }
     }
-    proposed.clear();
-    Pair order = choice.order;
+    proposals.clear();
+    Pair constraint = choice.constraint;
     if (choice.position == NOT_PLACED) {
-      predecessorsOf(order.second).remove(order.first);
+      predecessorsOf(constraint.second).remove(constraint.first);
     } else {
-      changed.add(order);
-      predecessorsOf(order.second).add(order.first);
-      predecessorsOf(order.first).remove(order.second);
+      triedPairs.add(constraint);
+      predecessorsOf(constraint.second).add(constraint.first);
+      predecessorsOf(constraint.first).remove(constraint.second);
     }
     return choice.position;
   }

@@ -25,7 +25,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   private final int[] writers;
 
   /** For each key, its version after the transactions that are already placed. */
-  private final int[] current;
+  private final int[] currentVersions;
 
   /** For each version, the steps that read it. */
   private final OpenSteps readers;
@@ -38,19 +38,19 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   ListStoreState(Transactions transactions) {
     this.transactions = transactions;
     steps = transactions.steps();
-    int keys = transactions.keys();
+    int keys = transactions.keyCount();
     versions = new int[steps.size()];
     writers = new int[steps.size() + 2 * keys];
-    current = new int[keys];
+    currentVersions = new int[keys];
     Arrays.fill(writers, Values.NONE);
     int[] lengths = transactions.values().lengths();
-    int[] appends = new int[lengths.length];
+    int[] appendByValue = new int[lengths.length];
     for (int key = 0; key < keys && !isImpossible; key++) {
-      numberVersions(key, lengths, appends);
+      numberVersions(key, lengths, appendByValue);
     }
     readers = new OpenSteps(steps.size(), versionCount);
     for (int step = 0; step < versions.length && !isImpossible; step++) {
-      if (steps.reads(step)) {
+      if (steps.isRead(step)) {
         readers.add(versions[step], step);
       }
     }
@@ -60,16 +60,16 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
    * Numbers the versions of a list.
    *
    * @param lengths the length of each list, by value number
-   * @param appends a scratch array for the step that appends each value
+   * @param appendByValue a scratch array for the step that appends each value
    */
-  private void numberVersions(int key, int[] lengths, int[] appends) {
-    Indices.Groups byKey = transactions.byKey();
+  private void numberVersions(int key, int[] lengths, int[] appendByValue) {
+    Indices.Groups byKey = transactions.stepsByKey();
     int end = byKey.start(key + 1);
     int longest = Values.NIL;
     for (int at = byKey.start(key); at < end; at++) {
       int value = steps.value(byKey.member(at));
-      if (!steps.reads(byKey.member(at))) {
-        appends[value] = byKey.member(at);
+      if (!steps.isRead(byKey.member(at))) {
+        appendByValue[value] = byKey.member(at);
       } else if (lengths[value] > lengths[longest]) {
         longest = value;
       }
@@ -83,23 +83,23 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
       int length = lengths[longest];
-      if (steps.reads(step)) {
+      if (steps.isRead(step)) {
         length = lengths[steps.value(step)] - steps.writesBefore(step);
       }
       isImpossible |= length < 0;
       versions[step] = emptyVersion + Math.max(0, length);
     }
-    current[key] = emptyVersion;
+    currentVersions[key] = emptyVersion;
     if (lengths[longest] > 0) {
-      orderAppends(key, transactions.values().elements(longest), appends);
+      orderAppends(key, transactions.values().elements(longest), appendByValue);
     }
   }
 
   /** Notes the versions that the appends to a key created, from the longest read. */
-  private void orderAppends(int key, int[] longest, int[] appends) {
-    int version = current[key];
+  private void orderAppends(int key, int[] longest, int[] appendByValue) {
+    int version = currentVersions[key];
     for (int element : longest) {
-      int append = appends[element];
+      int append = appendByValue[element];
       if (steps.value(append) != element || !steps.writes(append, key)) {
         isImpossible = true;
         return;
@@ -114,9 +114,9 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
     if (isImpossible) {
       return IMPOSSIBLE;
     }
-    int end = steps.start(transaction + 1);
-    for (int step = steps.start(transaction); step < end; step++) {
-      int blocker = steps.reads(step) ? blockerOfRead(step) : blockerOfAppend(step, transaction);
+    int end = steps.firstStep(transaction + 1);
+    for (int step = steps.firstStep(transaction); step < end; step++) {
+      int blocker = steps.isRead(step) ? blockerOfRead(step) : blockerOfAppend(step, transaction);
       if (blocker != READY) {
         return blocker;
       }
@@ -125,7 +125,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   }
 
   private int blockerOfRead(int step) {
-    int currentVersion = current[steps.key(step)];
+    int currentVersion = currentVersions[steps.key(step)];
     int version = versions[step];
     return currentVersion == version
         ? READY
@@ -133,7 +133,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   }
 
   private int blockerOfAppend(int step, int transaction) {
-    int currentVersion = current[steps.key(step)];
+    int currentVersion = currentVersions[steps.key(step)];
     int version = versions[step];
     if (currentVersion < version) {
       // an earlier append of the transaction itself is no obstacle
@@ -152,16 +152,16 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
 
   @Override
   public void apply(int transaction) {
-    for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
-      if (steps.reads(step)) {
+    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
+      if (steps.isRead(step)) {
         readers.remove(step);
       } else {
-        current[steps.key(step)] = versions[step] + 1;
+        currentVersions[steps.key(step)] = versions[step] + 1;
       }
     }
   }
 
-  /** The reads show the order of the appends, so that there is no choice. */
+  /** There is never an alternative: the reads fix the order of the appends. */
   @Override
   public int alternative(int transaction, int blocker) {
     return IMPOSSIBLE;

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * be removed, and put back in reverse order, in constant time (Knuth's dancing links).
  */
 final class OpenSteps {
-  private final int steps;
+  private final int stepCount;
 
   /**
    * The links of the circular lists: an entry for each step, followed by a sentinel for each list.
@@ -16,17 +16,17 @@ final class OpenSteps {
 
   private final int[] previous;
 
-  OpenSteps(int steps, int lists) {
-    this.steps = steps;
-    next = new int[steps + lists];
-    previous = new int[steps + lists];
+  OpenSteps(int stepCount, int listCount) {
+    this.stepCount = stepCount;
+    next = new int[stepCount + listCount];
+    previous = new int[stepCount + listCount];
     Arrays.setAll(next, at -> at);
     Arrays.setAll(previous, at -> at);
   }
 
   /** Adds a step at the end of a list. */
   void add(int list, int step) {
-    int sentinel = steps + list;
+    int sentinel = stepCount + list;
     next[step] = sentinel;
     previous[step] = previous[sentinel];
     restore(step);
@@ -45,7 +45,7 @@ final class OpenSteps {
 
   /** The first step of a list, or the sentinel if the list is empty; test with {@link #isStep}. */
   int first(int list) {
-    return next[steps + list];
+    return next[stepCount + list];
   }
 
   int after(int step) {
@@ -54,6 +54,6 @@ final class OpenSteps {
 
   /** Whether the index is a step, and not the sentinel at the end of a list. */
   boolean isStep(int step) {
-    return step < steps;
+    return step < stepCount;
   }
 }

@@ -27,10 +27,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   private final int[] writers;
 
   /** For each key, its version after the transactions that are already placed. */
-  private final int[] current;
+  private final int[] currentVersions;
 
   /** For each version that is or was current, the one before it. */
-  private final int[] overwritten;
+  private final int[] previousVersions;
 
   /**
    * The unplaced steps: a list of reads for each version, followed by a list of writes for each
@@ -38,13 +38,13 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    */
   private final OpenSteps unplaced;
 
-  /** For each transaction, the events between which it must have happened. */
-  private final int[] earliest;
+  /** For each transaction, the event bounds of its serialization point. */
+  private final int[] earliestEvent;
 
-  private final int[] latest;
+  private final int[] latestEvent;
 
-  /** For each version, the event after which its last reader must have happened. */
-  private final int[] lastRead;
+  /** For each version, a lower bound on its last reader's serialization point. */
+  private final int[] lastReadEvent;
 
   private int versionCount;
 
@@ -54,24 +54,24 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   RegisterStoreState(Transactions transactions) {
     this.transactions = transactions;
     steps = transactions.steps();
-    int keys = transactions.keys();
+    int keys = transactions.keyCount();
     versions = new int[steps.size()];
     Arrays.fill(versions, Values.NONE);
     writers = new int[steps.size() + keys];
-    current = new int[keys];
-    int[] writes = new int[transactions.values().size()];
+    currentVersions = new int[keys];
+    int[] writeByValue = new int[transactions.values().size()];
     for (int key = 0; key < keys; key++) {
-      numberVersions(key, writes);
+      numberVersions(key, writeByValue);
     }
-    overwritten = new int[versionCount];
-    lastRead = new int[versionCount];
-    earliest = new int[transactions.size()];
-    latest = new int[transactions.size()];
+    previousVersions = new int[versionCount];
+    lastReadEvent = new int[versionCount];
+    earliestEvent = new int[transactions.size()];
+    latestEvent = new int[transactions.size()];
     narrowIntervals();
     unplaced = new OpenSteps(steps.size(), versionCount + keys);
     for (int step = 0; step < versions.length; step++) {
       if (isRelevant(step)) {
-        unplaced.add(steps.reads(step) ? versions[step] : versionCount + steps.key(step), step);
+        unplaced.add(steps.isRead(step) ? versions[step] : versionCount + steps.key(step), step);
       }
     }
   }
@@ -79,30 +79,30 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   /**
    * Numbers the versions of a register.
    *
-   * @param writes a scratch array for the step that writes each value
+   * @param writeByValue a scratch array for the step that writes each value
    */
-  private void numberVersions(int key, int[] writes) {
-    Indices.Groups byKey = transactions.byKey();
+  private void numberVersions(int key, int[] writeByValue) {
+    Indices.Groups byKey = transactions.stepsByKey();
     int end = byKey.start(key + 1);
-    int initialValue = transactions.initial(key);
-    int initial = versionCount++;
-    current[key] = initial;
-    writers[initial] = Values.NONE;
+    int initialValue = transactions.initialValueId(key);
+    int initialVersion = versionCount++;
+    currentVersions[key] = initialVersion;
+    writers[initialVersion] = Values.NONE;
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
-      if (!steps.reads(step) && !steps.isWrittenAgain(step)) {
-        writes[steps.value(step)] = step;
+      if (!steps.isRead(step) && !steps.isWrittenAgain(step)) {
+        writeByValue[steps.value(step)] = step;
         writers[versionCount] = steps.transaction(step);
         versions[step] = versionCount++;
       }
     }
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
-      if (steps.reads(step) && steps.writesBefore(step) == 0) {
+      if (steps.isRead(step) && steps.writesBefore(step) == 0) {
         int value = steps.value(step);
-        int write = writes[value];
+        int write = writeByValue[value];
         if (value == initialValue) {
-          versions[step] = initial;
+          versions[step] = initialVersion;
         } else if (steps.value(write) == value && steps.writes(write, key)) {
           versions[step] = versions[write];
         } else {
@@ -117,29 +117,30 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    * from.
    */
   private void narrowIntervals() {
-    for (int number = 0; number < earliest.length; number++) {
-      earliest[number] = transactions.invoked(number);
-      latest[number] = transactions.completed(number);
+    for (int number = 0; number < earliestEvent.length; number++) {
+      earliestEvent[number] = transactions.invokedAt(number);
+      latestEvent[number] = transactions.completedAt(number);
     }
     for (int step = 0; step < versions.length; step++) {
       int writer = writerOfRead(step);
       if (writer != Values.NONE) {
         int reader = steps.transaction(step);
-        earliest[reader] = Math.max(earliest[reader], earliest[writer]);
+        earliestEvent[reader] = Math.max(earliestEvent[reader], earliestEvent[writer]);
       }
     }
     for (int step = versions.length - 1; step >= 0; step--) {
       int writer = writerOfRead(step);
       if (writer != Values.NONE) {
         int reader = steps.transaction(step);
-        latest[writer] = Math.min(latest[writer], latest[reader]);
-        lastRead[versions[step]] = Math.max(lastRead[versions[step]], earliest[reader]);
+        latestEvent[writer] = Math.min(latestEvent[writer], latestEvent[reader]);
+        lastReadEvent[versions[step]] =
+            Math.max(lastReadEvent[versions[step]], earliestEvent[reader]);
       }
     }
   }
 
   private int writerOfRead(int step) {
-    return steps.reads(step) && versions[step] != Values.NONE
+    return steps.isRead(step) && versions[step] != Values.NONE
         ? writers[versions[step]]
         : Values.NONE;
   }
@@ -149,7 +150,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    */
   private boolean isRelevant(int step) {
     return versions[step] != Values.NONE
-        && latest[steps.transaction(step)] != RecordedTransaction.NEVER;
+        && latestEvent[steps.transaction(step)] != RecordedTransaction.NEVER;
   }
 
   @Override
@@ -157,11 +158,11 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     if (isImpossible) {
       return IMPOSSIBLE;
     }
-    int end = steps.start(transaction + 1);
-    for (int step = steps.start(transaction); step < end; step++) {
+    int end = steps.firstStep(transaction + 1);
+    for (int step = steps.firstStep(transaction); step < end; step++) {
       if (versions[step] != Values.NONE) {
         int blocker =
-            steps.reads(step) ? blockerOfRead(step) : blockerOfWrite(step, transaction, now);
+            steps.isRead(step) ? blockerOfRead(step) : blockerOfWrite(step, transaction, now);
         if (blocker != READY) {
           return blocker;
         }
@@ -176,27 +177,29 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    */
   private int blockerOfRead(int step) {
     int version = versions[step];
-    boolean isCurrent = current[steps.key(step)] == version;
+    boolean isCurrent = currentVersions[steps.key(step)] == version;
     return isCurrent ? READY : writers[version] == Values.NONE ? IMPOSSIBLE : writers[version];
   }
 
   private int blockerOfWrite(int step, int transaction, int now) {
     int key = steps.key(step);
-    for (int at = unplaced.first(current[key]); unplaced.isStep(at); at = unplaced.after(at)) {
+    for (int at = unplaced.first(currentVersions[key]);
+        unplaced.isStep(at);
+        at = unplaced.after(at)) {
       if (steps.transaction(at) != transaction) {
         return steps.transaction(at);
       }
     }
     // Wait for writers that would otherwise come between this write and its last read.
-    int end = lastRead[versions[step]];
+    int end = lastReadEvent[versions[step]];
     for (int at = unplaced.first(versionCount + key);
         unplaced.isStep(at);
         at = unplaced.after(at)) {
       int other = steps.transaction(at);
-      if (transactions.invoked(other) > now) {
+      if (transactions.invokedAt(other) > now) {
         break;
       }
-      if (other != transaction && latest[other] < end) {
+      if (other != transaction && latestEvent[other] < end) {
         return other;
       }
     }
@@ -205,12 +208,12 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
 
   @Override
   public void apply(int transaction) {
-    for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
+    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
       if (isRelevant(step)) {
         unplaced.remove(step);
-        if (!steps.reads(step)) {
-          overwritten[versions[step]] = current[steps.key(step)];
-          current[steps.key(step)] = versions[step];
+        if (!steps.isRead(step)) {
+          previousVersions[versions[step]] = currentVersions[steps.key(step)];
+          currentVersions[steps.key(step)] = versions[step];
         }
       }
     }
@@ -218,11 +221,13 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
 
   @Override
   public void undo(int transaction) {
-    for (int step = steps.start(transaction + 1) - 1; step >= steps.start(transaction); step--) {
+    for (int step = steps.firstStep(transaction + 1) - 1;
+        step >= steps.firstStep(transaction);
+        step--) {
       if (isRelevant(step)) {
         unplaced.restore(step);
-        if (!steps.reads(step)) {
-          current[steps.key(step)] = overwritten[versions[step]];
+        if (!steps.isRead(step)) {
+          currentVersions[steps.key(step)] = previousVersions[versions[step]];
         }
       }
     }
@@ -235,24 +240,25 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   @Override
   public int alternative(int transaction, int blocker) {
     int alternative = IMPOSSIBLE;
-    for (int step = steps.start(transaction); step < steps.start(transaction + 1); step++) {
+    for (int step = steps.firstStep(transaction); step < steps.firstStep(transaction + 1); step++) {
       int version = versions[step];
       if (version == Values.NONE) {
         continue;
       }
-      if (steps.reads(step)) {
+      if (steps.isRead(step)) {
         if (writers[version] == blocker) {
           return IMPOSSIBLE;
         }
         continue;
       }
-      int currentVersion = current[steps.key(step)];
+      int currentVersion = currentVersions[steps.key(step)];
       for (int at = unplaced.first(currentVersion); unplaced.isStep(at); at = unplaced.after(at)) {
         if (steps.transaction(at) == blocker && alternative == IMPOSSIBLE) {
           int writer = writers[currentVersion];
           boolean isForced =
               writer == Values.NONE
-                  || latest[writer] < Math.max(earliest[transaction], lastRead[version]);
+                  || latestEvent[writer]
+                      < Math.max(earliestEvent[transaction], lastReadEvent[version]);
           alternative = isForced ? IMPOSSIBLE : writer;
         }
       }

@@ -26,13 +26,13 @@ public final class SerialOrderSearch {
 
   private final Transactions transactions;
   private final StoreState store;
-  private final LearnedOrder learned = new LearnedOrder();
+  private final LearnedOrder constraints = new LearnedOrder();
 
   /** The committed transactions in order of completion. */
   private final int[] byCompletion;
 
   private final int[] order;
-  private int size;
+  private int placedCount;
 
   /** The position of each transaction in the order; {@link #UNPLACED} if it has none. */
   private final int[] positions;
@@ -45,7 +45,7 @@ public final class SerialOrderSearch {
 
   private int depth;
   private final boolean[] isOnPath;
-  private long undone;
+  private long undoCount;
 
   /** The state of all keys after the transactions that are already placed. */
   interface StoreState {
@@ -64,12 +64,12 @@ public final class SerialOrderSearch {
     void apply(int transaction);
 
     /**
-     * A transaction before which the given one could have been placed, so that it would not need to
-     * wait for a blocker; {@link #IMPOSSIBLE} if there was no such choice.
+     * A placed transaction that could instead follow the given transaction, to avoid the wait for
+     * the blocker; {@link #IMPOSSIBLE} if there is none.
      */
     int alternative(int transaction, int blocker);
 
-    /** Takes back the transaction that was applied last. */
+    /** Undoes the last applied transaction. */
     void undo(int transaction);
   }
 
@@ -88,18 +88,18 @@ public final class SerialOrderSearch {
   }
 
   /**
-   * The transactions in an order that is likely to be strictly serializable, without those of
-   * unknown outcome that nobody saw; empty if none was found.
+   * Returns a probably strictly serializable order, omitting unobserved transactions of unknown
+   * outcome; empty if none was found.
    */
   public static Optional<int[]> search(Transactions transactions) {
     SerialOrderSearch search = new SerialOrderSearch(transactions);
     return search.tryPlaceAll()
-        ? Optional.of(Arrays.copyOf(search.order, search.size))
+        ? Optional.of(Arrays.copyOf(search.order, search.placedCount))
         : Optional.empty();
   }
 
   private boolean tryPlaceAll() {
-    long undoneMax = BASE_UNDOS + (long) UNDOS_PER_TRANSACTION * byCompletion.length;
+    long maxUndos = BASE_UNDOS + (long) UNDOS_PER_TRANSACTION * byCompletion.length;
     int next = 0;
     int farthest = 0;
     int changes = 0;
@@ -111,8 +111,8 @@ public final class SerialOrderSearch {
           farthest = next;
           changes = 0;
         }
-      } else if (changes++ < CHANGES_MAX && undone < undoneMax && backtrack()) {
-        next = size == 0 ? 0 : Math.min(next, completionIndices[size - 1]);
+      } else if (changes++ < CHANGES_MAX && undoCount < maxUndos && backtrack()) {
+        next = placedCount == 0 ? 0 : Math.min(next, completionIndices[placedCount - 1]);
       } else {
         return false;
       }
@@ -122,12 +122,12 @@ public final class SerialOrderSearch {
 
   /** Places a transaction after its blockers; if that fails, the path shows why. */
   private boolean tryPlace(int last, int completionIndex) {
-    int now = transactions.completed(last);
+    int now = transactions.completedAt(last);
     depth = 0;
     push(last);
     while (depth > 0) {
       int transaction = path[depth - 1];
-      int blocker = learned.blocker(transaction, positions);
+      int blocker = constraints.blocker(transaction, positions);
       if (blocker < 0) {
         blocker = store.blocker(transaction, now);
       }
@@ -135,15 +135,15 @@ public final class SerialOrderSearch {
         depth--;
         isOnPath[transaction] = false;
         store.apply(transaction);
-        positions[transaction] = size;
-        completionIndices[size] = completionIndex;
-        order[size++] = transaction;
+        positions[transaction] = placedCount;
+        completionIndices[placedCount] = completionIndex;
+        order[placedCount++] = transaction;
       } else if (blocker == StoreState.IMPOSSIBLE) {
         return false;
       } else {
         boolean isPossible =
             !isOnPath[blocker]
-                && transactions.invoked(blocker) < now
+                && transactions.invokedAt(blocker) < now
                 && !transactions.isAborted(blocker);
         push(blocker);
         if (!isPossible) {
@@ -163,25 +163,25 @@ public final class SerialOrderSearch {
   }
 
   /**
-   * Changes one of the choices that led to a failure, and takes back the transactions that were
-   * placed since then; returns false if there was no choice.
+   * Changes one choice that led to a failure, and undoes all later placements; returns false if
+   * there was no choice.
    */
   private boolean backtrack() {
     for (int at = startOfCycle(); at < depth - 1; at++) {
       int other = store.alternative(path[at], path[at + 1]);
-      learned.propose(path[at], path[at + 1], other, other < 0 ? UNPLACED : positions[other]);
+      constraints.propose(path[at], path[at + 1], other, other < 0 ? UNPLACED : positions[other]);
     }
     while (depth > 0) {
       isOnPath[path[--depth]] = false;
     }
-    int place = learned.applyProposal();
-    while (place >= 0 && size > place) {
-      int last = order[--size];
+    int position = constraints.applyProposal();
+    while (position >= 0 && placedCount > position) {
+      int last = order[--placedCount];
       positions[last] = UNPLACED;
-      undone++;
+      undoCount++;
       store.undo(last);
     }
-    return place != LearnedOrder.NO_CHOICE;
+    return position != LearnedOrder.NO_CHOICE;
   }
 
   /** The index in the path where a cycle begins; 0 if the path has none. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param initial the value of every register; null for nil; or a map of values by register name
  */
 public record InitialValues(@Nullable Object initial, NilReads nilReads) {
-  @Nullable Object of(Object key) {
+  @Nullable Object forKey(Object key) {
     return initial instanceof Map<?, ?> byName ? byName.get(String.valueOf(key)) : initial;
   }
 }

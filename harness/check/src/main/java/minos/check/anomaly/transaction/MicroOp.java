@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * An operation within a transaction: read, write or append.
  *
- * @param key the number of the key
- * @param valueId the number of the value; {@link Values#NONE} if it is not known yet
- * @param value what was read (null for nil), written or appended
+ * @param key the key's id
+ * @param valueId the value's id; {@link Values#NONE} if not assigned yet
+ * @param value the value read (null for nil), written or appended
  */
-public record MicroOp(boolean reads, int key, int valueId, @Nullable Object value) {
+public record MicroOp(boolean isRead, int key, int valueId, @Nullable Object value) {
 
   public boolean writes(int toKey) {
-    return !reads && key == toKey;
+    return !isRead && key == toKey;
   }
 
   /** The list that a read returned; nil counts as an empty list. */
@@ -23,6 +23,6 @@ public record MicroOp(boolean reads, int key, int valueId, @Nullable Object valu
   }
 
   public MicroOp withValue(@Nullable Object other) {
-    return new MicroOp(reads, key, Values.NONE, other);
+    return new MicroOp(isRead, key, Values.NONE, other);
   }
 }

@@ -6,8 +6,8 @@ import java.util.List;
  * A transaction as its client recorded it.
  *
  * @param number from 0, in order of invocation
- * @param invoked the position of its invocation among all events
- * @param completed the position of its completion; {@link #NEVER} unless it committed
+ * @param invokedAt the position of its invocation among all events
+ * @param completedAt the position of its completion; {@link #NEVER} unless it committed
  * @param steps all steps with their results if it committed; otherwise only its writes
  */
 public record RecordedTransaction(
@@ -15,8 +15,8 @@ public record RecordedTransaction(
     boolean isCommitted,
     boolean isAborted,
     int process,
-    int invoked,
-    int completed,
+    int invokedAt,
+    int completedAt,
     List<MicroOp> steps) {
   public static final int NEVER = Integer.MAX_VALUE;
 }

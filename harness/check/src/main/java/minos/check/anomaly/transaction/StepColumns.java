@@ -4,70 +4,70 @@ import java.util.Arrays;
 
 /**
  * The steps (reads and writes) of all transactions in arrays, since a million transactions would
- * need gigabytes as objects. A step is known by its index; those of a transaction are adjacent.
+ * need gigabytes as objects. Steps are identified by index; a transaction's steps are adjacent.
  */
 public final class StepColumns {
   private static final int CAPACITY_MIN = 16;
 
-  private int transactions;
+  private int transactionCount;
   private int size;
 
   /** For each transaction, the index of its first step. */
   private int[] starts;
 
-  /** Twice the number of the step's key, plus one if the step reads. */
+  /** For each step: {@code 2 * key + (isRead ? 1 : 0)}. */
   private int[] accesses;
 
   private int[] values;
 
   /** The transaction of each step. */
-  private int[] owners;
+  private int[] transactionByStep;
 
   /**
    * Creates empty columns.
    *
-   * @param transactions the maximum number of transactions
+   * @param transactionCount the maximum number of transactions
    */
-  StepColumns(int transactions) {
-    int capacity = Math.max(CAPACITY_MIN, transactions);
+  StepColumns(int transactionCount) {
+    int capacity = Math.max(CAPACITY_MIN, transactionCount);
     starts = new int[capacity + 1];
     accesses = new int[2 * capacity];
     values = new int[2 * capacity];
-    owners = new int[2 * capacity];
+    transactionByStep = new int[2 * capacity];
   }
 
   /** Adds a step to the transaction that {@link #endTransaction} will complete. */
-  void add(boolean reads, int key, int value) {
+  void add(boolean isRead, int key, int value) {
     if (size == accesses.length) {
       int capacity = size + (size >> 1);
       accesses = Arrays.copyOf(accesses, capacity);
       values = Arrays.copyOf(values, capacity);
-      owners = Arrays.copyOf(owners, capacity);
+      transactionByStep = Arrays.copyOf(transactionByStep, capacity);
     }
-    accesses[size] = 2 * key + (reads ? 1 : 0);
-    owners[size] = transactions;
+    accesses[size] = 2 * key + (isRead ? 1 : 0);
+    transactionByStep[size] = transactionCount;
     values[size++] = value;
   }
 
   /** Completes a transaction; the next step belongs to the next one. */
   void endTransaction() {
-    starts[++transactions] = size;
+    starts[++transactionCount] = size;
   }
 
   public int size() {
     return size;
   }
 
-  /** The index of a transaction's first step; its last one precedes the start of the next. */
-  public int start(int transaction) {
+  /** The index of a transaction's first step; its range ends where the next transaction starts. */
+  public int firstStep(int transaction) {
     return starts[transaction];
   }
 
   public int transaction(int step) {
-    return owners[step];
+    return transactionByStep[step];
   }
 
-  public boolean reads(int step) {
+  public boolean isRead(int step) {
     return (accesses[step] & 1) == 1;
   }
 
@@ -75,7 +75,7 @@ public final class StepColumns {
     return accesses[step] >> 1;
   }
 
-  /** The number of the value that was read or written. */
+  /** The id of the value read or written. */
   public int value(int step) {
     return values[step];
   }
@@ -89,7 +89,7 @@ public final class StepColumns {
   public int writesBefore(int step) {
     int key = key(step);
     int before = 0;
-    for (int at = starts[owners[step]]; at < step; at++) {
+    for (int at = starts[transactionByStep[step]]; at < step; at++) {
       before += writes(at, key) ? 1 : 0;
     }
     return before;
@@ -98,7 +98,7 @@ public final class StepColumns {
   /** Whether the transaction writes the step's key again later. */
   public boolean isWrittenAgain(int step) {
     int key = key(step);
-    int end = starts[owners[step] + 1];
+    int end = starts[transactionByStep[step] + 1];
     for (int at = step + 1; at < end; at++) {
       if (writes(at, key)) {
         return true;

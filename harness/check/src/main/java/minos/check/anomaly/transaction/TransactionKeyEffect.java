@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionKeyEffect {
   private final int key;
-  private final List<@Nullable Object> written = new ArrayList<>();
+  private final List<@Nullable Object> writtenValues = new ArrayList<>();
   private boolean hasExternalRead;
   private @Nullable Object externalValue;
   private boolean hasRead;
@@ -29,26 +29,26 @@ public final class TransactionKeyEffect {
 
   /** Returns the effects of a transaction, one for each key. */
   public static Collection<TransactionKeyEffect> of(
-      RecordedTransaction transaction, boolean lists) {
-    Map<Integer, TransactionKeyEffect> accesses = new LinkedHashMap<>();
+      RecordedTransaction transaction, boolean areLists) {
+    Map<Integer, TransactionKeyEffect> effects = new LinkedHashMap<>();
     for (MicroOp step : transaction.steps()) {
-      TransactionKeyEffect access = accesses.computeIfAbsent(step.key(), TransactionKeyEffect::new);
-      if (!step.reads()) {
-        access.write(step.value());
+      TransactionKeyEffect effect = effects.computeIfAbsent(step.key(), TransactionKeyEffect::new);
+      if (!step.isRead()) {
+        effect.write(step.value());
       } else if (transaction.isCommitted()) {
-        access.read(lists ? step.list() : step.value(), lists);
+        effect.read(areLists ? step.list() : step.value(), areLists);
       }
     }
-    return List.copyOf(accesses.values()); // the map would need much more memory
+    return List.copyOf(effects.values()); // the map would need much more memory
   }
 
   private void write(@Nullable Object value) {
-    written.add(value);
+    writtenValues.add(value);
     writesSinceRead++;
   }
 
-  private void read(@Nullable Object value, boolean lists) {
-    if (lists && value instanceof List<?> list) {
+  private void read(@Nullable Object value, boolean areLists) {
+    if (areLists && value instanceof List<?> list) {
       readList(list);
     } else {
       readRegister(value);
@@ -60,7 +60,7 @@ public final class TransactionKeyEffect {
 
   private void readRegister(@Nullable Object value) {
     if (writesSinceRead > 0 || hasRead) {
-      Object expected = writesSinceRead > 0 ? written.getLast() : lastRead;
+      Object expected = writesSinceRead > 0 ? writtenValues.getLast() : lastRead;
       if (!Objects.equals(expected, value)) {
         recordContradiction(value, String.valueOf(expected));
       }
@@ -72,17 +72,18 @@ public final class TransactionKeyEffect {
 
   private void readList(List<?> list) {
     List<@Nullable Object> ownAppends =
-        written.subList(written.size() - writesSinceRead, written.size());
-    int before = list.size() - ownAppends.size();
-    boolean endsWithOwn = before >= 0 && list.subList(before, list.size()).equals(ownAppends);
+        writtenValues.subList(writtenValues.size() - writesSinceRead, writtenValues.size());
+    int prefixLength = list.size() - ownAppends.size();
+    boolean endsWithOwn =
+        prefixLength >= 0 && list.subList(prefixLength, list.size()).equals(ownAppends);
     if (hasRead) {
       List<?> base = (List<?>) Objects.requireNonNull(lastRead);
-      if (!endsWithOwn || !list.subList(0, before).equals(base)) {
+      if (!endsWithOwn || !list.subList(0, prefixLength).equals(base)) {
         recordContradiction(
             list, ownAppends.isEmpty() ? base.toString() : base + " followed by " + ownAppends);
       }
     } else if (endsWithOwn) {
-      externalValue = list.subList(0, before);
+      externalValue = list.subList(0, prefixLength);
       hasExternalRead = true;
     } else {
       recordContradiction(list, "a list that ends with " + ownAppends);
@@ -90,7 +91,7 @@ public final class TransactionKeyEffect {
   }
 
   private void recordContradiction(@Nullable Object read, String expected) {
-    changedBeforeWrite |= written.isEmpty();
+    changedBeforeWrite |= writtenValues.isEmpty();
     if (contradiction == null) {
       contradiction =
           "%s, but its own earlier reads and writes imply %s"
@@ -121,12 +122,12 @@ public final class TransactionKeyEffect {
   }
 
   /** The values that the transaction wrote to the key, in order. */
-  public List<@Nullable Object> written() {
-    return written;
+  public List<@Nullable Object> writtenValues() {
+    return writtenValues;
   }
 
   public boolean writes() {
-    return !written.isEmpty();
+    return !writtenValues.isEmpty();
   }
 
   /** Whether the transaction read two values of the key and then wrote it. */

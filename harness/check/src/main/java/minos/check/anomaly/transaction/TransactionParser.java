@@ -8,8 +8,8 @@ import minos.model.NilReads;
 
 /**
  * Parses the values of operations as transactions. Each is a list of {@code ["append", key, value]}
- * or {@code ["w", key, value]}, and {@code ["r", key, found]}; {@code read} and {@code write} are
- * other names.
+ * or {@code ["w", key, value]}, and {@code ["r", key, result]}; {@code read} and {@code write} are
+ * aliases.
  */
 public final class TransactionParser {
   private static final String FORMAT_HINT =
@@ -17,11 +17,11 @@ public final class TransactionParser {
 
   private final Columns columns;
   private final Values values;
-  private final boolean isNilKnown;
+  private final boolean nilMeansAbsent;
   private final StepColumns steps;
   private final DenseNumbering keys = new DenseNumbering();
 
-  /** The numbers of the names of steps; {@link Values#NONE} if no step has the name. */
+  /** The value ids of the step names; {@link Values#NONE} for an unused name. */
   private final int[] readNames;
 
   private final int[] writeNames;
@@ -34,7 +34,7 @@ public final class TransactionParser {
   private TransactionParser(Columns columns, int size, NilReads nilReads) {
     this.columns = columns;
     values = columns.values();
-    isNilKnown = nilReads == NilReads.ABSENT;
+    nilMeansAbsent = nilReads == NilReads.ABSENT;
     steps = new StepColumns(size);
     readNames = new int[] {values.find("r"), values.find("read")};
     writeNames = new int[] {values.find("w"), values.find("write")};
@@ -56,10 +56,10 @@ public final class TransactionParser {
     for (int operation : all) {
       parser.add(operation);
     }
-    return parser.transactions(all, initialValues, noun);
+    return parser.build(all, initialValues, noun);
   }
 
-  private Transactions transactions(int[] operations, InitialValues initialValues, String noun) {
+  private Transactions build(int[] operations, InitialValues initialValues, String noun) {
     if (hasAppends && hasWrites) {
       throw new IllegalArgumentException(
           "some transactions append and some write; a history must have only one of the two");
@@ -111,9 +111,9 @@ public final class TransactionParser {
       throw badInput(operation, FORMAT_HINT + "; a step is " + values.get(step));
     }
     hasLists |= values.isList(value);
-    int number = keys.of(key);
-    if (!isRead || (committed && (value != Values.NIL || isNilKnown))) {
-      steps.add(isRead, number, value);
+    int keyId = keys.intern(key);
+    if (!isRead || (committed && (value != Values.NIL || nilMeansAbsent))) {
+      steps.add(isRead, keyId, value);
     }
   }
 

@@ -25,11 +25,11 @@ public final class TransactionSteps {
   }
 
   /** The number of different keys that steps name; 0 if there are no transactions. */
-  public int keys() {
+  public int countKeys() {
     DenseNumbering keys = new DenseNumbering();
     for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
       for (int step : steps(columns.argument(operation))) {
-        keys.of((long) columns.key(operation) << 32 | values.second(nameAndKey(step)));
+        keys.intern((long) columns.key(operation) << 32 | values.second(nameAndKey(step)));
       }
     }
     return keys.size();
@@ -60,13 +60,13 @@ public final class TransactionSteps {
    * Finds the completed step that matches an invoked step, at or after the given index, and removes
    * it from the candidates; returns false if there is none.
    */
-  private boolean consumeMatch(int invoked, int[] completed, int place) {
-    for (int at = place; at < completed.length; at++) {
+  private boolean consumeMatch(int invoked, int[] completed, int fromIndex) {
+    for (int at = fromIndex; at < completed.length; at++) {
       int step = completed[at];
       if (isRead(invoked) == isRead(step)
           && values.second(nameAndKey(invoked)) == values.second(nameAndKey(step))
           && (isRead(invoked) || values.last(invoked) == values.last(step))) {
-        completed[at] = completed[place];
+        completed[at] = completed[fromIndex];
         return true;
       }
     }

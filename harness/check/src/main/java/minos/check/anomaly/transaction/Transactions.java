@@ -15,24 +15,24 @@ import minos.history.Values;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactions of one database, numbered from 0 in order of invocation, in columns. Objects for
- * them are only created where a history needs more than {@link
- * minos.check.anomaly.serial.SerialOrderSearch}.
+ * The transactions of one database, stored in columns and numbered from 0 in invocation order.
+ * Objects are created only if {@link minos.check.anomaly.serial.SerialOrderSearch} does not
+ * suffice.
  */
 public final class Transactions {
   /**
    * A write of a transaction.
    *
    * @param index its index among the transaction's writes to the key
-   * @param last whether it is the last of these writes
+   * @param isLast whether it is the last of these writes
    */
-  public record Write(int transaction, int index, boolean last) {}
+  public record Write(int transaction, int index, boolean isLast) {}
 
   /**
-   * What the history says about its transactions, apart from their steps.
+   * The data of the transactions, apart from their steps.
    *
    * @param operations for each transaction, its operation in the columns
-   * @param keys for each key, the number of its name among the values of the columns
+   * @param keyIds maps each key id to the value id of its name
    * @param hasReads whether any committed transaction has a read
    * @param noun the word for a transaction in messages
    */
@@ -41,7 +41,7 @@ public final class Transactions {
       Columns columns,
       InitialValues initialValues,
       int[] operations,
-      DenseNumbering keys,
+      DenseNumbering keyIds,
       boolean areLists,
       boolean hasReads,
       String noun) {}
@@ -51,14 +51,14 @@ public final class Transactions {
   private final int[] operations;
   private final Values values;
   private final StepColumns steps;
-  private final Indices.Groups byKey;
+  private final Indices.Groups stepsByKey;
   private final WriteIndex writes;
   private @Nullable List<RecordedTransaction> all;
 
   /**
    * Indexes the steps by key.
    *
-   * @param values the values whose numbers the steps use
+   * @param values the table of the steps' value ids
    */
   Transactions(Source source, Values values, StepColumns steps) {
     this.source = source;
@@ -66,7 +66,7 @@ public final class Transactions {
     operations = source.operations();
     this.values = values;
     this.steps = steps;
-    byKey = Indices.grouped(steps.size(), source.keys().size(), steps::key);
+    stepsByKey = Indices.grouped(steps.size(), source.keyIds().size(), steps::key);
     writes = new WriteIndex(this);
   }
 
@@ -81,7 +81,7 @@ public final class Transactions {
     for (List<MicroOp> transaction : changed) {
       for (MicroOp step : transaction) {
         int value = step.valueId() == Values.NONE ? newValues.of(step.value()) : step.valueId();
-        newSteps.add(step.reads(), step.key(), value);
+        newSteps.add(step.isRead(), step.key(), value);
       }
       newSteps.endTransaction();
     }
@@ -107,11 +107,11 @@ public final class Transactions {
   }
 
   /** The steps of each key, in order of invocation. */
-  public Indices.Groups byKey() {
-    return byKey;
+  public Indices.Groups stepsByKey() {
+    return stepsByKey;
   }
 
-  /** The values whose numbers the steps use. */
+  /** The table of the steps' value ids. */
   public Values values() {
     return values;
   }
@@ -133,16 +133,16 @@ public final class Transactions {
     return columns.operation(operations[transaction]);
   }
 
-  /** The place of a transaction's invocation among all events. */
-  public int invoked(int transaction) {
+  /** The event position of a transaction's invocation. */
+  public int invokedAt(int transaction) {
     return columns.invoked(operations[transaction]);
   }
 
   /**
-   * The place of a transaction's completion among all events; {@link RecordedTransaction#NEVER}
-   * unless it committed.
+   * The event position of a transaction's completion; {@link RecordedTransaction#NEVER} unless it
+   * committed.
    */
-  public int completed(int transaction) {
+  public int completedAt(int transaction) {
     return isCommitted(transaction)
         ? columns.completed(operations[transaction])
         : RecordedTransaction.NEVER;
@@ -150,7 +150,7 @@ public final class Transactions {
 
   /** The committed transactions in order of completion. */
   public int[] byCompletion() {
-    return Indices.sorted(Indices.where(size(), this::isCommitted), this::completed);
+    return Indices.sorted(Indices.where(size(), this::isCommitted), this::completedAt);
   }
 
   /** All transactions as objects, which need much memory. */
@@ -166,18 +166,18 @@ public final class Transactions {
   }
 
   private RecordedTransaction create(int number) {
-    List<MicroOp> microOps = new ArrayList<>(steps.start(number + 1) - steps.start(number));
-    for (int step = steps.start(number); step < steps.start(number + 1); step++) {
+    List<MicroOp> microOps = new ArrayList<>(steps.firstStep(number + 1) - steps.firstStep(number));
+    for (int step = steps.firstStep(number); step < steps.firstStep(number + 1); step++) {
       int value = steps.value(step);
-      microOps.add(new MicroOp(steps.reads(step), steps.key(step), value, values.get(value)));
+      microOps.add(new MicroOp(steps.isRead(step), steps.key(step), value, values.get(value)));
     }
     return new RecordedTransaction(
         number,
         isCommitted(number),
         isAborted(number),
         process(number),
-        invoked(number),
-        completed(number),
+        invokedAt(number),
+        completedAt(number),
         microOps);
   }
 
@@ -189,39 +189,39 @@ public final class Transactions {
         .orElseThrow();
   }
 
-  public int keys() {
-    return source.keys().size();
+  public int keyCount() {
+    return source.keyIds().size();
   }
 
   public Object key(int number) {
-    return Objects.requireNonNull(columns.values().get((int) source.keys().key(number)));
+    return Objects.requireNonNull(columns.values().get((int) source.keyIds().key(number)));
   }
 
-  /** The number of a register's initial value; {@link Values#NONE} if it does not occur. */
-  public int initial(int key) {
-    return values.find(source.initialValues().of(key(key)));
+  /** The id of a register's initial value; {@link Values#NONE} if the history lacks that value. */
+  public int initialValueId(int key) {
+    return values.find(source.initialValues().forKey(key(key)));
   }
 
   /** Whether the value is the initial value of a register. */
   public boolean isInitial(int key, @Nullable Object value) {
-    return !areLists() && Objects.equals(value, source.initialValues().of(key(key)));
+    return !areLists() && Objects.equals(value, source.initialValues().forKey(key(key)));
   }
 
   /** The last write of a value to a key; empty if there is none. */
-  public Optional<Write> writer(int key, @Nullable Object value) {
-    return writes.writer(key, values.find(value));
+  public Optional<Write> findWrite(int key, @Nullable Object value) {
+    return writes.findWrite(key, values.find(value));
   }
 
   /**
-   * Whether a value was written several times, or is also the initial value, so that a read may
-   * have seen any of these.
+   * Whether reads of a value are ambiguous: it was written several times, or is also the initial
+   * value.
    */
   public boolean isRepeated(int key, @Nullable Object value) {
     return writes.isRepeated(key, values.find(value));
   }
 
-  public boolean hasRepeated() {
-    return writes.hasRepeated();
+  public boolean hasRepeatedValues() {
+    return writes.hasRepeatedValues();
   }
 
   /** The transaction that completed last; for an uncommitted transaction, its invocation counts. */
@@ -229,14 +229,14 @@ public final class Transactions {
     return candidates.stream()
         .max(
             Comparator.comparingInt(
-                number -> isCommitted(number) ? completed(number) : invoked(number)))
+                number -> isCommitted(number) ? completedAt(number) : invokedAt(number)))
         .orElseThrow();
   }
 
   /** Formats a transaction, such as {@code process 3's txn (ops 12-17)}. */
   public Reason describe(int number) {
     String outcome = isCommitted(number) ? "" : isAborted(number) ? "aborted" : "outcome unknown";
-    return Reason.naming(operation(number), source.noun(), outcome);
+    return Reason.ofOperation(operation(number), source.noun(), outcome);
   }
 
   /**
@@ -244,7 +244,7 @@ public final class Transactions {
    * empty.
    */
   public String lateWriteHint(int writer, int reader) {
-    return columns.hasRealTime() && get(writer).invoked() > get(reader).completed()
+    return columns.hasRealTime() && get(writer).invokedAt() > get(reader).completedAt()
         ? ", and this only write of it began after the read had ended; so the value may be left"
             + " from an earlier run"
         : "";

@@ -13,12 +13,11 @@ import org.jspecify.annotations.Nullable;
 final class WriteIndex {
   private final StepColumns steps;
 
-  /** Keys with values that were written several times, or are also the initial value. */
+  /** The (key, value) pairs that were written several times, or repeat the initial value. */
   private final Set<Long> repeated = new HashSet<>();
 
   /**
-   * Numbers the pairs of a key and a written value; filled when somebody asks for a write, since
-   * most histories do not need it.
+   * Ids of the written (key, value) pairs; filled lazily, since most histories do not need them.
    */
   private final DenseNumbering pairIds = new DenseNumbering();
 
@@ -27,13 +26,13 @@ final class WriteIndex {
 
   WriteIndex(Transactions transactions) {
     steps = transactions.steps();
-    Indices.Groups byKey = transactions.byKey();
+    Indices.Groups byKey = transactions.stepsByKey();
     int[] writtenTo = new int[transactions.values().size()];
-    for (int key = 0; key < transactions.keys(); key++) {
-      int initial = transactions.areLists() ? Values.NONE : transactions.initial(key);
+    for (int key = 0; key < transactions.keyCount(); key++) {
+      int initial = transactions.areLists() ? Values.NONE : transactions.initialValueId(key);
       for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
         int step = byKey.member(at);
-        if (!steps.reads(step)) {
+        if (!steps.isRead(step)) {
           int value = steps.value(step);
           if (value == initial || writtenTo[value] == key + 1) {
             repeated.add(pair(key, value));
@@ -48,7 +47,7 @@ final class WriteIndex {
     return (long) key << 32 | value;
   }
 
-  boolean hasRepeated() {
+  boolean hasRepeatedValues() {
     return !repeated.isEmpty();
   }
 
@@ -57,23 +56,23 @@ final class WriteIndex {
   }
 
   /** The last write of a value to a key; empty if there is none. */
-  Optional<Write> writer(int key, int value) {
+  Optional<Write> findWrite(int key, int value) {
     if (value == Values.NONE) {
       return Optional.empty();
     }
     if (latestWrite == null) {
       latestWrite = new int[steps.size()];
       for (int step = 0; step < steps.size(); step++) {
-        if (!steps.reads(step)) {
-          latestWrite[pairIds.of(pair(steps.key(step), steps.value(step)))] = step;
+        if (!steps.isRead(step)) {
+          latestWrite[pairIds.intern(pair(steps.key(step), steps.value(step)))] = step;
         }
       }
     }
-    int number = pairIds.find(pair(key, value));
-    if (number < 0) {
+    int pairId = pairIds.find(pair(key, value));
+    if (pairId < 0) {
       return Optional.empty();
     }
-    int step = latestWrite[number];
+    int step = latestWrite[pairId];
     return Optional.of(
         new Write(steps.transaction(step), steps.writesBefore(step), !steps.isWrittenAgain(step)));
   }

@@ -10,7 +10,7 @@ import minos.check.calls.Calls;
 import minos.check.proof.Certificate;
 import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.SpecializedAlgorithm.Contradiction;
-import minos.check.special.SpecializedAlgorithm.Forgettable;
+import minos.check.special.SpecializedAlgorithm.Discardable;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.Indices;
@@ -35,7 +35,7 @@ record CollectionCalls(
    * Collects the calls; empty if some call is of another kind, or if the result of a read is no
    * list of distinct elements.
    */
-  static Optional<CollectionCalls> of(Calls calls, String add) {
+  static Optional<CollectionCalls> of(Calls calls, String addName) {
     Columns columns = calls.columns();
     DenseNumbering numbers = new DenseNumbering();
     int[] element = new int[calls.size()];
@@ -47,8 +47,8 @@ record CollectionCalls(
       String f = calls.f(call);
       element[call] = NONE;
       read[call] = NOTHING;
-      if (f.equals(add) && columns.argument(op) != Values.NIL) {
-        element[call] = numbers.of(columns.argument(op));
+      if (f.equals(addName) && columns.argument(op) != Values.NIL) {
+        element[call] = numbers.intern(columns.argument(op));
       } else if (!f.equals("read")) {
         return Optional.empty();
       } else if (!calls.isCrashed(call) && columns.result(op) != Values.NIL) {
@@ -60,7 +60,8 @@ record CollectionCalls(
         reads[count++] = call;
       }
     }
-    int[][] adders = Indices.grouped(element.length, numbers.size(), call -> element[call]).split();
+    int[][] adders =
+        Indices.grouped(element.length, numbers.size(), call -> element[call]).toArrays();
     return Optional.of(
         new CollectionCalls(calls, element, read, Arrays.copyOf(reads, count), adders));
   }
@@ -70,25 +71,24 @@ record CollectionCalls(
     for (int i = 0; i < found.length; i++) {
       int value = values.find(list.get(i));
       // A value without a number gets a negative key, which differs from all numbered values.
-      found[i] = numbers.of(value == Values.NONE ? -1L - i : value);
+      found[i] = numbers.intern(value == Values.NONE ? -1L - i : value);
     }
     return found;
   }
 
   /** The reads that returned before an event, the shortest result first. */
-  int[] shortestFirst(int limit) {
-    int[] returned = IntStream.of(reads).filter(call -> calls.returned()[call] <= limit).toArray();
+  int[] readsBySize(int lastRank) {
+    int[] returned =
+        IntStream.of(reads).filter(call -> calls.returned()[call] <= lastRank).toArray();
     return Indices.sorted(returned, call -> readResults[call].length);
   }
 
-  /**
-   * The place in a read of an element whose addition had not begun; {@link #NONE} if there is none.
-   */
-  int indexOfUnadded(int call, int limit) {
-    for (int place = 0; place < readResults[call].length; place++) {
-      int[] added = adders[readResults[call][place]];
-      if (added.length == 0 || calls.invoked()[added[0]] > limit) {
-        return place;
+  /** The index of a read's first element whose addition had not begun; or {@link #NONE}. */
+  int indexOfUnadded(int call, int lastRank) {
+    for (int index = 0; index < readResults[call].length; index++) {
+      int[] added = adders[readResults[call][index]];
+      if (added.length == 0 || calls.invoked()[added[0]] > lastRank) {
+        return index;
       }
     }
     return NONE;
@@ -103,7 +103,7 @@ record CollectionCalls(
   }
 
   /** An element of one read that another one lacks; or {@link #NONE}. */
-  int missing(int one, int other) {
+  int missingElement(int one, int other) {
     BitSet difference = elements(one);
     difference.andNot(elements(other));
     return difference.nextSetBit(0);
@@ -120,14 +120,13 @@ record CollectionCalls(
   }
 
   /**
-   * Returns the additions of all elements that the longest read before an event found, and all
-   * reads that found no more. Later reads find at least as much, in the same order, and all other
-   * elements are added after that read. So later calls can be checked with its result as the
-   * initial state.
+   * Let R be the longest read before an event. Returns the additions of R's elements, and all reads
+   * no longer than R. Later reads extend R, and all other elements are added after R, so R's result
+   * can serve as the initial state.
    *
    * @param rank the event's rank; calls that began before it have returned or never will
    */
-  Forgettable forgettable(int rank) {
+  Discardable discardable(int rank) {
     int longest = NONE;
     for (int call : reads) {
       boolean hasReturned = calls.returned()[call] < rank;
@@ -137,33 +136,33 @@ record CollectionCalls(
       }
     }
     if (longest == NONE) {
-      return Forgettable.NONE;
+      return Discardable.NONE;
     }
     BitSet found = elements(longest);
-    BitSet past = new BitSet();
+    BitSet discarded = new BitSet();
     for (int call = 0; call < element.length; call++) {
-      boolean puts = element[call] != NONE;
-      past.set(
+      boolean isAdd = element[call] != NONE;
+      discarded.set(
           call,
-          puts
+          isAdd
               ? found.get(element[call])
               : readResults[call].length <= readResults[longest].length);
     }
     Columns columns = calls.columns();
     Object resultingState = columns.values().get(columns.result(calls.op()[longest]));
-    return new Forgettable(past, Optional.ofNullable(resultingState));
+    return new Discardable(discarded, Optional.ofNullable(resultingState));
   }
 
   /** Creates the contradiction that a read found an element before its addition had begun. */
-  Contradiction unaddedContradiction(int call, int limit) {
-    int place = indexOfUnadded(call, limit);
-    int[] putters = adders[readResults[call][place]];
-    int late = putters.length == 0 ? SpecializedAlgorithm.NO_CALL : putters[0];
+  Contradiction unaddedContradiction(int call, int lastRank) {
+    int index = indexOfUnadded(call, lastRank);
+    int[] addCalls = adders[readResults[call][index]];
+    int late = addCalls.length == 0 ? SpecializedAlgorithm.NO_CALL : addCalls[0];
 
     Object value =
         calls.columns().values().get(calls.columns().result(calls.op()[call]))
                 instanceof List<?> found
-            ? found.get(place)
+            ? found.get(index)
             : null;
     return Contradiction.of(
         new Certificate.Unfounded(
@@ -177,7 +176,7 @@ record CollectionCalls(
   /** Creates the contradiction that each of two reads lacks an element that the other found. */
   Contradiction incompatibleReads(int one, int other) {
     int[] puts =
-        IntStream.of(missing(one, other), missing(other, one))
+        IntStream.of(missingElement(one, other), missingElement(other, one))
             .filter(id -> id != NONE)
             .map(id -> adders[id][0])
             .toArray();

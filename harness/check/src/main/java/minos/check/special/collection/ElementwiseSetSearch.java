@@ -30,7 +30,7 @@ public final class ElementwiseSetSearch {
   private static final int ABSENT = 0;
   private static final int PRESENT = 1;
 
-  /** Number of kinds: each combines what a call finds and what it leaves, if anything. */
+  /** The number of (expected, written) pairs; each side is absent, present or any. */
   private static final int KINDS = 9;
 
   private final Calls calls;
@@ -47,9 +47,9 @@ public final class ElementwiseSetSearch {
     this.calls = calls;
     this.kind = kind;
     indexInElement = new int[calls.size()];
-    callsOf = Indices.grouped(element.length, elements, call -> element[call]).split();
+    callsOf = Indices.grouped(element.length, elements, call -> element[call]).toArrays();
     int[] events = calls.events();
-    ranks = Indices.grouped(events.length, elements, rank -> element[events[rank] >> 1]).split();
+    ranks = Indices.grouped(events.length, elements, rank -> element[events[rank] >> 1]).toArrays();
   }
 
   /**
@@ -65,7 +65,7 @@ public final class ElementwiseSetSearch {
       if (columns.argument(op) == Values.NIL) {
         return Optional.empty();
       }
-      element[call] = numbers.of(columns.argument(op));
+      element[call] = numbers.intern(columns.argument(op));
       try {
         Optional<Integer> known = kind(calls, call);
         if (known.isEmpty()) {
@@ -115,29 +115,29 @@ public final class ElementwiseSetSearch {
    * Returns the kind of an addition or removal; a call that does not change the element counts as a
    * read.
    */
-  private static int updateKind(Optional<Integer> found, int written) {
-    int finds = found.orElse(RegisterTransitions.ANY);
-    return kind(finds, finds == written ? RegisterTransitions.ANY : written);
+  private static int updateKind(Optional<Integer> expected, int written) {
+    int expectedState = expected.orElse(RegisterTransitions.ANY);
+    return kind(expectedState, expectedState == written ? RegisterTransitions.ANY : written);
   }
 
-  private static int kind(int found, int written) {
-    return 3 * (found + 1) + written + 1;
+  private static int kind(int expected, int written) {
+    return 3 * (expected + 1) + written + 1;
   }
 
-  public boolean observes() {
+  public boolean observesState() {
     return IntStream.range(0, kind.length)
         .anyMatch(call -> !calls.isCrashed(call) && kind[call] / 3 - 1 != RegisterTransitions.ANY);
   }
 
   /**
-   * The result for the whole set. If several elements have no explanation, it names the call that
-   * returned first.
+   * The result for the whole set. If several elements are non-linearizable, the earliest-returning
+   * call is reported.
    *
    * @param counterexample the contradiction, if any
    */
-  public record Answer(Optional<Counterexample> counterexample, Optional<String> unknownReason) {}
+  public record Result(Optional<Counterexample> counterexample, Optional<String> unknownReason) {}
 
-  public Answer check(SearchBudget budget) {
+  public Result check(SearchBudget budget) {
     Optional<Counterexample> first = Optional.empty();
     Optional<String> unknownReason = Optional.empty();
     for (int element = 0; element < ranks.length; element++) {
@@ -147,16 +147,16 @@ public final class ElementwiseSetSearch {
         case SearchResult.Exhausted exhausted ->
             unknownReason = Optional.of(exhausted.reason(input.calls(), budget));
         case SearchResult.Refused refused -> {
-          Counterexample found =
+          Counterexample counterexample =
               new RefutationFinder(new Elements(), input.calls(), input.transitions(), refused)
                   .explain(budget);
-          if (first.isEmpty() || returned(found) < returned(first.get())) {
-            first = Optional.of(found);
+          if (first.isEmpty() || completionIndex(counterexample) < completionIndex(first.get())) {
+            first = Optional.of(counterexample);
           }
         }
       }
     }
-    return new Answer(first, unknownReason);
+    return new Result(first, unknownReason);
   }
 
   /**
@@ -164,28 +164,32 @@ public final class ElementwiseSetSearch {
    * there is no contradiction.
    */
   public Optional<int[]> order(SearchBudget budget) {
-    List<Integer> done = new ArrayList<>();
+    List<Integer> linearized = new ArrayList<>();
     List<Long> moments = new ArrayList<>();
     for (int element = 0; element < ranks.length; element++) {
       int[] members = callsOf[element];
       CallsByObject.SearchInput input = searchInput(element);
-      Optional<int[]> order = LinearizationSearch.order(input.calls(), input.transitions(), budget);
+      Optional<int[]> order =
+          LinearizationSearch.findOrder(input.calls(), input.transitions(), budget);
       if (order.isEmpty()) {
         return Optional.empty();
       }
       long latest = 0;
       for (int member : order.get()) {
         latest = Math.max(latest, calls.invoked()[members[member]]);
-        moments.add(latest << 32 | done.size());
-        done.add(members[member]);
+        moments.add(latest << 32 | linearized.size());
+        linearized.add(members[member]);
       }
     }
     return Optional.of(
-        moments.stream().sorted().mapToInt(moment -> done.get((int) (long) moment)).toArray());
+        moments.stream()
+            .sorted()
+            .mapToInt(moment -> linearized.get((int) (long) moment))
+            .toArray());
   }
 
-  private static long returned(Counterexample found) {
-    return found.refused().completion().orElseThrow().index();
+  private static long completionIndex(Counterexample counterexample) {
+    return counterexample.refused().completion().orElseThrow().index();
   }
 
   private CallsByObject.SearchInput searchInput(int element) {
@@ -207,16 +211,16 @@ public final class ElementwiseSetSearch {
   }
 
   private static RegisterTransitions transitions(Calls elementCalls) {
-    int[] found = new int[KINDS];
+    int[] expected = new int[KINDS];
     int[] written = new int[KINDS];
     for (int number = 0; number < KINDS; number++) {
-      found[number] = number / 3 - 1;
+      expected[number] = number / 3 - 1;
       written[number] = number % 3 - 1;
     }
     Columns columns = elementCalls.columns();
     Object element = columns.values().get(columns.argument(elementCalls.op()[0]));
     return new RegisterTransitions(
-        found,
+        expected,
         written,
         2,
         state -> (state == PRESENT ? "a set with " : "a set without ") + element,

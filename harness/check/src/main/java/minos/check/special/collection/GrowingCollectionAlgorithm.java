@@ -51,33 +51,33 @@ public record GrowingCollectionAlgorithm(
   }
 
   @Override
-  public boolean observes() {
+  public boolean observesState() {
     return collectionCalls.reads().length > 0;
   }
 
   @Override
-  public Forgettable forgettable(int rank) {
-    return collectionCalls.forgettable(rank);
+  public Discardable discardable(int rank) {
+    return collectionCalls.discardable(rank);
   }
 
   @Override
-  public Optional<Contradiction> contradiction(int last) {
-    int[] reads = collectionCalls.shortestFirst(last);
+  public Optional<Contradiction> contradiction(int lastRank) {
+    int[] reads = collectionCalls.readsBySize(lastRank);
     for (int i = 0; i < reads.length; i++) {
-      if (collectionCalls.indexOfUnadded(reads[i], last) != CollectionCalls.NONE) {
-        return Optional.of(collectionCalls.unaddedContradiction(reads[i], last));
+      if (collectionCalls.indexOfUnadded(reads[i], lastRank) != CollectionCalls.NONE) {
+        return Optional.of(collectionCalls.unaddedContradiction(reads[i], lastRank));
       }
-      if (i > 0 && !isPartOf(reads[i - 1], reads[i])) {
+      if (i > 0 && !isContainedIn(reads[i - 1], reads[i])) {
         return Optional.of(collectionCalls.incompatibleReads(reads[i - 1], reads[i]));
       }
     }
     int[] position = positions(reads);
     RealTimeOrderCheck realTimeCheck =
-        new RealTimeOrderCheck(calls, unreadPosition(reads) + 1, last);
+        new RealTimeOrderCheck(calls, unreadPosition(reads) + 1, lastRank);
     for (int call = 0; call < position.length; call++) {
       if (position[call] != NO_CALL) {
         realTimeCheck.recordReturn(call, position[call]);
-        if (!addsAgain(call)) {
+        if (!isRepeatedAdd(call)) {
           realTimeCheck.recordInvocation(call, position[call]);
         }
       }
@@ -90,18 +90,18 @@ public record GrowingCollectionAlgorithm(
   }
 
   @Override
-  public int[] order(int last) {
-    int[] reads = collectionCalls.shortestFirst(last);
+  public int[] order(int lastRank) {
+    int[] reads = collectionCalls.readsBySize(lastRank);
     int[] position = positions(reads);
     IntStream.Builder placed = IntStream.builder();
     IntStream.Builder repeatedAdds = IntStream.builder();
     for (int call = 0; call < position.length; call++) {
-      boolean hasReturned = calls.returned()[call] <= last;
+      boolean hasReturned = calls.returned()[call] <= lastRank;
       if (position[call] == unreadPosition(reads)
           ? hasReturned
-          : position[call] != NO_CALL && !addsAgain(call)) {
+          : position[call] != NO_CALL && !isRepeatedAdd(call)) {
         placed.add(call);
-      } else if (hasReturned && addsAgain(call)) {
+      } else if (hasReturned && isRepeatedAdd(call)) {
         repeatedAdds.add(call);
       }
     }
@@ -111,14 +111,14 @@ public record GrowingCollectionAlgorithm(
     return CallSorting.insert(
         calls,
         CallSorting.insert(calls, order, others, after),
-        collectionCalls.readsWithoutResult(last));
+        collectionCalls.readsWithoutResult(lastRank));
   }
 
-  private boolean isPartOf(int shorter, int longer) {
+  private boolean isContainedIn(int shorter, int longer) {
     int[] part = collectionCalls.readResults()[shorter];
     return isList
         ? Arrays.equals(part, 0, part.length, collectionCalls.readResults()[longer], 0, part.length)
-        : collectionCalls.missing(shorter, longer) == CollectionCalls.NONE;
+        : collectionCalls.missingElement(shorter, longer) == CollectionCalls.NONE;
   }
 
   /**
@@ -136,12 +136,12 @@ public record GrowingCollectionAlgorithm(
                 : unreadPosition(reads));
     BitSet placed = new BitSet();
     for (int read : reads) {
-      int[] found = collectionCalls.readResults()[read];
-      position[read] = 2 * found.length;
-      for (int at = 0; at < found.length; at++) {
-        if (!placed.get(found[at])) {
-          placed.set(found[at]);
-          for (int adder : collectionCalls.adders()[found[at]]) {
+      int[] elements = collectionCalls.readResults()[read];
+      position[read] = 2 * elements.length;
+      for (int at = 0; at < elements.length; at++) {
+        if (!placed.get(elements[at])) {
+          placed.set(elements[at]);
+          for (int adder : collectionCalls.adders()[elements[at]]) {
             position[adder] = isList ? 2 * at + 1 : position[read] - 1;
           }
         }
@@ -158,7 +158,8 @@ public record GrowingCollectionAlgorithm(
   }
 
   /**
-   * A read that shows the place of a call: the longest one of a list, or the first that suffices.
+   * A read that proves a call's position: for a list the longest read, for a set the first that
+   * suffices.
    */
   private int witness(int[] reads, int[] position, int call) {
     return isList
@@ -169,7 +170,7 @@ public record GrowingCollectionAlgorithm(
             .orElseThrow();
   }
 
-  private boolean addsAgain(int call) {
+  private boolean isRepeatedAdd(int call) {
     return collectionCalls.element()[call] != CollectionCalls.NONE && firstAdder(call) != call;
   }
 

@@ -5,69 +5,69 @@ import java.util.Optional;
 import minos.check.calls.Calls;
 
 /**
- * Checks whether a known order of calls agrees with real time. Several calls may share a place in
- * the order. The order contradicts real time if a call returned before a call with an earlier place
- * began.
+ * Checks whether a known order of calls agrees with real time. Several calls may share a position.
+ * The order contradicts real time if a call returned before a call at an earlier position began.
  */
 final class RealTimeOrderCheck {
   private static final int NONE = -1;
 
   private final Calls calls;
-  private final int limit;
+  private final int lastRank;
 
-  /** For each place, the call that began last. */
-  private final int[] begunLast;
+  /** For each position, the call invoked last. */
+  private final int[] invokedLast;
 
-  /** For each place, the call that returned first. */
+  /** For each position, the call that returned first. */
   private final int[] returnedFirst;
 
   /**
    * Creates a check without calls.
    *
-   * @param limit the rank of the last visible event
+   * @param lastRank the rank of the last visible event
    */
-  RealTimeOrderCheck(Calls calls, int places, int limit) {
+  RealTimeOrderCheck(Calls calls, int positionCount, int lastRank) {
     this.calls = calls;
-    this.limit = limit;
-    begunLast = new int[places];
-    returnedFirst = new int[places];
-    Arrays.fill(begunLast, NONE);
+    this.lastRank = lastRank;
+    invokedLast = new int[positionCount];
+    returnedFirst = new int[positionCount];
+    Arrays.fill(invokedLast, NONE);
     Arrays.fill(returnedFirst, NONE);
   }
 
   /** Records that the call took effect before all calls with later positions. */
-  void recordInvocation(int call, int place) {
-    if (begunLast[place] == NONE || calls.invoked()[call] > calls.invoked()[begunLast[place]]) {
-      begunLast[place] = call;
+  void recordInvocation(int call, int position) {
+    if (invokedLast[position] == NONE
+        || calls.invoked()[call] > calls.invoked()[invokedLast[position]]) {
+      invokedLast[position] = call;
     }
   }
 
   /** Records that the call took effect after all calls with earlier positions. */
-  void recordReturn(int call, int place) {
-    boolean returned = calls.returned()[call] <= limit;
+  void recordReturn(int call, int position) {
+    boolean returned = calls.returned()[call] <= lastRank;
     if (returned
-        && (returnedFirst[place] == NONE
-            || calls.returned()[call] < calls.returned()[returnedFirst[place]])) {
-      returnedFirst[place] = call;
+        && (returnedFirst[position] == NONE
+            || calls.returned()[call] < calls.returned()[returnedFirst[position]])) {
+      returnedFirst[position] = call;
     }
   }
 
   /**
-   * Two calls that took effect in one order, although real time requires the other.
+   * Two calls whose order contradicts real time.
    *
-   * @param early the call with the earlier place, which began after the other one had returned
+   * @param early the call at the earlier position, which began after the other call returned
    */
   record Inversion(int early, int late) {}
 
   Optional<Inversion> inversion() {
     int early = NONE;
 
-    for (int place = 0; place < begunLast.length; place++) {
-      int late = returnedFirst[place];
+    for (int position = 0; position < invokedLast.length; position++) {
+      int late = returnedFirst[position];
       if (late != NONE && early != NONE && calls.precedes(late, early)) {
         return Optional.of(new Inversion(early, late));
       }
-      int last = begunLast[place];
+      int last = invokedLast[position];
       if (last != NONE && (early == NONE || calls.invoked()[last] > calls.invoked()[early])) {
         early = last;
       }

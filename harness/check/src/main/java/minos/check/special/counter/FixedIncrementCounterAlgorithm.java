@@ -17,25 +17,24 @@ import minos.history.Values;
 import minos.model.Counter;
 
 /**
- * Checks counters whose additions all add the same number, in time n log n.
+ * Checks counters whose additions all add the same number, in O(n log n).
  *
- * <p>All additions do the same, so only their number and order matter. The algorithm goes through
- * the events and does an addition only when it must: when it returns, or when a read returns that
- * found a higher count. Then the additions that return first are done first, and those of unknown
- * outcome last. Doing fewer additions is never worse: an addition can also be done later, until it
- * returns, and a read must find its count at some moment between its invocation and its return, so
- * each count should last as long as possible. Exchanging two open additions in an order changes
- * nothing, so the earliest deadline can go first. So if a read fails with this choice, it fails in
- * every order.
+ * <p>The additions are interchangeable, so only their number and order matter. A greedy pass over
+ * the events applies an addition only when forced: when the addition returns, or when a read
+ * returns a higher count. It picks additions by earliest deadline, and those of unknown outcome
+ * last. Delaying is never worse: an addition can be applied until it returns, and a read must see
+ * its count while it is open, so each count should last as long as possible. Swapping two open
+ * additions changes nothing, so earliest deadline first is safe. Hence a read that fails in this
+ * order fails in every order.
  *
- * @param observedAdds for each call, how many additions it found; -1 for an addition
- * @param increment what each addition adds
+ * @param observedAdds for each read, the number of additions observed; -1 for an addition
+ * @param increment the amount of each addition
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record FixedIncrementCounterAlgorithm(
     Calls calls, long[] observedAdds, long initial, long increment)
     implements SpecializedAlgorithm {
-  private static final int NAMED_MAX = 32;
+  private static final int LISTED_MAX = 32;
   private static final long ADDITION = -1;
   private static final long NO_RESULT = -2;
 
@@ -99,94 +98,95 @@ public record FixedIncrementCounterAlgorithm(
   }
 
   @Override
-  public boolean observes() {
+  public boolean observesState() {
     return Arrays.stream(observedAdds).anyMatch(count -> count != ADDITION && count != NO_RESULT);
   }
 
   @Override
-  public Optional<Contradiction> contradiction(int last) {
-    return new GreedyPass(last).findContradiction();
+  public Optional<Contradiction> contradiction(int lastRank) {
+    return new GreedyPass(lastRank).findContradiction();
   }
 
   /**
-   * Additions that were done before the event, and reads that found at most their sum: later calls
-   * neither undo them nor come before them. None if the sum overflows.
+   * The additions applied before the event, and reads of at most their sum: later calls neither
+   * undo nor precede them. None if the sum overflows.
    */
   @Override
-  public Forgettable forgettable(int rank) {
+  public Discardable discardable(int rank) {
     GreedyPass pass = new GreedyPass(rank - 1);
     if (pass.findContradiction().isPresent()) {
       throw new IllegalStateException("no call can be forgotten after a contradiction");
     }
-    long done = pass.incrementRanks.size();
-    BitSet past = (BitSet) pass.done.clone();
+    long appliedCount = pass.incrementRanks.size();
+    BitSet discarded = (BitSet) pass.appliedAdds.clone();
     for (int call = 0; call < observedAdds.length && calls.invoked()[call] < rank; call++) {
       if (observedAdds[call] != ADDITION
-          && (calls.returned()[call] < rank || observedAdds[call] <= done)) {
-        past.set(call);
+          && (calls.returned()[call] < rank || observedAdds[call] <= appliedCount)) {
+        discarded.set(call);
       }
     }
     try {
-      return new Forgettable(
-          past, Optional.of(Math.addExact(initial, Math.multiplyExact(increment, done))));
+      return new Discardable(
+          discarded,
+          Optional.of(Math.addExact(initial, Math.multiplyExact(increment, appliedCount))));
     } catch (ArithmeticException e) {
-      return Forgettable.NONE;
+      return Discardable.NONE;
     }
   }
 
   @Override
-  public int[] order(int last) {
-    GreedyPass pass = new GreedyPass(last);
+  public int[] order(int lastRank) {
+    GreedyPass pass = new GreedyPass(lastRank);
     if (pass.findContradiction().isPresent()) {
       throw new IllegalStateException("contradictory calls have no order");
     }
-    int[] place = new int[calls.size()];
+    int[] position = new int[calls.size()];
     BitSet readsWithoutResult = new BitSet();
     BitSet placed = new BitSet();
     for (int i = 0; i < pass.order.size(); i++) {
-      place[pass.order.get(i)] = 2 * i + 1;
+      position[pass.order.get(i)] = 2 * i + 1;
       placed.set(pass.order.get(i));
     }
-    for (int call = 0; call < place.length; call++) {
-      if (observedAdds[call] != ADDITION && calls.returned()[call] <= last) {
+    for (int call = 0; call < position.length; call++) {
+      if (observedAdds[call] != ADDITION && calls.returned()[call] <= lastRank) {
         boolean hasResult = observedAdds[call] != NO_RESULT;
-        place[call] = hasResult ? (int) (2 * observedAdds[call]) : 0;
+        position[call] = hasResult ? (int) (2 * observedAdds[call]) : 0;
         placed.set(call, hasResult);
         readsWithoutResult.set(call, !hasResult);
       }
     }
     return CallSorting.insert(
         calls,
-        Indices.sorted(placed.stream().toArray(), call -> place[call]),
+        Indices.sorted(placed.stream().toArray(), call -> position[call]),
         readsWithoutResult.stream().toArray());
   }
 
   /** One pass over the events. */
   private final class GreedyPass {
-    private final int last;
-    private final BitSet done = new BitSet();
-    private final PriorityQueue<Long> open = new PriorityQueue<>();
+    private final int lastRank;
+    private final BitSet appliedAdds = new BitSet();
+    private final PriorityQueue<Long> openAdds = new PriorityQueue<>();
 
     private final List<Integer> order = new ArrayList<>();
 
     /** For each count, the rank of the event at which the counter moved past it. */
     private final List<Integer> incrementRanks = new ArrayList<>();
 
-    GreedyPass(int last) {
-      this.last = last;
+    GreedyPass(int lastRank) {
+      this.lastRank = lastRank;
     }
 
     Optional<Contradiction> findContradiction() {
-      for (int rank = 0; rank < calls.events().length && rank <= last; rank++) {
+      for (int rank = 0; rank < calls.events().length && rank <= lastRank; rank++) {
         int call = calls.events()[rank] >> 1;
-        boolean ends = (calls.events()[rank] & 1) == 1;
+        boolean isReturn = (calls.events()[rank] & 1) == 1;
         if (observedAdds[call] == ADDITION) {
-          if (!ends) {
-            open.add((long) calls.returned()[call] << 32 | call);
-          } else if (!done.get(call)) {
+          if (!isReturn) {
+            openAdds.add((long) calls.returned()[call] << 32 | call);
+          } else if (!appliedAdds.get(call)) {
             applyAddition(call, rank);
           }
-        } else if (ends && observedAdds[call] != NO_RESULT && !trySatisfyRead(call, rank)) {
+        } else if (isReturn && observedAdds[call] != NO_RESULT && !trySatisfyRead(call, rank)) {
           return Optional.of(
               observedAdds[call] > incrementRanks.size() ? readTooHigh(call) : readTooLow(call));
         }
@@ -195,7 +195,7 @@ public record FixedIncrementCounterAlgorithm(
     }
 
     private void applyAddition(int addition, int rank) {
-      done.set(addition);
+      appliedAdds.set(addition);
       order.add(addition);
       incrementRanks.add(rank);
     }
@@ -205,9 +205,9 @@ public record FixedIncrementCounterAlgorithm(
      * result while the read was open.
      */
     private boolean trySatisfyRead(int read, int rank) {
-      while (incrementRanks.size() < observedAdds[read] && !open.isEmpty()) {
-        int next = (int) (long) open.poll();
-        if (!done.get(next)) {
+      while (incrementRanks.size() < observedAdds[read] && !openAdds.isEmpty()) {
+        int next = (int) (long) openAdds.poll();
+        if (!appliedAdds.get(next)) {
           applyAddition(next, rank);
         }
       }
@@ -217,8 +217,8 @@ public record FixedIncrementCounterAlgorithm(
     }
 
     private Contradiction readTooHigh(int read) {
-      int begun = done.cardinality();
-      BitSet named = begun <= NAMED_MAX ? (BitSet) done.clone() : new BitSet();
+      int begun = appliedAdds.cardinality();
+      BitSet named = begun <= LISTED_MAX ? (BitSet) appliedAdds.clone() : new BitSet();
       return miscounted(read, observedAdds[read] == IMPOSSIBLE ? -1 : begun, true, named);
     }
 

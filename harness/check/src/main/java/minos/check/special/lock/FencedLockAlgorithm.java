@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFinder {
   /**
-   * Creates the algorithm; empty if some call does not belong to a lock, or if releases of unknown
-   * outcome that name their token leave the result open.
+   * Creates the algorithm; empty if some call is not a lock operation, or if indeterminate releases
+   * with a token make the result inconclusive.
    */
   public static Optional<OrderFinder> of(Calls calls) {
     return FencedLockCalls.of(calls)
@@ -49,10 +49,10 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
    * @param role the role of each call
    * @param token the token of each call, as its rank among all tokens; {@link #NONE} if it names
    *     none
-   * @param tokens the number of tokens
+   * @param tokenCount the number of tokens
    */
   @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
-  record FencedLockCalls(Calls calls, Role[] role, int[] token, int tokens) {
+  record FencedLockCalls(Calls calls, Role[] role, int[] token, int tokenCount) {
     static final int NONE = SpecializedAlgorithm.NO_CALL;
 
     enum Role {

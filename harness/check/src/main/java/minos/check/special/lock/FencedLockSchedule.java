@@ -35,19 +35,19 @@ final class FencedLockSchedule {
   private final FencedLockCalls lockCalls;
   private final LockTokens tokens;
   private final Calls calls;
-  private final int last;
+  private final int lastRank;
 
   /**
-   * Whether the rules are relaxed: any release without a token may replace a token's own release of
-   * unknown outcome. An order may then be wrong, but if there is none, nothing explains the calls.
+   * Whether any tokenless release may replace an indeterminate release with a token. A relaxed
+   * order may be wrong, but its absence proves a violation.
    */
   private final boolean isRelaxed;
 
-  private final BitSet done = new BitSet();
+  private final BitSet linearized = new BitSet();
   private final List<Integer> order = new ArrayList<>();
 
   /** Open calls that found the lock free. */
-  private final List<Integer> freeReads = new ArrayList<>();
+  private final List<Integer> unlockedReads = new ArrayList<>();
 
   /** Open releases that name no token; the first to return comes first. */
   private final PriorityQueue<Integer> releases;
@@ -56,24 +56,24 @@ final class FencedLockSchedule {
   private final ArrayDeque<Integer> unknownAcquires = new ArrayDeque<>();
 
   /** How many acquires of unknown outcome have begun. */
-  private int unknownBegun;
+  private int unknownAcquireCount;
 
   /**
-   * The used releases of unknown outcome that name their token: maps each one's position in the
-   * order to the event before which it took effect.
+   * For each applied indeterminate release with a token: position in the order to the event before
+   * which it took effect.
    */
   private final TreeMap<Integer, Integer> replaceable = new TreeMap<>();
 
   /** Index of the token that the lock has, or had last; -1 before the first. */
-  private int current = -1;
+  private int currentHold = -1;
 
   private boolean isHeld;
 
   private FencedLockSchedule(
-      FencedLockCalls lockCalls, LockTokens tokens, int last, boolean isRelaxed) {
+      FencedLockCalls lockCalls, LockTokens tokens, int lastRank, boolean isRelaxed) {
     this.lockCalls = lockCalls;
     this.tokens = tokens;
-    this.last = last;
+    this.lastRank = lastRank;
     this.isRelaxed = isRelaxed;
     calls = lockCalls.calls();
     releases = new PriorityQueue<>(Comparator.comparingInt(this::returned));
@@ -82,47 +82,47 @@ final class FencedLockSchedule {
   /**
    * Returns an order that explains the calls; empty if there is none.
    *
-   * @param last the rank of the last visible event
+   * @param lastRank the rank of the last visible event
    * @param isRelaxed whether to return an order in doubtful cases, although it may be wrong
    */
-  static Optional<int[]> order(FencedLockCalls lockCalls, int last, boolean isRelaxed) {
-    return LockTokens.of(lockCalls, last)
-        .flatMap(tokens -> new FencedLockSchedule(lockCalls, tokens, last, isRelaxed).order());
+  static Optional<int[]> order(FencedLockCalls lockCalls, int lastRank, boolean isRelaxed) {
+    return LockTokens.of(lockCalls, lastRank)
+        .flatMap(tokens -> new FencedLockSchedule(lockCalls, tokens, lastRank, isRelaxed).order());
   }
 
   private Optional<int[]> order() {
-    for (int at = 0; at <= last; at++) {
+    for (int at = 0; at <= lastRank; at++) {
       int call = calls.events()[at] >> 1;
       if ((calls.events()[at] & 1) == 0) {
-        begin(call);
+        onInvoke(call);
       } else {
-        at = finish(call, at);
+        at = onReturn(call, at);
         if (at == NONE) {
           return Optional.empty();
         }
       }
     }
     if (isHeld) {
-      order.addAll(tokens.reads.get(tokens.held[current]));
+      order.addAll(tokens.reads.get(tokens.heldTokens[currentHold]));
     }
     return Optional.of(order.stream().mapToInt(call -> call).toArray());
   }
 
   private int returned(int call) {
-    return calls.returned()[call] <= last ? calls.returned()[call] : Calls.NEVER;
+    return calls.returned()[call] <= lastRank ? calls.returned()[call] : Calls.NEVER;
   }
 
   private boolean isUnknown(int call) {
     return returned(call) == Calls.NEVER;
   }
 
-  private void begin(int call) {
+  private void onInvoke(int call) {
     boolean isUnknown = isUnknown(call);
     switch (lockCalls.role()[call]) {
       case ACQUIRE -> {
         if (isUnknown) {
           unknownAcquires.add(call);
-          unknownBegun++;
+          unknownAcquireCount++;
         }
       }
       case RELEASE -> {
@@ -132,33 +132,33 @@ final class FencedLockSchedule {
       }
       case READ -> {
         if (!isUnknown && lockCalls.token()[call] == NONE) {
-          freeReads.add(call);
-          performFreeReads();
+          unlockedReads.add(call);
+          applyUnlockedReads();
         }
       }
     }
   }
 
-  private void performFreeReads() {
+  private void applyUnlockedReads() {
     if (!isHeld) {
-      freeReads.forEach(this::perform);
-      freeReads.clear();
+      unlockedReads.forEach(this::linearize);
+      unlockedReads.clear();
     }
   }
 
-  private void perform(int call) {
-    done.set(call);
+  private void linearize(int call) {
+    linearized.set(call);
     order.add(call);
   }
 
   /**
-   * Makes sure that a call is done when it returns.
+   * Linearizes a returning call if needed.
    *
-   * @return the event up to which all is done; {@link #NONE} if the call cannot be done
+   * @return the last event processed; {@link #NONE} if the call cannot be linearized
    */
-  private int finish(int call, int at) {
+  private int onReturn(int call, int at) {
     int token = lockCalls.token()[call];
-    if (done.get(call)) {
+    if (linearized.get(call)) {
       return at;
     }
     if (token == NONE) {
@@ -168,23 +168,25 @@ final class FencedLockSchedule {
     }
     boolean isRelease = lockCalls.role()[call] == Role.RELEASE;
     int to = at;
-    if (tokens.heldIndex[token] > current) {
+    if (tokens.heldIndex[token] > currentHold) {
       to = Math.max(at, tokens.lastInvocation[token]);
       if ((isRelease && to > at)
-          || !finishBefore(at, to)
+          || !useReleasesEarly(at, to)
           || !advance(tokens.heldIndex[token], at)) {
         return NONE;
       }
       for (int skipped = at + 1; skipped <= to; skipped++) {
         int other = calls.events()[skipped] >> 1;
         if ((calls.events()[skipped] & 1) == 0) {
-          begin(other);
-        } else if (!done.get(other) && !isCovered(other)) {
+          onInvoke(other);
+        } else if (!linearized.get(other) && !isCovered(other)) {
           return NONE;
         }
       }
     }
-    return !isRelease || done.get(call) || (tokens.heldIndex[token] == current && tryRelease(to))
+    return !isRelease
+            || linearized.get(call)
+            || (tokens.heldIndex[token] == currentHold && tryRelease(to))
         ? to
         : NONE;
   }
@@ -193,21 +195,21 @@ final class FencedLockSchedule {
   private boolean isCovered(int call) {
     int token = lockCalls.token()[call];
     return token != NONE
-        && tokens.heldIndex[token] <= current
+        && tokens.heldIndex[token] <= currentHold
         && lockCalls.role()[call] != Role.RELEASE;
   }
 
   /**
-   * Uses all releases that return during some time, since the lock is held throughout that time.
+   * Applies the releases that return in {@code (at, to]} now, since the lock is held throughout.
    */
-  private boolean finishBefore(int at, int to) {
+  private boolean useReleasesEarly(int at, int to) {
     for (int skipped = at + 1; skipped <= to; skipped++) {
       int call = calls.events()[skipped] >> 1;
       boolean mustBeUsed =
           (calls.events()[skipped] & 1) == 1
               && lockCalls.role()[call] == Role.RELEASE
               && lockCalls.token()[call] == NONE
-              && !done.get(call);
+              && !linearized.get(call);
       if (mustBeUsed && (calls.invoked()[call] > at || !useTokenlessRelease(call, at))) {
         return false;
       }
@@ -220,11 +222,12 @@ final class FencedLockSchedule {
    * that is impossible.
    */
   private boolean advance(int to, int now) {
-    if (tokens.unacquired[to] > unknownBegun) {
+    if (tokens.unacquiredCounts[to] > unknownAcquireCount) {
       return false;
     }
-    while (current < to) {
-      if ((isHeld && !tryRelease(now)) || (current + 1 < to && !mayHoldEnd(current + 1, now))) {
+    while (currentHold < to) {
+      if ((isHeld && !tryRelease(now))
+          || (currentHold + 1 < to && !mayHoldEnd(currentHold + 1, now))) {
         return false;
       }
       if (!acquireNext(now)) {
@@ -236,20 +239,20 @@ final class FencedLockSchedule {
 
   /** Whether all calls that name a token have begun, so that its hold may end. */
   private boolean mayHoldEnd(int index, int now) {
-    return tokens.lastInvocation[tokens.held[index]] <= now;
+    return tokens.lastInvocation[tokens.heldTokens[index]] <= now;
   }
 
   private boolean acquireNext(int now) {
-    int call = tokens.acquire[tokens.held[current + 1]];
+    int call = tokens.acquire[tokens.heldTokens[currentHold + 1]];
     if (call != NONE ? calls.invoked()[call] > now : unknownAcquires.isEmpty() && !isRelaxed) {
       return false;
     }
     if (call != NONE) {
-      perform(call);
+      linearize(call);
     } else if (!isRelaxed) {
-      perform(unknownAcquires.remove());
+      linearize(unknownAcquires.remove());
     }
-    current++;
+    currentHold++;
     isHeld = true;
     return true;
   }
@@ -262,7 +265,7 @@ final class FencedLockSchedule {
     if (tryReleaseByToken(now)) {
       return true;
     }
-    while (!releases.isEmpty() && done.get(releases.peek())) {
+    while (!releases.isEmpty() && linearized.get(releases.peek())) {
       releases.remove();
     }
     Integer other = releases.isEmpty() ? unknownReleases.poll() : releases.remove();
@@ -274,11 +277,12 @@ final class FencedLockSchedule {
 
   /** Frees the lock by the release that names its token; false if there is none. */
   private boolean tryReleaseByToken(int now) {
-    int tokenRelease = tokens.release[tokens.held[current]];
+    int tokenRelease = tokens.release[tokens.heldTokens[currentHold]];
     boolean hasBegun = tokenRelease != NONE && calls.invoked()[tokenRelease] <= now;
     if (hasBegun) {
       if (isUnknown(tokenRelease)) {
-        replaceable.put(order.size() + tokens.reads.get(tokens.held[current]).size(), now);
+        replaceable.put(
+            order.size() + tokens.reads.get(tokens.heldTokens[currentHold]).size(), now);
       }
       releaseWith(tokenRelease);
     }
@@ -286,17 +290,17 @@ final class FencedLockSchedule {
   }
 
   private void releaseWith(int call) {
-    order.addAll(tokens.reads.get(tokens.held[current]));
-    perform(call);
+    order.addAll(tokens.reads.get(tokens.heldTokens[currentHold]));
+    linearize(call);
     isHeld = false;
-    performFreeReads();
+    applyUnlockedReads();
   }
 
   /** Uses a release that is about to return and names no token. */
   private boolean useTokenlessRelease(int call, int now) {
     boolean mayUseUnknownAcquire = true;
-    while (isHeld || (canPassNextToken(now, mayUseUnknownAcquire) && acquireNext(now))) {
-      mayUseUnknownAcquire &= tokens.acquire[tokens.held[current]] != NONE;
+    while (isHeld || (canCompleteNextHold(now, mayUseUnknownAcquire) && acquireNext(now))) {
+      mayUseUnknownAcquire &= tokens.acquire[tokens.heldTokens[currentHold]] != NONE;
       if (!tryReleaseByToken(now)) {
         releaseWith(call);
         return true;
@@ -309,10 +313,10 @@ final class FencedLockSchedule {
     } else if (unknownAcquires.isEmpty()) {
       return false;
     } else {
-      perform(unknownAcquires.remove());
-      perform(call);
+      linearize(unknownAcquires.remove());
+      linearize(call);
     }
-    done.set(call);
+    linearized.set(call);
     return true;
   }
 
@@ -320,11 +324,11 @@ final class FencedLockSchedule {
    * Whether the lock can be acquired with the next token and released now. That must not need more
    * acquires of unknown outcome than releasing a hold with an unknown token would.
    */
-  private boolean canPassNextToken(int now, boolean mayUseUnknownAcquire) {
-    if (current + 1 == tokens.heldCount || !mayHoldEnd(current + 1, now)) {
+  private boolean canCompleteNextHold(int now, boolean mayUseUnknownAcquire) {
+    if (currentHold + 1 == tokens.heldCount || !mayHoldEnd(currentHold + 1, now)) {
       return false;
     }
-    int token = tokens.held[current + 1];
+    int token = tokens.heldTokens[currentHold + 1];
     boolean hasOwnRelease = tokens.release[token] != NONE && !isUnknown(tokens.release[token]);
     return isRelaxed || tokens.acquire[token] != NONE || (mayUseUnknownAcquire && !hasOwnRelease);
   }

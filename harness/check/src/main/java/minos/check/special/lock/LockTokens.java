@@ -14,7 +14,7 @@ import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls.Role;
 final class LockTokens {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
-  /** For each token, the call that acquired it and the one that released it by its name. */
+  /** For each token, its acquire, and the release that passes the token. */
   final int[] acquire;
 
   final int[] release;
@@ -26,14 +26,14 @@ final class LockTokens {
   final List<List<Integer>> reads;
 
   /** Tokens that some completed call names, in ascending order. */
-  final int[] held;
+  final int[] heldTokens;
 
   int heldCount;
 
-  /** For each index in {@link #held}, how many tokens up to it no completed call acquired. */
-  final int[] unacquired;
+  /** Prefix counts over {@link #heldTokens} of the tokens without a completed acquire. */
+  final int[] unacquiredCounts;
 
-  /** For each token, its index in {@link #held}. */
+  /** For each token, its index in {@link #heldTokens}. */
   final int[] heldIndex;
 
   private LockTokens(int tokens) {
@@ -41,8 +41,8 @@ final class LockTokens {
     release = new int[tokens];
     lastInvocation = new int[tokens];
     reads = Stream.<List<Integer>>generate(ArrayList::new).limit(tokens).toList();
-    held = new int[tokens];
-    unacquired = new int[tokens];
+    heldTokens = new int[tokens];
+    unacquiredCounts = new int[tokens];
     heldIndex = new int[tokens];
     Arrays.fill(acquire, NONE);
     Arrays.fill(release, NONE);
@@ -52,11 +52,11 @@ final class LockTokens {
   /**
    * Collects the tokens; empty if two calls acquired or released the same one.
    *
-   * @param last the rank of the last visible event
+   * @param lastRank the rank of the last visible event
    */
-  static Optional<LockTokens> of(FencedLockCalls lockCalls, int last) {
-    LockTokens tokens = new LockTokens(lockCalls.tokens());
-    if (!tokens.collect(lockCalls, last)) {
+  static Optional<LockTokens> of(FencedLockCalls lockCalls, int lastRank) {
+    LockTokens tokens = new LockTokens(lockCalls.tokenCount());
+    if (!tokens.collect(lockCalls, lastRank)) {
       return Optional.empty();
     }
     tokens.listHeld();
@@ -64,11 +64,11 @@ final class LockTokens {
   }
 
   /** Finds the calls that name each token; false if two calls acquired or released the same one. */
-  private boolean collect(FencedLockCalls lockCalls, int last) {
+  private boolean collect(FencedLockCalls lockCalls, int lastRank) {
     Calls calls = lockCalls.calls();
-    for (int call = 0; call < calls.size() && calls.invoked()[call] <= last; call++) {
+    for (int call = 0; call < calls.size() && calls.invoked()[call] <= lastRank; call++) {
       int token = lockCalls.token()[call];
-      if (token != NONE && calls.returned()[call] <= last) {
+      if (token != NONE && calls.returned()[call] <= lastRank) {
         lastInvocation[token] = calls.invoked()[call];
         switch (lockCalls.role()[call]) {
           case READ -> reads.get(token).add(call);
@@ -79,7 +79,7 @@ final class LockTokens {
             acquire[token] = call;
           }
           case RELEASE -> {
-            if (release[token] != NONE && calls.returned()[release[token]] <= last) {
+            if (release[token] != NONE && calls.returned()[release[token]] <= lastRank) {
               return false;
             }
             release[token] = call;
@@ -95,12 +95,12 @@ final class LockTokens {
   }
 
   private void listHeld() {
-    for (int token = 0; token < held.length; token++) {
+    for (int token = 0; token < heldTokens.length; token++) {
       heldIndex[token] = heldCount;
       if (lastInvocation[token] != NONE) {
-        int before = heldCount == 0 ? 0 : unacquired[heldCount - 1];
-        unacquired[heldCount] = before + (acquire[token] == NONE ? 1 : 0);
-        held[heldCount++] = token;
+        int before = heldCount == 0 ? 0 : unacquiredCounts[heldCount - 1];
+        unacquiredCounts[heldCount] = before + (acquire[token] == NONE ? 1 : 0);
+        heldTokens[heldCount++] = token;
       }
     }
   }

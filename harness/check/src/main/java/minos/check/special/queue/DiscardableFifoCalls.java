@@ -23,9 +23,9 @@ record DiscardableFifoCalls(
   }
 
   /**
-   * Returns the calls that can be forgotten.
+   * Returns the calls that can be discarded.
    *
-   * @param rank the rank from which on yet unknown calls may begin and return
+   * @param rank the first rank at which future calls may begin or return
    */
   BitSet before(int rank) {
     int overtakenCount = overtakenCount(rank);
@@ -36,12 +36,12 @@ record DiscardableFifoCalls(
     }
     BitSet discardable = new BitSet();
     for (int i = 0; i < overtakenCount && calls.invoked()[unknownDequeues[i]] < cutoff; i++) {
-      discardable.set(lifetimes.put(unreturnedValues[i]));
+      discardable.set(lifetimes.putCall(unreturnedValues[i]));
       discardable.set(unknownDequeues[i]);
     }
     for (int value : takenBefore(cutoff)) {
-      discardable.set(lifetimes.put(value));
-      discardable.set(lifetimes.take(value));
+      discardable.set(lifetimes.putCall(value));
+      discardable.set(lifetimes.takeCall(value));
     }
     for (int call : lifetimes.emptyTakes()) {
       discardable.set(call, calls.returned()[call] < cutoff);
@@ -51,7 +51,7 @@ record DiscardableFifoCalls(
 
   /** The values whose enqueue and dequeue are both over before a moment. */
   private int[] takenBefore(int cutoff) {
-    return lifetimes.values(value ->
+    return lifetimes.valuesWhere(value ->
         lifetimes.takeEnded(value) < cutoff
             && (lifetimes.putEnded(value) < cutoff || lifetimes.putEnded(value) == Calls.NEVER));
   }

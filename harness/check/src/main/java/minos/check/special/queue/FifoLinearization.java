@@ -39,9 +39,10 @@ final class FifoLinearization {
   }
 
   int[] order() {
-    int[] lastEmpty = match.lastEmpty();
-    IntUnaryOperator emptyAt = call -> lastEmpty[lifetimes.ended(call) - 1];
-    int[] values = sorted(lifetimes.values(lifetimes::isCertain), lifetimes::earliestTake);
+    int[] lastEmpty = match.lastEmptyMoments();
+    IntUnaryOperator emptyAt = call -> lastEmpty[lifetimes.returnedAt(call) - 1];
+    int[] values =
+        sorted(lifetimes.valuesWhere(lifetimes::hasCompletedCall), lifetimes::earliestTake);
     int next = 0;
     for (int empty : sorted(lifetimes.emptyTakes(), emptyAt)) {
       int moment = emptyAt.applyAsInt(empty);
@@ -62,12 +63,14 @@ final class FifoLinearization {
    * Adds the calls for the values that were in the queue between two moments at which it was empty.
    */
   private void addValues(int[] values) {
-    int[] dequeued = IntStream.of(values).filter(value -> lifetimes.take(value) != NONE).toArray();
-    int[] staying = IntStream.of(values).filter(value -> lifetimes.take(value) == NONE).toArray();
+    int[] dequeued =
+        IntStream.of(values).filter(value -> lifetimes.takeCall(value) != NONE).toArray();
+    int[] neverDequeued =
+        IntStream.of(values).filter(value -> lifetimes.takeCall(value) == NONE).toArray();
     int[] queueOrder =
         IntStream.concat(
                 IntStream.of(dequeueOrder(dequeued)),
-                IntStream.of(sorted(staying, lifetimes::putBegan)))
+                IntStream.of(sorted(neverDequeued, lifetimes::putBegan)))
             .toArray();
     int[] putAt = new int[queueOrder.length];
     int[] takenAt = new int[dequeued.length];
@@ -83,9 +86,9 @@ final class FifoLinearization {
     int out = 0;
     for (int in = 0; in < queueOrder.length || out < dequeued.length; ) {
       if (in < queueOrder.length && (out == dequeued.length || putAt[in] <= takenAt[out])) {
-        order[size++] = lifetimes.put(queueOrder[in++]);
+        order[size++] = lifetimes.putCall(queueOrder[in++]);
       } else {
-        order[size++] = lifetimes.take(queueOrder[out++]);
+        order[size++] = lifetimes.takeCall(queueOrder[out++]);
       }
     }
   }
@@ -99,14 +102,14 @@ final class FifoLinearization {
     int[] takes = sorted(values, lifetimes::earliestTake);
     int[] putEnds = sorted(values, lifetimes::putEnded);
     int[] takeEnds = sorted(values, lifetimes::takeEnded);
-    boolean[] done = new boolean[match.valueCalls().put().length];
-    boolean[] isHalfReady = new boolean[match.valueCalls().put().length];
+    boolean[] done = new boolean[match.valueCalls().putByValue().length];
+    boolean[] isHalfReady = new boolean[match.valueCalls().putByValue().length];
     Deque<Integer> ready = new ArrayDeque<>();
     int[] ordered = new int[values.length];
     int[] cursors = new int[4];
     for (int i = 0; i < ordered.length; i++) {
-      cursors[0] = skip(putEnds, cursors[0], done);
-      cursors[1] = skip(takeEnds, cursors[1], done);
+      cursors[0] = skipDone(putEnds, cursors[0], done);
+      cursors[1] = skipDone(takeEnds, cursors[1], done);
       cursors[2] =
           markReady(
               puts,
@@ -129,7 +132,7 @@ final class FifoLinearization {
     return ordered;
   }
 
-  private static int skip(int[] values, int from, boolean[] done) {
+  private static int skipDone(int[] values, int from, boolean[] done) {
     int at = from;
     while (done[values[at]]) {
       at++;

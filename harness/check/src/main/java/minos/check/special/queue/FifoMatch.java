@@ -32,27 +32,27 @@ record FifoMatch(
   /**
    * Matches the dequeues of unknown outcome with values.
    *
-   * @param last the rank of the last visible event
+   * @param lastRank the rank of the last visible event
    */
-  static FifoMatch of(DistinctValueCalls valueCalls, int last) {
+  static FifoMatch of(DistinctValueCalls valueCalls, int lastRank) {
     Calls calls = valueCalls.calls();
-    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, last);
+    ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, lastRank);
     int[] unreturnedValues = Indices.sorted(lifetimes.neverTaken(), lifetimes::putEnded);
     int[] unknownDequeues =
         Indices.where(
             calls.size(),
             call ->
-                lifetimes.ended(call) == Calls.NEVER
-                    && calls.invoked()[call] <= last
-                    && !valueCalls.puts().get(call));
+                lifetimes.returnedAt(call) == Calls.NEVER
+                    && calls.invoked()[call] <= lastRank
+                    && !valueCalls.putCalls().get(call));
     for (int i = 0; i < Math.min(unreturnedValues.length, unknownDequeues.length); i++) {
       lifetimes.assumeTaken(unreturnedValues[i], unknownDequeues[i]);
     }
     return new FifoMatch(calls, valueCalls, lifetimes, unreturnedValues, unknownDequeues);
   }
 
-  FifoMatch upTo(int last) {
-    return last + 1 == lifetimes.end() ? this : of(valueCalls, last);
+  FifoMatch upTo(int lastRank) {
+    return lastRank + 1 == lifetimes.end() ? this : of(valueCalls, lastRank);
   }
 
   Optional<Contradiction> contradiction() {
@@ -63,13 +63,13 @@ record FifoMatch(
    * For each moment between two events, the latest moment up to then at which the queue can have
    * been empty.
    */
-  int[] lastEmpty() {
-    int[] inside = lifetimes.countsByMoment(lifetimes.values(lifetimes::isCertainlyInside));
+  int[] lastEmptyMoments() {
+    int[] inside = lifetimes.countsByMoment(lifetimes.valuesWhere(lifetimes::isCertainlyPresent));
     int[] lastEmpty = new int[inside.length];
-    int free = NONE;
+    int emptyMoment = NONE;
     for (int moment = 0; moment < inside.length; moment++) {
-      free = inside[moment] == 0 ? moment : free;
-      lastEmpty[moment] = free;
+      emptyMoment = inside[moment] == 0 ? moment : emptyMoment;
+      lastEmpty[moment] = emptyMoment;
     }
     return lastEmpty;
   }
@@ -79,7 +79,7 @@ record FifoMatch(
     int lastDequeued = NONE;
     for (int rank = 0; rank < lifetimes.end(); rank++) {
       int call = calls.events()[rank] >> 1;
-      if (valueCalls.puts().get(call)) {
+      if (valueCalls.putCalls().get(call)) {
         int value = valueCalls.value()[call];
         if ((calls.events()[rank] & 1) == 1) {
           lastDequeued = dequeuedLater(lastDequeued, value);
@@ -106,28 +106,30 @@ record FifoMatch(
     boolean wasDequeued = lifetimes.takeEnded(first) != Calls.NEVER;
     Certificate overtaken =
         new Certificate.Overtaken(
-            calls.operation(lifetimes.put(second)),
-            calls.operation(lifetimes.take(second)),
+            calls.operation(lifetimes.putCall(second)),
+            calls.operation(lifetimes.takeCall(second)),
             selectOperations(core, true),
             wasDequeued ? List.of() : selectOperations(core, false),
-            wasDequeued ? Optional.of(calls.operation(lifetimes.take(first))) : Optional.empty());
-    core.set(lifetimes.put(second));
-    core.set(lifetimes.take(second));
+            wasDequeued
+                ? Optional.of(calls.operation(lifetimes.takeCall(first)))
+                : Optional.empty());
+    core.set(lifetimes.putCall(second));
+    core.set(lifetimes.takeCall(second));
     return new Contradiction(core, overtaken);
   }
 
-  private List<Operation> selectOperations(BitSet some, boolean selectsEnqueues) {
-    return some.stream()
-        .filter(call -> valueCalls.puts().get(call) == selectsEnqueues)
+  private List<Operation> selectOperations(BitSet selected, boolean selectsEnqueues) {
+    return selected.stream()
+        .filter(call -> valueCalls.putCalls().get(call) == selectsEnqueues)
         .mapToObj(calls::operation)
         .toList();
   }
 
   /** Adds the calls that show how long a value was in the queue, up to an event. */
   private void addPresenceEvidence(BitSet core, int value, int until) {
-    core.set(lifetimes.put(value));
+    core.set(lifetimes.putCall(value));
     if (lifetimes.takeEnded(value) != Calls.NEVER) {
-      core.set(lifetimes.take(value));
+      core.set(lifetimes.takeCall(value));
       return;
     }
     for (int i = 0;
@@ -136,15 +138,15 @@ record FifoMatch(
       core.set(unknownDequeues[i]);
     }
     for (int i = 0; unknownDequeues.length > 0 && unreturnedValues[i] != value; i++) {
-      core.set(lifetimes.put(unreturnedValues[i]));
+      core.set(lifetimes.putCall(unreturnedValues[i]));
     }
   }
 
   /** Looks for a dequeue that found the queue empty although it never was during that dequeue. */
   private Optional<Contradiction> neverEmpty() {
-    int[] lastEmpty = lastEmpty();
+    int[] lastEmpty = lastEmptyMoments();
     return IntStream.of(lifetimes.emptyTakes())
-        .filter(call -> lastEmpty[lifetimes.ended(call) - 1] < calls.invoked()[call])
+        .filter(call -> lastEmpty[lifetimes.returnedAt(call) - 1] < calls.invoked()[call])
         .boxed()
         .findFirst()
         .map(this::neverEmptyContradiction);
@@ -153,27 +155,31 @@ record FifoMatch(
   /** Creates the contradiction that some value was in the queue at every moment of a dequeue. */
   private Contradiction neverEmptyContradiction(int call) {
     BitSet core = new BitSet();
-    for (int moment = calls.invoked()[call]; moment < lifetimes.ended(call); ) {
+    for (int moment = calls.invoked()[call]; moment < lifetimes.returnedAt(call); ) {
       int longest = longestInside(moment);
-      addPresenceEvidence(core, longest, lifetimes.ended(call));
+      addPresenceEvidence(core, longest, lifetimes.returnedAt(call));
       moment = lifetimes.takeBegan(longest);
     }
     List<Operation> inside = calls.operations(core);
     core.set(call);
     if (unknownDequeues.length == 0
-        || calls.invoked()[unknownDequeues[0]] > lifetimes.ended(call)) {
+        || calls.invoked()[unknownDequeues[0]] > lifetimes.returnedAt(call)) {
       return new Contradiction(core, new Certificate.NeverEmpty(calls.operation(call), inside));
     }
     int lastReturn =
-        core.stream().map(lifetimes::ended).filter(rank -> rank != Calls.NEVER).max().orElseThrow();
+        core.stream()
+            .map(lifetimes::returnedAt)
+            .filter(rank -> rank != Calls.NEVER)
+            .max()
+            .orElseThrow();
     return Contradiction.noOrder(calls, core, calls.events()[lastReturn] >> 1);
   }
 
   /** The value that is in the queue at a moment and stays longest. */
   private int longestInside(int moment) {
     int[] inside =
-        lifetimes.values(
-            value -> lifetimes.putEnded(value) <= moment && lifetimes.isCertainlyInside(value));
+        lifetimes.valuesWhere(
+            value -> lifetimes.putEnded(value) <= moment && lifetimes.isCertainlyPresent(value));
     return IntStream.of(inside).reduce(NONE, this::dequeuedLater);
   }
 }

@@ -29,40 +29,41 @@ final class ChainLinearization {
   /**
    * The calls of one chain, in order.
    *
-   * @param first rank of the first return
-   * @param last rank of the last invocation
+   * @param firstReturn rank of the first return
+   * @param lastInvocation rank of the last invocation
    */
-  private record ChainCalls(int first, int last, List<Integer> calls) {
+  private record ChainCalls(int firstReturn, int lastInvocation, List<Integer> calls) {
     /**
      * The beginning of a forward zone, or for a backward zone the moment at which all its calls are
      * open. If a forward zone covers that moment, the backward zone comes right after it, before
      * any zone that begins later: no other zone lies between them, and its calls are still open
      * then.
      */
-    int place() {
-      return Math.min(first, last);
+    int sortKey() {
+      return Math.min(firstReturn, lastInvocation);
     }
   }
 
   /**
    * Groups the reads by value.
    *
-   * @param values the number of values
-   * @param limit the rank of the last visible event
+   * @param valueCount the number of values
+   * @param lastRank the rank of the last visible event
    */
-  ChainLinearization(Calls calls, int[] expected, int[] written, int values, int limit) {
+  ChainLinearization(Calls calls, int[] expected, int[] written, int valueCount, int lastRank) {
     this.calls = calls;
     IntPredicate reads =
-        call -> written[call] == RegisterTransitions.ANY && calls.returned()[call] <= limit;
+        call -> written[call] == RegisterTransitions.ANY && calls.returned()[call] <= lastRank;
     readers =
-        Indices.grouped(expected.length, values, call -> reads.test(call) ? expected[call] : -1);
+        Indices.grouped(
+            expected.length, valueCount, call -> reads.test(call) ? expected[call] : -1);
     noOpCalls =
         Indices.where(
             expected.length, call -> reads.test(call) && expected[call] == RegisterTransitions.ANY);
   }
 
-  void startChain(int first, int last) {
-    chains.add(new ChainCalls(first, last, new ArrayList<>()));
+  void startChain(int firstReturn, int lastInvocation) {
+    chains.add(new ChainCalls(firstReturn, lastInvocation, new ArrayList<>()));
   }
 
   /** Appends a single call. */
@@ -76,13 +77,13 @@ final class ChainLinearization {
     if (call != SpecializedAlgorithm.NO_CALL) {
       chain.add(call);
     }
-    for (int reader : readers.of(value)) {
+    for (int reader : readers.membersOf(value)) {
       chain.add(reader);
     }
   }
 
   int[] order() {
-    int[] byPlace = Indices.sorted(chains.size(), chain -> chains.get(chain).place());
+    int[] byPlace = Indices.sorted(chains.size(), chain -> chains.get(chain).sortKey());
     int[] order =
         Arrays.stream(byPlace)
             .mapToObj(chains::get)

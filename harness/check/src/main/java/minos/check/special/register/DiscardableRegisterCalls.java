@@ -8,8 +8,8 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.special.SpecializedAlgorithm;
 
 /**
- * The calls on a register that an online check can forget, since no later call depends on them.
- * They belong to chains that no later call can continue and whose calls have all returned; {@link
+ * The calls on a register that an online check can discard, since no later call depends on them.
+ * They belong to chains that cannot be continued and whose calls have all returned. {@link
  * ZoneCheck} must have found no contradiction.
  */
 record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder chains) {
@@ -17,9 +17,9 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
   private static final int ANY = RegisterTransitions.ANY;
 
   /**
-   * Returns the calls that can be forgotten.
+   * Returns the calls that can be discarded.
    *
-   * @param rank the rank from which on yet unknown calls may begin and return
+   * @param rank the first rank at which future calls may begin or return
    */
   BitSet before(int rank) {
     Calls calls = readsFrom.calls;
@@ -43,10 +43,10 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
   }
 
   /**
-   * For each chain, whether it has ended before an event, so that no later call can continue it.
-   * Such a chain can be left out once all its calls have returned: whatever continued it would
-   * contradict the chain that begins last, which is kept. The kept chain does not contradict any
-   * that is left out, since it already begins after their first returns.
+   * For each chain, whether no call after an event can continue it. Such a chain can be discarded
+   * once all its calls have returned: a continuation would contradict the latest chain, which is
+   * kept. The latest chain contradicts no discarded chain, since it begins after their first
+   * returns.
    */
   private boolean[] endedChains(int rank) {
     List<ValueChain> all = chains.all();
@@ -64,19 +64,22 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
 
   /** The chain that each call belongs to or would have continued. */
   private int[] chainOfEachCall() {
-    int[] ofValue = new int[readsFrom.writer.length];
-    Arrays.fill(ofValue, NONE);
+    int[] chainByValue = new int[readsFrom.writer.length];
+    Arrays.fill(chainByValue, NONE);
     for (int i = 0; i < chains.all().size(); i++) {
       int number = i;
-      ofValue[chains.all().get(i).head()] = number;
-      chains.swaps(chains.all().get(i)).forEach(swap -> ofValue[readsFrom.written[swap]] = number);
+      chainByValue[chains.all().get(i).head()] = number;
+      chains
+          .casCalls(chains.all().get(i))
+          .forEach(swap -> chainByValue[readsFrom.written[swap]] = number);
     }
-    int[] ofCall = new int[readsFrom.calls.size()];
-    for (int call = 0; call < ofCall.length; call++) {
+    int[] chainByCall = new int[readsFrom.calls.size()];
+    for (int call = 0; call < chainByCall.length; call++) {
       int written = readsFrom.written[call];
-      int value = written != ANY && ofValue[written] != NONE ? written : readsFrom.expected[call];
-      ofCall[call] = value == ANY ? NONE : ofValue[value];
+      int value =
+          written != ANY && chainByValue[written] != NONE ? written : readsFrom.expected[call];
+      chainByCall[call] = value == ANY ? NONE : chainByValue[value];
     }
-    return ofCall;
+    return chainByCall;
   }
 }

@@ -10,18 +10,18 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.special.SpecializedAlgorithm;
 
 /**
- * Finds out which call wrote each value, and which calls read it, up to an event. For objects on
- * which each value is written at most once, and the initial value never.
+ * The writer and readers of each value, up to an event. Requires that each value is written at most
+ * once, and the initial value never.
  *
- * <p>A call of unknown outcome happened if some call found the value that it left, and then may
- * have taken effect at any time after its invocation. Otherwise it can be left out of every order.
+ * <p>A call of unknown outcome happened, at any time after its invocation, if its written value was
+ * read. Otherwise it can be omitted from every order.
  */
 final class ReadsFromRelation {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   final Calls calls;
 
-  /** The value that each call found, or {@link RegisterTransitions#ANY}. */
+  /** The value that each call read, or {@link RegisterTransitions#ANY}. */
   final int[] expected;
 
   /** The value that each call wrote, or {@link RegisterTransitions#ANY}. */
@@ -33,24 +33,24 @@ final class ReadsFromRelation {
   /** The call that wrote each value. */
   final int[] writer;
 
-  /** A call that found each value, which proves that it was written. */
+  /** For each value, a call that read it, which proves the write. */
   final int[] provingRead;
 
-  /** For each value, the call that returned first among those that only read the value. */
+  /** For each value, the pure read that returned first. */
   final int[] firstReader;
 
-  /** For each value, the call that was invoked last among those that only read the value. */
+  /** For each value, the pure read that was invoked last. */
   final int[] lastReader;
 
   /** The rank of the last visible event. */
-  int limit;
+  int lastRank;
 
-  private ReadsFromRelation(RegisterCalls values, int[] writer) {
-    this.calls = values.calls();
+  private ReadsFromRelation(RegisterCalls registerCalls, int[] writer) {
+    this.calls = registerCalls.calls();
     this.writer = writer;
-    expected = values.expected();
-    written = values.written();
-    initial = values.initial();
+    expected = registerCalls.expected();
+    written = registerCalls.written();
+    initial = registerCalls.initial();
     provingRead = new int[writer.length];
     firstReader = new int[writer.length];
     lastReader = new int[writer.length];
@@ -60,24 +60,24 @@ final class ReadsFromRelation {
    * Analyses the calls; empty if some value is written more than once, or if the initial value is
    * written.
    */
-  static Optional<ReadsFromRelation> of(RegisterCalls values) {
-    int[] written = values.written();
-    int[] writer = new int[values.valueCount()];
+  static Optional<ReadsFromRelation> of(RegisterCalls registerCalls) {
+    int[] written = registerCalls.written();
+    int[] writer = new int[registerCalls.valueCount()];
     Arrays.fill(writer, NONE);
     for (int call = 0; call < written.length; call++) {
       int value = written[call];
       if (value != RegisterTransitions.ANY) {
-        if (value == values.initial() || writer[value] != NONE) {
+        if (value == registerCalls.initial() || writer[value] != NONE) {
           return Optional.empty();
         }
         writer[value] = call;
       }
     }
-    return Optional.of(new ReadsFromRelation(values, writer));
+    return Optional.of(new ReadsFromRelation(registerCalls, writer));
   }
 
   int returned(int call) {
-    return calls.returned()[call] <= limit ? calls.returned()[call] : Calls.NEVER;
+    return calls.returned()[call] <= lastRank ? calls.returned()[call] : Calls.NEVER;
   }
 
   boolean tookEffect(int call) {
@@ -88,22 +88,21 @@ final class ReadsFromRelation {
   /** The number of calls that have begun; calls are in order of invocation. */
   int invokedCount() {
     int[] invoked = calls.invoked();
-    if (invoked.length == 0 || invoked[invoked.length - 1] <= limit) {
+    if (invoked.length == 0 || invoked[invoked.length - 1] <= lastRank) {
       return invoked.length;
     }
-    int at = Arrays.binarySearch(invoked, limit);
+    int at = Arrays.binarySearch(invoked, lastRank);
     return at >= 0 ? at + 1 : -at - 1;
   }
 
   /**
-   * Finds out which values were read and by which calls, and looks for a read of a value that was
-   * not written yet.
+   * Indexes the readers of each value, and looks for a read of a not yet written value.
    *
    * @param last the rank of the last visible event
-   * @return calls that contradict each other, since one found a value that was not written yet
+   * @return such a read with its dependencies, if any
    */
   Optional<BitSet> resolveReads(int last) {
-    limit = last;
+    lastRank = last;
     Arrays.fill(provingRead, NONE);
     Arrays.fill(firstReader, NONE);
     Arrays.fill(lastReader, NONE);
@@ -132,14 +131,14 @@ final class ReadsFromRelation {
         firstReader[value] = first == NONE || returned(call) < returned(first) ? call : first;
         lastReader[value] = call;
       }
-      boolean known = provingRead[value] != NONE;
-      provingRead[value] = known ? provingRead[value] : call;
+      boolean wasProven = provingRead[value] != NONE;
+      provingRead[value] = wasProven ? provingRead[value] : call;
       int source = writer[value];
       if (value != initial && (source == NONE || source >= invokedCount)) {
         return OptionalInt.of(reader);
       }
       boolean provesUnknownCas =
-          !known
+          !wasProven
               && value != initial
               && returned(source) == Calls.NEVER
               && expected[source] != RegisterTransitions.ANY;
@@ -154,29 +153,29 @@ final class ReadsFromRelation {
    * The given calls, with all calls that they depend on; {@link SpecializedAlgorithm#NO_CALL} is
    * ignored.
    */
-  BitSet withDependencies(int... some) {
-    BitSet all = new BitSet();
-    for (int call : some) {
-      addWithDependencies(all, call);
+  BitSet withDependencies(int... roots) {
+    BitSet closure = new BitSet();
+    for (int call : roots) {
+      addWithDependencies(closure, call);
     }
-    return all;
+    return closure;
   }
 
   /**
    * Adds a call, the writes of the values that it depends on, and the reads that prove that calls
    * of unknown outcome took effect.
    */
-  private void addWithDependencies(BitSet all, int some) {
-    for (int call = some; call != NONE && !all.get(call); ) {
-      all.set(call);
+  private void addWithDependencies(BitSet closure, int root) {
+    for (int call = root; call != NONE && !closure.get(call); ) {
+      closure.set(call);
       int value = expected[call];
       int source = value == RegisterTransitions.ANY ? NONE : writer[value];
-      call = source == NONE || calls.invoked()[source] > limit ? NONE : source;
+      call = source == NONE || calls.invoked()[source] > lastRank ? NONE : source;
     }
-    int call = some;
-    while (call != NONE && calls.returned()[call] > limit) {
+    int call = root;
+    while (call != NONE && calls.returned()[call] > lastRank) {
       call = provingRead[written[call]];
-      all.set(call);
+      closure.set(call);
     }
   }
 }

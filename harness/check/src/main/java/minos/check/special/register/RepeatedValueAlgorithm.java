@@ -10,12 +10,12 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.register.RepeatedValueSchedule.Task;
 
 /**
- * Checks registers on which one value may be written again and again, and every other value once.
- * That is nil on a key that is deleted, or the initial value. Takes near-linear time.
+ * Checks registers on which one value (nil after deletes, or the initial value) may be written
+ * repeatedly, and every other value once. Takes near-linear time.
  *
- * <p>All other values form chains, as in {@link ZoneCheck}: the calls of a chain are adjacent. What
- * remains open is which of the writes brought the repeated value back for which read. {@link
- * RepeatedValueSchedule} decides that.
+ * <p>The other values form chains, as in {@link ZoneCheck}: the calls of a chain are adjacent.
+ * {@link RepeatedValueSchedule} then decides which write restored the repeated value for which
+ * read.
  */
 public final class RepeatedValueAlgorithm implements OrderFinder {
   private static final int ANY = RegisterTransitions.ANY;
@@ -64,29 +64,29 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
       return Optional.empty();
     }
     for (int call = 0; call < written.length; call++) {
-      boolean isSwap = expected[call] != ANY && expected[call] != repeated;
-      if (isSwap && written[call] == repeated && registerCalls.calls().isCrashed(call)) {
+      boolean isCas = expected[call] != ANY && expected[call] != repeated;
+      if (isCas && written[call] == repeated && registerCalls.calls().isCrashed(call)) {
         return Optional.empty();
       }
     }
-    int known = repeated;
+    int repeatedValue = repeated;
     return ReadsFromRelation.of(withoutRepeated(registerCalls, repeated))
-        .map(values -> new RepeatedValueAlgorithm(registerCalls, known, values));
+        .map(values -> new RepeatedValueAlgorithm(registerCalls, repeatedValue, values));
   }
 
   private static RegisterCalls withoutRepeated(RegisterCalls registerCalls, int repeated) {
     int[] expected = registerCalls.expected().clone();
     int[] written = registerCalls.written().clone();
-    int values = registerCalls.valueCount();
+    int valueCount = registerCalls.valueCount();
     for (int call = 0; call < expected.length; call++) {
-      boolean finds = expected[call] != ANY && expected[call] != repeated;
-      expected[call] = finds ? expected[call] : ANY;
+      boolean readsOtherValue = expected[call] != ANY && expected[call] != repeated;
+      expected[call] = readsOtherValue ? expected[call] : ANY;
       if (written[call] == repeated) {
-        written[call] = finds ? values++ : ANY;
+        written[call] = readsOtherValue ? valueCount++ : ANY;
       }
     }
-    int initial = registerCalls.initial() == repeated ? values++ : registerCalls.initial();
-    int[] valueOf = Arrays.copyOf(registerCalls.valueOf(), values);
+    int initial = registerCalls.initial() == repeated ? valueCount++ : registerCalls.initial();
+    int[] valueOf = Arrays.copyOf(registerCalls.columnValueIds(), valueCount);
     return new RegisterCalls(
         registerCalls.calls(), expected, written, valueOf, initial, registerCalls.initialName());
   }
@@ -110,7 +110,9 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
       addCall(timeline, call);
     }
     RepeatedValueSchedule schedule = new RepeatedValueSchedule(registerCalls.initial() == repeated);
-    return timeline.perform(schedule) ? Optional.of(order(schedule.order())) : Optional.empty();
+    return timeline.tryPerformAll(schedule)
+        ? Optional.of(order(schedule.order()))
+        : Optional.empty();
   }
 
   private void addChain(RepeatedValueTimeline timeline, int number) {
@@ -119,22 +121,25 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
       return;
     }
     int writer = readsFrom.writer[chain.head()];
-    boolean finds = writer != NONE && registerCalls.expected()[writer] == repeated;
-    boolean leaves = chain.tail() >= registerCalls.valueCount();
+    boolean needsValue = writer != NONE && registerCalls.expected()[writer] == repeated;
+    boolean endsWithValue = chain.tail() >= registerCalls.valueCount();
     int end = chain.firstReturn();
-    timeline.add(new Task(calls.size() + number, finds, leaves, end), chain.lastInvocation(), end);
+    timeline.add(
+        new Task(calls.size() + number, needsValue, endsWithValue, end),
+        chain.lastInvocation(),
+        end);
   }
 
-  /** Adds a call that finds or leaves the repeated value, unless it belongs to a chain. */
+  /** Adds a call that reads or writes the repeated value, unless it belongs to a chain. */
   private void addCall(RepeatedValueTimeline timeline, int call) {
-    boolean finds = registerCalls.expected()[call] == repeated;
-    boolean leaves =
+    boolean needsValue = registerCalls.expected()[call] == repeated;
+    boolean endsWithValue =
         registerCalls.written()[call] == repeated
-            || (finds && registerCalls.written()[call] == ANY);
+            || (needsValue && registerCalls.written()[call] == ANY);
     boolean isInChain = readsFrom.written[call] != ANY && readsFrom.tookEffect(call);
     int end = readsFrom.returned(call);
-    if (leaves && !isInChain && (!finds || end != Calls.NEVER)) {
-      timeline.add(new Task(call, finds, true, end), calls.invoked()[call], end);
+    if (endsWithValue && !isInChain && (!needsValue || end != Calls.NEVER)) {
+      timeline.add(new Task(call, needsValue, true, end), calls.invoked()[call], end);
     }
   }
 
@@ -148,15 +153,17 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
             registerCalls.expected(),
             registerCalls.written(),
             readsFrom.writer.length,
-            readsFrom.limit);
-    for (int place = 0; place < tasks.length; place++) {
-      order.startChain(place, place);
-      if (tasks[place] < calls.size()) {
-        order.add(tasks[place]);
+            readsFrom.lastRank);
+    for (int position = 0; position < tasks.length; position++) {
+      order.startChain(position, position);
+      if (tasks[position] < calls.size()) {
+        order.add(tasks[position]);
       } else {
-        ValueChain chain = chains.all().get(tasks[place] - calls.size());
+        ValueChain chain = chains.all().get(tasks[position] - calls.size());
         order.addWriteAndReads(readsFrom.writer[chain.head()], chain.head());
-        chains.swaps(chain).forEach(call -> order.addWriteAndReads(call, readsFrom.written[call]));
+        chains
+            .casCalls(chain)
+            .forEach(call -> order.addWriteAndReads(call, readsFrom.written[call]));
       }
     }
     return order.order();

@@ -31,7 +31,7 @@ final class RepeatedValueSchedule {
     static final Comparator<Task> BY_DEADLINE = Comparator.comparingInt(Task::deadline);
   }
 
-  private final BitSet begun = new BitSet();
+  private final BitSet enabled = new BitSet();
   private final BitSet done = new BitSet();
   private int[] order = new int[64];
   private int size;
@@ -59,8 +59,8 @@ final class RepeatedValueSchedule {
   }
 
   /** Allows a task to be done from now on. */
-  void begin(Task task) {
-    begun.set(task.number());
+  void enable(Task task) {
+    enabled.set(task.number());
     if (task.needsValue() && !task.endsWithValue()) {
       consumers.add(task);
     } else if (task.endsWithValue() && !task.needsValue()) {
@@ -72,13 +72,13 @@ final class RepeatedValueSchedule {
     }
   }
 
-  /** Performs a task that must be done now, unless it is done; returns false if it cannot be. */
-  boolean finish(Task task) {
-    return done.get(task.number()) || (begun.get(task.number()) && doNow(task));
+  /** Ensures that a due task is done; returns false if that is impossible. */
+  boolean ensureDone(Task task) {
+    return done.get(task.number()) || (enabled.get(task.number()) && tryPerformNow(task));
   }
 
-  /** Performs a task now; returns false if the value that it needs cannot be there. */
-  boolean doNow(Task task) {
+  /** Performs a task now; returns false if the needed value cannot be restored. */
+  boolean tryPerformNow(Task task) {
     if (task.needsValue()) {
       if (!isPresent && !restoreValue()) {
         return false;
@@ -94,7 +94,7 @@ final class RepeatedValueSchedule {
   }
 
   private boolean restoreValue() {
-    Task task = next(restorers);
+    Task task = pollEarliest(restorers);
     if (task == null) {
       return false;
     }
@@ -103,9 +103,9 @@ final class RepeatedValueSchedule {
     return true;
   }
 
-  /** Performs tasks that can still make use of the value before it is replaced. */
+  /** Lets a waiting consumer use the value before it is replaced. */
   private void consumeValue() {
-    Task task = next(consumers);
+    Task task = pollEarliest(consumers);
     if (task != null) {
       perform(task);
     }
@@ -114,13 +114,13 @@ final class RepeatedValueSchedule {
 
   private void setPresent(boolean present) {
     isPresent = present;
-    List<Task> free = present ? reads : writes;
-    free.stream().filter(task -> !done.get(task.number())).forEach(this::perform);
-    free.clear();
+    List<Task> harmless = present ? reads : writes;
+    harmless.stream().filter(task -> !done.get(task.number())).forEach(this::perform);
+    harmless.clear();
   }
 
-  /** Removes and returns the open task with the least time left; null if there is none. */
-  private @Nullable Task next(PriorityQueue<Task> open) {
+  /** Removes and returns the open task with the earliest deadline; null if there is none. */
+  private @Nullable Task pollEarliest(PriorityQueue<Task> open) {
     while (!open.isEmpty()) {
       Task task = open.remove();
       if (!done.get(task.number())) {

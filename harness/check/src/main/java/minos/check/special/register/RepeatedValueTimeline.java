@@ -5,13 +5,13 @@ import minos.check.special.register.RepeatedValueSchedule.Task;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events at which the tasks of a {@link RepeatedValueSchedule} can begin and must be done.
+ * The events at which the tasks of a {@link RepeatedValueSchedule} become enabled and due.
  *
- * <p>Each task is one call or a whole chain. Let L be the first return among its calls, and E the
- * last invocation. If L is before E, the object certainly holds the chain's values from L to E, and
- * nothing else can happen in between. So what must be done by an event in this time must be done
- * before L, what begins in it can be done only after E, and the chain counts as a single event. All
- * calls of any other task are open from E to L and can take effect together at one moment.
+ * <p>Each task is one call or a whole chain. Let L be its first return, and E its last invocation.
+ * If L &lt; E, the register holds the chain's values throughout [L, E], and nothing else can take
+ * effect there. So tasks due in [L, E] must precede L, tasks enabled there must follow E, and the
+ * chain counts as one event. Otherwise all calls of the task are open in [E, L] and can take effect
+ * at one moment.
  */
 final class RepeatedValueTimeline {
   /** For each event, the task that can be done from then on. */
@@ -20,7 +20,7 @@ final class RepeatedValueTimeline {
   /** For each event, the task that must be done by then. */
   private final @Nullable Task[] dueTasks;
 
-  /** For each event L of a task whose L is before its E, the event E; otherwise 0. */
+  /** For each task with L &lt; E, maps L to E; 0 elsewhere. */
   private final int[] heldUntil;
 
   /**
@@ -52,19 +52,19 @@ final class RepeatedValueTimeline {
   }
 
   /** Performs all tasks in time; returns false if that is not possible. */
-  boolean perform(RepeatedValueSchedule schedule) {
+  boolean tryPerformAll(RepeatedValueSchedule schedule) {
     for (int at = 0; at < enabledTasks.length; at++) {
       int end = Math.max(at, heldUntil[at]);
       Task task = enabledTasks[at];
       if (end > at && task != null) {
-        if (!finish(schedule, at + 1, end) || !schedule.doNow(task)) {
+        if (!finishDueTasks(schedule, at + 1, end) || !schedule.tryPerformNow(task)) {
           return false;
         }
-        begin(schedule, at + 1, end);
+        enableTasks(schedule, at + 1, end);
         at = end;
       } else {
-        begin(schedule, at, at);
-        if (!finish(schedule, at, at)) {
+        enableTasks(schedule, at, at);
+        if (!finishDueTasks(schedule, at, at)) {
           return false;
         }
       }
@@ -72,11 +72,11 @@ final class RepeatedValueTimeline {
     return true;
   }
 
-  private void begin(RepeatedValueSchedule schedule, int from, int to) {
+  private void enableTasks(RepeatedValueSchedule schedule, int from, int to) {
     for (int at = from; at <= to; at++) {
       Task task = enabledTasks[at];
       if (task != null) {
-        schedule.begin(task);
+        schedule.enable(task);
       }
     }
   }
@@ -85,10 +85,10 @@ final class RepeatedValueTimeline {
    * Performs the tasks that are due in a range of events. Returns false if one cannot be done, or
    * if another task's interval from L to E begins there.
    */
-  private boolean finish(RepeatedValueSchedule schedule, int from, int to) {
+  private boolean finishDueTasks(RepeatedValueSchedule schedule, int from, int to) {
     for (int at = from; at <= to; at++) {
       Task task = dueTasks[at];
-      if (heldUntil[at] > 0 || (task != null && !schedule.finish(task))) {
+      if (heldUntil[at] > 0 || (task != null && !schedule.ensureDone(task))) {
         return false;
       }
     }

@@ -5,12 +5,18 @@ package minos.check.special.register;
  *
  * @param head the first value
  * @param tail the last value
- * @param first the call with the first return; {@code NO_CALL} if the chain begins with the initial
- *     value
- * @param last the call that was invoked last; {@code NO_CALL} if there is none
+ * @param firstReturnedCall the call with the first return; {@code NO_CALL} if the chain begins with
+ *     the initial value
+ * @param lastInvokedCall the call that was invoked last; {@code NO_CALL} if there is none
  * @param firstReturn the rank of that return, or {@link #BEFORE_ALL}
  * @param lastInvocation the rank of that invocation, or {@link #BEFORE_ALL}
  */
-record ValueChain(int head, int tail, int first, int last, int firstReturn, int lastInvocation) {
+record ValueChain(
+    int head,
+    int tail,
+    int firstReturnedCall,
+    int lastInvokedCall,
+    int firstReturn,
+    int lastInvocation) {
   static final int BEFORE_ALL = -1;
 }

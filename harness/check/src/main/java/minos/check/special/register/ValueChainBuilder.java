@@ -10,16 +10,14 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.special.SpecializedAlgorithm;
 
 /**
- * Arranges the values of a register in chains linked by compare-and-set.
+ * Arranges the values of a register in chains linked by compare-and-set (CAS).
  *
- * <p>A value that a swap found is replaced by the one that the swap left, and never returns. So
- * values form chains, each of which begins with a write or with the initial value. In an order that
- * explains all calls, the calls of a chain are adjacent, since a call of another chain would
- * replace the value. Let {@code t(i)} be the moment at which the i-th value of a chain is written.
- * It is after the invocations of the call that writes it and of all that find the previous value,
- * and before the returns of that call and of all that find the value itself. These are all
- * conditions within a chain if the {@code t(i)} ascend, and one pass from first to last shows
- * whether they can be met.
+ * <p>A CAS replaces its expected value for good. So values form chains, each starting with a write
+ * or the initial value. In a linearization, the calls of a chain are adjacent, since a call of
+ * another chain would replace the value. Let {@code t(i)} be the moment at which a chain's value i
+ * is written. It follows the invocations of its writer and of all readers of value i - 1, and
+ * precedes the returns of its writer and of all readers of value i. If the {@code t(i)} ascend,
+ * these are the only constraints within a chain, and one pass checks them.
  */
 final class ValueChainBuilder {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -28,17 +26,17 @@ final class ValueChainBuilder {
   private final int[] expected;
   private final int[] written;
 
-  /** For each value, the call that swapped it for the next value of its chain. */
-  private final int[] swap;
+  /** For each value, the CAS that replaced it. */
+  private final int[] casByValue;
 
   private final List<ValueChain> chains = new ArrayList<>();
-  private int chainedSwaps;
+  private int chainedCasCount;
 
   ValueChainBuilder(ReadsFromRelation readsFrom) {
     this.readsFrom = readsFrom;
     expected = readsFrom.expected;
     written = readsFrom.written;
-    swap = new int[readsFrom.writer.length];
+    casByValue = new int[readsFrom.writer.length];
   }
 
   /** The chains, beginning with the one that contains the initial value. */
@@ -49,50 +47,50 @@ final class ValueChainBuilder {
   /** Builds the chains; returns calls of one chain that contradict each other, if there are any. */
   Optional<BitSet> buildAndCheck() {
     chains.clear();
-    return linkSwaps().or(this::buildChains);
+    return linkCasCalls().or(this::buildChains);
   }
 
   /** The compare-and-set calls of a chain, in order. */
-  IntStream swaps(ValueChain chain) {
+  IntStream casCalls(ValueChain chain) {
     return IntStream.iterate(
-            chain.head(), value -> value != chain.tail(), value -> written[swap[value]])
-        .map(value -> swap[value]);
+            chain.head(), value -> value != chain.tail(), value -> written[casByValue[value]])
+        .map(value -> casByValue[value]);
   }
 
   /**
-   * The last value of each chain that may come last in an order of all calls. A chain can be the
-   * last if all others can begin before its first return, as if somebody read its last value after
-   * the end. Calls of unknown outcome that no call needs are not considered.
+   * The tails of the chains that can come last in a linearization. A chain can if all other chains
+   * can begin before its first return, as if its tail were read after the end. Ignores unneeded
+   * calls of unknown outcome.
    */
   BitSet possibleTails() {
     int latest = ValueChain.BEFORE_ALL;
-    int second = ValueChain.BEFORE_ALL;
+    int secondLatest = ValueChain.BEFORE_ALL;
     for (ValueChain chain : chains) {
-      second = Math.max(second, Math.min(latest, chain.lastInvocation()));
+      secondLatest = Math.max(secondLatest, Math.min(latest, chain.lastInvocation()));
       latest = Math.max(latest, chain.lastInvocation());
     }
     BitSet tails = new BitSet();
     for (ValueChain chain : chains) {
-      int others = chain.lastInvocation() == latest ? second : latest;
-      if (chain.firstReturn() > others || chains.size() == 1) {
+      int latestOfOthers = chain.lastInvocation() == latest ? secondLatest : latest;
+      if (chain.firstReturn() > latestOfOthers || chains.size() == 1) {
         tails.set(chain.tail());
       }
     }
     return tails;
   }
 
-  private Optional<BitSet> linkSwaps() {
-    Arrays.fill(swap, NONE);
+  private Optional<BitSet> linkCasCalls() {
+    Arrays.fill(casByValue, NONE);
     int invokedCount = readsFrom.invokedCount();
     for (int call = 0; call < invokedCount; call++) {
       if (written[call] != RegisterTransitions.ANY
           && expected[call] != RegisterTransitions.ANY
           && readsFrom.tookEffect(call)) {
-        int other = swap[expected[call]];
+        int other = casByValue[expected[call]];
         if (other != NONE) {
           return Optional.of(readsFrom.withDependencies(other, call));
         }
-        swap[expected[call]] = call;
+        casByValue[expected[call]] = call;
       }
     }
     return Optional.empty();
@@ -101,19 +99,19 @@ final class ValueChainBuilder {
   /** Builds the chains and looks for contradictions within each. */
   private Optional<BitSet> buildChains() {
     int invokedCount = readsFrom.invokedCount();
-    chainedSwaps = 0;
-    int swaps = 0;
+    chainedCasCount = 0;
+    int casCount = 0;
     Optional<BitSet> contradiction = buildChain(readsFrom.initial, NONE);
     for (int call = 0; call < invokedCount && contradiction.isEmpty(); call++) {
       if (written[call] != RegisterTransitions.ANY && readsFrom.tookEffect(call)) {
         if (expected[call] == RegisterTransitions.ANY) {
           contradiction = buildChain(written[call], call);
         } else {
-          swaps++;
+          casCount++;
         }
       }
     }
-    return contradiction.isEmpty() && swaps > chainedSwaps
+    return contradiction.isEmpty() && casCount > chainedCasCount
         ? Optional.of(findCycle())
         : contradiction;
   }
@@ -131,15 +129,15 @@ final class ValueChainBuilder {
       if (reader != NONE && last != NONE && readsFrom.returned(reader) < invoked(last)) {
         return Optional.of(readsFrom.withDependencies(last, reader));
       }
-      first = writer == NONE ? first : earlier(first, writer, headWriter);
-      first = reader == NONE ? first : earlier(first, reader, headWriter);
-      last = later(last, readsFrom.lastReader[value]);
-      if (swap[value] == NONE) {
+      first = writer == NONE ? first : firstReturned(first, writer, headWriter);
+      first = reader == NONE ? first : firstReturned(first, reader, headWriter);
+      last = lastInvoked(last, readsFrom.lastReader[value]);
+      if (casByValue[value] == NONE) {
         break;
       }
-      chainedSwaps++;
-      writer = swap[value];
-      last = later(last, writer);
+      chainedCasCount++;
+      writer = casByValue[value];
+      last = lastInvoked(last, writer);
       value = written[writer];
     }
     int firstReturn = first == NONE ? ValueChain.BEFORE_ALL : readsFrom.returned(first);
@@ -148,13 +146,13 @@ final class ValueChainBuilder {
   }
 
   /** The one of two calls that returned first; none if the chain begins with the initial value. */
-  private int earlier(int first, int call, int headWriter) {
+  private int firstReturned(int first, int call, int headWriter) {
     return headWriter != NONE && readsFrom.returned(call) < readsFrom.returned(first)
         ? call
         : first;
   }
 
-  private int later(int last, int call) {
+  private int lastInvoked(int last, int call) {
     return call != NONE && invoked(call) > invoked(last) ? call : last;
   }
 
@@ -169,7 +167,7 @@ final class ValueChainBuilder {
   private BitSet findCycle() {
     BitSet chained = new BitSet();
     for (ValueChain chain : chains) {
-      swaps(chain).forEach(chained::set);
+      casCalls(chain).forEach(chained::set);
     }
     int call = 0;
     while (expected[call] == RegisterTransitions.ANY

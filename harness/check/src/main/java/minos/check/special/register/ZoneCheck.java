@@ -48,7 +48,7 @@ public final class ZoneCheck {
     return ReadsFromRelation.of(values).map(ZoneCheck::new);
   }
 
-  /** Returns calls that contradict each other; empty if some order explains all. */
+  /** Returns calls that contradict each other; empty if the calls are linearizable. */
   public Optional<BitSet> contradiction() {
     return contradiction(Calls.NEVER - 1);
   }
@@ -56,10 +56,10 @@ public final class ZoneCheck {
   /**
    * Returns calls that contradict each other up to an event; later events are not visible.
    *
-   * @param last the rank of the event
+   * @param lastRank the rank of the event
    */
-  Optional<BitSet> contradiction(int last) {
-    return readsFrom.resolveReads(last).or(chains::buildAndCheck).or(this::findZoneConflict);
+  Optional<BitSet> contradiction(int lastRank) {
+    return readsFrom.resolveReads(lastRank).or(chains::buildAndCheck).or(this::findZoneConflict);
   }
 
   private Optional<BitSet> findZoneConflict() {
@@ -78,7 +78,10 @@ public final class ZoneCheck {
         if (rank < end && (isForward || begin < end)) {
           return Optional.of(
               readsFrom.withDependencies(
-                  forward.first(), forward.last(), chain.first(), chain.last()));
+                  forward.firstReturnedCall(),
+                  forward.lastInvokedCall(),
+                  chain.firstReturnedCall(),
+                  chain.lastInvokedCall()));
         }
         if (isForward) {
           forward = chain;
@@ -89,41 +92,44 @@ public final class ZoneCheck {
   }
 
   /**
-   * An order that explains all calls up to an event; to be called only if there is no
-   * contradiction.
+   * A linearization up to an event; requires that there is no contradiction.
    *
-   * @param last the rank of the event
+   * @param lastRank the rank of the event
    */
-  public int[] order(int last) {
-    if (contradiction(last).isPresent()) {
+  public int[] order(int lastRank) {
+    if (contradiction(lastRank).isPresent()) {
       throw new IllegalStateException("contradictory calls have no order");
     }
     int[] written = readsFrom.written;
     ChainLinearization order =
         new ChainLinearization(
-            readsFrom.calls, readsFrom.expected, written, readsFrom.writer.length, readsFrom.limit);
+            readsFrom.calls,
+            readsFrom.expected,
+            written,
+            readsFrom.writer.length,
+            readsFrom.lastRank);
     for (ValueChain chain : chains.all()) {
       int head = chain.head();
       order.startChain(chain.firstReturn(), chain.lastInvocation());
       order.addWriteAndReads(
           head == readsFrom.initial ? SpecializedAlgorithm.NO_CALL : readsFrom.writer[head], head);
-      chains.swaps(chain).forEach(call -> order.addWriteAndReads(call, written[call]));
+      chains.casCalls(chain).forEach(call -> order.addWriteAndReads(call, written[call]));
     }
     return order.order();
   }
 
   /**
-   * The values that the object can have at an event, except those that only calls of unknown
-   * outcome may have written and nobody has read. Only without an earlier contradiction.
+   * The register's possible values just before a return, except unread values of indeterminate
+   * writes. Requires that there is no earlier contradiction.
    *
-   * @param call the call that returns at the event and is not done yet
+   * @param call the returning call, not yet linearized
    */
   BitSet possibleValuesAt(int call) {
     if (contradiction(readsFrom.calls.returned()[call] - 1).isPresent()) {
       throw new IllegalStateException("the calls before call " + call + " contradict each other");
     }
     BitSet possible = possibleFinalValues();
-    addOpen(possible, call);
+    addOpenWrites(possible, call);
     return possible;
   }
 
@@ -148,15 +154,15 @@ public final class ZoneCheck {
   }
 
   /**
-   * The calls that no later call can depend on; to be called only if there is no contradiction.
+   * The calls that no later call can depend on; requires that there is no contradiction.
    *
-   * @param rank the rank from which on yet unknown calls may begin and return
+   * @param rank the first rank at which future calls may begin or return
    */
-  public BitSet forgettable(int rank) {
+  public BitSet discardable(int rank) {
     return new DiscardableRegisterCalls(readsFrom, chains).before(rank);
   }
 
-  private void addOpen(BitSet possible, int refused) {
+  private void addOpenWrites(BitSet possible, int refused) {
     int[] expected = readsFrom.expected;
     int[] written = readsFrom.written;
     int invokedCount = readsFrom.invokedCount();

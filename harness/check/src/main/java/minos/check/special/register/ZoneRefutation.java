@@ -55,7 +55,7 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
             .limit(REPORTED_STATES_MAX)
             .mapToObj(register::describe)
             .toList();
-    return new Refuted(new SearchResult.Refused(call, possible), shrunk(core, call, budget));
+    return new Refuted(new SearchResult.Refused(call, possible), shrinkCore(core, call, budget));
   }
 
   /** The event by which all calls of a contradiction have returned. */
@@ -63,14 +63,14 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
     return OptionalInt.of(FirstContradictionFinder.lastReturn(calls, core, event));
   }
 
-  private BitSet shrunk(BitSet core, int refused, SearchBudget budget) {
+  private BitSet shrinkCore(BitSet core, int refused, SearchBudget budget) {
     if (core.cardinality() > SHRINKABLE_CALLS_MAX) {
       return core;
     }
     int[] members = core.stream().toArray();
     BitSet kept =
-        ContradictionShrinker.core(
-            calls.only(core).reranked(), register, core.get(0, refused).cardinality(), budget);
+        ContradictionShrinker.findCore(
+            calls.subset(core).reranked(), register, core.get(0, refused).cardinality(), budget);
     BitSet smaller = new BitSet();
     kept.stream().forEach(member -> smaller.set(members[member]));
     return smaller;

@@ -3,17 +3,16 @@ package minos.check.special.stack;
 import java.util.Arrays;
 
 /**
- * Puts the calls on a queue or stack into the order of the moments at which they took effect. At
- * the same moment, calls that take values out come first, then calls that find nothing, then values
- * that are put in and taken out at once, and at last calls that put values in.
+ * Orders the calls on a queue or stack by the moment of their effect. Within one moment: takes,
+ * then empty takes, then immediate put-take pairs, then puts.
  */
 final class CallOrderBuilder {
-  private static final int TAKES = 0;
-  private static final int INSTANT = 1;
-  private static final int PUTS = 2;
+  private static final int TAKE_PHASE = 0;
+  private static final int INSTANT_PHASE = 1;
+  private static final int PUT_PHASE = 2;
 
   private final int[] calls;
-  private final long[] keys;
+  private final long[] sortKeys;
   private int size;
 
   /**
@@ -23,36 +22,36 @@ final class CallOrderBuilder {
    */
   CallOrderBuilder(int capacity) {
     calls = new int[capacity];
-    keys = new long[capacity];
+    sortKeys = new long[capacity];
   }
 
   /** Adds a call that takes a value out, after those already added for this moment. */
   void addTake(int call, int moment) {
-    add(call, moment, TAKES);
+    add(call, moment, TAKE_PHASE);
   }
 
   /** Adds a call that finds nothing to take. */
   void addEmptyTake(int call, int moment) {
-    add(call, moment, INSTANT);
+    add(call, moment, INSTANT_PHASE);
   }
 
   /** Adds a value that is put in and taken out at once. */
   void addPutAndTake(int put, int take, int moment) {
-    add(put, moment, INSTANT);
-    add(take, moment, INSTANT);
+    add(put, moment, INSTANT_PHASE);
+    add(take, moment, INSTANT_PHASE);
   }
 
   /** Adds a call that puts a value in, after those already added for this moment. */
   void addPut(int call, int moment) {
-    add(call, moment, PUTS);
+    add(call, moment, PUT_PHASE);
   }
 
   private void add(int call, long moment, long phase) {
-    keys[size] = moment << 34 | phase << 32 | size;
+    sortKeys[size] = moment << 34 | phase << 32 | size;
     calls[size++] = call;
   }
 
   int[] order() {
-    return Arrays.stream(keys, 0, size).sorted().mapToInt(key -> calls[(int) key]).toArray();
+    return Arrays.stream(sortKeys, 0, size).sorted().mapToInt(key -> calls[(int) key]).toArray();
   }
 }

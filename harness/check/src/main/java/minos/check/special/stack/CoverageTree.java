@@ -7,11 +7,11 @@ package minos.check.special.stack;
 final class CoverageTree {
   private final int leaves;
 
-  /** For each node, the smallest count below it, without what was added above it. */
-  private final int[] smallest;
+  /** For each node, its subtree's minimum count, without its ancestors' deltas. */
+  private final int[] minCount;
 
-  /** For each node, what was added to all counts below it. */
-  private final int[] added;
+  /** For each node, the delta of its whole subtree. */
+  private final int[] lazyDelta;
 
   /**
    * Builds the tree.
@@ -20,11 +20,11 @@ final class CoverageTree {
    */
   CoverageTree(int[] counts) {
     leaves = Math.max(1, Integer.highestOneBit(Math.max(1, counts.length - 1)) * 2);
-    smallest = new int[2 * leaves];
-    added = new int[2 * leaves];
-    System.arraycopy(counts, 0, smallest, leaves, counts.length);
+    minCount = new int[2 * leaves];
+    lazyDelta = new int[2 * leaves];
+    System.arraycopy(counts, 0, minCount, leaves, counts.length);
     for (int node = leaves - 1; node > 0; node--) {
-      smallest[node] = Math.min(smallest[2 * node], smallest[2 * node + 1]);
+      minCount[node] = Math.min(minCount[2 * node], minCount[2 * node + 1]);
     }
   }
 
@@ -38,34 +38,31 @@ final class CoverageTree {
       return;
     }
     if (from <= begin && end <= to) {
-      smallest[node]--;
-      added[node]--;
+      minCount[node]--;
+      lazyDelta[node]--;
       return;
     }
     int middle = (begin + end) >>> 1;
     remove(2 * node, begin, middle, from, to);
     remove(2 * node + 1, middle, end, from, to);
-    smallest[node] = Math.min(smallest[2 * node], smallest[2 * node + 1]) + added[node];
+    minCount[node] = Math.min(minCount[2 * node], minCount[2 * node + 1]) + lazyDelta[node];
   }
 
-  /**
-   * Returns the first moment from a given one on that no interval covers. There is one, since no
-   * interval covers the last moment.
-   */
-  int firstFree(int from) {
-    return firstFree(1, 0, leaves, from, 0);
+  /** The first uncovered moment at or after {@code from}; the last moment is never covered. */
+  int firstUncovered(int from) {
+    return firstUncovered(1, 0, leaves, from, 0);
   }
 
-  private int firstFree(int node, int begin, int end, int from, int above) {
-    if (end <= from || smallest[node] + above > 0) {
+  private int firstUncovered(int node, int begin, int end, int from, int ancestorDelta) {
+    if (end <= from || minCount[node] + ancestorDelta > 0) {
       return -1;
     }
     if (end - begin == 1) {
       return begin;
     }
     int middle = (begin + end) >>> 1;
-    int below = above + added[node];
-    int left = firstFree(2 * node, begin, middle, from, below);
-    return left >= 0 ? left : firstFree(2 * node + 1, middle, end, from, below);
+    int childDelta = ancestorDelta + lazyDelta[node];
+    int left = firstUncovered(2 * node, begin, middle, from, childDelta);
+    return left >= 0 ? left : firstUncovered(2 * node + 1, middle, end, from, childDelta);
   }
 }

@@ -7,12 +7,12 @@ import java.util.Optional;
  * took which value.
  *
  * @param order the order of the calls; empty if there is none under this assumption
- * @param blocking the values that prevent an order
+ * @param blockingValues the values that prevent an order
  * @param deadline the event by which at least one of these values had to be removed
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record OrderAttempt(Optional<int[]> order, int[] blocking, int deadline) {
-  static OrderAttempt failed(int[] blocking, int deadline) {
-    return new OrderAttempt(Optional.empty(), blocking, deadline);
+record OrderAttempt(Optional<int[]> order, int[] blockingValues, int deadline) {
+  static OrderAttempt failed(int[] blockingValues, int deadline) {
+    return new OrderAttempt(Optional.empty(), blockingValues, deadline);
   }
 }

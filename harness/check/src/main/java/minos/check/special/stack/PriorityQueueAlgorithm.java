@@ -14,21 +14,20 @@ import minos.history.Columns;
 import minos.history.Operation;
 
 /**
- * Checks priority queues into which no number is enqueued twice, in near-linear time.
+ * Checks priority queues with unique values in near-linear time.
  *
- * <p>A value can be dequeued at any moment at which no smaller one is in the queue. So {@link
- * PriorityQueueSchedule} goes through the values from the smallest to the greatest. It dequeues
- * each as early as the smaller ones allow, and enqueues it as late as possible before that. In any
- * other order that explains the calls, each value is in the queue at least as long: by induction,
- * the smaller ones are, so they leave no earlier moment. So there is such an order if and only if
- * each value finds a moment during its dequeue, and each dequeue that found nothing a moment at
- * which the queue is empty.
+ * <p>A value can be dequeued whenever no smaller value is present. So {@link PriorityQueueSchedule}
+ * takes the values in ascending order, dequeues each as early as the smaller values allow, and
+ * enqueues it as late as possible before that. By induction over the values, every linearization
+ * keeps each value in the queue at least as long. So a linearization exists if and only if each
+ * value gets a moment within its dequeue, and each empty dequeue a moment at which the queue is
+ * empty.
  *
- * <p>An enqueue of unknown outcome happened if its value was dequeued; otherwise it is left out. A
- * dequeue of unknown outcome may have taken a value that no other dequeue returned: one that was in
- * the queue had to be gone when a greater one was dequeued. {@link UnknownTakeMatcher} decides
- * which dequeue took which value, and then all is as above. That finds most orders, but not all, so
- * calls for which it finds neither an order nor a contradiction are left to the search.
+ * <p>An enqueue of unknown outcome happened if its value was dequeued; otherwise it is omitted. A
+ * dequeue of unknown outcome may have taken a value that no other dequeue returned; such a value
+ * must be gone before a greater value is dequeued. {@link UnknownTakeMatcher} matches these
+ * dequeues with values, which reduces the problem to the case above. The matching finds most
+ * orders, but not all; inconclusive cases go to the general search.
  */
 public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
 
@@ -36,15 +35,15 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   private final long[] priority;
 
   /** The values that were enqueued, the smallest first. */
-  private final int[] sorted;
+  private final int[] valuesByPriority;
 
   private PriorityQueueAlgorithm(DistinctValueCalls valueCalls, long[] priority) {
     super(valueCalls);
     this.priority = priority;
 
-    sorted =
+    valuesByPriority =
         IntStream.range(0, priority.length)
-            .filter(value -> valueCalls.put()[value] != NO_CALL)
+            .filter(value -> valueCalls.putByValue()[value] != NO_CALL)
             .boxed()
             .sorted(Comparator.comparingLong(value -> priority[value]))
             .mapToInt(value -> value)
@@ -58,16 +57,17 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
     return DistinctValueCalls.of(calls, "enqueue", "dequeue")
         .flatMap(valueCalls ->
-            priorities(valueCalls).map(known -> new PriorityQueueAlgorithm(valueCalls, known)))
+            priorities(valueCalls)
+                .map(priorities -> new PriorityQueueAlgorithm(valueCalls, priorities)))
         .filter(PutAndTakeAlgorithm::isConclusive)
         .map(algorithm -> algorithm);
   }
 
   private static Optional<long[]> priorities(DistinctValueCalls valueCalls) {
     Columns columns = valueCalls.calls().columns();
-    long[] priority = new long[valueCalls.put().length];
+    long[] priority = new long[valueCalls.putByValue().length];
     for (int value = 0; value < priority.length; value++) {
-      int enqueue = valueCalls.put()[value];
+      int enqueue = valueCalls.putByValue()[value];
       if (enqueue != NO_CALL) {
         Object argument = columns.values().get(columns.argument(valueCalls.calls().op()[enqueue]));
         if (!(argument instanceof Long number)) {
@@ -88,8 +88,9 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
     PriorityQueueSchedule schedule = schedule(lifetimes, false);
     int blocked = schedule.scheduleUntilBlocked();
     if (blocked != NO_CALL) {
-      int dequeue = lifetimes.take(blocked);
-      return Optional.of(blockedDequeue(lifetimes, schedule, dequeue, schedule.earliest(blocked)));
+      int dequeue = lifetimes.takeCall(blocked);
+      return Optional.of(
+          blockedDequeue(lifetimes, schedule, dequeue, schedule.earliestDequeue(blocked)));
     }
     for (int dequeue : lifetimes.emptyTakes()) {
       if (schedule.firstEmpty(calls().invoked()[dequeue]) >= calls().returned()[dequeue]) {
@@ -97,7 +98,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
             blockedDequeue(lifetimes, schedule, dequeue, calls().invoked()[dequeue]));
       }
     }
-    return unknownTakes.length == 0 ? Optional.empty() : matcher(lifetimes).shortage();
+    return unknownTakes.length == 0 ? Optional.empty() : matcher(lifetimes).takeShortage();
   }
 
   /**
@@ -107,10 +108,10 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   private PriorityQueueSchedule schedule(ValueLifetimes lifetimes, boolean withUnknown) {
     boolean includesAll = withUnknown || unknownTakes.length == 0;
     int[] values =
-        IntStream.of(sorted)
-            .filter(
-                value -> lifetimes.putBegan(value) < lifetimes.end() && lifetimes.isCertain(value))
-            .filter(value -> includesAll || lifetimes.take(value) != NO_CALL)
+        IntStream.of(valuesByPriority)
+            .filter(value ->
+                lifetimes.putBegan(value) < lifetimes.end() && lifetimes.hasCompletedCall(value))
+            .filter(value -> includesAll || lifetimes.takeCall(value) != NO_CALL)
             .toArray();
     return new PriorityQueueSchedule(lifetimes, values, priority.length);
   }
@@ -123,14 +124,14 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   private Contradiction blockedDequeue(
       ValueLifetimes lifetimes, PriorityQueueSchedule schedule, int dequeue, int from) {
     int returned = calls().returned()[dequeue];
-    int[] inside = schedule.covering(from, returned);
-    boolean isCertain = inside.length > 0;
-    BitSet core = lifetimes.calls(isCertain ? inside : schedule.blocking(from, returned));
+    int[] cover = schedule.minimalCover(from, returned);
+    boolean isCertain = cover.length > 0;
+    BitSet core = lifetimes.calls(isCertain ? cover : schedule.blockingValues(from, returned));
     List<Operation> others = calls().operations(core);
     int value = valueCalls.value()[dequeue];
     core.set(dequeue);
     if (value != NO_CALL) {
-      core.set(valueCalls.put()[value]);
+      core.set(valueCalls.putByValue()[value]);
     }
     Operation refused = calls().operation(dequeue);
     if (isCertain) {
@@ -144,9 +145,8 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * Finds out by when each value must have been dequeued: before the return of any dequeue that
-   * took effect after the value was enqueued, and that returned a greater value or found the queue
-   * empty.
+   * Computes each value's dequeue deadline: the first return of a dequeue that took effect after
+   * the value's enqueue and returned a greater value or nothing.
    */
   @Override
   UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
@@ -155,8 +155,8 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
     for (int dequeue : lifetimes.emptyTakes()) {
       returned.add(calls().invoked()[dequeue], calls().returned()[dequeue]);
     }
-    for (int i = sorted.length - 1; i >= 0; i--) {
-      int value = sorted[i];
+    for (int i = valuesByPriority.length - 1; i >= 0; i--) {
+      int value = valuesByPriority[i];
       boolean isVisible = lifetimes.putBegan(value) < lifetimes.end();
       if (isVisible && lifetimes.takeEnded(value) != Calls.NEVER) {
         int earliest = lifetimes.earliestTake(value);
@@ -174,19 +174,20 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
    * @param withUnknown as in {@link #schedule}
    */
   @Override
-  OrderAttempt attempt(ValueLifetimes lifetimes, boolean withUnknown) {
+  OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean withUnknown) {
     PriorityQueueSchedule schedule = schedule(lifetimes, withUnknown);
     int blocked = schedule.scheduleUntilBlocked();
     if (blocked != NO_CALL) {
       int returned = lifetimes.takeEnded(blocked);
-      return OrderAttempt.failed(schedule.blocking(schedule.earliest(blocked), returned), returned);
+      return OrderAttempt.failed(
+          schedule.blockingValues(schedule.earliestDequeue(blocked), returned), returned);
     }
     CallOrderBuilder order = new CallOrderBuilder(2 * calls().size());
     for (int dequeue : lifetimes.emptyTakes()) {
       int invoked = calls().invoked()[dequeue];
       int returned = calls().returned()[dequeue];
       if (schedule.firstEmpty(invoked) >= returned) {
-        return OrderAttempt.failed(schedule.blocking(invoked, returned), returned);
+        return OrderAttempt.failed(schedule.blockingValues(invoked, returned), returned);
       }
       order.addEmptyTake(dequeue, schedule.firstEmpty(invoked));
     }

@@ -19,30 +19,30 @@ final class PriorityQueueSchedule {
   private final ValueLifetimes lifetimes;
 
   /** The values, the smallest first. */
-  private final int[] sorted;
+  private final int[] valuesByPriority;
 
   private final int end;
 
   /**
-   * Links that lead to the next moment at which the queue is empty: an occupied moment points to a
-   * later one, and an empty moment to itself.
+   * Union-find links to the next moment at which the queue is empty; an empty moment points to
+   * itself.
    */
   private final int[] nextEmpty;
 
   /** For each value, the moment at which it was dequeued; {@link ValueLifetimes#end} if never. */
   private final int[] dequeuedAt;
 
-  private int scheduled;
+  private int scheduledCount;
 
   /**
    * Creates an empty schedule.
    *
-   * @param sorted the values to schedule, the smallest first
+   * @param valuesByPriority the values to schedule, the smallest first
    * @param valueCount the total number of values
    */
-  PriorityQueueSchedule(ValueLifetimes lifetimes, int[] sorted, int valueCount) {
+  PriorityQueueSchedule(ValueLifetimes lifetimes, int[] valuesByPriority, int valueCount) {
     this.lifetimes = lifetimes;
-    this.sorted = sorted;
+    this.valuesByPriority = valuesByPriority;
     end = lifetimes.end();
     nextEmpty = IntStream.rangeClosed(0, end).toArray();
     dequeuedAt = new int[valueCount];
@@ -50,16 +50,16 @@ final class PriorityQueueSchedule {
 
   /** Schedules all values; returns the first one that cannot be dequeued in time, if any. */
   int scheduleUntilBlocked() {
-    for (; scheduled < sorted.length; scheduled++) {
-      int value = sorted[scheduled];
-      int free = firstEmpty(earliest(value));
-      if (free >= lifetimes.takeEnded(value)) {
+    for (; scheduledCount < valuesByPriority.length; scheduledCount++) {
+      int value = valuesByPriority[scheduledCount];
+      int emptyMoment = firstEmpty(earliestDequeue(value));
+      if (emptyMoment >= lifetimes.takeEnded(value)) {
         return value;
       }
-      dequeuedAt[value] = free;
-      for (int moment = lifetimes.putEnded(value); moment < free; moment++) {
+      dequeuedAt[value] = emptyMoment;
+      for (int moment = lifetimes.putEnded(value); moment < emptyMoment; moment++) {
         moment = firstEmpty(moment);
-        if (moment < free) {
+        if (moment < emptyMoment) {
           nextEmpty[moment] = moment + 1;
         }
       }
@@ -67,8 +67,8 @@ final class PriorityQueueSchedule {
     return NONE;
   }
 
-  /** The first moment at which the value can have been dequeued, if no other one is in the way. */
-  int earliest(int value) {
+  /** The value's earliest dequeue moment, ignoring other values. */
+  int earliestDequeue(int value) {
     return Math.min(end, lifetimes.earliestTake(value));
   }
 
@@ -82,43 +82,45 @@ final class PriorityQueueSchedule {
     return moment;
   }
 
-  /** The scheduled values that were certainly in the queue, one of them at each moment; or none. */
-  int[] covering(int from, int to) {
-    int[] smaller = Arrays.copyOf(sorted, scheduled);
-    return lifetimes.covering(Indices.sorted(smaller, lifetimes::putEnded), from, to);
+  /**
+   * Scheduled values whose certain lifetimes cover {@code [from, to)}; empty if there is no cover.
+   */
+  int[] minimalCover(int from, int to) {
+    int[] smaller = Arrays.copyOf(valuesByPriority, scheduledCount);
+    return lifetimes.minimalCover(Indices.sorted(smaller, lifetimes::putEnded), from, to);
   }
 
   /**
-   * The scheduled values that keep the queue filled between two moments, and those that keep these
-   * from being dequeued earlier.
+   * The scheduled values that keep the queue non-empty in {@code [from, to)} and, transitively,
+   * their blockers.
    */
-  int[] blocking(int from, int to) {
-    BitSet found = new BitSet();
+  int[] blockingValues(int from, int to) {
+    BitSet blockers = new BitSet();
     Deque<int[]> spans = new ArrayDeque<>();
-    spans.add(new int[] {from, to, scheduled});
+    spans.add(new int[] {from, to, scheduledCount});
     for (int[] span = spans.poll(); span != null; span = spans.poll()) {
       for (int moment = span[0]; moment < span[1]; ) {
         int longest = longestInside(moment, span[2]);
-        moment = dequeuedAt[sorted[longest]];
-        if (!found.get(longest)) {
-          found.set(longest);
-          spans.add(new int[] {earliest(sorted[longest]), moment, longest});
+        moment = dequeuedAt[valuesByPriority[longest]];
+        if (!blockers.get(longest)) {
+          blockers.set(longest);
+          spans.add(new int[] {earliestDequeue(valuesByPriority[longest]), moment, longest});
         }
       }
     }
-    return found.stream().map(rank -> sorted[rank]).toArray();
+    return blockers.stream().map(rank -> valuesByPriority[rank]).toArray();
   }
 
-  /**
-   * Returns the rank of the value that is in the queue at a moment and stays longest; looks only at
-   * the smallest values.
-   */
+  /** The rank, below the limit, of the value that is present at a moment and stays longest. */
   private int longestInside(int moment, int rankLimit) {
     int longest = NONE;
     for (int rank = 0; rank < rankLimit; rank++) {
       boolean isInside =
-          lifetimes.putEnded(sorted[rank]) <= moment && dequeuedAt[sorted[rank]] > moment;
-      if (isInside && (longest == NONE || dequeuedAt[sorted[rank]] > dequeuedAt[sorted[longest]])) {
+          lifetimes.putEnded(valuesByPriority[rank]) <= moment
+              && dequeuedAt[valuesByPriority[rank]] > moment;
+      if (isInside
+          && (longest == NONE
+              || dequeuedAt[valuesByPriority[rank]] > dequeuedAt[valuesByPriority[longest]])) {
         longest = rank;
       }
     }
@@ -127,15 +129,15 @@ final class PriorityQueueSchedule {
 
   /** Adds the enqueues and dequeues to an order. */
   void addTo(CallOrderBuilder calls) {
-    for (int value : sorted) {
+    for (int value : valuesByPriority) {
       int dequeued = dequeuedAt[value];
       if (dequeued < lifetimes.putEnded(value)) {
-        calls.addPutAndTake(lifetimes.put(value), lifetimes.take(value), dequeued);
+        calls.addPutAndTake(lifetimes.putCall(value), lifetimes.takeCall(value), dequeued);
         continue;
       }
-      calls.addPut(lifetimes.put(value), lifetimes.putEnded(value) - 1);
+      calls.addPut(lifetimes.putCall(value), lifetimes.putEnded(value) - 1);
       if (dequeued < end) {
-        calls.addTake(lifetimes.take(value), dequeued);
+        calls.addTake(lifetimes.takeCall(value), dequeued);
       }
     }
   }

@@ -7,9 +7,8 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.ValueLifetimes;
 
 /**
- * Checks a collection into which no value is put twice, and whose takes of unknown outcome may have
- * removed values. It tries assumptions about which of them took which value, until one gives an
- * order.
+ * Checks a collection with unique values, where takes of unknown outcome may have removed values.
+ * Tries matchings of such takes to values until one gives an order.
  */
 abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   private static final int ATTEMPTS_MAX = 100;
@@ -22,7 +21,7 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
     unknownTakes = valueCalls.unknownTakes();
   }
 
-  /** Finds out by when each value must have been taken. */
+  /** Computes the deadline by which each value must be taken. */
   abstract UnknownTakeMatcher matcher(ValueLifetimes lifetimes);
 
   /**
@@ -31,7 +30,7 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
    * @param withUnknown whether to include the values that only a take of unknown outcome can have
    *     removed
    */
-  abstract OrderAttempt attempt(ValueLifetimes lifetimes, boolean withUnknown);
+  abstract OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean withUnknown);
 
   /**
    * Whether the algorithm finds an order or a contradiction; otherwise the calls are left to the
@@ -50,25 +49,25 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   }
 
   @Override
-  public boolean observes() {
-    return valueCalls.observes();
+  public boolean observesState() {
+    return valueCalls.observesState();
   }
 
   @Override
-  public Forgettable forgettable(int rank) {
-    return valueCalls.forgettable(rank);
+  public Discardable discardable(int rank) {
+    return valueCalls.discardable(rank);
   }
 
   /**
    * {@inheritDoc}
    *
-   * <p>Until the last event, takes of unknown outcome may leave the order open. Then the result
-   * lacks values that only they can have taken.
+   * <p>Before the last event, takes of unknown outcome may leave the order undecided. The result
+   * then omits values that only such takes can have removed.
    */
   @Override
   public int[] order(int last) {
     return findOrder(last)
-        .or(() -> attempt(new ValueLifetimes(valueCalls, last).addLaterTakes(), false).order())
+        .or(() -> attemptOrder(new ValueLifetimes(valueCalls, last).addLaterTakes(), false).order())
         .orElseThrow(() -> new IllegalStateException("contradictory calls have no order"));
   }
 
@@ -76,13 +75,13 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   private Optional<int[]> findOrder(int last) {
     ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, last).addLaterTakes();
     if (unknownTakes.length == 0) {
-      return attempt(lifetimes, true).order();
+      return attemptOrder(lifetimes, true).order();
     }
     UnknownTakeMatcher matcher = matcher(lifetimes);
     for (int attempts = 0; attempts < ATTEMPTS_MAX && matcher.tryAssign(); attempts++) {
-      OrderAttempt attempt = attempt(lifetimes, true);
+      OrderAttempt attempt = attemptOrder(lifetimes, true);
       if (attempt.order().isPresent()
-          || !matcher.requireEarlier(attempt.blocking(), attempt.deadline())) {
+          || !matcher.tightenDeadline(attempt.blockingValues(), attempt.deadline())) {
         return attempt.order();
       }
     }

@@ -14,36 +14,32 @@ import minos.history.Indices;
 import minos.history.Operation;
 
 /**
- * Checks stacks onto which no value is pushed twice, in near-linear time.
+ * Checks stacks with unique values in near-linear time.
  *
  * <p>A value is certainly in the stack from the return of its push to the invocation of its pop. If
- * the pop was invoked before the push returned, both may have happened at the same moment; then the
- * value blocks no other one and can be left out. For the other values:
+ * the pop was invoked before the push returned, both can take effect together; the value then
+ * blocks nothing and is omitted. For the other values:
  *
  * <ol>
- *   <li>If no value was certainly in the stack at some moment, then the stack may have been empty
- *       then, in addition to all other such moments. Proof: take any order that explains the calls,
- *       and the values that are in the stack at that moment. Each of them can be popped by then, or
- *       else pushed only then. Pop the former, from the top, and push the latter, from the bottom:
- *       every value is in the stack for a part of the time that it was there before, so a call that
- *       found its value on top still does. So the values before and after such a moment can be
- *       checked separately.
- *   <li>Otherwise the stack was never empty from the first of these returns to the last of these
- *       invocations, so one value was at the bottom all that time. Its push began before the
- *       former, and its pop returned after the latter. Any value that meets these two conditions
- *       can be chosen: below all others it blocks none. So it can be removed, and the others can be
- *       checked without it. If there is no such value, the calls contradict each other.
+ *   <li>The stack can be empty at all moments at which no value is certainly in it. Proof: take any
+ *       linearization and such a moment t. Each value in the stack at t can either be popped by t
+ *       or pushed after t. Move those pops before t, top first, and those pushes after t, bottom
+ *       first. Lifetimes only shrink, so each pop still finds its value on top. So the values
+ *       before and after t can be checked separately.
+ *   <li>Otherwise the stack is non-empty from the first push return A to the last pop invocation B,
+ *       so one value is at the bottom throughout. Its push began before A, and its pop returned
+ *       after B. Any such value can be chosen, since the bottom value blocks nothing. Remove it and
+ *       check the rest. If there is no such value, the calls contradict each other.
  * </ol>
  *
- * <p>{@link StackNesting} removes one value after the other in this way, from the earliest moment
- * on. Only pushes that were open at that moment can belong to the value at the bottom, which are at
- * most as many as there are clients.
+ * <p>{@link StackNesting} removes values in this way, from the earliest moment on. Only pushes open
+ * at that moment, at most one per client, are candidates for the bottom.
  *
- * <p>A push of unknown outcome happened if its value was popped; otherwise it is left out. A pop of
- * unknown outcome may have taken a value that no other pop returned: one that lay above another
- * value had to be gone when that was popped. {@link UnknownTakeMatcher} decides which pop took
- * which value, and then all is as above. That finds most orders, but not all, so calls for which it
- * finds neither an order nor a contradiction are left to the search.
+ * <p>A push of unknown outcome happened if its value was popped; otherwise it is omitted. A pop of
+ * unknown outcome may have taken a value that no other pop returned; such a value must be gone
+ * before a value below it is popped. {@link UnknownTakeMatcher} matches these pops with values,
+ * which reduces the problem to the case above. The matching finds most orders, but not all;
+ * inconclusive cases go to the general search.
  */
 public final class StackAlgorithm extends PutAndTakeAlgorithm {
 
@@ -71,14 +67,14 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     StackNesting nesting = nesting(lifetimes, false);
     for (int pop : lifetimes.emptyTakes()) {
       if (emptyAt(nesting, pop) >= calls().returned()[pop]) {
-        int[] inside = nesting.covering(calls().invoked()[pop], calls().returned()[pop]);
-        return Optional.of(neverEmptyContradiction(lifetimes, pop, inside));
+        int[] cover = nesting.minimalCover(calls().invoked()[pop], calls().returned()[pop]);
+        return Optional.of(neverEmptyContradiction(lifetimes, pop, cover));
       }
     }
     if (!nesting.nest()) {
-      return Optional.of(poppedFromBelow(lifetimes, nesting.contradiction()));
+      return Optional.of(poppedFromBelow(lifetimes, nesting.unnestableValues()));
     }
-    return unknownTakes.length == 0 ? Optional.empty() : matcher(lifetimes).shortage();
+    return unknownTakes.length == 0 ? Optional.empty() : matcher(lifetimes).takeShortage();
   }
 
   /**
@@ -89,33 +85,36 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     boolean includesAll = withUnknown || unknownTakes.length == 0;
     IntPredicate isNested =
         value ->
-            lifetimes.isCertainlyInside(value) && (includesAll || lifetimes.take(value) != NO_CALL);
-    return new StackNesting(lifetimes, lifetimes.values(isNested), valueCalls.put().length);
+            lifetimes.isCertainlyPresent(value)
+                && (includesAll || lifetimes.takeCall(value) != NO_CALL);
+    return new StackNesting(
+        lifetimes, lifetimes.valuesWhere(isNested), valueCalls.putByValue().length);
   }
 
   /**
-   * Finds out by when each value must have been popped: before the return of any pop that began
-   * after the value was pushed, and that returned a value below it or found the stack empty.
+   * Computes each value's pop deadline: the first return of a pop that began after the value's push
+   * and returned a deeper value or nothing.
    */
   @Override
   UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {
-    int[] deadlines = new int[valueCalls.put().length];
-    SuffixMinimum emptied = new SuffixMinimum(lifetimes.end());
+    int[] deadlines = new int[valueCalls.putByValue().length];
+    SuffixMinimum emptyPopReturns = new SuffixMinimum(lifetimes.end());
     for (int pop : lifetimes.emptyTakes()) {
-      emptied.add(calls().invoked()[pop], calls().returned()[pop]);
+      emptyPopReturns.add(calls().invoked()[pop], calls().returned()[pop]);
     }
-    SuffixMinimum popped = new SuffixMinimum(lifetimes.end());
-    int[] below = lifetimes.values(value -> lifetimes.takeEnded(value) != Calls.NEVER);
-    int[] byPush = Indices.sorted(below, lifetimes::putEnded);
+    SuffixMinimum popReturns = new SuffixMinimum(lifetimes.end());
+    int[] poppedValues = lifetimes.valuesWhere(value -> lifetimes.takeEnded(value) != Calls.NEVER);
+    int[] byPush = Indices.sorted(poppedValues, lifetimes::putEnded);
     int next = 0;
     for (int value : Indices.sorted(lifetimes.neverTaken(), lifetimes::putBegan)) {
       for (;
           next < byPush.length && lifetimes.putEnded(byPush[next]) < lifetimes.putBegan(value);
           next++) {
-        popped.add(lifetimes.takeBegan(byPush[next]), lifetimes.takeEnded(byPush[next]));
+        popReturns.add(lifetimes.takeBegan(byPush[next]), lifetimes.takeEnded(byPush[next]));
       }
       int pushed = lifetimes.putEnded(value);
-      deadlines[value] = Math.min(emptied.minimumFrom(pushed), popped.minimumFrom(pushed));
+      deadlines[value] =
+          Math.min(emptyPopReturns.minimumFrom(pushed), popReturns.minimumFrom(pushed));
     }
     return new UnknownTakeMatcher(lifetimes, calls(), unknownTakes, deadlines);
   }
@@ -124,8 +123,8 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     return nesting.firstEmpty(calls().invoked()[pop]);
   }
 
-  private Contradiction neverEmptyContradiction(ValueLifetimes lifetimes, int pop, int[] inside) {
-    BitSet core = lifetimes.calls(inside);
+  private Contradiction neverEmptyContradiction(ValueLifetimes lifetimes, int pop, int[] cover) {
+    BitSet core = lifetimes.calls(cover);
     List<Operation> others = calls().operations(core);
     core.set(pop);
     return new Contradiction(core, new Certificate.NeverEmpty(calls().operation(pop), others));
@@ -135,9 +134,9 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     List<Operation> pushes = new ArrayList<>();
     List<Operation> pops = new ArrayList<>();
     for (int value : values) {
-      pushes.add(calls().operation(lifetimes.put(value)));
-      if (lifetimes.take(value) != NO_CALL) {
-        pops.add(calls().operation(lifetimes.take(value)));
+      pushes.add(calls().operation(lifetimes.putCall(value)));
+      if (lifetimes.takeCall(value) != NO_CALL) {
+        pops.add(calls().operation(lifetimes.takeCall(value)));
       }
     }
     return new Contradiction(
@@ -150,26 +149,27 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
    * @param withUnknown as in {@link #nesting}
    */
   @Override
-  OrderAttempt attempt(ValueLifetimes lifetimes, boolean withUnknown) {
+  OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean withUnknown) {
     StackNesting nesting = nesting(lifetimes, withUnknown);
     CallOrderBuilder order = new CallOrderBuilder(2 * calls().size());
     for (int pop : lifetimes.emptyTakes()) {
       int moment = emptyAt(nesting, pop);
       int returned = calls().returned()[pop];
       if (moment >= returned) {
-        return OrderAttempt.failed(nesting.covering(calls().invoked()[pop], returned), returned);
+        return OrderAttempt.failed(
+            nesting.minimalCover(calls().invoked()[pop], returned), returned);
       }
       order.addEmptyTake(pop, moment);
     }
     if (!nesting.nest()) {
-      int[] values = nesting.contradiction();
+      int[] values = nesting.unnestableValues();
       return OrderAttempt.failed(values, lifetimes.lastTaken(values));
     }
     nesting.addTo(order);
-    for (int value : lifetimes.values(lifetimes::isCertain)) {
-      if (!lifetimes.isCertainlyInside(value)) {
+    for (int value : lifetimes.valuesWhere(lifetimes::hasCompletedCall)) {
+      if (!lifetimes.isCertainlyPresent(value)) {
         order.addPutAndTake(
-            lifetimes.put(value), lifetimes.take(value), lifetimes.earliestTake(value));
+            lifetimes.putCall(value), lifetimes.takeCall(value), lifetimes.earliestTake(value));
       }
     }
     return new OrderAttempt(Optional.of(order.order()), new int[0], 0);

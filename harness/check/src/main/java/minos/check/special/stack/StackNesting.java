@@ -16,8 +16,8 @@ final class StackNesting {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   /**
-   * The maximum length of the parts that are tried when a contradiction is shortened; trying all of
-   * them would take too long.
+   * The length limit for subchains tried when shrinking a contradiction; trying all would be too
+   * slow.
    */
   private static final int SUBCHAIN_LENGTH_MAX = 30;
 
@@ -74,7 +74,7 @@ final class StackNesting {
 
   /** The first moment from a given one on at which the stack may be empty; before {@link #nest}. */
   int firstEmpty(int from) {
-    return coverage.firstFree(from);
+    return coverage.firstUncovered(from);
   }
 
   /** Nests all values; returns false if some cannot be nested. */
@@ -84,11 +84,11 @@ final class StackNesting {
     for (int first : values) {
       while (!nested.get(first)) {
         int from = lifetimes.putEnded(first);
-        int to = coverage.firstFree(from);
+        int to = coverage.firstUncovered(from);
         while (next < byInvocation.length && lifetimes.putBegan(byInvocation[next]) < from) {
           candidates[candidateCount++] = byInvocation[next++];
         }
-        int bottom = takeBottom(to);
+        int bottom = removeBottom(to);
         if (bottom == NONE) {
           failedInterval = Optional.of(new int[] {from, to});
           return false;
@@ -104,10 +104,10 @@ final class StackNesting {
   }
 
   /**
-   * Removes and returns a value that can have been at the bottom until a moment: of those that are
-   * possible, the one whose pop returned last.
+   * Removes and returns a value that can stay at the bottom until a moment, preferring the latest
+   * pop return.
    */
-  private int takeBottom(int to) {
+  private int removeBottom(int to) {
     int best = NONE;
     for (int i = 0; i < candidateCount; i++) {
       int value = candidates[i];
@@ -129,10 +129,10 @@ final class StackNesting {
    * A few values that cannot be nested: each was in the stack when the next one's push returned,
    * and none can have been at the bottom from the first push to the last pop.
    */
-  int[] contradiction() {
-    int[] time = failedInterval.orElseThrow();
+  int[] unnestableValues() {
+    int[] interval = failedInterval.orElseThrow();
     int[] unnested = IntStream.of(values).filter(value -> !nested.get(value)).toArray();
-    int[] chain = lifetimes.covering(unnested, time[0], time[1]);
+    int[] chain = lifetimes.minimalCover(unnested, interval[0], interval[1]);
     for (int length = 2; length < Math.min(SUBCHAIN_LENGTH_MAX, chain.length); length++) {
       for (int first = 0; first + length <= chain.length; first++) {
         int[] subchain = Arrays.copyOfRange(chain, first, first + length);
@@ -152,19 +152,19 @@ final class StackNesting {
   }
 
   /** The fewest values such that, at each moment, one of them was certainly in the stack. */
-  int[] covering(int from, int to) {
-    return lifetimes.covering(values, from, to);
+  int[] minimalCover(int from, int to) {
+    return lifetimes.minimalCover(values, from, to);
   }
 
   /** Adds the pushes and pops to an order. */
   void addTo(CallOrderBuilder calls) {
     for (int i = size - 1; i >= 0; i--) {
       if (poppedAt[order[i]] < lifetimes.end()) {
-        calls.addTake(lifetimes.take(order[i]), poppedAt[order[i]]);
+        calls.addTake(lifetimes.takeCall(order[i]), poppedAt[order[i]]);
       }
     }
     for (int i = 0; i < size; i++) {
-      calls.addPut(lifetimes.put(order[i]), pushedAt[order[i]]);
+      calls.addPut(lifetimes.putCall(order[i]), pushedAt[order[i]]);
     }
   }
 }

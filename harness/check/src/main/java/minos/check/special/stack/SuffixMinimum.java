@@ -2,10 +2,7 @@ package minos.check.special.stack;
 
 import java.util.Arrays;
 
-/**
- * Remembers numbers at positions, and finds the smallest one from a position on. Both take
- * logarithmic time (a binary indexed tree).
- */
+/** A Fenwick tree for suffix minima, with O(log n) updates and queries. */
 final class SuffixMinimum {
   private final int[] tree;
 

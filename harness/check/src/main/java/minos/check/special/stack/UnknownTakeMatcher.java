@@ -8,14 +8,12 @@ import minos.check.special.ValueLifetimes;
 import minos.history.Indices;
 
 /**
- * Matches calls of unknown outcome, each of which may have taken any value out of a queue or stack,
- * with values that no other call took.
+ * Matches takes of unknown outcome on a queue or stack with the values that no other call took.
  *
- * <p>Some known call may have needed a value to be gone when it returned. The value that had to be
- * gone first gets the call that began first, and so on. If that is not possible, no other match is,
- * and the calls contradict each other. If it is possible, the algorithm for the object finds out
- * whether the calls can have taken the values in this way. If not, one of the values that prevented
- * it gets an earlier call, and so on, until no earlier one is left.
+ * <p>A value has a deadline if a completed call needs it to be gone. The value with the i-th
+ * deadline gets the i-th invoked take. If this matching misses a deadline, so does every other, and
+ * the calls contradict each other. Otherwise the object's algorithm looks for an order under the
+ * matching. On failure, a blocking value gets an earlier take, until no earlier take is left.
  */
 final class UnknownTakeMatcher {
   private final ValueLifetimes lifetimes;
@@ -25,7 +23,7 @@ final class UnknownTakeMatcher {
   private final int[] takes;
 
   /** The values that no known call took, sorted by their {@link #deadlines}. */
-  private int[] values;
+  private int[] unmatchedValues;
 
   /**
    * For each value, the event by which it must have been taken out; {@link Calls#NEVER} if it may
@@ -45,16 +43,16 @@ final class UnknownTakeMatcher {
     this.calls = calls;
     this.takes = takes;
     this.deadlines = deadlines;
-    values = Indices.sorted(lifetimes.neverTaken(), value -> deadlines[value]);
+    unmatchedValues = Indices.sorted(lifetimes.neverTaken(), value -> deadlines[value]);
   }
 
   /** Assumes which call took which value; returns false if that is not possible. */
   boolean tryAssign() {
-    if (firstUnmatchable() < values.length) {
+    if (firstUnmatchable() < unmatchedValues.length) {
       return false;
     }
-    for (int i = 0; i < values.length; i++) {
-      lifetimes.assumeTaken(values[i], i < takes.length ? takes[i] : ValueLifetimes.NONE);
+    for (int i = 0; i < unmatchedValues.length; i++) {
+      lifetimes.assumeTaken(unmatchedValues[i], i < takes.length ? takes[i] : ValueLifetimes.NONE);
     }
     return true;
   }
@@ -65,7 +63,7 @@ final class UnknownTakeMatcher {
    *
    * @param event the event by which the value had to be gone
    */
-  boolean requireEarlier(int[] blocking, int event) {
+  boolean tightenDeadline(int[] blocking, int event) {
     int last = ValueLifetimes.NONE;
     for (int value : blocking) {
       boolean isOpen = lifetimes.takeEnded(value) == Calls.NEVER;
@@ -79,14 +77,14 @@ final class UnknownTakeMatcher {
       return false;
     }
     deadlines[last] = Math.min(event, lifetimes.takeBegan(last) - 1);
-    values = Indices.sorted(values, value -> deadlines[value]);
+    unmatchedValues = Indices.sorted(unmatchedValues, value -> deadlines[value]);
     return true;
   }
 
   /** Looks for values that had to be gone although too few calls can have taken them. */
-  Optional<Contradiction> shortage() {
+  Optional<Contradiction> takeShortage() {
     int first = firstUnmatchable();
-    return first < values.length ? Optional.of(shortage(first)) : Optional.empty();
+    return first < unmatchedValues.length ? Optional.of(takeShortage(first)) : Optional.empty();
   }
 
   /**
@@ -94,24 +92,26 @@ final class UnknownTakeMatcher {
    * if there is none.
    */
   private int firstUnmatchable() {
-    for (int i = 0; i < values.length && deadlines[values[i]] != Calls.NEVER; i++) {
-      if (i >= takes.length || calls.invoked()[takes[i]] > deadlines[values[i]]) {
+    for (int i = 0;
+        i < unmatchedValues.length && deadlines[unmatchedValues[i]] != Calls.NEVER;
+        i++) {
+      if (i >= takes.length || calls.invoked()[takes[i]] > deadlines[unmatchedValues[i]]) {
         return i;
       }
     }
-    return values.length;
+    return unmatchedValues.length;
   }
 
-  private Contradiction shortage(int last) {
+  private Contradiction takeShortage(int last) {
     BitSet core = new BitSet();
     for (int i = 0; i <= last; i++) {
-      core.set(lifetimes.put(values[i]));
-      core.or(lifetimes.callsWith(deadlineCall(values[i])));
+      core.set(lifetimes.putCall(unmatchedValues[i]));
+      core.or(lifetimes.callAndItsPut(deadlineCall(unmatchedValues[i])));
       if (i < last) {
         core.set(takes[i]);
       }
     }
-    return Contradiction.noOrder(calls, core, deadlineCall(values[last]));
+    return Contradiction.noOrder(calls, core, deadlineCall(unmatchedValues[last]));
   }
 
   /** Returns the call whose result proves that the value had been taken out. */

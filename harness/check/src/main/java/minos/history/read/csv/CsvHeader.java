@@ -9,10 +9,10 @@ import java.util.Set;
 import minos.history.format.FieldNames;
 
 /**
- * Where the column names of a CSV file are, and which character separates them. Spreadsheets may
- * have a title and blank rows above them.
+ * The position and separator of a CSV header row. Spreadsheets may put a title and blank rows above
+ * it.
  *
- * @param rowsAbove number of lines above them
+ * @param rowsAbove the number of lines above the header
  */
 public record CsvHeader(int rowsAbove, char separator) {
   private static final char[] SEPARATORS = {',', ';', '\t'};
@@ -20,7 +20,7 @@ public record CsvHeader(int rowsAbove, char separator) {
   private static final Set<String> EVENT_COLUMNS = Set.of("process", "type", "f");
   private static final Set<String> OPERATION_COLUMNS = Set.of("process", "f");
 
-  /** Finds the names of the columns in a text; empty if they are not those of a history. */
+  /** Finds the header in the first bytes of a file; empty if no row names a history's columns. */
   public static Optional<CsvHeader> find(byte[] head, FieldNames names) {
     List<String> lines = new String(head, StandardCharsets.UTF_8).lines().limit(ROWS_MAX).toList();
     for (int row = 0; row < lines.size(); row++) {
@@ -39,10 +39,10 @@ public record CsvHeader(int rowsAbove, char separator) {
 
   private static boolean isHeader(List<String> cells, FieldNames names) {
     try {
-      Map<String, String> meanings = names.resolveFields(cells);
-      List<String> parts = cells.stream().map(name -> meanings.getOrDefault(name, "")).toList();
-      return parts.containsAll(EVENT_COLUMNS)
-          || (names.hasCallTimes(cells) && parts.containsAll(OPERATION_COLUMNS));
+      Map<String, String> fieldByName = names.resolveFields(cells);
+      List<String> fields = cells.stream().map(name -> fieldByName.getOrDefault(name, "")).toList();
+      return fields.containsAll(EVENT_COLUMNS)
+          || (names.hasCallTimes(cells) && fields.containsAll(OPERATION_COLUMNS));
     } catch (IllegalArgumentException e) {
       // Two columns may mean the same field; the reader reports that later.
       return true;

@@ -31,28 +31,28 @@ import minos.history.read.text.TextInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads histories in CSV: a row of column names, then one event per row; with columns {@code call}
- * and {@code return} for times, one whole operation per row.
+ * Reads histories in CSV: a header, then one event per row, or one whole operation per row if there
+ * are time columns {@code call} and {@code return}.
  *
  * <p>Values are JSON ({@code 3}, {@code "3"}, {@code [1,2]}, {@code true}, {@code null}), except
- * that plain words need no quotes and an empty cell is null. If even the names are quoted, all
- * cells are, and quotes do not turn an empty cell into a string.
+ * that plain words need no quotes and an empty cell is null. A quoted header means that all cells
+ * are quoted, so a quoted empty cell is then null, too.
  */
 public final class CsvHistoryReader {
   private static final Set<String> STRING_COLUMNS = Set.of("type", "f");
 
   private final HistoryAssembler assembler = new HistoryAssembler();
-  private final OperationHistoryBuilder records = new OperationHistoryBuilder();
+  private final OperationHistoryBuilder builder = new OperationHistoryBuilder();
   private final InvalidInputHandler problems;
   private final CsvRowReader rows;
-  private final EventFieldsParser events;
-  private final OperationRecordParser operations;
+  private final EventFieldsParser eventParser;
+  private final OperationRecordParser recordParser;
 
   /**
    * The names of the columns: standard names in lower case, and an empty string for an unnamed
    * column.
    */
-  private final List<String> names = new ArrayList<>();
+  private final List<String> columnNames = new ArrayList<>();
 
   private final FieldNames fieldNames;
   private final Set<String> warnedColumns = new HashSet<>();
@@ -60,37 +60,37 @@ public final class CsvHistoryReader {
   private List<Cell> header = List.of();
   private long headerLine;
   private boolean quotesAll;
-  private boolean hasOperations;
-  private boolean hasEvents;
+  private boolean hasCallTimes;
+  private boolean hasRows;
 
   private CsvHistoryReader(
       InputStream in, char separator, InvalidInputHandler problems, FieldNames fields) {
     this.problems = problems;
     this.fieldNames = fields;
     this.rows = new CsvRowReader(new TextInput(in, problems.file()), separator);
-    this.events = new EventFieldsParser(fields, assembler.numbering());
-    this.operations = new OperationRecordParser(fields, records);
+    this.eventParser = new EventFieldsParser(fields, assembler.numbering());
+    this.recordParser = new OperationRecordParser(fields, builder);
     this.fastParser = new FastCsvParser(assembler, List.of());
   }
 
   public static HistoryAssembler load(
       InputStream in, CsvHeader header, InvalidInputHandler problems, FieldNames fields)
       throws IOException, MalformedHistoryException {
-    CsvHistoryReader history = new CsvHistoryReader(in, header.separator(), problems, fields);
+    CsvHistoryReader reader = new CsvHistoryReader(in, header.separator(), problems, fields);
     for (int row = 0; row < header.rowsAbove(); row++) {
-      history.rows.skipLine();
+      reader.rows.skipLine();
     }
-    history.readHeader(fields);
+    reader.readHeader(fields);
     for (boolean more = true; more; ) {
-      more = history.readRow();
+      more = reader.readRow();
     }
-    if (history.hasOperations) {
-      history.operations.finish(problems);
-      return history.records.build();
+    if (reader.hasCallTimes) {
+      reader.recordParser.finish(problems);
+      return reader.builder.build();
     }
-    history.events.finish(problems);
-    history.assembler.noteKeys(history.names.contains("key"));
-    return history.assembler;
+    reader.eventParser.finish(problems);
+    reader.assembler.noteKeyField(reader.columnNames.contains("key"));
+    return reader.assembler;
   }
 
   private void readHeader(FieldNames fields) throws IOException, MalformedHistoryException {
@@ -99,18 +99,19 @@ public final class CsvHistoryReader {
     quotesAll = header.stream().allMatch(Cell::quoted);
     Set<String> seenNames = new HashSet<>();
     for (Cell cell : header) {
-      String name = name(cell.text().strip());
+      String name = unquoteName(cell.text().strip());
       String lowerCase = name.toLowerCase(Locale.ROOT);
       boolean isStandard =
           CsvSyntax.COLUMNS.contains(lowerCase) && !fields.customNames().containsValue(name);
-      names.add(isStandard ? lowerCase : name);
-      if (!name.isEmpty() && !seenNames.add(names.getLast())) {
+      columnNames.add(isStandard ? lowerCase : name);
+      if (!name.isEmpty() && !seenNames.add(columnNames.getLast())) {
         throw new MalformedHistoryException(
             problems.file(), headerLine, cell.column(), "column " + name + " occurs twice");
       }
     }
-    hasOperations = fields.hasCallTimes(names);
-    fastParser = new FastCsvParser(assembler, fields.customNames().isEmpty() ? names : List.of());
+    hasCallTimes = fields.hasCallTimes(columnNames);
+    fastParser =
+        new FastCsvParser(assembler, fields.customNames().isEmpty() ? columnNames : List.of());
   }
 
   private boolean readRow() throws IOException, MalformedHistoryException {
@@ -118,7 +119,7 @@ public final class CsvHistoryReader {
     try {
       row = rows.next();
     } catch (MalformedHistoryException e) {
-      if (hasEvents && rows.isTruncated()) {
+      if (hasRows && rows.isTruncated()) {
         problems.warnTruncated(rows.line());
         return false;
       }
@@ -132,16 +133,16 @@ public final class CsvHistoryReader {
     if (row.stream().allMatch(Cell::isBlank) || isHeaderAgain(row)) {
       return true;
     }
-    if (row.size() != names.size()) {
-      if (rows.isAtEnd() && row.size() < names.size() && hasEvents) {
+    if (row.size() != columnNames.size()) {
+      if (rows.isAtEnd() && row.size() < columnNames.size() && hasRows) {
         problems.warnTruncated(rows.line());
         return true;
       }
       problems.report(
           rows.line(),
           1,
-          "%d cells, but the header has %d".formatted(row.size(), names.size()),
-          omission(row));
+          "%d cells, but the header has %d".formatted(row.size(), columnNames.size()),
+          missingKind(row));
       return true;
     }
     try {
@@ -150,25 +151,25 @@ public final class CsvHistoryReader {
         case OUT_OF_PLACE -> problems.reportOutOfOrder(rows.line(), 1, assembler);
         case NOT_PLAIN -> add(row);
       }
-      if (hasEvents && rows.isAtEnd() && !row.getLast().quoted()) {
+      if (hasRows && rows.isAtEnd() && !row.getLast().quoted()) {
         problems.warnPossiblyTruncated(rows.line());
       }
-      hasEvents = true;
+      hasRows = true;
     } catch (FieldMalformed e) {
-      int index = names.indexOf(e.field);
-      if (hasEvents && rows.isAtEnd() && index == row.size() - 1) {
+      int index = columnNames.indexOf(e.field);
+      if (hasRows && rows.isAtEnd() && index == row.size() - 1) {
         problems.warnTruncated(rows.line());
         return true;
       }
       long column = index < 0 ? 1 : row.get(index).column();
-      problems.report(rows.line(), column, String.valueOf(e.getMessage()), omission(row));
+      problems.report(rows.line(), column, String.valueOf(e.getMessage()), missingKind(row));
     } catch (IllegalArgumentException e) {
-      problems.report(rows.line(), 1, String.valueOf(e.getMessage()), omission(row));
+      problems.report(rows.line(), 1, String.valueOf(e.getMessage()), missingKind(row));
     }
     return true;
   }
 
-  /** Whether a row repeats the names of the columns, as where two files were joined. */
+  /** Whether a row repeats the header, as in concatenated files. */
   private boolean isHeaderAgain(List<Cell> row) {
     return row.size() == header.size()
         && IntStream.range(1, row.size())
@@ -178,7 +179,7 @@ public final class CsvHistoryReader {
   private void add(List<Cell> row) throws MalformedHistoryException {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     for (int index = 0; index < row.size(); index++) {
-      String name = names.get(index);
+      String name = columnNames.get(index);
       Cell cell = row.get(index);
       Object value = STRING_COLUMNS.contains(name) ? text(cell) : value(cell, name);
       warnIfNumberReformatted(name, cell.text(), value);
@@ -190,11 +191,11 @@ public final class CsvHistoryReader {
         fields.put(name, value);
       }
     }
-    if (hasOperations) {
-      operations.add(fields);
+    if (hasCallTimes) {
+      recordParser.add(fields);
       return;
     }
-    problems.addOrReport(rows.line(), 1, events.op(fields), assembler);
+    problems.addOrReport(rows.line(), 1, eventParser.toOp(fields), assembler);
   }
 
   /**
@@ -215,26 +216,23 @@ public final class CsvHistoryReader {
   }
 
   private static @Nullable String text(Cell cell) {
-    return cell.text().isEmpty() ? null : name(cell.text());
+    return cell.text().isEmpty() ? null : unquoteName(cell.text());
   }
 
   /** The name of a column or an operation, without the quotes that protect it in spreadsheets. */
-  private static String name(String text) {
+  private static String unquoteName(String text) {
     if (!CsvSyntax.isQuotedFormula(text)) {
       return text;
     }
     try {
-      return String.valueOf(JsonOpParser.value(text));
+      return String.valueOf(JsonOpParser.parseValue(text));
     } catch (IOException e) {
       return text;
     }
   }
 
-  /**
-   * Finds out from the operation types in a row which event the history lacks if the row is
-   * skipped.
-   */
-  private static MissingEventKind omission(List<Cell> row) {
+  /** Infers from the op types in a row which kind of event is lost if the row is skipped. */
+  private static MissingEventKind missingKind(List<Cell> row) {
     return row.size() == 1
         ? MissingEventKind.of(row.getFirst().text())
         : MissingEventKind.of(
@@ -247,7 +245,7 @@ public final class CsvHistoryReader {
     if (text.isEmpty()) {
       return cell.quoted() && !quotesAll ? text : null;
     }
-    if (CsvSyntax.isWholeNumber(text)) {
+    if (CsvSyntax.isInteger(text)) {
       return text.length() < 19 ? (Object) Long.parseLong(text) : new BigInteger(text);
     }
     if (CsvSyntax.isSpreadsheetBoolean(text)) {
@@ -263,7 +261,7 @@ public final class CsvHistoryReader {
       return text.equals("nil") ? null : text;
     }
     try {
-      return JsonOpParser.value(text);
+      return JsonOpParser.parseValue(text);
     } catch (JsonProcessingException e) {
       if (InputLimits.exceededMessage(e).isPresent()) {
         throw new FieldMalformed(

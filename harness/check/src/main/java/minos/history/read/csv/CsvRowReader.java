@@ -24,7 +24,7 @@ final class CsvRowReader {
   /**
    * One cell.
    *
-   * @param column where it begins in its line, from 1
+   * @param column its 1-based position in the line
    * @param quoted whether it was quoted
    */
   record Cell(String text, long column, boolean quoted) {
@@ -47,7 +47,7 @@ final class CsvRowReader {
     }
     List<Cell> row = new ArrayList<>();
     do {
-      row.add(cell());
+      row.add(readCell());
     } while (consumeSeparator());
     return row;
   }
@@ -85,7 +85,7 @@ final class CsvRowReader {
     return in.read() == separator;
   }
 
-  private Cell cell() throws IOException, MalformedHistoryException {
+  private Cell readCell() throws IOException, MalformedHistoryException {
     long column = in.column();
     in.beginToken();
     while (in.peek() == ' ') {

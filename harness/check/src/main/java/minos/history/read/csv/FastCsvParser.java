@@ -10,8 +10,8 @@ import minos.history.read.text.FastScanner.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the most common rows of CSV fast: whole numbers and plain words in the usual columns.
- * {@link CsvHistoryReader} handles all others.
+ * The fast path for common CSV rows: integers and plain words in the standard columns. {@link
+ * CsvHistoryReader} handles all other rows.
  */
 final class FastCsvParser {
   private static final int DIGITS_MAX = 18;
@@ -46,9 +46,9 @@ final class FastCsvParser {
             : natural(row.get(columnIndices[1]));
     long process = natural(row.get(columnIndices[2]));
     Op.Type type = type(row.get(columnIndices[3]).text());
-    int f = value(row.get(columnIndices[4]));
-    int key = columnIndices[5] == NONE ? Values.NIL : value(row.get(columnIndices[5]));
-    int value = columnIndices[6] == NONE ? Values.NIL : value(row.get(columnIndices[6]));
+    int f = valueId(row.get(columnIndices[4]));
+    int key = columnIndices[5] == NONE ? Values.NIL : valueId(row.get(columnIndices[5]));
+    int value = columnIndices[6] == NONE ? Values.NIL : valueId(row.get(columnIndices[6]));
     boolean isPlain =
         Math.min(index, Math.min(time, process)) >= 0
             && process <= Integer.MAX_VALUE
@@ -60,7 +60,7 @@ final class FastCsvParser {
     }
     return assembler.add(
         index,
-        assembler.numbering().orderedTimeFrom(time),
+        assembler.numbering().clampTimeIfClose(time),
         (int) process,
         type,
         f,
@@ -79,7 +79,7 @@ final class FastCsvParser {
     };
   }
 
-  /** A whole number; -1 for anything else. */
+  /** Parses a non-negative integer; else -1. */
   private static long natural(Cell cell) {
     String text = cell.text();
     if (text.isEmpty()
@@ -98,8 +98,8 @@ final class FastCsvParser {
     return number;
   }
 
-  /** The number of a value; -1 if it is neither a whole number nor a plain word. */
-  private int value(Cell cell) {
+  /** Returns the cell's value id; -1 unless it is an integer or a plain word. */
+  private int valueId(Cell cell) {
     String text = cell.text();
     if (text.isEmpty()) {
       return cell.quoted() ? NONE : Values.NIL;
@@ -107,6 +107,6 @@ final class FastCsvParser {
     long number = natural(cell);
     return number >= 0
         ? assembler.values().ofNumber(number)
-        : CsvSyntax.readsAsOtherValue(text) ? NONE : assembler.values().of(text);
+        : CsvSyntax.isAmbiguous(text) ? NONE : assembler.values().of(text);
   }
 }

@@ -40,10 +40,10 @@ public final class EdnHistoryReader {
   private final InvalidInputHandler problems;
   private final FieldNames names;
   private final HistoryAssembler assembler = new HistoryAssembler();
-  private final EdnValueConverter values = new EdnValueConverter(assembler.values());
-  private final FastEdnParser fastParser = new FastEdnParser(assembler, values);
+  private final EdnValueConverter converter = new EdnValueConverter(assembler.values());
+  private final FastEdnParser fastParser = new FastEdnParser(assembler, converter);
 
-  /** Whether transactions have no name, as in the examples of Elle. */
+  /** Whether transactions lack {@code :f}, as in Elle's examples. */
   private boolean hasNamelessTransactions;
 
   private EdnHistoryReader(InputStream in, InvalidInputHandler problems, FieldNames names) {
@@ -61,10 +61,10 @@ public final class EdnHistoryReader {
   public static HistoryAssembler load(
       InputStream in, InvalidInputHandler problems, FieldNames names, List<String> notes)
       throws IOException, MalformedHistoryException {
-    EdnHistoryReader history = new EdnHistoryReader(in, problems, names);
-    history.readAll();
-    history.values.addNote(notes);
-    return history.assembler;
+    EdnHistoryReader reader = new EdnHistoryReader(in, problems, names);
+    reader.readAll();
+    reader.converter.addNote(notes);
+    return reader.assembler;
   }
 
   private void readAll() throws IOException, MalformedHistoryException {
@@ -103,12 +103,12 @@ public final class EdnHistoryReader {
     long column = in.column();
     Outcome outcome = names.customNames().isEmpty() ? fastParser.parse(in) : Outcome.NOT_PLAIN;
     switch (outcome) {
-      case ADDED -> assembler.noteKeys(fastParser.hasKey());
+      case ADDED -> assembler.noteKeyField(fastParser.hasKey());
       case OUT_OF_PLACE -> problems.reportOutOfOrder(line, column, assembler);
       case NOT_PLAIN -> {
         Object form;
         try {
-          form = edn.form();
+          form = edn.readForm();
         } catch (MalformedHistoryException e) {
           if (isLastTruncated(line, column)) {
             problems.warnTruncated(line);
@@ -124,7 +124,7 @@ public final class EdnHistoryReader {
 
   /**
    * Whether the file ends within an event because its writer was killed. A missing quote or bracket
-   * also leads to the end, but from farther away.
+   * also hits EOF, but after more input.
    */
   private boolean isLastTruncated(long line, long column) throws IOException {
     return in.peek() == TextInput.END
@@ -159,9 +159,9 @@ public final class EdnHistoryReader {
       }
       problems.addOrReport(line, column, op(withStandardNames(map)), assembler);
     } catch (EdnValueConverter.NoSuchValue e) {
-      problems.report(e.form.line(), e.form.column(), e.form.problem(), omission(form));
+      problems.report(e.form.line(), e.form.column(), e.form.problem(), missingKind(form));
     } catch (IllegalArgumentException e) {
-      problems.report(line, column, String.valueOf(e.getMessage()), omission(form));
+      problems.report(line, column, String.valueOf(e.getMessage()), missingKind(form));
     }
   }
 
@@ -170,16 +170,16 @@ public final class EdnHistoryReader {
       return map;
     }
     Map<Object, @Nullable Object> renamed = new LinkedHashMap<>(map);
-    for (String part : CsvSyntax.COLUMNS) {
-      String customName = names.customNames().get(part);
+    for (String field : CsvSyntax.COLUMNS) {
+      String customName = names.customNames().get(field);
       if (customName != null && map.containsKey(new Word(customName))) {
-        renamed.put(new Word(part), renamed.remove(new Word(customName)));
+        renamed.put(new Word(field), renamed.remove(new Word(customName)));
       }
     }
     return renamed;
   }
 
-  private static MissingEventKind omission(@Nullable Object form) {
+  private static MissingEventKind missingKind(@Nullable Object form) {
     if (!(form instanceof Map<?, ?> map) || !map.containsKey(new Word("process"))) {
       return MissingEventKind.NOTHING;
     }
@@ -191,36 +191,37 @@ public final class EdnHistoryReader {
   }
 
   private Op op(Map<?, ?> map) {
-    int process = process(field(map, "process"));
-    Op.Type type = type(field(map, "type"));
-    boolean exact = process != Op.NEMESIS;
+    int process = process(requireField(map, "process"));
+    Op.Type type = type(requireField(map, "type"));
+    boolean strict = process != Op.NEMESIS;
     Map<String, Object> extra = new TreeMap<>();
     map.forEach((key, value) -> {
       String name = key instanceof Word word ? word.name() : String.valueOf(key);
-      Object converted = CsvSyntax.COLUMNS.contains(name) ? null : values.convertLeniently(value);
+      Object converted =
+          CsvSyntax.COLUMNS.contains(name) ? null : converter.convertLeniently(value);
       if (converted != null) {
         extra.put(name, converted);
       }
     });
     Word key = new Word("key");
-    assembler.noteKeys(map.containsKey(key));
+    assembler.noteKeyField(map.containsKey(key));
     Object value = map.get(new Word("value"));
     Object converted =
-        exact && !isErrorObject(type, value)
-            ? values.convertStrictly(value)
-            : values.convertLeniently(value);
+        strict && !isErrorObject(type, value)
+            ? converter.convertStrictly(value)
+            : converter.convertLeniently(value);
     return new Op(
         index(map.get(new Word("index"))),
-        assembler.numbering().timeFrom(time(map.get(new Word("time")))),
+        assembler.numbering().clampTime(time(map.get(new Word("time")))),
         process,
         type,
         f(map, converted),
-        exact ? values.convertStrictly(map.get(key)) : values.convertLeniently(map.get(key)),
+        strict ? converter.convertStrictly(map.get(key)) : converter.convertLeniently(map.get(key)),
         converted,
         extra);
   }
 
-  /** Whether an operation without a result has an object instead, such as an exception. */
+  /** Whether the value of a fail or info op is an object, such as an exception. */
   private static boolean isErrorObject(Op.Type type, @Nullable Object value) {
     return value instanceof EdnReader.UnsupportedForm
         && (type == Op.Type.FAIL || type == Op.Type.INFO);
@@ -233,10 +234,10 @@ public final class EdnHistoryReader {
       hasNamelessTransactions = true;
       return "txn";
     }
-    return f(field(map, "f"));
+    return f(requireField(map, "f"));
   }
 
-  private static @Nullable Object field(Map<?, ?> map, String name) {
+  private static @Nullable Object requireField(Map<?, ?> map, String name) {
     Word key = new Word(name);
     if (!map.containsKey(key)) {
       throw new IllegalArgumentException("key :" + name + " is missing");
@@ -245,15 +246,15 @@ public final class EdnHistoryReader {
   }
 
   private long index(@Nullable Object value) {
-    return isNone(value) ? assembler.numbering().nextIndex() : natural("index", value);
+    return isMissing(value) ? assembler.numbering().nextIndex() : natural("index", value);
   }
 
   private static long time(@Nullable Object value) {
-    return isNone(value) ? EventNumbering.NO_TIME : natural("time", value);
+    return isMissing(value) ? EventNumbering.NO_TIME : natural("time", value);
   }
 
   /** Knossos and jepsen.history write -1 for an index or a time that is missing. */
-  private static boolean isNone(@Nullable Object value) {
+  private static boolean isMissing(@Nullable Object value) {
     return value == null || value.equals(-1L);
   }
 
@@ -284,7 +285,7 @@ public final class EdnHistoryReader {
 
   private String f(@Nullable Object value) {
     return names
-        .operation(value instanceof Word word ? word.name() : value)
+        .operationName(value instanceof Word word ? word.name() : value)
         .orElseThrow(() -> unexpected("f", value, "the name of an operation, such as :read"));
   }
 

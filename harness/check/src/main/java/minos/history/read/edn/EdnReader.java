@@ -14,12 +14,12 @@ import minos.history.read.text.TextInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads EDN (extensible data notation) value by value; evaluates nothing.
+ * Reads EDN (extensible data notation) form by form; evaluates nothing.
  *
  * <p>A form becomes null, Boolean, Long, BigInteger, Double, String, {@link Word}, List (also for a
- * set) or Map. Tags are ignored. Forms without such a value become {@link UnsupportedForm}: ratios,
- * infinite numbers, decimals ({@code 1.5M}) that are no exact Double, and objects that Clojure can
- * print but not read. Histories have them in fields that no checker needs.
+ * set) or Map. Tags are ignored. Other forms become {@link UnsupportedForm}: ratios, infinities,
+ * decimals ({@code 1.5M}) that a Double cannot hold exactly, and objects that Clojure can print but
+ * not read. Such forms occur in fields that no checker needs.
  */
 public final class EdnReader {
   private static final int DEPTH_MAX = 500;
@@ -33,9 +33,9 @@ public final class EdnReader {
   public record Word(String name) {}
 
   /**
-   * An element that has no meaning in a history.
+   * A form that a history cannot represent.
    *
-   * @param problem what is wrong with it, for a message
+   * @param problem the reason, for an error message
    */
   public record UnsupportedForm(String text, long line, long column, String problem) {
     @Override
@@ -55,8 +55,8 @@ public final class EdnReader {
   }
 
   /**
-   * Reads the opening bracket of a list or vector, if it comes next, and returns the matching
-   * closing one.
+   * Consumes the opening bracket of a list or vector and returns its closing bracket; 0 if neither
+   * comes next.
    */
   char tryOpenSequence() throws IOException, MalformedHistoryException {
     int first = skipAndPeek();
@@ -85,38 +85,38 @@ public final class EdnReader {
     depth = 0;
   }
 
-  public @Nullable Object form() throws IOException, MalformedHistoryException {
+  public @Nullable Object readForm() throws IOException, MalformedHistoryException {
     int first = skipAndPeek();
     return switch (first) {
-      case '[' -> sequence(']');
-      case '(' -> sequence(')');
-      case '{' -> map();
-      case '"' -> tokens.string();
-      case '#' -> dispatchForm();
+      case '[' -> readSequence(']');
+      case '(' -> readSequence(')');
+      case '{' -> readMap();
+      case '"' -> tokens.readString();
+      case '#' -> readDispatch();
       case END -> throw in.malformed("the file ends, expected a value");
       case ']', ')', '}' -> throw in.malformed("found " + (char) first + ", expected a value");
-      default -> atom();
+      default -> readAtom();
     };
   }
 
-  private List<@Nullable Object> sequence(char close)
+  private List<@Nullable Object> readSequence(char close)
       throws IOException, MalformedHistoryException {
     increaseDepth();
     in.read();
     List<@Nullable Object> list = new ArrayList<>();
     while (!tryClose(close)) {
-      list.add(form());
+      list.add(readForm());
     }
     depth--;
     return list;
   }
 
-  private Map<Object, @Nullable Object> map() throws IOException, MalformedHistoryException {
+  private Map<Object, @Nullable Object> readMap() throws IOException, MalformedHistoryException {
     increaseDepth();
     in.read();
     Map<Object, @Nullable Object> map = new LinkedHashMap<>();
     while (!tryClose('}')) {
-      Object key = form();
+      Object key = readForm();
       if (key == null) {
         key = new Word("nil"); // a store may return nil as a key, such as an account id
       }
@@ -126,7 +126,7 @@ public final class EdnReader {
       if (skipAndPeek() == '}') {
         throw in.malformed("key " + text(key) + " has no value");
       }
-      map.put(key, form());
+      map.put(key, readForm());
     }
     depth--;
     return map;
@@ -143,27 +143,27 @@ public final class EdnReader {
   }
 
   /** Reads a set, a tag with its form, or an object that Clojure prints and cannot read. */
-  private @Nullable Object dispatchForm() throws IOException, MalformedHistoryException {
+  private @Nullable Object readDispatch() throws IOException, MalformedHistoryException {
     long line = in.line();
     long column = in.column();
     in.read();
     if (in.peek() == '{') {
-      return sequence('}');
+      return readSequence('}');
     }
     if (in.peek() == '<') {
       return new UnsupportedForm(
           "#" + tokens.angleBracketed(), line, column, "an object that cannot be read");
     }
     if (in.peek() == '#') {
-      String word = "#" + tokens.word();
+      String word = "#" + tokens.readWord();
       return new UnsupportedForm(word, line, column, word + " is no valid number");
     }
     if (!Character.isLetter(in.peek())) {
       throw in.malformed("found # without a tag or set, expected a value");
     }
     increaseDepth();
-    boolean isObject = tokens.word().equals("object");
-    Object tagged = form();
+    boolean isObject = tokens.readWord().equals("object");
+    Object tagged = readForm();
     depth--;
     // Clojure prints a Java object as its class, its hexadecimal address, and its text.
     return isObject
@@ -174,14 +174,14 @@ public final class EdnReader {
         : tagged;
   }
 
-  private @Nullable Object atom() throws IOException, MalformedHistoryException {
+  private @Nullable Object readAtom() throws IOException, MalformedHistoryException {
     long beginLine = in.line();
     long beginColumn = in.column();
     if (in.peek() == '\\') {
       in.read();
-      return character(tokens.word());
+      return character(tokens.readWord());
     }
-    String text = tokens.word();
+    String text = tokens.readWord();
     char first = text.charAt(0);
     if (first == ':') {
       if (text.length() == 1) {
@@ -219,14 +219,14 @@ public final class EdnReader {
     }
     for (int i = 1; i < text.length(); i++) {
       if (!isDigit(text.charAt(i))) {
-        return finite(text);
+        return parseFinite(text);
       }
     }
     return text.length() < 19 ? (Object) Long.parseLong(text) : new BigInteger(text);
   }
 
   private static Double decimal(String text) {
-    Double number = finite(text);
+    Double number = parseFinite(text);
     if (new BigDecimal(text).compareTo(new BigDecimal(number.toString())) != 0) {
       throw new NumberFormatException(text);
     }
@@ -237,7 +237,7 @@ public final class EdnReader {
    * Parses a finite decimal number; rejects hexadecimal numbers and suffixes, which
    * Double.parseDouble accepts but EDN does not have.
    */
-  private static Double finite(String text) {
+  private static Double parseFinite(String text) {
     double number = Double.parseDouble(text);
     if (!Double.isFinite(number) || !text.matches("[-+0-9.eE]+")) {
       throw new NumberFormatException(text);
@@ -272,12 +272,12 @@ public final class EdnReader {
         in.read();
         in.read();
         increaseDepth();
-        form();
+        readForm();
         depth--;
       } else if (c == '^') {
         in.read();
         increaseDepth();
-        form();
+        readForm();
         depth--;
       } else if (c != END && EdnTokenizer.isBlank(c)) {
         in.read();

@@ -6,7 +6,7 @@ import minos.history.read.text.TextInput;
 
 /** Splits EDN into words and strings, which {@link EdnReader} interprets. */
 record EdnTokenizer(TextInput in) {
-  private static final String TOKEN = "a word or text";
+  private static final String TOKEN_KIND = "a word or text";
   private static final int END = TextInput.END;
 
   static boolean isBlank(int c) {
@@ -14,10 +14,10 @@ record EdnTokenizer(TextInput in) {
   }
 
   /** Reads up to the next blank, bracket, quote or comment; may be empty. */
-  String word() throws IOException, MalformedHistoryException {
+  String readWord() throws IOException, MalformedHistoryException {
     in.beginToken();
     for (int c = in.peek(); c != END && !isBlank(c) && "()[]{}\";".indexOf(c) < 0; c = in.peek()) {
-      in.appendToToken(in.read(), TOKEN);
+      in.appendToToken(in.read(), TOKEN_KIND);
     }
     return in.token();
   }
@@ -25,17 +25,17 @@ record EdnTokenizer(TextInput in) {
   /** Reads up to the closing angle bracket, or to the end of the line. */
   String angleBracketed() throws IOException, MalformedHistoryException {
     in.beginToken();
-    int open = 0;
+    int depth = 0;
     do {
       int c = in.read();
-      open += c == '<' ? 1 : c == '>' ? -1 : 0;
-      in.appendToToken(c, TOKEN);
-    } while (open > 0 && in.peek() != '\n' && in.peek() != END);
+      depth += c == '<' ? 1 : c == '>' ? -1 : 0;
+      in.appendToToken(c, TOKEN_KIND);
+    } while (depth > 0 && in.peek() != '\n' && in.peek() != END);
     return in.token();
   }
 
   /** Reads a quoted string. */
-  String string() throws IOException, MalformedHistoryException {
+  String readString() throws IOException, MalformedHistoryException {
     in.read();
     in.beginToken();
     StringBuilder decoded = new StringBuilder();
@@ -44,16 +44,16 @@ record EdnTokenizer(TextInput in) {
         throw in.malformed("the file ends within a string");
       }
       if (c == '\\') {
-        decoded.append(in.token()).append(escaped());
+        decoded.append(in.token()).append(readEscape());
         in.beginToken();
       } else {
-        in.appendToToken(c, TOKEN);
+        in.appendToToken(c, TOKEN_KIND);
       }
     }
     return decoded.isEmpty() ? in.token() : decoded.append(in.token()).toString();
   }
 
-  private char escaped() throws IOException, MalformedHistoryException {
+  private char readEscape() throws IOException, MalformedHistoryException {
     int c = in.read();
     return switch (c) {
       case 'n' -> '\n';

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class EdnValueConverter {
   private final Values values;
 
-  /** The numbers of the values that occurred as keywords, and of those that occurred as strings. */
+  /** The ids of the values seen as keywords; the next field has the ids seen as strings. */
   private final BitSet keywords = new BitSet();
 
   private final BitSet strings = new BitSet();
@@ -56,55 +56,55 @@ public final class EdnValueConverter {
   }
 
   /**
-   * Converts a value that checkers need; fails if that is impossible.
+   * Converts a value that checkers need.
    *
-   * @throws IllegalArgumentException if different values would become equal, or if there is no such
-   *     value
+   * @throws IllegalArgumentException if different values would become equal, or the form is
+   *     unsupported
    */
   public @Nullable Object convertStrictly(@Nullable Object form) {
     return convert(form, true);
   }
 
-  /** Converts a value that checkers do not need; if that is impossible, returns its text. */
+  /** Converts a value that checkers do not need; an unsupported form becomes its source text. */
   public @Nullable Object convertLeniently(@Nullable Object form) {
     return convert(form, false);
   }
 
-  private @Nullable Object convert(@Nullable Object form, boolean exact) {
+  private @Nullable Object convert(@Nullable Object form, boolean strict) {
     return switch (form) {
-      case Word word -> convertString(word.name(), true, exact);
-      case String text -> convertString(text, false, exact);
-      case UnsupportedForm none -> {
-        if (exact) {
-          throw new NoSuchValue(none);
+      case Word word -> convertString(word.name(), true, strict);
+      case String text -> convertString(text, false, strict);
+      case UnsupportedForm unsupported -> {
+        if (strict) {
+          throw new NoSuchValue(unsupported);
         }
-        yield none.text();
+        yield unsupported.text();
       }
       case List<?> list -> {
         List<@Nullable Object> copy = new ArrayList<>(list.size());
-        list.forEach(element -> copy.add(convert(element, exact)));
+        list.forEach(element -> copy.add(convert(element, strict)));
         yield copy;
       }
-      case Map<?, ?> map -> convertMap(map, exact);
+      case Map<?, ?> map -> convertMap(map, strict);
       case null, default -> form;
     };
   }
 
-  private Map<String, @Nullable Object> convertMap(Map<?, ?> map, boolean exact) {
+  private Map<String, @Nullable Object> convertMap(Map<?, ?> map, boolean strict) {
     Map<String, @Nullable Object> copy = new TreeMap<>();
     map.forEach((key, value) -> {
-      String name = String.valueOf(convert(key, exact));
-      if (copy.containsKey(name) && exact) {
+      String name = String.valueOf(convert(key, strict));
+      if (copy.containsKey(name) && strict) {
         throw new IllegalArgumentException("key " + name + " occurs twice in a map");
       }
-      copy.put(name, convert(value, exact));
+      copy.put(name, convert(value, strict));
     });
     return copy;
   }
 
-  private String convertString(String text, boolean isKeyword, boolean exact) {
+  private String convertString(String text, boolean isKeyword, boolean strict) {
     keywordCount += isKeyword ? 1 : 0;
-    if (exact && !recordOccurrence(values.of(text), isKeyword)) {
+    if (strict && !recordOccurrence(values.of(text), isKeyword)) {
       throw new IllegalArgumentException(
           ":%s and \"%s\" would become the same value; use only keywords or only strings"
               .formatted(text, text));

@@ -10,8 +10,8 @@ import minos.history.read.text.FastScanner.Outcome;
 import minos.history.read.text.TextInput;
 
 /**
- * Parses the most common ops in EDN fast: without further fields, and with numbers, strings and
- * lists as values. {@link EdnHistoryReader} handles all others.
+ * The fast path for common EDN ops: no extra fields, and only numbers, strings and lists as values.
+ * {@link EdnHistoryReader} handles all other ops.
  */
 final class FastEdnParser {
 
@@ -32,10 +32,10 @@ final class FastEdnParser {
     return (seenFields & FastScanner.KEY) != 0;
   }
 
-  /** Parses an op; if it has another form, reads nothing. */
+  /** Parses an op; consumes nothing if the slow parser is needed. */
   Outcome parse(TextInput in) throws IOException {
     in.exposeBufferTo(scanner);
-    Outcome outcome = values.finishOp(fields());
+    Outcome outcome = values.finishOp(parseFields());
     if (outcome != Outcome.NOT_PLAIN) {
       in.advanceTo(scanner.at);
     }
@@ -43,7 +43,7 @@ final class FastEdnParser {
     return outcome;
   }
 
-  private Outcome fields() {
+  private Outcome parseFields() {
     long index = assembler.numbering().nextIndex();
     long time = EventNumbering.NO_TIME;
     long process = 0;
@@ -54,32 +54,32 @@ final class FastEdnParser {
     seenFields = 0;
     scanner.expect('{');
     values.skipBlanks();
-    while (scanner.plain && !scanner.nextIs('}')) {
-      int field = field();
-      scanner.plain &= (seenFields & field) == 0;
+    while (scanner.isPlain && !scanner.nextIs('}')) {
+      int field = readKey();
+      scanner.isPlain &= (seenFields & field) == 0;
       seenFields |= field;
       switch (field) {
         case FastScanner.INDEX ->
             index = trySkipMinusOne() ? assembler.numbering().nextIndex() : readNatural();
         case FastScanner.TIME -> time = trySkipMinusOne() ? EventNumbering.NO_TIME : readNatural();
         case FastScanner.PROCESS -> process = readNatural();
-        case FastScanner.TYPE -> type = values.type();
-        case FastScanner.F -> f = values.word();
-        case FastScanner.KEY -> key = values.value();
-        case FastScanner.VALUE -> value = values.value();
-        default -> scanner.plain = false;
+        case FastScanner.TYPE -> type = values.readType();
+        case FastScanner.F -> f = values.readName();
+        case FastScanner.KEY -> key = values.readValue();
+        case FastScanner.VALUE -> value = values.readValue();
+        default -> scanner.isPlain = false;
       }
       values.skipBlanks();
     }
     scanner.expect('}');
-    if (!scanner.plain
+    if (!scanner.isPlain
         || (seenFields & FastScanner.REQUIRED) != FastScanner.REQUIRED
         || process > Integer.MAX_VALUE) {
       return Outcome.NOT_PLAIN;
     }
     return assembler.add(
         index,
-        assembler.numbering().timeFrom(time),
+        assembler.numbering().clampTime(time),
         (int) process,
         type,
         f,
@@ -89,21 +89,21 @@ final class FastEdnParser {
   }
 
   /** Reads a key and the blanks after it; returns its bit, or 0 if it is unknown. */
-  private int field() {
+  private int readKey() {
     scanner.expect(':');
-    int field = scanner.fieldName();
-    scanner.plain &= scanner.at < scanner.end && FastEdnValues.isBlank(scanner.bytes[scanner.at]);
+    int field = scanner.readFieldBit();
+    scanner.isPlain &= scanner.at < scanner.end && FastEdnValues.isBlank(scanner.bytes[scanner.at]);
     values.skipBlanks();
     return field;
   }
 
   /** Reads -1 if it is next, which Jepsen writes for a missing index or time. */
   private boolean trySkipMinusOne() {
-    boolean none = scanner.tryConsume("-1");
-    if (none) {
+    boolean skipped = scanner.tryConsume("-1");
+    if (skipped) {
       values.requireDelimiter();
     }
-    return none;
+    return skipped;
   }
 
   private long readNatural() {

@@ -12,19 +12,20 @@ public final class FastEdnValues {
   private final FastScanner in;
 
   /**
-   * Whether the bytes are a whole line, so that a value may end where they end; otherwise more
-   * bytes may follow.
+   * Whether the buffer is a whole line, so that its end also ends a value; otherwise more bytes may
+   * follow.
    */
-  private final boolean isLine;
+  private final boolean isWholeLine;
 
   /** The number of keywords in the values of the current op. */
   private long keywordCount;
 
-  public FastEdnValues(Values values, EdnValueConverter converter, FastScanner in, boolean isLine) {
+  public FastEdnValues(
+      Values values, EdnValueConverter converter, FastScanner in, boolean isWholeLine) {
     this.values = values;
     this.converter = converter;
     this.in = in;
-    this.isLine = isLine;
+    this.isWholeLine = isWholeLine;
   }
 
   public void skipBlanks() {
@@ -39,10 +40,10 @@ public final class FastEdnValues {
 
   /** Requires a delimiter after a number or word. */
   public void requireDelimiter() {
-    in.plain &=
+    in.isPlain &=
         in.at < in.end
             ? isBlank(in.bytes[in.at]) || in.bytes[in.at] == '}' || in.bytes[in.at] == ']'
-            : isLine;
+            : isWholeLine;
   }
 
   /** Ends an op; counts its keywords, unless a slower parser has to read it again. */
@@ -52,21 +53,21 @@ public final class FastEdnValues {
     return outcome;
   }
 
-  public Op.Type type() {
+  public Op.Type readType() {
     in.expect(':');
-    Op.Type type = in.type();
+    Op.Type type = in.readType();
     requireDelimiter();
     return type;
   }
 
-  /** Reads a keyword. */
-  public int word() {
+  /** Reads a keyword as a value id. */
+  public int readName() {
     in.expect(':');
     int start = in.at;
     while (in.at < in.end && isKeywordChar(in.bytes[in.at])) {
       in.at++;
     }
-    in.plain &= in.at > start;
+    in.isPlain &= in.at > start;
     requireDelimiter();
     return in.internString(start, in.at - start);
   }
@@ -75,27 +76,29 @@ public final class FastEdnValues {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-';
   }
 
-  /** Reads a value; {@link FastScanner#NOT_PLAIN} if it is not one of the common ones. */
-  public int value() {
-    return value(FastScanner.DEPTH_MAX);
+  /**
+   * Reads a value and returns its id; {@link FastScanner#NOT_PLAIN} if it needs the slow parser.
+   */
+  public int readValue() {
+    return readValue(FastScanner.DEPTH_MAX);
   }
 
   /**
-   * @param depth how deep lists may be nested
+   * @param depthLeft how deep lists may be nested
    */
-  private int value(int depth) {
+  private int readValue(int depthLeft) {
     if (in.at >= in.end) {
-      in.plain = false;
+      in.isPlain = false;
       return FastScanner.NOT_PLAIN;
     }
     return switch (in.bytes[in.at]) {
       case '"' -> string();
-      case '[' -> list(depth);
-      case ':' -> keyword(depth);
-      case 'n' -> delimited(in.literal("nil", Values.NIL));
-      case 't' -> delimited(in.literal("true", values.of(true)));
-      case 'f' -> delimited(in.literal("false", values.of(false)));
-      default -> delimited(in.number());
+      case '[' -> list(depthLeft);
+      case ':' -> keyword(depthLeft);
+      case 'n' -> delimited(in.readLiteral("nil", Values.NIL));
+      case 't' -> delimited(in.readLiteral("true", values.of(true)));
+      case 'f' -> delimited(in.readLiteral("false", values.of(false)));
+      default -> delimited(in.readNumber());
     };
   }
 
@@ -105,30 +108,30 @@ public final class FastEdnValues {
   }
 
   private int string() {
-    int text = in.string();
-    in.plain &= text >= 0 && converter.recordOccurrence(text, false);
-    return text;
+    int valueId = in.readString();
+    in.isPlain &= valueId >= 0 && converter.recordOccurrence(valueId, false);
+    return valueId;
   }
 
   /**
    * Reads a keyword within a list. A top-level keyword is left to the slow parser, since it may be
    * an operation's error.
    */
-  private int keyword(int depth) {
-    in.plain &= depth < FastScanner.DEPTH_MAX;
-    int text = word();
-    in.plain &= text >= 0 && converter.recordOccurrence(text, true);
+  private int keyword(int depthLeft) {
+    in.isPlain &= depthLeft < FastScanner.DEPTH_MAX;
+    int valueId = readName();
+    in.isPlain &= valueId >= 0 && converter.recordOccurrence(valueId, true);
     keywordCount++;
-    return text;
+    return valueId;
   }
 
-  private int list(int depth) {
-    in.plain &= depth > 0;
+  private int list(int depthLeft) {
+    in.isPlain &= depthLeft > 0;
     in.expect('[');
     skipBlanks();
     int start = in.beginList();
-    while (in.plain && !in.nextIs(']')) {
-      in.add(value(depth - 1));
+    while (in.isPlain && !in.nextIs(']')) {
+      in.addElement(readValue(depthLeft - 1));
       skipBlanks();
     }
     in.expect(']');

@@ -8,8 +8,8 @@ import java.util.Set;
 import minos.history.Op;
 
 /**
- * The completions that a history has before its first invocation. Some recorders write completions
- * only: then any of these operations may have begun before any other ended.
+ * Handles completions that precede the first invocation. Some recorders write only completions, so
+ * all their operations may be concurrent.
  */
 final class EarlyCompletions {
   private EarlyCompletions() {}
@@ -25,19 +25,19 @@ final class EarlyCompletions {
     }
   }
 
-  /** A process for each operation, since one process has only one operation at a time. */
+  /** Assigns each operation its own process, since a process runs one operation at a time. */
   private static int[] processes(List<Op> completions) {
     int[] processes = new int[completions.size()];
-    Set<Integer> used = new HashSet<>();
-    Map<Integer, Integer> last = new HashMap<>();
-    completions.forEach(event -> used.add(event.process()));
+    Set<Integer> usedIds = new HashSet<>();
+    Map<Integer, Integer> lastAssigned = new HashMap<>();
+    completions.forEach(event -> usedIds.add(event.process()));
     for (int i = 0; i < processes.length; i++) {
       int recordedProcess = completions.get(i).process();
-      int next = last.getOrDefault(recordedProcess, recordedProcess);
-      while (last.containsKey(recordedProcess) && !used.add(next)) {
+      int next = lastAssigned.getOrDefault(recordedProcess, recordedProcess);
+      while (lastAssigned.containsKey(recordedProcess) && !usedIds.add(next)) {
         next = HistoryAssembler.nextProcess(next);
       }
-      last.put(recordedProcess, next);
+      lastAssigned.put(recordedProcess, next);
       processes[i] = next;
     }
     return processes;

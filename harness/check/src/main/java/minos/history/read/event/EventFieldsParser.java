@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * fields.
  */
 public final class EventFieldsParser {
-  /** How many combinations of fields to remember; files have few. */
-  private static final int COMBINATIONS_MAX = 1000;
+  /** The most sets of field names to cache; files have few. */
+  private static final int CACHE_SIZE_MAX = 1000;
 
   /** The bound below which a double represents every whole number exactly. */
   private static final double EXACT_INTEGER_LIMIT = 1L << 53;
@@ -35,7 +35,7 @@ public final class EventFieldsParser {
   private final Map<Set<String>, Map<String, String>> mappingCache = new HashMap<>();
   private final Map<String, Integer> processes = new HashMap<>();
 
-  /** The parts of an event that were recognized by a similar field name, each with that name. */
+  /** Maps each standard field that was recognized by an alias to that alias. */
   private final Map<String, String> usedAliases = new TreeMap<>();
 
   private boolean usedResultField;
@@ -62,10 +62,7 @@ public final class EventFieldsParser {
     this.numbering = numbering;
   }
 
-  /**
-   * Adds a warning about fields that were recognized by similar names; fails if a field has two
-   * possible meanings.
-   */
+  /** Warns about fields that were recognized by an alias; fails if the value field is ambiguous. */
   public void finish(InvalidInputHandler problems) throws MalformedHistoryException {
     String value = usedAliases.get("value");
     if (value != null && hasValues) {
@@ -77,15 +74,15 @@ public final class EventFieldsParser {
     }
     if (!usedAliases.isEmpty()) {
       StringBuilder text = new StringBuilder();
-      usedAliases.forEach((part, name) ->
-          text.append(text.isEmpty() ? "" : ",").append(part).append('=').append(name));
+      usedAliases.forEach((field, name) ->
+          text.append(text.isEmpty() ? "" : ",").append(field).append('=').append(name));
       problems.warn("some fields have other names than usual; Minos assumed --fields " + text);
     }
   }
 
-  private static String ambiguousValueMessage(String other) {
+  private static String ambiguousValueMessage(String alias) {
     return "some events have a field \"value\", others \"%s\"; choose one with --fields value=%s"
-        .formatted(other, other);
+        .formatted(alias, alias);
   }
 
   /**
@@ -93,43 +90,45 @@ public final class EventFieldsParser {
    *
    * @throws FieldMalformed if they are not a valid event; the message says what was expected
    */
-  public Op op(Map<String, @Nullable Object> fields) {
+  public Op toOp(Map<String, @Nullable Object> fields) {
     boolean isStandard = names.areStandard(fields.keySet());
-    Map<String, String> parts = isStandard ? Map.of() : parts(fields.keySet());
+    Map<String, String> mapping = isStandard ? Map.of() : parts(fields.keySet());
     Map<String, @Nullable Object> event = isStandard ? fields : new HashMap<>();
-    Map<String, String> fieldOf = isStandard ? Map.of() : new HashMap<>();
+    Map<String, String> recordedNames = isStandard ? Map.of() : new HashMap<>();
     Map<String, Object> extra = Map.of();
     for (Map.Entry<String, @Nullable Object> field : fields.entrySet()) {
       String name = field.getKey();
-      String part = isStandard ? name : parts.get(name);
-      boolean isPart =
-          isStandard ? FieldNames.isEventField(name) : part != null && !event.containsKey(part);
-      if (!isPart) {
+      String standardName = isStandard ? name : mapping.get(name);
+      boolean isKnown =
+          isStandard
+              ? FieldNames.isEventField(name)
+              : standardName != null && !event.containsKey(standardName);
+      if (!isKnown) {
         extra = extra.isEmpty() ? new TreeMap<>() : extra;
         put(extra, name, field.getValue());
       } else if (!isStandard) {
-        event.put(part, field.getValue());
-        fieldOf.put(part, name);
+        event.put(standardName, field.getValue());
+        recordedNames.put(standardName, name);
       }
     }
     hasKeys |= event.containsKey("key");
     hasValues |=
-        event.containsKey("value") && fieldOf.getOrDefault("value", "value").equals("value");
-    Event parsed = new Event(event, fieldOf, fields.keySet());
-    if (names.mayNameProcesses() && event.get("process") instanceof String name) {
+        event.containsKey("value") && recordedNames.getOrDefault("value", "value").equals("value");
+    Event parsed = new Event(event, recordedNames, fields.keySet());
+    if (names.allowsProcessNames() && event.get("process") instanceof String name) {
       extra = extra.isEmpty() ? new TreeMap<>() : extra;
-      extra.put(fieldOf.getOrDefault("process", "process"), name);
+      extra.put(recordedNames.getOrDefault("process", "process"), name);
     }
     int process = process(parsed);
     Op.Type type = type(parsed);
     if (process != Op.NEMESIS && !event.containsKey("value")) {
-      requireNoOtherValue(extra);
+      rejectValueAlias(extra);
     }
     return new Op(
         parsed.isMissing("index") ? numbering.nextIndex() : parsed.natural("index"),
         parsed.isMissing("time")
             ? numbering.nextTime()
-            : numbering.orderedTimeFrom(parsed.natural("time")),
+            : numbering.clampTimeIfClose(parsed.natural("time")),
         process,
         type,
         f(parsed),
@@ -138,8 +137,8 @@ public final class EventFieldsParser {
         extra);
   }
 
-  /** Rejects an event that has its value in a field with another name than the events before it. */
-  private void requireNoOtherValue(Map<String, Object> extra) {
+  /** Rejects an event whose value field is named differently than in earlier events. */
+  private void rejectValueAlias(Map<String, Object> extra) {
     for (Map.Entry<String, Object> field : extra.entrySet()) {
       if (FieldNames.isValueAlias(field.getKey())
           && field.getValue() != null
@@ -149,13 +148,13 @@ public final class EventFieldsParser {
     }
   }
 
-  /** The value of a completion, which some recorders store beside that of the invocation. */
+  /** The value of a completion, which some recorders store in a separate result field. */
   private @Nullable Object result(Map<String, @Nullable Object> event, Map<String, Object> extra) {
     Object value = event.get("value");
     boolean isMapped = names.customNames().containsKey(FieldNames.RESULT);
     Object result = isMapped ? event.get(FieldNames.RESULT) : extra.get(FieldNames.RESULT);
     // A word such as "success" repeats the type of the event.
-    if (result == null || (!isMapped && (value != null || names.type(result).isPresent()))) {
+    if (result == null || (!isMapped && (value != null || names.parseType(result).isPresent()))) {
       return value;
     }
     usedResultField |= !isMapped;
@@ -168,56 +167,58 @@ public final class EventFieldsParser {
   }
 
   private Map<String, String> parts(Set<String> fields) {
-    Map<String, String> parts = mappingCache.get(fields);
-    if (parts == null) {
+    Map<String, String> mapping = mappingCache.get(fields);
+    if (mapping == null) {
       try {
-        parts = names.resolveFields(fields);
+        mapping = names.resolveFields(fields);
       } catch (IllegalArgumentException e) {
         throw new FieldMalformed("", String.valueOf(e.getMessage()));
       }
       if (hasValues && !names.customNames().containsKey("value")) {
-        parts
+        mapping
             .entrySet()
-            .removeIf(found -> found.getValue().equals("value") && !found.getKey().equals("value"));
+            .removeIf(entry -> entry.getValue().equals("value") && !entry.getKey().equals("value"));
       }
-      parts.forEach((name, part) -> {
-        if (!name.equals(part) && fields.contains(name) && !names.customNames().containsKey(part)) {
-          usedAliases.put(part, name);
+      mapping.forEach((name, field) -> {
+        if (!name.equals(field)
+            && fields.contains(name)
+            && !names.customNames().containsKey(field)) {
+          usedAliases.put(field, name);
         }
       });
-      if (mappingCache.size() < COMBINATIONS_MAX) {
-        mappingCache.put(Set.copyOf(fields), parts);
+      if (mappingCache.size() < CACHE_SIZE_MAX) {
+        mappingCache.put(Set.copyOf(fields), mapping);
       }
     }
-    return parts;
+    return mapping;
   }
 
   /**
-   * The parts of one event.
+   * One event, keyed by standard field name.
    *
-   * @param fieldOf the recorder's name of each part
-   * @param fields all names that the recorder gave
+   * @param recordedNames the recorded name by standard name
+   * @param fields all recorded names
    */
   private record Event(
-      Map<String, @Nullable Object> parts, Map<String, String> fieldOf, Set<String> fields) {
+      Map<String, @Nullable Object> values, Map<String, String> recordedNames, Set<String> fields) {
     /** Whether an index or a time is missing, which Jepsen writes as -1. */
-    boolean isMissing(String part) {
-      Object value = parts.get(part);
+    boolean isMissing(String name) {
+      Object value = values.get(name);
       return value == null || value.equals(-1) || value.equals(-1L);
     }
 
-    @Nullable Object required(String part) {
-      if (!parts.containsKey(part)) {
+    @Nullable Object required(String name) {
+      if (!values.containsKey(name)) {
         throw new FieldMalformed(
             "",
             "field \"%s\" is missing; name the field that has it with --fields %s=NAME (the event has %s)"
-                .formatted(part, part, String.join(", ", fields)));
+                .formatted(name, name, String.join(", ", fields)));
       }
-      return parts.get(part);
+      return values.get(name);
     }
 
-    long natural(String part) {
-      Object value = parts.get(part);
+    long natural(String name) {
+      Object value = values.get(name);
       if (value instanceof String text && text.matches("[0-9]{1,18}")) {
         return Long.parseLong(text);
       }
@@ -232,15 +233,15 @@ public final class EventFieldsParser {
           && number % 1 == 0) {
         return number.longValue();
       }
-      throw unexpected(part, "a non-negative integer");
+      throw unexpected(name, "a non-negative integer");
     }
 
-    FieldMalformed unexpected(String part, String expected) {
-      String field = fieldOf.getOrDefault(part, part);
+    FieldMalformed unexpected(String name, String expected) {
+      String field = recordedNames.getOrDefault(name, name);
       return new FieldMalformed(
           field,
           "field \"%s\" is %s, expected %s"
-              .formatted(field, TextExcerpt.ofJson(parts.get(part)), expected));
+              .formatted(field, TextExcerpt.ofJson(values.get(name)), expected));
     }
   }
 
@@ -249,35 +250,35 @@ public final class EventFieldsParser {
     if ("nemesis".equals(value) || ":nemesis".equals(value)) {
       return Op.NEMESIS;
     }
-    if (value instanceof String name && names.mayNameProcesses()) {
+    if (value instanceof String name && names.allowsProcessNames()) {
       return processes.computeIfAbsent(name, unused -> processes.size());
     }
-    boolean number = value instanceof Number || value instanceof String;
-    long process = number ? naturalOr(event, Long.MAX_VALUE) : Long.MAX_VALUE;
+    boolean mayBeNumber = value instanceof Number || value instanceof String;
+    long process = mayBeNumber ? processOr(event, Long.MAX_VALUE) : Long.MAX_VALUE;
     if (process > Integer.MAX_VALUE) {
       throw event.unexpected(
           "process",
           "a non-negative integer or \"nemesis\""
               + (value instanceof String
                   ? "; if it names clients, add --fields process="
-                      + event.fieldOf().getOrDefault("process", "process")
+                      + event.recordedNames().getOrDefault("process", "process")
                   : ""));
     }
     return (int) process;
   }
 
-  private static long naturalOr(Event event, long other) {
+  private static long processOr(Event event, long fallback) {
     try {
       return event.natural("process");
     } catch (FieldMalformed e) {
-      return other;
+      return fallback;
     }
   }
 
   private Op.Type type(Event event) {
     Object word = event.required("type");
     return names
-        .type(word)
+        .parseType(word)
         .orElseThrow(() ->
             event.unexpected(
                 "type",
@@ -289,15 +290,15 @@ public final class EventFieldsParser {
 
   /** The name of the operation; transactions need none. */
   private String f(Event event) {
-    Object value = event.parts().get("value");
-    if (!event.parts().containsKey("f")
+    Object value = event.values().get("value");
+    if (!event.values().containsKey("f")
         && (IndependentTuples.isTransaction(value) || (value == null && hasNamelessTransactions))) {
       hasNamelessTransactions = true;
       return "txn";
     }
     Object f = event.required("f");
     return names
-        .operation(f instanceof String name && name.startsWith(":") ? name.substring(1) : f)
+        .operationName(f instanceof String name && name.startsWith(":") ? name.substring(1) : f)
         .orElseThrow(() ->
             event.unexpected(
                 "f",

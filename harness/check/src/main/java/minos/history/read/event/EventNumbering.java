@@ -4,7 +4,7 @@ import minos.history.Op;
 
 /** Assigns indices and times to events that have none, and corrects times that go back. */
 public final class EventNumbering {
-  /** The number that stands for a missing time. */
+  /** The sentinel for a missing time. */
   public static final long NO_TIME = -1;
 
   /**
@@ -19,13 +19,13 @@ public final class EventNumbering {
   /** The largest backward jump in time so far. */
   private long maxBackwardsNanos;
 
-  /** Notes that the history has a further event. */
+  /** Records the latest event's index and time. */
   public void advanceTo(long index, long time) {
     lastIndex = index;
     lastTime = time;
   }
 
-  /** Whether an op may be the next one, as far as its index and time tell. */
+  /** Whether the op's index and time may follow the last event's. */
   boolean isInOrder(Op op) {
     return op.index() > lastIndex && op.time() >= lastTime;
   }
@@ -41,12 +41,11 @@ public final class EventNumbering {
   }
 
   /**
-   * Returns the time for the next event: at least that of the last event, or one more than that if
-   * the time is missing.
+   * Returns max(recorded time, last time), or last time + 1 if the time is missing.
    *
-   * @param recordedTime time of the event, or {@link #NO_TIME}
+   * @param recordedTime the event's time, or {@link #NO_TIME}
    */
-  public long timeFrom(long recordedTime) {
+  public long clampTime(long recordedTime) {
     if (recordedTime == NO_TIME) {
       return nextTime();
     }
@@ -55,12 +54,12 @@ public final class EventNumbering {
   }
 
   /**
-   * Like {@link #timeFrom}, but keeps a time that is much too early, so that its op is rejected.
+   * Like {@link #clampTime}, but keeps a time that is much too early, so that its op is rejected.
    */
-  public long orderedTimeFrom(long recordedTime) {
+  public long clampTimeIfClose(long recordedTime) {
     return recordedTime < lastTime - BACKWARDS_TOLERANCE_NANOS
         ? recordedTime
-        : timeFrom(recordedTime);
+        : clampTime(recordedTime);
   }
 
   /** How far times went back, in milliseconds; 0 if within the tolerance. */

@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryAssembler {
   /**
-   * The amount added to the number of a process that needs another one, since a process has one
-   * operation at a time; Jepsen adds the number of processes.
+   * Added to a process number to get a fresh number, since a process runs one operation at a time.
+   * Jepsen adds the number of processes instead.
    */
   private static final int PROCESS_STEP = 1_000_000;
 
   private final ColumnsBuilder builder = new ColumnsBuilder();
   private final EventNumbering numbering = new EventNumbering();
 
-  /** New numbers of processes that continued after an operation without a completion. */
-  private final Map<Integer, Integer> renamed = new HashMap<>();
+  /** Maps old to new numbers for processes that continued without a completion. */
+  private final Map<Integer, Integer> renumbered = new HashMap<>();
 
   /** The completions before the first invocation; they are kept if no invocation follows. */
   private final List<Op> earlyCompletions = new ArrayList<>();
@@ -36,11 +36,11 @@ public final class HistoryAssembler {
   /** The last rejected event; null if it was the nemesis's. */
   private @Nullable Op rejected;
 
-  private String objection = "";
+  private String rejectReason = "";
 
   private boolean hasKeys;
 
-  /** Another number for a process. */
+  /** The next number to try for a process. */
   public static int nextProcess(int process) {
     return (process + PROCESS_STEP) & Integer.MAX_VALUE;
   }
@@ -71,8 +71,8 @@ public final class HistoryAssembler {
   }
 
   /** Notes whether a part of the file has a field for keys. */
-  public void noteKeys(boolean found) {
-    hasKeys |= found;
+  public void noteKeyField(boolean hasKeyField) {
+    hasKeys |= hasKeyField;
   }
 
   /** Adds an op; returns false if it violates a rule. */
@@ -80,18 +80,18 @@ public final class HistoryAssembler {
     Optional<String> problem =
         op.isByNemesis()
             ? builder.add(op)
-            : lateInvocationProblem(op.type()).or(() -> builder.add(underCurrentProcess(op)));
+            : lateInvocationProblem(op.type()).or(() -> builder.add(withCurrentProcess(op)));
     if (problem.isPresent()) {
       rejected = op.isByNemesis() ? null : op;
-      objection = problem.get();
+      rejectReason = problem.get();
       return false;
     }
     numbering.advanceTo(op.index(), op.time());
     return true;
   }
 
-  /** Adds a client's op whose name, key, value and further fields are given by their numbers. */
-  @SuppressWarnings("unchecked") // further fields are a map of names
+  /** Adds a client's op whose name, key, value and extra fields are given as value ids. */
+  @SuppressWarnings("unchecked") // extra fields have string keys
   public Outcome add(
       long index, long time, int process, Op.Type type, int name, int key, int value, int extra) {
     Optional<String> problem = lateInvocationProblem(type);
@@ -115,19 +115,19 @@ public final class HistoryAssembler {
             values.get(key),
             values.get(value),
             extraFields);
-    objection = problem.get();
+    rejectReason = problem.get();
     return Outcome.OUT_OF_PLACE;
   }
 
   /** What is wrong with the last rejected event. */
-  String objection() {
-    return objection;
+  String rejectReason() {
+    return rejectReason;
   }
 
   /** Adds an op that the caller has put in a valid order. */
   public void addInOrder(Op op) {
     if (!add(op)) {
-      throw new IllegalStateException(op + " " + objection);
+      throw new IllegalStateException(op + " " + rejectReason);
     }
   }
 
@@ -152,18 +152,18 @@ public final class HistoryAssembler {
     if (op == null || isRepeated(op)) {
       return MissingEventKind.NOTHING;
     }
-    boolean isOpen = builder.isBusy(currentProcess(op.process()));
+    boolean isOpen = builder.hasOpenOperation(currentProcess(op.process()));
     if (op.type() == Op.Type.INVOKE) {
       if (!numbering.isInOrder(op)) {
         return MissingEventKind.INVOCATION;
       }
-      rename(op.process());
+      renumber(op.process());
       addInOrder(op);
       return isOpen ? MissingEventKind.MISSING_COMPLETION : MissingEventKind.NOTHING;
     }
-    boolean matchesInvocation = builder.mayComplete(underCurrentProcess(op));
+    boolean matchesInvocation = builder.mayComplete(withCurrentProcess(op));
     if (isOpen) {
-      rename(op.process());
+      renumber(op.process());
     }
     if (matchesInvocation) {
       return MissingEventKind.of(op.type());
@@ -175,9 +175,9 @@ public final class HistoryAssembler {
   }
 
   /**
-   * Stores the rejected op if it is a completion and there was no invocation yet.
+   * Keeps the rejected op if it is a completion before any invocation.
    *
-   * @return the event that counts as missing if invocations follow after all; empty if the op was
+   * @return the kind of event to report as missing if an invocation follows; empty if the op was
    *     not kept
    */
   Optional<MissingEventKind> keepEarlyCompletion() {
@@ -194,7 +194,9 @@ public final class HistoryAssembler {
     return rejected != null && hasEarlyCompletions();
   }
 
-  /** Adds the rejected invocation instead of its early completions; returns false if that fails. */
+  /**
+   * Drops the early completions and retries the rejected invocation; returns false if that fails.
+   */
   boolean dropEarlyCompletions() {
     earlyCompletions.clear();
     return add(Objects.requireNonNull(rejected));
@@ -209,10 +211,10 @@ public final class HistoryAssembler {
   }
 
   private int currentProcess(int process) {
-    return renamed.isEmpty() ? process : renamed.getOrDefault(process, process);
+    return renumbered.isEmpty() ? process : renumbered.getOrDefault(process, process);
   }
 
-  private Op underCurrentProcess(Op op) {
+  private Op withCurrentProcess(Op op) {
     int process = currentProcess(op.process());
     return process == op.process()
         ? op
@@ -220,12 +222,12 @@ public final class HistoryAssembler {
             op.index(), op.time(), process, op.type(), op.f(), op.key(), op.value(), op.extra());
   }
 
-  private void rename(int process) {
+  private void renumber(int process) {
     int next = currentProcess(process);
     do {
       next = nextProcess(next);
     } while (!builder.reserveProcess(next));
-    renamed.put(process, next);
+    renumbered.put(process, next);
   }
 
   /** Whether the history already has the same event under the same index. */

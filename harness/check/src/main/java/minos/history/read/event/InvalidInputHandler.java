@@ -24,7 +24,7 @@ public final class InvalidInputHandler {
   private final List<String> warnings = new ArrayList<>();
   private final Map<MissingEventKind, Long> omissions = new EnumMap<>(MissingEventKind.class);
   private final Set<String> remarkNames = new HashSet<>();
-  private long skipped;
+  private long skippedCount;
 
   /** Completions before the first invocation, which are fine if there is no invocation at all. */
   private final List<EarlyCompletion> earlyCompletions = new ArrayList<>();
@@ -32,8 +32,8 @@ public final class InvalidInputHandler {
   private record EarlyCompletion(MalformedHistoryException malformed, MissingEventKind omission) {}
 
   /**
-   * The number of skipped events that may have been completions; if a process then continues
-   * without a completion, that is not reported again.
+   * The number of skipped events that may have been completions; each suppresses one later report
+   * of a missing completion.
    */
   private long skippedCompletions;
 
@@ -56,7 +56,7 @@ public final class InvalidInputHandler {
    *
    * @param line the line number, from 1
    * @param column the column number, from 1
-   * @param omission what the history lacks if the input is skipped
+   * @param omission the kind of event lost if the input is skipped
    * @throws MalformedHistoryException unless reading is lenient
    */
   public void report(long line, long column, String message, MissingEventKind omission)
@@ -73,8 +73,8 @@ public final class InvalidInputHandler {
     omissions.merge(omission, 1L, Long::sum);
     skippedCompletions +=
         omission == MissingEventKind.COMPLETION || omission == MissingEventKind.UNREADABLE ? 1 : 0;
-    skipped++;
-    if (skipped <= SKIP_WARNINGS_MAX) {
+    skippedCount++;
+    if (skippedCount <= SKIP_WARNINGS_MAX) {
       String prefix =
           omission == MissingEventKind.MISSING_COMPLETION ? "continued: " : "left out: ";
       warnings.add(prefix + malformed.getMessage());
@@ -100,10 +100,10 @@ public final class InvalidInputHandler {
       return;
     }
     MalformedHistoryException malformed =
-        new MalformedHistoryException(file, line, column, assembler.objection());
-    Optional<MissingEventKind> kept = assembler.keepEarlyCompletion();
-    if (kept.isPresent()) {
-      earlyCompletions.add(new EarlyCompletion(malformed, kept.get()));
+        new MalformedHistoryException(file, line, column, assembler.rejectReason());
+    Optional<MissingEventKind> missingKind = assembler.keepEarlyCompletion();
+    if (missingKind.isPresent()) {
+      earlyCompletions.add(new EarlyCompletion(malformed, missingKind.get()));
       return;
     }
     if (assembler.followsEarlyCompletions()) {
@@ -129,8 +129,8 @@ public final class InvalidInputHandler {
   }
 
   /**
-   * Returns whether the rejected event is a client's remark, which is skipped: an {@code info}
-   * without a value, under a name that no operation has. Warns once for each name.
+   * Returns whether the rejected event is a client's remark to skip: an {@code info} with no value,
+   * whose {@code f} names no operation. Warns once per name.
    */
   private boolean skipIfRemark(HistoryAssembler assembler) {
     Optional<String> remarkName =
@@ -166,8 +166,7 @@ public final class InvalidInputHandler {
   }
 
   /**
-   * Adds a warning that the last line has no newline, in a format whose last value may then be
-   * truncated without any sign of it.
+   * Warns that the last line has no newline; for formats in which a truncated value still parses.
    */
   public void warnPossiblyTruncated(long line) {
     warnings.add(
@@ -180,8 +179,8 @@ public final class InvalidInputHandler {
     warnings.add(file + ": " + message);
   }
 
-  public long skipped() {
-    return skipped;
+  public long skippedCount() {
+    return skippedCount;
   }
 
   public MissingEventCounts omissions() {
@@ -190,8 +189,8 @@ public final class InvalidInputHandler {
 
   public List<String> warnings() {
     List<String> all = new ArrayList<>(warnings);
-    if (skipped > SKIP_WARNINGS_MAX) {
-      all.add("left out: %s: %,d more".formatted(file, skipped - SKIP_WARNINGS_MAX));
+    if (skippedCount > SKIP_WARNINGS_MAX) {
+      all.add("left out: %s: %,d more".formatted(file, skippedCount - SKIP_WARNINGS_MAX));
     }
     return all;
   }

@@ -20,19 +20,19 @@ public record MissingEventCounts(Map<MissingEventKind, Long> counts) {
   }
 
   /** Number of skipped lines. */
-  public long lines() {
+  public long lineCount() {
     return counts.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** Whether the skipped lines may hide a violation, so that a valid verdict is not certain. */
-  public boolean mayHideContradiction() {
+  public boolean mayHideViolation() {
     return counts.keySet().stream().anyMatch(kind -> kind != MissingEventKind.NOTHING);
   }
 
   /**
    * Whether the skipped lines may explain a violation, so that an invalid verdict is not certain.
    */
-  public boolean mayHideExplanation() {
+  public boolean mayExplainViolation() {
     return counts.keySet().stream().anyMatch(MissingEventKind::hidesOperation);
   }
 

@@ -9,11 +9,11 @@ import minos.history.Op;
 public enum MissingEventKind {
   /** The history lacks nothing: the line was a duplicate, an info, or not an event. */
   NOTHING("line without information", "lines without information"),
-  /** The history lacks a completion, so the outcome of an operation is unknown. */
+  /** A completion was skipped, so the outcome of an operation is unknown. */
   COMPLETION("completion", "completions"),
   /** The file lacks a completion: the process continued without it. */
   MISSING_COMPLETION("missing completion", "missing completions"),
-  /** The history lacks an invocation, so an operation that may have happened is missing. */
+  /** An invocation was skipped, so an operation that may have happened is missing. */
   INVOCATION("invocation", "invocations"),
   /** The file has a completion without an invocation, so the operation was skipped. */
   ORPHAN("completion without invocation", "completions without invocation"),
@@ -22,7 +22,7 @@ public enum MissingEventKind {
 
   private static final Pattern TYPE = Pattern.compile("[:\"](invoke|ok|fail|info)(?![\\w-])");
 
-  /** Matches text by which an unreadable line is recognized as a part of an event. */
+  /** Matches fragments that identify an unreadable line as an event. */
   private static final Pattern PART_OF_EVENT =
       Pattern.compile("[{}]|(^|\\s):\\w|\"(index|time|process|type|f|key|value)\"");
 
@@ -39,7 +39,7 @@ public enum MissingEventKind {
     return "%,d %s".formatted(number, number == 1 ? singular : plural);
   }
 
-  /** Whether a missing operation may explain the results of others. */
+  /** Whether an operation may be lost that explains other results. */
   boolean hidesOperation() {
     return this == INVOCATION || this == ORPHAN || this == UNREADABLE;
   }
@@ -53,13 +53,13 @@ public enum MissingEventKind {
   }
 
   /**
-   * Finds out what is missing because of an unreadable line; if several kinds are possible, returns
-   * the most important one.
+   * Infers the kind of event in an unreadable line; if several kinds are possible, returns the most
+   * severe.
    */
   public static MissingEventKind of(String line) {
     return TYPE.matcher(line)
         .results()
-        .map(found -> of(Op.Type.valueOf(found.group(1).toUpperCase(Locale.ROOT))))
+        .map(match -> of(Op.Type.valueOf(match.group(1).toUpperCase(Locale.ROOT))))
         .max(Comparator.naturalOrder())
         .orElse(PART_OF_EVENT.matcher(line).find() ? UNREADABLE : NOTHING);
   }

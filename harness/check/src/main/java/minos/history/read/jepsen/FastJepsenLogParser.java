@@ -9,8 +9,8 @@ import minos.history.read.text.FastScanner;
 import minos.history.read.text.FastScanner.Outcome;
 
 /**
- * Parses the most common lines of Jepsen's log fast: events without an error, such as {@code 3
- * :invoke :write 4}. {@link JepsenLogReader} handles all others.
+ * The fast path for common lines of Jepsen's log: events without an error, such as {@code 3 :invoke
+ * :write 4}. {@link JepsenLogReader} handles all other lines.
  */
 final class FastJepsenLogParser {
   private final HistoryAssembler assembler;
@@ -33,13 +33,13 @@ final class FastJepsenLogParser {
     long process = scanner.readUnsigned();
     values.requireDelimiter();
     values.skipBlanks();
-    Op.Type type = values.type();
+    Op.Type type = values.readType();
     values.skipBlanks();
-    int f = values.word();
+    int f = values.readName();
     values.skipBlanks();
-    int value = values.value();
+    int value = values.readValue();
     values.skipBlanks();
-    if (!scanner.plain || scanner.at != scanner.end || process > Integer.MAX_VALUE) {
+    if (!scanner.isPlain || scanner.at != scanner.end || process > Integer.MAX_VALUE) {
       return values.finishOp(Outcome.NOT_PLAIN);
     }
     long index = assembler.numbering().nextIndex();

@@ -28,7 +28,7 @@ record JepsenLogPrefix(int length, long nanos) {
   static JepsenLogPrefix of(byte[] bytes, int from, int length, byte[] logger) {
     int end = from + length;
     int at = from;
-    while (at + logger.length < end && !isAt(bytes, at, logger)) {
+    while (at + logger.length < end && !matchesAt(bytes, at, logger)) {
       at++;
     }
     if (at + logger.length >= end || isEvent(bytes, from, at)) {
@@ -65,7 +65,7 @@ record JepsenLogPrefix(int length, long nanos) {
    */
   private static boolean isEvent(byte[] bytes, int from, int end) {
     int at = from;
-    if (end - from > NEMESIS.length && isAt(bytes, from, NEMESIS)) {
+    if (end - from > NEMESIS.length && matchesAt(bytes, from, NEMESIS)) {
       at += NEMESIS.length;
     } else {
       while (at < end && isDigit(bytes[at])) {
@@ -79,7 +79,7 @@ record JepsenLogPrefix(int length, long nanos) {
     return at > from && after > at && after < end && bytes[after] == ':';
   }
 
-  private static boolean isAt(byte[] bytes, int at, byte[] word) {
+  private static boolean matchesAt(byte[] bytes, int at, byte[] word) {
     return Arrays.equals(bytes, at, at + word.length, word, 0, word.length);
   }
 

@@ -30,7 +30,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private static final Pattern TYPE = Pattern.compile("^\\S+\\s+:(invoke|ok|fail|info)(\\s|$)");
   private static final Pattern LOG_LEVEL =
       Pattern.compile("(^|\\s)(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\\s");
-  private static final String EXPECTED =
+  private static final String NOT_AN_EVENT =
       "expected an event, such as \"INFO  jepsen.util - 0 :invoke :read nil\"";
 
   private static final String UNKNOWN_FORMAT =
@@ -52,14 +52,14 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private static final Pattern COMMENT = Pattern.compile("#|;|//");
 
   private final HistoryAssembler assembler = new HistoryAssembler();
-  private final EdnValueConverter values = new EdnValueConverter(assembler.values());
-  private final FastJepsenLogParser fastParser = new FastJepsenLogParser(assembler, values);
+  private final EdnValueConverter converter = new EdnValueConverter(assembler.values());
+  private final FastJepsenLogParser fastParser = new FastJepsenLogParser(assembler, converter);
   private final InvalidInputHandler problems;
   private final FieldNames names;
   private long line;
 
   /**
-   * The logger of the first event. Other loggers that repeat an event, such as a client's, are
+   * The logger of the first event. Events repeated by other loggers, such as a client's, are
    * ignored.
    */
   private byte[] logger = "jepsen.util".getBytes(StandardCharsets.US_ASCII);
@@ -67,7 +67,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   /** The time of the first event with a timestamp. */
   private long firstEventNanos = JepsenLogPrefix.UNDATED;
 
-  /** Whether lines between the events belong to a log. */
+  /** Whether the file is a log, with other lines between events. */
   private boolean isLog;
 
   /** Whether Jepsen itself has logged a line before the first event. */
@@ -77,17 +77,17 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private boolean hadPrefix;
 
   /**
-   * Whether other text has followed an event with a log prefix. Events without a prefix are then
-   * part of a report, as in the output of a failed test.
+   * Whether other text has followed a prefixed event. Unprefixed events are then only quoted in a
+   * report, such as the output of a failed test.
    */
-  private boolean isReport;
+  private boolean inReport;
 
   private long quotedEventCount;
 
   /** Whether the last event had an error, which may go on over several lines. */
   private boolean hadError;
 
-  /** Whether this is a last line without its newline, after at least one event. */
+  /** Whether the current line lacks its newline and follows at least one event. */
   private boolean mayBeTruncated;
 
   /**
@@ -114,7 +114,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       if (log.sawJepsenLogger) {
         problems.warn("Jepsen's test ended before its first operation; this log may say why");
       } else {
-        problems.report(log.firstNonEventLine, 1, EXPECTED, MissingEventKind.NOTHING);
+        problems.report(log.firstNonEventLine, 1, NOT_AN_EVENT, MissingEventKind.NOTHING);
       }
     }
     if (log.quotedEventCount > 0) {
@@ -122,33 +122,36 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
           "%,d events without the prefix of the log were taken for a report, and left out"
               .formatted(log.quotedEventCount));
     }
-    log.values.addNote(notes);
+    log.converter.addNote(notes);
     return log.assembler;
   }
 
   /**
    * Whether the first event in the text has the format of Jepsen's log, rather than EDN or JSON.
    */
-  public static boolean isFirstEventInLogFormat(String text) {
-    Matcher other = EDN_OR_JSON_EVENT.matcher(text);
-    return EVENT.matcher(text).region(0, other.find() ? other.start() : text.length()).find();
+  public static boolean isLogFormat(String text) {
+    Matcher ednOrJson = EDN_OR_JSON_EVENT.matcher(text);
+    return EVENT
+        .matcher(text)
+        .region(0, ednOrJson.find() ? ednOrJson.start() : text.length())
+        .find();
   }
 
   @Override
   public void acceptUnterminatedLine(byte[] bytes, int from, int length)
       throws IOException, MalformedHistoryException {
     mayBeTruncated = !assembler.isEmpty();
-    long before = assembler.numbering().nextIndex();
+    long indexBefore = assembler.numbering().nextIndex();
     acceptLine(bytes, from, length);
     if (mayBeTruncated
-        && assembler.numbering().nextIndex() > before
-        && !isClosed(bytes[from + length - 1])) {
+        && assembler.numbering().nextIndex() > indexBefore
+        && !closesValue(bytes[from + length - 1])) {
       problems.warnPossiblyTruncated(line);
     }
   }
 
   /** Whether a value that ends with this character is complete. */
-  private static boolean isClosed(byte last) {
+  private static boolean closesValue(byte last) {
     return last == ']' || last == '}' || last == ')' || last == '"';
   }
 
@@ -173,16 +176,16 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     JepsenLogPrefix prefix = JepsenLogPrefix.of(bytes, from, length, logger);
     isLog |=
         prefix.length() > 0 && (prefix.nanos() != JepsenLogPrefix.UNDATED || firstNonEventLine > 0);
-    if (isReport && prefix.length() == 0) {
+    if (inReport && prefix.length() == 0) {
       quotedEventCount +=
           EVENT.matcher(new String(bytes, from, length, StandardCharsets.UTF_8)).find() ? 1 : 0;
       return;
     }
-    long before = assembler.numbering().nextIndex();
+    long indexBefore = assembler.numbering().nextIndex();
     parse(bytes, from, length, prefix);
-    boolean isEvent = assembler.numbering().nextIndex() > before;
+    boolean isEvent = assembler.numbering().nextIndex() > indexBefore;
     hadPrefix = isEvent ? prefix.length() > 0 : hadPrefix;
-    isReport = !isEvent && hadPrefix && isLog;
+    inReport = !isEvent && hadPrefix && isLog;
   }
 
   private boolean isBeforeEvents() {
@@ -211,9 +214,9 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       readEvent(bytes, from, length, prefix, text);
       return;
     }
-    String whole = new String(bytes, from, length, StandardCharsets.UTF_8);
-    isLog |= (prefix.length() == 0 || assembler.isEmpty()) && LOG_LEVEL.matcher(whole).find();
-    sawJepsenLogger |= isBeforeEvents() && JEPSEN_LOGGER.matcher(whole).find();
+    String wholeLine = new String(bytes, from, length, StandardCharsets.UTF_8);
+    isLog |= (prefix.length() == 0 || assembler.isEmpty()) && LOG_LEVEL.matcher(wholeLine).find();
+    sawJepsenLogger |= isBeforeEvents() && JEPSEN_LOGGER.matcher(wholeLine).find();
     // A log begins with the map of the test, where :nemesis is a key.
     boolean isInTestMap =
         isBeforeEvents() && prefix.length() == 0 && (isLog || !text.matches("\\S+\\s+:\\w.*"));
@@ -222,7 +225,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     quotedEventCount += isLog && EVENT.matcher(text).find() ? 1 : 0;
     if (looksLikeEvent
         || !(isLog || hadError || isBeforeEvents() || COMMENT.matcher(text).lookingAt())) {
-      malformed(new MalformedHistoryException(problems.file(), line, 1, EXPECTED), text);
+      malformed(new MalformedHistoryException(problems.file(), line, 1, NOT_AN_EVENT), text);
     } else if (firstNonEventLine == 0) {
       firstNonEventLine = line;
     }
@@ -261,24 +264,24 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private Op op(TextInput in, JepsenLogPrefix prefix)
       throws IOException, MalformedHistoryException {
     EdnReader edn = new EdnReader(in);
-    Object processForm = edn.form();
-    Op.Type type = type(edn.form());
+    Object processForm = edn.readForm();
+    Op.Type type = type(edn.readForm());
     if (!edn.skipToNextForm()) {
-      throw malformed(1, EXPECTED);
+      throw malformed(1, NOT_AN_EVENT);
     }
     long column = in.column();
     Object f = form(edn, column);
     int process = process(processForm);
     if (process != Op.NEMESIS && (!(f instanceof Word) || !edn.skipToNextForm())) {
-      throw malformed(1, EXPECTED);
+      throw malformed(1, NOT_AN_EVENT);
     }
     column = in.column();
     if (process == Op.NEMESIS) {
-      return op(prefix, process, type, f, nemesisValue(in.rest().strip()), null);
+      return op(prefix, process, type, f, nemesisValue(in.readRest().strip()), null);
     }
     Object value = value(edn, type, column);
     column = in.column();
-    String rest = in.rest();
+    String rest = in.readRest();
     boolean isError = type != Op.Type.INVOKE && (type != Op.Type.OK || rest.startsWith("\t"));
     if (!rest.isBlank() && !isError) {
       throw malformed(
@@ -301,8 +304,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
         process,
         type,
         f instanceof Word word
-            ? names.operation(word.name()).orElse(word.name())
-            : String.valueOf(values.convertLeniently(f)),
+            ? names.operationName(word.name()).orElse(word.name())
+            : String.valueOf(converter.convertLeniently(f)),
         null,
         value,
         error == null ? Map.of() : Map.of("error", error));
@@ -320,7 +323,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       return null;
     }
     try {
-      return values.convertStrictly(form);
+      return converter.convertStrictly(form);
     } catch (IllegalArgumentException e) {
       throw malformed(column, String.valueOf(e.getMessage()));
     }
@@ -334,7 +337,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     EdnReader edn = new EdnReader(new TextInput(bytes, 0, bytes.length, problems.file(), line, 1));
     try {
-      return edn.skipToNextForm() ? values.convertLeniently(edn.form()) : null;
+      return edn.skipToNextForm() ? converter.convertLeniently(edn.readForm()) : null;
     } catch (MalformedHistoryException e) {
       return text;
     }
@@ -343,7 +346,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private @Nullable Object form(EdnReader edn, long column)
       throws IOException, MalformedHistoryException {
     try {
-      return edn.form();
+      return edn.readForm();
     } catch (MalformedHistoryException.LimitExceeded e) {
       throw e;
     } catch (MalformedHistoryException e) {
@@ -356,12 +359,12 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       return assembler.numbering().nextTime();
     }
     firstEventNanos = firstEventNanos == JepsenLogPrefix.UNDATED ? prefix.nanos() : firstEventNanos;
-    return assembler.numbering().timeFrom(Math.max(0, prefix.nanos() - firstEventNanos));
+    return assembler.numbering().clampTime(Math.max(0, prefix.nanos() - firstEventNanos));
   }
 
   private Op.Type type(@Nullable Object form) throws MalformedHistoryException {
     String word = form instanceof Word keyword ? keyword.name() : "";
-    return FieldNames.DEFAULT.type(word).orElseThrow(() -> malformed(1, EXPECTED));
+    return FieldNames.DEFAULT.parseType(word).orElseThrow(() -> malformed(1, NOT_AN_EVENT));
   }
 
   private int process(@Nullable Object form) throws MalformedHistoryException {
@@ -371,7 +374,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     if (form instanceof Long number && number >= 0 && number <= Integer.MAX_VALUE) {
       return number.intValue();
     }
-    throw malformed(1, EXPECTED);
+    throw malformed(1, NOT_AN_EVENT);
   }
 
   private MalformedHistoryException malformed(long column, String what) {

@@ -54,7 +54,7 @@ public record JepsenResults(
   /** Deep enough for the results of each key of an independent workload. */
   private static final int FIELD_DEPTH = 5;
 
-  /** Larger files hold details of an analysis, which are not worth the time to read them. */
+  /** Larger files hold analysis details and are not worth parsing. */
   private static final long BYTES_MAX = 100_000_000;
 
   private static final Word VALID = new Word("valid?");
@@ -67,7 +67,9 @@ public record JepsenResults(
       }
       try (InputStream in = Files.newInputStream(file)) {
         EdnReader edn = new EdnReader(new TextInput(in, file.toString()));
-        return edn.skipToNextForm() && edn.form() instanceof Map<?, ?> map && map.containsKey(VALID)
+        return edn.skipToNextForm()
+                && edn.readForm() instanceof Map<?, ?> map
+                && map.containsKey(VALID)
             ? Optional.of(of(map))
             : Optional.empty();
       }
@@ -94,7 +96,7 @@ public record JepsenResults(
 
   private static boolean hasStatelessModel(Map<?, ?> results) {
     Map<?, ?> knossosResults =
-        results.get(new Word("linear")) instanceof Map<?, ?> part ? part : results;
+        results.get(new Word("linear")) instanceof Map<?, ?> nested ? nested : results;
     return knossosResults.get(new Word("configs")) instanceof List<?> configs
         && !configs.isEmpty()
         && configs.getFirst() instanceof Map<?, ?> config
@@ -112,8 +114,8 @@ public record JepsenResults(
         .filter(entry ->
             entry.getKey() instanceof Word name && !NON_WORKLOAD_CHECKERS.contains(name.name()))
         .flatMap(entry ->
-            entry.getValue() instanceof Map<?, ?> part && part.containsKey(VALID)
-                ? Stream.of(validityName(part.get(VALID)))
+            entry.getValue() instanceof Map<?, ?> nested && nested.containsKey(VALID)
+                ? Stream.of(validityName(nested.get(VALID)))
                 : Stream.empty())
         .max(Comparator.comparingInt(VALIDITIES_BY_SEVERITY::indexOf))
         .orElse(validityName(results.get(VALID)));
@@ -124,8 +126,8 @@ public record JepsenResults(
       if (key instanceof Word name && results.containsKey(VALID)) {
         fields.add(name.name());
       }
-      if (depth > 0 && value instanceof Map<?, ?> part) {
-        addFields(part, depth - 1, fields);
+      if (depth > 0 && value instanceof Map<?, ?> nested) {
+        addFields(nested, depth - 1, fields);
       }
     });
   }
@@ -134,10 +136,10 @@ public record JepsenResults(
   private static void addCheckers(Map<?, ?> results, String valid, List<String> checkers) {
     results.forEach((key, value) -> {
       if (key instanceof Word name
-          && value instanceof Map<?, ?> part
-          && valid.equals(String.valueOf(part.get(VALID)))) {
+          && value instanceof Map<?, ?> nested
+          && valid.equals(String.valueOf(nested.get(VALID)))) {
         int before = checkers.size();
-        addCheckers(part, valid, checkers);
+        addCheckers(nested, valid, checkers);
         if (checkers.size() == before) {
           checkers.add(name.name());
         }

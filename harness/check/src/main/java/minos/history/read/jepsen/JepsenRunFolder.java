@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public final class JepsenRunFolder {
   /** The files with the whole history, the most detailed one first. */
-  private static final List<String> HISTORIES =
+  private static final List<String> HISTORY_FILES =
       List.of(
           "history.edn",
           "history.edn.gz",
@@ -31,9 +31,9 @@ public final class JepsenRunFolder {
   private JepsenRunFolder() {}
 
   /** The history file of the run; empty if the folder is not one of Jepsen's. */
-  public static Optional<Path> history(Path folder) {
+  public static Optional<Path> historyFile(Path folder) {
     long knownFileCount =
-        Stream.concat(HISTORIES.stream(), OTHER_RUN_FILES.stream())
+        Stream.concat(HISTORY_FILES.stream(), OTHER_RUN_FILES.stream())
             .filter(name -> Files.exists(folder.resolve(name)))
             .count();
     // A run that ended early has only its own log and the logs of its nodes.
@@ -44,14 +44,14 @@ public final class JepsenRunFolder {
                 .matches();
     return knownFileCount < 2 && !isNamedLikeRun
         ? Optional.empty()
-        : HISTORIES.stream().map(folder::resolve).filter(Files::isRegularFile).findFirst();
+        : HISTORY_FILES.stream().map(folder::resolve).filter(Files::isRegularFile).findFirst();
   }
 
   /** The verdict that Jepsen stored beside a history; empty without one, or if no checker ran. */
   public static Optional<JepsenResults> results(Path history) {
     return Optional.ofNullable(history.toAbsolutePath().getParent())
         .flatMap(folder -> JepsenResults.read(folder.resolve("results.edn")))
-        .filter(theirs -> !theirs.validity().equals("unknown") || !theirs.checkers().isEmpty());
+        .filter(results -> !results.validity().equals("unknown") || !results.checkers().isEmpty());
   }
 
   /** Whether a file is {@code test.jepsen}, or the {@code test.fressian} of older versions. */

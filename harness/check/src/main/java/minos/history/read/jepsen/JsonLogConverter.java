@@ -58,7 +58,7 @@ public final class JsonLogConverter extends InputStream {
   private static String converted(String json, boolean isLast) {
     String end = isLast ? "" : "\n";
     try {
-      if (json.startsWith("{") && JsonOpParser.value(json) instanceof Map<?, ?> entry) {
+      if (json.startsWith("{") && JsonOpParser.parseValue(json) instanceof Map<?, ?> entry) {
         String message = String.valueOf(entry.get("message")).replace('\n', ' ');
         return "%s\t%s\t%s: %s\n"
             .formatted(

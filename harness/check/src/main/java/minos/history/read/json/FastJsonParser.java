@@ -12,8 +12,8 @@ import minos.history.read.text.FastScanner;
 import minos.history.read.text.FastScanner.Outcome;
 
 /**
- * Parses the most common JSON lines fast: without escapes or fractions, and with at most one extra
- * field. {@link JsonOpParser} handles all other lines.
+ * The fast path for common JSON lines: no escapes or fractions, and at most one extra field. {@link
+ * JsonOpParser} handles all other lines.
  */
 final class FastJsonParser {
   private static final int EXTRA_FIELD = 128;
@@ -21,13 +21,10 @@ final class FastJsonParser {
   private final HistoryAssembler assembler;
   private final FastScanner scanner;
 
-  /**
-   * Caches the maps that contain a single extra field: from the ids of the field's name and value
-   * to the id of the map.
-   */
+  /** Caches maps with a single extra field: (name id, value id) to map id. */
   private final Map<Long, Integer> extraFieldMaps = new HashMap<>();
 
-  /** The bits of all fields that some op had so far. */
+  /** A bit mask of the fields seen in any op so far. */
   private int seenFields;
 
   FastJsonParser(HistoryAssembler assembler) {
@@ -46,12 +43,12 @@ final class FastJsonParser {
   Outcome parse(byte[] bytes, int from, int length) {
     int end = from + length;
     scanner.reset(bytes, from, length > 0 && bytes[end - 1] == '\r' ? end - 1 : end);
-    return fields();
+    return parseFields();
   }
 
-  private Outcome fields() {
+  private Outcome parseFields() {
     long index = assembler.numbering().nextIndex();
-    long time = assembler.numbering().timeFrom(EventNumbering.NO_TIME);
+    long time = assembler.numbering().clampTime(EventNumbering.NO_TIME);
     long process = 0;
     Op.Type type = Op.Type.INVOKE;
     int f = Values.NIL;
@@ -62,24 +59,24 @@ final class FastJsonParser {
     scanner.expect('{');
     do {
       int field = readFieldName();
-      scanner.plain &= (present & field) == 0;
+      scanner.isPlain &= (present & field) == 0;
       present |= field;
       switch (field) {
         case FastScanner.INDEX -> index = scanner.readUnsigned();
         case FastScanner.TIME ->
-            time = assembler.numbering().orderedTimeFrom(scanner.readUnsigned());
+            time = assembler.numbering().clampTimeIfClose(scanner.readUnsigned());
         case FastScanner.PROCESS -> process = scanner.readUnsigned();
         case FastScanner.TYPE -> type = type();
         case FastScanner.F -> f = nonEmptyString();
         case FastScanner.KEY -> key = value(FastScanner.DEPTH_MAX);
         case FastScanner.VALUE -> value = value(FastScanner.DEPTH_MAX);
         case EXTRA_FIELD -> extra = extraFieldMap();
-        default -> scanner.plain = false;
+        default -> scanner.isPlain = false;
       }
-    } while (scanner.plain && readCommaOrClose());
-    boolean whole =
+    } while (scanner.isPlain && readCommaOrClose());
+    boolean isComplete =
         scanner.at == scanner.end && (present & FastScanner.REQUIRED) == FastScanner.REQUIRED;
-    if (!scanner.plain || !whole || process > Integer.MAX_VALUE) {
+    if (!scanner.isPlain || !isComplete || process > Integer.MAX_VALUE) {
       return Outcome.NOT_PLAIN;
     }
     seenFields |= present;
@@ -87,7 +84,7 @@ final class FastJsonParser {
   }
 
   private boolean readCommaOrClose() {
-    boolean more = comma();
+    boolean more = tryComma();
     if (!more) {
       scanner.expect('}');
     }
@@ -95,7 +92,7 @@ final class FastJsonParser {
   }
 
   /** Reads a comma and the blanks after it, if it comes next. */
-  private boolean comma() {
+  private boolean tryComma() {
     if (!scanner.nextIs(',')) {
       return false;
     }
@@ -104,7 +101,7 @@ final class FastJsonParser {
     return true;
   }
 
-  private void colon() {
+  private void expectColon() {
     scanner.expect(':');
     scanner.skipBlanks();
   }
@@ -114,35 +111,35 @@ final class FastJsonParser {
    * another name.
    */
   private int readFieldName() {
-    if (!scanner.plain) {
+    if (!scanner.isPlain) {
       return 0;
     }
     int start = scanner.at;
     scanner.expect('"');
-    int field = scanner.fieldName();
+    int field = scanner.readFieldBit();
     scanner.expect('"');
-    colon();
-    if (scanner.plain && field != 0) {
+    expectColon();
+    if (scanner.isPlain && field != 0) {
       return field;
     }
     scanner.at = start;
-    scanner.plain = true;
+    scanner.isPlain = true;
     return EXTRA_FIELD;
   }
 
   /** Reads an extra field; returns the id of the map that has only this field. */
   private int extraFieldMap() {
-    int name = scanner.string();
-    colon();
-    int value = scanner.plain ? value(0) : Values.NIL;
-    if (!scanner.plain || value == Values.NIL) {
-      scanner.plain = false;
+    int name = scanner.readString();
+    expectColon();
+    int value = scanner.isPlain ? value(0) : Values.NIL;
+    if (!scanner.isPlain || value == Values.NIL) {
+      scanner.isPlain = false;
       return FastScanner.NOT_PLAIN;
     }
     int extra =
         extraFieldMaps.computeIfAbsent(
             ((long) name << 32) | value, unused -> extraFieldMap(name, value));
-    scanner.plain &= extra != FastScanner.NOT_PLAIN;
+    scanner.isPlain &= extra != FastScanner.NOT_PLAIN;
     return extra;
   }
 
@@ -156,37 +153,37 @@ final class FastJsonParser {
 
   private Op.Type type() {
     scanner.expect('"');
-    Op.Type type = scanner.type();
+    Op.Type type = scanner.readType();
     scanner.expect('"');
     return type;
   }
 
   /**
-   * @param depth how deep lists may be nested
+   * @param depthLeft how deep lists may be nested
    */
-  private int value(int depth) {
+  private int value(int depthLeft) {
     if (scanner.at >= scanner.end) {
-      scanner.plain = false;
+      scanner.isPlain = false;
       return FastScanner.NOT_PLAIN;
     }
     return switch (scanner.bytes[scanner.at]) {
-      case '"' -> scanner.string();
-      case 'n' -> scanner.literal("null", Values.NIL);
-      case 't' -> scanner.literal("true", assembler.values().of(true));
-      case 'f' -> scanner.literal("false", assembler.values().of(false));
-      case '[' -> list(depth);
-      default -> scanner.number();
+      case '"' -> scanner.readString();
+      case 'n' -> scanner.readLiteral("null", Values.NIL);
+      case 't' -> scanner.readLiteral("true", assembler.values().of(true));
+      case 'f' -> scanner.readLiteral("false", assembler.values().of(false));
+      case '[' -> list(depthLeft);
+      default -> scanner.readNumber();
     };
   }
 
-  private int list(int depth) {
-    scanner.plain &= depth > 0;
+  private int list(int depthLeft) {
+    scanner.isPlain &= depthLeft > 0;
     scanner.expect('[');
     int start = scanner.beginList();
-    boolean more = scanner.plain && !scanner.nextIs(']');
+    boolean more = scanner.isPlain && !scanner.nextIs(']');
     while (more) {
-      scanner.add(value(depth - 1));
-      more = scanner.plain && comma();
+      scanner.addElement(value(depthLeft - 1));
+      more = scanner.isPlain && tryComma();
     }
     scanner.expect(']');
     return scanner.endList(start);
@@ -195,8 +192,8 @@ final class FastJsonParser {
   /** Reads a string that is not empty. */
   private int nonEmptyString() {
     int start = scanner.at;
-    int text = scanner.string();
-    scanner.plain &= scanner.at > start + 2;
-    return text;
+    int valueId = scanner.readString();
+    scanner.isPlain &= scanner.at > start + 2;
+    return valueId;
   }
 }

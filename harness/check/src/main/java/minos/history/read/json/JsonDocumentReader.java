@@ -25,14 +25,13 @@ import minos.history.read.session.SessionJsonReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON files that do not have one event per line: arrays of objects, objects over several
- * lines, or an object that contains all others in one of its fields. An {@link ElementReader}
- * interprets the objects.
+ * Reads JSON files that do not have one event per line: arrays of objects, multi-line objects, or a
+ * wrapper object with the history in one field. An {@link ElementReader} interprets the objects.
  */
 public final class JsonDocumentReader {
   private final InvalidInputHandler problems;
   private final ElementReader elementReader;
-  private long count;
+  private long elementCount;
 
   /** Receives the elements of a document. */
   interface ElementReader {
@@ -55,18 +54,19 @@ public final class JsonDocumentReader {
       InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
     HistoryAssembler assembler = new HistoryAssembler();
-    EventFieldsParser events = new EventFieldsParser(names, assembler.numbering());
-    JsonOpParser parser = new JsonOpParser(events);
+    EventFieldsParser eventParser = new EventFieldsParser(names, assembler.numbering());
+    JsonOpParser parser = new JsonOpParser(eventParser);
     new JsonDocumentReader(
             problems,
             json -> {
               JsonLocation at = json.currentTokenLocation();
-              Map<String, @Nullable Object> fields = parser.object(json);
-              problems.addOrReport(at.getLineNr(), at.getColumnNr(), events.op(fields), assembler);
+              Map<String, @Nullable Object> fields = parser.parseObject(json);
+              problems.addOrReport(
+                  at.getLineNr(), at.getColumnNr(), eventParser.toOp(fields), assembler);
             })
         .read(in, shape.containerField());
-    assembler.noteKeys(events.hasKeys);
-    events.finish(problems);
+    assembler.noteKeyField(eventParser.hasKeys);
+    eventParser.finish(problems);
     return assembler;
   }
 
@@ -74,13 +74,13 @@ public final class JsonDocumentReader {
   public static HistoryAssembler readOperations(
       InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
-    OperationHistoryBuilder records = new OperationHistoryBuilder();
-    OperationRecordParser fields = new OperationRecordParser(names, records);
+    OperationHistoryBuilder builder = new OperationHistoryBuilder();
+    OperationRecordParser recordParser = new OperationRecordParser(names, builder);
     JsonOpParser parser = new JsonOpParser(new EventFieldsParser(names, new EventNumbering()));
-    new JsonDocumentReader(problems, json -> fields.add(parser.object(json)))
+    new JsonDocumentReader(problems, json -> recordParser.add(parser.parseObject(json)))
         .read(in, shape.containerField());
-    fields.finish(problems);
-    return records.build();
+    recordParser.finish(problems);
+    return builder.build();
   }
 
   /** Reads the whole operations in the HTML page of porcupine. */
@@ -97,14 +97,15 @@ public final class JsonDocumentReader {
                     1,
                     "an HTML page without a history; only those of porcupine have one"));
     long line = 1 + page.substring(0, start).chars().filter(c -> c == '\n').count();
-    OperationHistoryBuilder records = new OperationHistoryBuilder();
-    OperationRecordParser fields =
+    OperationHistoryBuilder builder = new OperationHistoryBuilder();
+    OperationRecordParser recordParser =
         new OperationRecordParser(
-            FieldNames.DEFAULT.forCustomModel(names.isForCustomModel()), records);
+            FieldNames.DEFAULT.forCustomModel(names.isForCustomModel()), builder);
     try (JsonParser json = JsonOpParser.JSON.createParser(page.substring(start))) {
       json.nextToken();
-      PorcupinePage.records(JsonOpParser.value(json), word -> names.operation(word).orElse(word))
-          .forEach(fields::add);
+      PorcupinePage.records(
+              JsonOpParser.parseValue(json), word -> names.operationName(word).orElse(word))
+          .forEach(recordParser::add);
     } catch (JsonProcessingException e) {
       throw new MalformedHistoryException(
           problems.file(),
@@ -114,8 +115,8 @@ public final class JsonDocumentReader {
     } catch (IllegalArgumentException e) {
       throw new MalformedHistoryException(problems.file(), line, 1, String.valueOf(e.getMessage()));
     }
-    fields.finish(problems);
-    return records.build();
+    recordParser.finish(problems);
+    return builder.build();
   }
 
   /** Reads sessions of transactions; each is an array. */
@@ -124,7 +125,7 @@ public final class JsonDocumentReader {
       throws IOException, MalformedHistoryException {
     SessionHistoryBuilder transactions = new SessionHistoryBuilder();
     SessionJsonReader sessions = new SessionJsonReader(transactions);
-    new JsonDocumentReader(problems, json -> sessions.add(JsonOpParser.value(json)))
+    new JsonDocumentReader(problems, json -> sessions.add(JsonOpParser.parseValue(json)))
         .read(in, shape.containerField());
     transactions.treatZeroAsInitial();
     return transactions.build();
@@ -145,25 +146,25 @@ public final class JsonDocumentReader {
         } else if (token == JsonToken.START_ARRAY) {
           readArray(json);
         } else {
-          readOne(json);
+          readElement(json);
         }
       }
     } catch (JsonEOFException e) {
-      String what = "the file ends too early; its last event is skipped if it is incomplete";
-      problems.reportEarlyEnd(malformed(e, what), count > 0);
+      String message = "the file ends too early; its last event is skipped if it is incomplete";
+      problems.reportEarlyEnd(malformed(e, message), elementCount > 0);
     } catch (JsonProcessingException e) {
       problems.report(
           malformed(e, "not JSON: " + JsonOpParser.describeError(e)), MissingEventKind.UNREADABLE);
     }
   }
 
-  private MalformedHistoryException malformed(JsonProcessingException e, String what) {
+  private MalformedHistoryException malformed(JsonProcessingException e, String message) {
     JsonLocation at = e.getLocation();
     return new MalformedHistoryException(
         problems.file(),
         at == null ? 1 : at.getLineNr(),
         at == null ? 1 : Math.max(1, at.getColumnNr()),
-        what);
+        message);
   }
 
   private void readField(JsonParser json, String containerField)
@@ -179,11 +180,11 @@ public final class JsonDocumentReader {
 
   private void readArray(JsonParser json) throws IOException, MalformedHistoryException {
     while (json.nextToken() != JsonToken.END_ARRAY) {
-      readOne(json);
+      readElement(json);
     }
   }
 
-  private void readOne(JsonParser json) throws IOException, MalformedHistoryException {
+  private void readElement(JsonParser json) throws IOException, MalformedHistoryException {
     JsonLocation at = json.currentTokenLocation();
     int depth = json.getParsingContext().getNestingDepth();
     boolean isObjectOrArray = json.currentToken().isStructStart();
@@ -192,12 +193,12 @@ public final class JsonDocumentReader {
         throw new IllegalArgumentException("expected an object with the fields of an event");
       }
       elementReader.read(json);
-      count++;
+      elementCount++;
     } catch (IllegalArgumentException e) {
       MissingEventKind omission =
           e instanceof FieldMalformed ? MissingEventKind.UNREADABLE : MissingEventKind.INVOCATION;
       problems.report(at.getLineNr(), at.getColumnNr(), String.valueOf(e.getMessage()), omission);
-      // Continues after the element, wherever it was rejected.
+      // Skip the rest of the rejected element.
       while (isObjectOrArray && json.getParsingContext().getNestingDepth() >= depth) {
         json.nextToken();
       }

@@ -27,7 +27,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
 
   private final HistoryAssembler assembler;
   private final InvalidInputHandler problems;
-  private final EventFieldsParser events;
+  private final EventFieldsParser eventParser;
   private final JsonOpParser parser;
   private final FastJsonParser fastParser;
   private final boolean usesDefaultNames;
@@ -58,16 +58,16 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
       HistoryAssembler assembler, InvalidInputHandler problems, FieldNames names) {
     this.assembler = assembler;
     this.problems = problems;
-    this.events = new EventFieldsParser(names, assembler.numbering());
-    this.parser = new JsonOpParser(events);
+    this.eventParser = new EventFieldsParser(names, assembler.numbering());
+    this.parser = new JsonOpParser(eventParser);
     this.fastParser = new FastJsonParser(assembler);
     this.usesDefaultNames = names.customNames().isEmpty();
   }
 
   private void finish() throws MalformedHistoryException {
-    events.hasValues |= fastParser.hasValues();
-    assembler.noteKeys(events.hasKeys || fastParser.hasKeys());
-    events.finish(problems);
+    eventParser.hasValues |= fastParser.hasValues();
+    assembler.noteKeyField(eventParser.hasKeys || fastParser.hasKeys());
+    eventParser.finish(problems);
   }
 
   @Override
@@ -103,8 +103,8 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
             && e.getLocation().getColumnNr() > length - LITERAL_MAX);
   }
 
-  /** Whether the event is whole, and only followed by something such as a comma or Ctrl-Z. */
-  private static boolean followsObject(JsonProcessingException e, byte first) {
+  /** Whether the error is only trailing text after a whole event, such as a comma or Ctrl-Z. */
+  private static boolean hasTrailingText(JsonProcessingException e, byte first) {
     return first == '{'
         && e.getProcessor() instanceof JsonParser json
         && json.getParsingContext().inRoot();
@@ -113,11 +113,11 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   private void parseSlowly(byte[] bytes, int from, int length, boolean isLast)
       throws IOException, MalformedHistoryException {
     try {
-      events.hasValues |= fastParser.hasValues();
+      eventParser.hasValues |= fastParser.hasValues();
       Op op = parser.parse(bytes, from, length);
       problems.addOrReport(line, 1, op, assembler);
     } catch (JsonProcessingException e) {
-      if (isLast && isTruncated(e, length) && followsObject(e, bytes[from])) {
+      if (isLast && isTruncated(e, length) && hasTrailingText(e, bytes[from])) {
         parseSlowly(bytes, from, length - 1, true);
       } else if (isLast && isTruncated(e, length)) {
         problems.warnTruncated(line);
@@ -127,17 +127,17 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     } catch (IllegalArgumentException e) {
       problems.report(
           line,
-          parser.column(),
+          parser.errorColumn(),
           String.valueOf(e.getMessage()),
-          omission(text(bytes, from, length)));
+          missingKind(text(bytes, from, length)));
     }
   }
 
   /**
-   * Finds out what the history lacks if a line is skipped; lines without a process, such as log
+   * Infers which kind of event is lost if a line is skipped; lines without a process, such as log
    * messages, are not events.
    */
-  private static MissingEventKind omission(String line) {
+  private static MissingEventKind missingKind(String line) {
     return line.contains("\"process\"") ? MissingEventKind.of(line) : MissingEventKind.NOTHING;
   }
 

@@ -22,11 +22,11 @@ public final class JsonOpParser {
   static final JsonFactory JSON =
       JsonFactory.builder().streamReadConstraints(InputLimits.JSON_CONSTRAINTS).build();
 
-  private final EventFieldsParser events;
-  private long column = 1;
+  private final EventFieldsParser eventParser;
+  private long errorColumn = 1;
 
-  public JsonOpParser(EventFieldsParser events) {
-    this.events = events;
+  public JsonOpParser(EventFieldsParser eventParser) {
+    this.eventParser = eventParser;
   }
 
   /**
@@ -38,32 +38,32 @@ public final class JsonOpParser {
    */
   public Op parse(byte[] bytes, int from, int length) throws IOException {
     Map<String, @Nullable Object> fields;
-    column = 1;
+    errorColumn = 1;
     try (JsonParser json = JSON.createParser(bytes, from, length)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
         throw new IllegalArgumentException("expected one JSON object a line");
       }
-      fields = object(json);
+      fields = parseObject(json);
       if (json.nextToken() != null) {
-        column = json.currentTokenLocation().getColumnNr();
+        errorColumn = json.currentTokenLocation().getColumnNr();
         throw new IllegalArgumentException(
             "more than one JSON value in a line; write one object a line");
       }
     }
     try {
-      return events.op(fields);
+      return eventParser.toOp(fields);
     } catch (FieldMalformed e) {
-      column = columnOf(e.field, bytes, from, length);
+      errorColumn = columnOf(e.field, bytes, from, length);
       throw e;
     }
   }
 
   /** The column of the last error, from 1. Points to the invalid field if that is known. */
-  public long column() {
-    return column;
+  public long errorColumn() {
+    return errorColumn;
   }
 
-  /** Describes an error in JSON, without advice that is meant for programmers. */
+  /** Describes a JSON error, without Jackson's advice for programmers. */
   public static String describeError(JsonProcessingException e) {
     String line = String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
     return InputLimits.exceededMessage(e)
@@ -87,14 +87,14 @@ public final class JsonOpParser {
   }
 
   /** Parses the fields of an object; its opening bracket is the current token. */
-  Map<String, @Nullable Object> object(JsonParser json) throws IOException {
+  Map<String, @Nullable Object> parseObject(JsonParser json) throws IOException {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
       json.nextToken();
-      int before = fields.size();
-      fields.put(name, value(json));
-      if (fields.size() == before) {
-        column = json.currentTokenLocation().getColumnNr();
+      int sizeBefore = fields.size();
+      fields.put(name, parseValue(json));
+      if (fields.size() == sizeBefore) {
+        errorColumn = json.currentTokenLocation().getColumnNr();
         throw new IllegalArgumentException("field \"" + name + "\" occurs twice");
       }
     }
@@ -107,10 +107,10 @@ public final class JsonOpParser {
    * @throws com.fasterxml.jackson.core.JsonProcessingException unless the string is exactly one
    *     JSON value
    */
-  public static @Nullable Object value(String text) throws IOException {
+  public static @Nullable Object parseValue(String text) throws IOException {
     try (JsonParser json = JSON.createParser(text)) {
       json.nextToken();
-      Object value = value(json);
+      Object value = parseValue(json);
       if (json.nextToken() != null) {
         throw new JsonParseException(json, "more than one value");
       }
@@ -118,7 +118,7 @@ public final class JsonOpParser {
     }
   }
 
-  static @Nullable Object value(JsonParser json) throws IOException {
+  static @Nullable Object parseValue(JsonParser json) throws IOException {
     return switch (json.currentToken()) {
       case VALUE_NULL -> null;
       case VALUE_TRUE -> true;
@@ -129,7 +129,7 @@ public final class JsonOpParser {
       case START_ARRAY -> {
         List<@Nullable Object> list = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
-          list.add(value(json));
+          list.add(parseValue(json));
         }
         yield list;
       }
@@ -137,7 +137,7 @@ public final class JsonOpParser {
         Map<String, @Nullable Object> map = new LinkedHashMap<>();
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
           json.nextToken();
-          map.put(name, value(json));
+          map.put(name, parseValue(json));
         }
         yield map;
       }

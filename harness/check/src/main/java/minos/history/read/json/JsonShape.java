@@ -13,11 +13,10 @@ import java.util.Set;
 import minos.history.format.FieldNames;
 
 /**
- * How the events of a history are arranged in a JSON file, as detected from its beginning.
+ * The layout of a history in a JSON file, detected from its first bytes.
  *
- * @param kind which reader it needs
- * @param containerField the field of the outermost object that has all events; empty if there is
- *     none
+ * @param kind selects the reader
+ * @param containerField the top-level field that holds all events; empty if there is none
  */
 public record JsonShape(Kind kind, String containerField) {
   private static final List<String> CONTAINERS =
@@ -81,7 +80,7 @@ public record JsonShape(Kind kind, String containerField) {
       }
       isSingleLine = json.currentTokenLocation().getLineNr() == line;
     } catch (JsonEOFException e) {
-      // The first object is longer than the given bytes, or the file has nothing else.
+      // The first object is longer than the given bytes, or the file ends within it.
       isSingleLine = e.getLocation() == null || e.getLocation().getLineNr() <= line;
     } catch (JsonProcessingException e) {
       // The reader reports the error later: at its position in a document, or as a bad first line
@@ -103,11 +102,11 @@ public record JsonShape(Kind kind, String containerField) {
    */
   private static boolean isEvent(byte[] firstBytes, FieldNames names) {
     try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {
-      Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? fields(json) : Set.of();
-      Map<String, String> parts = names.resolveFields(fields);
+      Set<String> fields = json.nextToken() == JsonToken.START_OBJECT ? readNames(json) : Set.of();
+      Map<String, String> fieldByName = names.resolveFields(fields);
       return fields.stream()
-              .map(parts::get)
-              .filter(part -> "process".equals(part) || "f".equals(part) || "type".equals(part))
+              .map(fieldByName::get)
+              .filter(field -> "process".equals(field) || "f".equals(field) || "type".equals(field))
               .count()
           >= 2;
     } catch (IOException | IllegalArgumentException e) {
@@ -115,7 +114,7 @@ public record JsonShape(Kind kind, String containerField) {
     }
   }
 
-  /** The shape of an array that has just begun. */
+  /** The shape of the array at the current token. */
   private static JsonShape ofArray(JsonParser json, String containerField, FieldNames names)
       throws IOException {
     JsonToken first = json.nextToken();
@@ -128,11 +127,11 @@ public record JsonShape(Kind kind, String containerField) {
       return NONE;
     }
     return new JsonShape(
-        names.hasCallTimes(fields(json)) ? Kind.OPERATIONS : Kind.EVENTS, containerField);
+        names.hasCallTimes(readNames(json)) ? Kind.OPERATIONS : Kind.EVENTS, containerField);
   }
 
   /** Reads the field names of the object whose opening brace is the current token. */
-  private static Set<String> fields(JsonParser json) throws IOException {
+  private static Set<String> readNames(JsonParser json) throws IOException {
     Set<String> fields = new HashSet<>();
     try {
       for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {

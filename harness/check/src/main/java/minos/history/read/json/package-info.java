@@ -1,5 +1,5 @@
 /**
- * Parses histories in JSON: one event a line, or whole documents. Read {@link
+ * Parses histories in JSON: one event per line, or whole documents. Read {@link
  * minos.history.read.json.JsonLinesReader} first.
  */
 @NullMarked

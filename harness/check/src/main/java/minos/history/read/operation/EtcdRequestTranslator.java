@@ -33,15 +33,15 @@ final class EtcdRequestTranslator {
         && (map.containsKey("Txn") || map.containsKey("Range"));
   }
 
-  /** Number of reads of an earlier revision, whose results are not checked. */
+  /** The number of reads at an earlier revision; their results are not checked. */
   int historicalReads() {
     return historicalReads;
   }
 
   /** Returns the operation; empty if it neither reads nor writes. */
-  Optional<Exchange> operation(@Nullable Object input, @Nullable Object output) {
-    Map<?, ?> request = map(input);
-    Map<?, ?> response = map(output);
+  Optional<Exchange> translate(@Nullable Object input, @Nullable Object output) {
+    Map<?, ?> request = asMap(input);
+    Map<?, ?> response = asMap(output);
     boolean isKnown =
         !response.isEmpty()
             && isBlank(response.get("Error"))
@@ -52,21 +52,22 @@ final class EtcdRequestTranslator {
     Long revision = positiveOrNull(response.get("Revision"));
     return switch (String.valueOf(request.get("Type"))) {
       case "range" -> {
-        Map<String, @Nullable Object> range = range(map(request.get("Range")));
+        Map<String, @Nullable Object> range = range(asMap(request.get("Range")));
         historicalReads += range.containsKey("at") ? 1 : 0;
-        boolean keysOnly = isTrue(map(request.get("Range")).get("KeysOnly"));
-        Map<String, @Nullable Object> result = rangeResult(map(response.get("Range")), keysOnly);
+        boolean keysOnly = isTrue(asMap(request.get("Range")).get("KeysOnly"));
+        Map<String, @Nullable Object> result = rangeResult(asMap(response.get("Range")), keysOnly);
         result.put("revision", revision);
         yield Optional.of(new Exchange("range", range, isKnown ? result : null, type));
       }
       case "txn" -> {
-        Map<?, ?> txn = map(request.get("Txn"));
-        Object result = isKnown ? results(txn, map(response.get("Txn")), revision) : null;
+        Map<?, ?> txn = asMap(request.get("Txn"));
+        Object result = isKnown ? txnResult(txn, asMap(response.get("Txn")), revision) : null;
         yield Optional.of(new Exchange("txn", transaction(txn), result, type));
       }
-      case "leaseGrant" -> leaseOperation("grant", map(request.get("LeaseGrant")), revision, type);
+      case "leaseGrant" ->
+          leaseOperation("grant", asMap(request.get("LeaseGrant")), revision, type);
       case "leaseRevoke" ->
-          leaseOperation("revoke", map(request.get("LeaseRevoke")), revision, type);
+          leaseOperation("revoke", asMap(request.get("LeaseRevoke")), revision, type);
       case "defragment", "compact" -> Optional.empty();
       default ->
           throw new IllegalArgumentException(
@@ -75,12 +76,12 @@ final class EtcdRequestTranslator {
   }
 
   /**
-   * Returns the operation on a lease; empty if the number of the lease was not returned, since
-   * nobody can use such a lease.
+   * Returns the operation on a lease; empty if no lease id was returned, since no client can use
+   * that lease.
    */
   private static Optional<Exchange> leaseOperation(
       String f, Map<?, ?> request, @Nullable Long revision, Op.Type type) {
-    long lease = number(request.get("LeaseID"));
+    long lease = asLong(request.get("LeaseID"));
     return lease == 0
         ? Optional.empty()
         : Optional.of(new Exchange(f, lease, type == Op.Type.OK ? revision : null, type));
@@ -88,16 +89,16 @@ final class EtcdRequestTranslator {
 
   private static Map<String, @Nullable Object> transaction(Map<?, ?> txn) {
     List<Object> conditions = new ArrayList<>();
-    for (Object each : list(txn.get("Conditions"))) {
-      Map<?, ?> condition = map(each);
-      long version = number(condition.get("ExpectedVersion"));
+    for (Object each : asList(txn.get("Conditions"))) {
+      Map<?, ?> condition = asMap(each);
+      long version = asLong(condition.get("ExpectedVersion"));
       conditions.add(
           version > 0
               ? List.of(key(condition.get("Key")), "version", version)
               : List.of(
                   key(condition.get("Key")),
                   "revision",
-                  number(condition.get("ExpectedRevision"))));
+                  asLong(condition.get("ExpectedRevision"))));
     }
     Map<String, @Nullable Object> transaction = new TreeMap<>();
     putUnlessEmpty(transaction, "if", conditions);
@@ -115,20 +116,20 @@ final class EtcdRequestTranslator {
 
   private static List<Object> steps(@Nullable Object operations) {
     List<Object> steps = new ArrayList<>();
-    for (Object each : list(operations)) {
-      Map<?, ?> operation = map(each);
+    for (Object each : asList(operations)) {
+      Map<?, ?> operation = asMap(each);
       steps.add(
           switch (String.valueOf(operation.get("Type"))) {
             case "put-operation" -> {
-              Map<?, ?> put = map(operation.get("Put"));
-              long lease = number(put.get("LeaseID"));
+              Map<?, ?> put = asMap(operation.get("Put"));
+              long lease = asLong(put.get("LeaseID"));
               Object key = key(put.get("Key"));
-              Object value = value(put.get("Value"));
+              Object value = valueOrHash(put.get("Value"));
               yield lease == 0 ? List.of("put", key, value) : List.of("put", key, value, lease);
             }
             case "delete-operation" ->
-                List.of("delete", key(map(operation.get("Delete")).get("Key")));
-            case "range-operation" -> List.of("range", range(map(operation.get("Range"))));
+                List.of("delete", key(asMap(operation.get("Delete")).get("Key")));
+            case "range-operation" -> List.of("range", range(asMap(operation.get("Range"))));
             default ->
                 throw new IllegalArgumentException(
                     "unknown operation of etcd: " + TextExcerpt.ofJson(operation.get("Type")));
@@ -145,28 +146,29 @@ final class EtcdRequestTranslator {
       request.put("from", key(range.get("Start")));
       request.put("to", key(range.get("End")));
     }
-    if (number(range.get("Limit")) != 0) {
-      request.put("limit", number(range.get("Limit")));
+    if (asLong(range.get("Limit")) != 0) {
+      request.put("limit", asLong(range.get("Limit")));
     }
-    if (number(range.get("Revision")) != 0) {
-      request.put("at", number(range.get("Revision")));
+    if (asLong(range.get("Revision")) != 0) {
+      request.put("at", asLong(range.get("Revision")));
     }
     return request;
   }
 
-  private static Map<String, @Nullable Object> results(
+  private static Map<String, @Nullable Object> txnResult(
       Map<?, ?> txn, Map<?, ?> response, @Nullable Long revision) {
     boolean failed = isTrue(response.get("Failure"));
-    List<?> steps = list(txn.get(failed ? "OperationsOnFailure" : "OperationsOnSuccess"));
-    List<?> answers = list(response.get("Results"));
+    List<?> steps = asList(txn.get(failed ? "OperationsOnFailure" : "OperationsOnSuccess"));
+    List<?> answers = asList(response.get("Results"));
     List<@Nullable Object> results = new ArrayList<>();
     for (int i = 0; i < Math.min(steps.size(), answers.size()); i++) {
-      Map<?, ?> answer = map(answers.get(i));
+      Map<?, ?> answer = asMap(answers.get(i));
       results.add(
-          switch (String.valueOf(map(steps.get(i)).get("Type"))) {
-            case "delete-operation" -> number(answer.get("Deleted"));
+          switch (String.valueOf(asMap(steps.get(i)).get("Type"))) {
+            case "delete-operation" -> asLong(answer.get("Deleted"));
             case "range-operation" ->
-                rangeResult(answer, isTrue(map(map(steps.get(i)).get("Range")).get("KeysOnly")));
+                rangeResult(
+                    answer, isTrue(asMap(asMap(steps.get(i)).get("Range")).get("KeysOnly")));
             default -> null;
           });
     }
@@ -180,29 +182,29 @@ final class EtcdRequestTranslator {
   }
 
   private static Map<String, @Nullable Object> rangeResult(Map<?, ?> answer, boolean keysOnly) {
-    List<Object> found = new ArrayList<>();
-    for (Object each : list(answer.get("KVs"))) {
-      Map<?, ?> entry = map(each);
-      found.add(
+    List<Object> entries = new ArrayList<>();
+    for (Object each : asList(answer.get("KVs"))) {
+      Map<?, ?> entry = asMap(each);
+      entries.add(
           Arrays.asList(
               key(entry.get("Key")),
-              keysOnly ? null : value(entry.get("Value")),
+              keysOnly ? null : valueOrHash(entry.get("Value")),
               positiveOrNull(entry.get("ModRevision")),
               positiveOrNull(entry.get("Version"))));
     }
     Map<String, @Nullable Object> result = new TreeMap<>();
-    result.put("found", found);
-    result.put("count", number(answer.get("Count")));
+    result.put("found", entries);
+    result.put("count", asLong(answer.get("Count")));
     return result;
   }
 
   private static @Nullable Long positiveOrNull(@Nullable Object value) {
-    return number(value) > 0 ? (Long) number(value) : null;
+    return asLong(value) > 0 ? (Long) asLong(value) : null;
   }
 
-  private static Object value(@Nullable Object recorded) {
-    Map<?, ?> value = map(recorded);
-    long hash = number(value.get("Hash"));
+  private static Object valueOrHash(@Nullable Object recorded) {
+    Map<?, ?> value = asMap(recorded);
+    long hash = asLong(value.get("Hash"));
     String text = value.get("Value") == null ? "" : String.valueOf(value.get("Value"));
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return hash != 0 ? (Object) hash : bytes.length < HASH_THRESHOLD_BYTES ? text : fnv(bytes);
@@ -221,15 +223,15 @@ final class EtcdRequestTranslator {
     return key == null ? "" : key;
   }
 
-  private static Map<?, ?> map(@Nullable Object value) {
+  private static Map<?, ?> asMap(@Nullable Object value) {
     return value instanceof Map<?, ?> map ? map : Map.of();
   }
 
-  private static List<?> list(@Nullable Object value) {
+  private static List<?> asList(@Nullable Object value) {
     return value instanceof List<?> list ? list : List.of();
   }
 
-  private static long number(@Nullable Object value) {
+  private static long asLong(@Nullable Object value) {
     return value instanceof Number number ? number.longValue() : 0;
   }
 

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the text with which porcupine's page describes an operation, such as {@code get('x') ->
- * 'a'}. The user's model writes it; these are the forms of porcupine's examples and of MIT 6.5840.
+ * Parses an operation's description in porcupine's HTML page, such as {@code get('x') -> 'a'}. The
+ * user's model chooses the syntax; this class supports porcupine's examples and MIT 6.5840.
  */
 final class OperationDescription {
   private static final Pattern CALL =
@@ -43,10 +43,10 @@ final class OperationDescription {
     }
     String name = toStandardName.apply(call.group(1)).toLowerCase(Locale.ROOT);
     List<@Nullable Object> arguments = parseList(call.group(2), text);
-    String answer = call.group(3) == null ? "" : call.group(3);
-    boolean isTuple = answer.startsWith("(") && answer.endsWith(")");
+    String resultText = call.group(3) == null ? "" : call.group(3);
+    boolean isTuple = resultText.startsWith("(") && resultText.endsWith(")");
     List<@Nullable Object> results =
-        parseList(isTuple ? answer.substring(1, answer.length() - 1) : answer, text);
+        parseList(isTuple ? resultText.substring(1, resultText.length() - 1) : resultText, text);
     Map<String, @Nullable Object> input = new LinkedHashMap<>();
     Map<String, @Nullable Object> output = new LinkedHashMap<>();
     boolean hasVersion = isTuple && arguments.size() + results.size() == 4;
@@ -57,36 +57,36 @@ final class OperationDescription {
       output.put("Err", results.isEmpty() ? null : results.removeLast());
       output.put("Version", results.size() == 2 ? parseUnquoted(results.removeLast()) : 0L);
     }
-    int expected = ARGUMENT_COUNTS.getOrDefault(name, 1);
-    if (arguments.size() > expected + 1 || results.size() > 1) {
+    int arity = ARGUMENT_COUNTS.getOrDefault(name, 1);
+    if (arguments.size() > arity + 1 || results.size() > 1) {
       throw unexpected(text);
     }
     input.put("Op", name);
-    input.put("Key", arguments.size() > expected ? arguments.removeFirst() : defaultKey);
+    input.put("Key", arguments.size() > arity ? arguments.removeFirst() : defaultKey);
     input.put(
         "Value",
         arguments.size() > 1 ? arguments : arguments.isEmpty() ? null : arguments.getFirst());
-    switch (answer) {
+    switch (resultText) {
       case "unknown", "timeout" -> output.put("Unknown", true);
-      case "ok", "fail" -> output.put("Ok", answer.equals("ok"));
+      case "ok", "fail" -> output.put("Ok", resultText.equals("ok"));
       default -> output.put("Value", results.isEmpty() ? null : results.getFirst());
     }
     return new LinkedHashMap<>(Map.of("Input", input, "Output", output));
   }
 
   private static List<@Nullable Object> parseList(String list, String text) {
-    List<@Nullable Object> parts = new ArrayList<>();
-    Matcher part = LIST_ELEMENT.matcher(list);
-    for (int at = 0; at < list.length(); at = part.end()) {
-      if (!part.region(at, list.length()).lookingAt()) {
+    List<@Nullable Object> elements = new ArrayList<>();
+    Matcher element = LIST_ELEMENT.matcher(list);
+    for (int at = 0; at < list.length(); at = element.end()) {
+      if (!element.region(at, list.length()).lookingAt()) {
         throw unexpected(text);
       }
-      parts.add(
-          part.group(1) != null
-              ? part.group(1)
-              : part.group(2) != null ? part.group(2) : parseUnquoted(part.group(3)));
+      elements.add(
+          element.group(1) != null
+              ? element.group(1)
+              : element.group(2) != null ? element.group(2) : parseUnquoted(element.group(3)));
     }
-    return parts;
+    return elements;
   }
 
   /** The value of a word without quotes. */

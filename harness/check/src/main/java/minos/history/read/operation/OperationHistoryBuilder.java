@@ -16,18 +16,16 @@ import minos.history.read.event.HistoryAssembler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a history from operations that have a start and an end time, instead of separate events.
- * Two operations are concurrent if one ends at the very time at which the other begins, as in
- * porcupine, unless they are of the same client.
+ * Creates a history from operations with a start and an end time, instead of separate events. As in
+ * porcupine, two operations are concurrent if one ends exactly when the other starts, unless the
+ * same client ran both.
  */
 public final class OperationHistoryBuilder {
-  /**
-   * In nanoseconds since 1970, this is after the year 2250; recorders take about 2^63 for "never".
-   */
+  /** As epoch nanoseconds, this is after the year 2250; recorders write about 2^63 for "never". */
   static final long END_OF_TIME = 9_000_000_000_000_000_000L;
 
   /** The earliest time whose difference to every later time fits in a long. */
-  private static final long EARLIEST = END_OF_TIME - Long.MAX_VALUE;
+  private static final long TIME_MIN = END_OF_TIME - Long.MAX_VALUE;
 
   private final List<TimedOperation> operations = new ArrayList<>();
   private boolean keepsProcesses;
@@ -43,26 +41,26 @@ public final class OperationHistoryBuilder {
   /**
    * An operation with its start and end time.
    *
-   * @param extraFields fields without a known meaning; the invocation keeps them
+   * @param extraFields unrecognized fields, which are copied to the invocation
    */
   record TimedOperation(
       int process,
       @Nullable Object key,
       Exchange exchange,
-      long call,
+      long start,
       long end,
       Map<String, Object> extraFields) {
     TimedOperation {
       String f = exchange.f();
-      if (exchange.type() != Op.Type.INFO && end < call) {
+      if (exchange.type() != Op.Type.INFO && end < start) {
         throw new IllegalArgumentException(
-            "%s ends at %d, before it begins at %d".formatted(f, end, call));
+            "%s ends at %d, before it begins at %d".formatted(f, end, start));
       }
-      if (call < EARLIEST || Math.max(call, end) > END_OF_TIME) {
+      if (start < TIME_MIN || Math.max(start, end) > END_OF_TIME) {
         throw new IllegalArgumentException(
-            "%s has the times %d and %d, which are out of range".formatted(f, call, end));
+            "%s has the times %d and %d, which are out of range".formatted(f, start, end));
       }
-      // Fails here, where the place in the file is known, and not when the ops are created.
+      // Normalize now, so that an error is reported with its position in the file.
       key = JsonValueNormalizer.canonical(key);
       exchange =
           new Exchange(
@@ -85,11 +83,11 @@ public final class OperationHistoryBuilder {
    *
    * @throws IllegalArgumentException if it ends before it begins, or a value is not a JSON value
    */
-  public void add(int client, @Nullable Object key, Exchange exchange, long call, long end) {
-    add(new TimedOperation(client, key, exchange, call, end, Map.of()));
+  public void add(int client, @Nullable Object key, Exchange exchange, long start, long end) {
+    add(new TimedOperation(client, key, exchange, start, end, Map.of()));
   }
 
-  /** Keeps the {@link RecordedProcess} of operations that are assigned to another process. */
+  /** Makes renumbered operations keep their original process as a {@link RecordedProcess}. */
   public void keepProcesses() {
     keepsProcesses = true;
   }
@@ -98,18 +96,18 @@ public final class OperationHistoryBuilder {
     return operations.size();
   }
 
-  /** Makes the outcome of the operation with this number unknown. */
-  void markUnknown(int number) {
-    TimedOperation original = operations.get(number);
+  /** Marks the outcome of the operation at this index as unknown. */
+  void markUnknown(int index) {
+    TimedOperation original = operations.get(index);
     operations.set(
-        number,
+        index,
         new TimedOperation(
             original.process(),
             original.key(),
             new Exchange(
                 original.exchange().f(), original.exchange().argument(), null, Op.Type.INFO),
-            original.call(),
-            original.call(),
+            original.start(),
+            original.start(),
             original.extraFields()));
   }
 
@@ -124,7 +122,7 @@ public final class OperationHistoryBuilder {
             operation.process(),
             operation.key(),
             operation.exchange(),
-            Math.multiplyExact(operation.call(), factor),
+            Math.multiplyExact(operation.start(), factor),
             Math.multiplyExact(operation.end(), factor),
             operation.extraFields()));
   }
@@ -134,21 +132,21 @@ public final class OperationHistoryBuilder {
     List<Event> events = new ArrayList<>();
     for (int i = 0; i < operations.size(); i++) {
       TimedOperation operation = operations.get(i);
-      events.add(new Event(operation.call(), false, i));
+      events.add(new Event(operation.start(), false, i));
       if (operation.exchange().type() != Op.Type.INFO) {
         events.add(new Event(operation.end(), true, i));
       }
     }
-    events.sort(order());
-    HistoryAssembler columns = new HistoryAssembler();
-    columns.noteKeys(operations.stream().anyMatch(operation -> operation.key() != null));
+    events.sort(eventOrder());
+    HistoryAssembler assembler = new HistoryAssembler();
+    assembler.noteKeyField(operations.stream().anyMatch(operation -> operation.key() != null));
     long startTime = events.isEmpty() ? 0 : events.getFirst().time();
     int[] processes = assignProcesses(events);
     for (Event event : events) {
       TimedOperation operation = operations.get(event.operation());
-      columns.addInOrder(
+      assembler.addInOrder(
           new Op(
-              columns.numbering().nextIndex(),
+              assembler.numbering().nextIndex(),
               event.time() - startTime,
               processes[event.operation()],
               event.isCompletion() ? operation.exchange().type() : Op.Type.INVOKE,
@@ -161,7 +159,7 @@ public final class OperationHistoryBuilder {
                   ? Map.of()
                   : extraFields(operation, processes[event.operation()])));
     }
-    return columns;
+    return assembler;
   }
 
   private Map<String, Object> extraFields(TimedOperation operation, int process) {
@@ -173,7 +171,7 @@ public final class OperationHistoryBuilder {
     return extraFields;
   }
 
-  private Comparator<Event> order() {
+  private Comparator<Event> eventOrder() {
     TouchingOperations touching = TouchingOperations.of(operations);
     ToIntFunction<Event> tieRank =
         event ->
@@ -201,17 +199,17 @@ public final class OperationHistoryBuilder {
    */
   private int[] assignProcesses(List<Event> events) {
     int[] processes = new int[operations.size()];
-    Set<Integer> open = new HashSet<>();
+    Set<Integer> busy = new HashSet<>();
     Map<Integer, Integer> lastProcessByClient = new HashMap<>();
     for (Event event : events) {
       int client = operations.get(event.operation()).process();
       if (event.isCompletion()) {
-        open.remove(processes[event.operation()]);
+        busy.remove(processes[event.operation()]);
         continue;
       }
       int process =
-          open.contains(client) ? lastProcessByClient.getOrDefault(client, client) : client;
-      while (!open.add(process)) {
+          busy.contains(client) ? lastProcessByClient.getOrDefault(client, client) : client;
+      while (!busy.add(process)) {
         process = HistoryAssembler.nextProcess(process);
       }
       lastProcessByClient.put(client, process);

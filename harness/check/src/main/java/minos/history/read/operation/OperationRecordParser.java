@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts records with a start and an end time to operations, such as porcupine's {@code
- * {"ClientId": 1, "Input": {...}, "Call": 10, "Output": {...}, "Return": 20}}. What input and
- * output hold is up to the recorder: fields with the usual names, or the requests of etcd's tests.
+ * {"ClientId": 1, "Input": {...}, "Call": 10, "Output": {...}, "Return": 20}}. Input and output may
+ * hold fields with the standard names, or the requests of etcd's tests.
  */
 public final class OperationRecordParser {
-  /** The names of the two arguments of a compare-and-set, if each has a field. */
+  /** Field names for the expected and new value of a compare-and-set. */
   private static final List<List<String>> CAS_ARGUMENT_NAMES =
       List.of(
           List.of("old", "new"),
@@ -48,18 +48,15 @@ public final class OperationRecordParser {
   private final OperationHistoryBuilder historyBuilder;
   private final Map<String, Integer> processes = new HashMap<>();
   private final EtcdRequestTranslator etcd = new EtcdRequestTranslator();
-  private final TimestampParser times = new TimestampParser();
+  private final TimestampParser timeParser = new TimestampParser();
 
-  /**
-   * The indexes of the operations, other than cas, whose output has {@code ok} set to false, by
-   * operation name.
-   */
-  private final Map<String, List<Integer>> unconfirmed = new TreeMap<>();
+  /** By operation name, the indexes of non-cas operations whose output has {@code ok: false}. */
+  private final Map<String, List<Integer>> notOkByName = new TreeMap<>();
 
-  /** The operation names for which at least one output has {@code ok} set to true. */
-  private final Set<String> confirmedNames = new HashSet<>();
+  /** The operation names that have {@code ok: true} in at least one output. */
+  private final Set<String> okNames = new HashSet<>();
 
-  private long errors;
+  private long errorCount;
   private String firstError = "";
 
   public OperationRecordParser(FieldNames names, OperationHistoryBuilder historyBuilder) {
@@ -70,12 +67,12 @@ public final class OperationRecordParser {
     }
   }
 
-  /** Settles the outcomes that depend on other records, and reports how outputs were read. */
+  /** Decides the outcomes that depend on other records, and warns about assumptions made. */
   public void finish(InvalidInputHandler problems) {
-    unconfirmed.forEach((f, operations) -> {
+    notOkByName.forEach((f, operations) -> {
       // If the recorder sometimes sets the flag to true, false may mean failed, timed out or not
       // found.
-      boolean recorderUsesFlag = confirmedNames.contains(f);
+      boolean recorderUsesFlag = okNames.contains(f);
       if (recorderUsesFlag) {
         operations.forEach(historyBuilder::markUnknown);
       }
@@ -94,10 +91,10 @@ public final class OperationRecordParser {
           "%,d operations begin at the very time at which the previous one of their client ends, and count as concurrent with it, since other clients have such operations at that time, too; record finer times"
               .formatted(unordered));
     }
-    if (errors > 0) {
+    if (errorCount > 0) {
       problems.warn(
           "the outcome of operations with an error counts as unknown (%,d, the first: %s)"
-              .formatted(errors, TextExcerpt.of(firstError)));
+              .formatted(errorCount, TextExcerpt.of(firstError)));
     }
     if (etcd.historicalReads() > 0) {
       problems.warn(
@@ -114,40 +111,40 @@ public final class OperationRecordParser {
    */
   public void add(Map<String, @Nullable Object> record) {
     Map<String, @Nullable Object> extraFields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    Map<String, @Nullable Object> knownFields = knownFields(record, extraFields);
+    Map<String, @Nullable Object> knownFields = splitFields(record, extraFields);
     int process = process(knownFields.get("process"));
     Object returnTime = isMissing(knownFields.get("return")) ? null : knownFields.get("return");
-    if (times.switchToSecondsIfFractional(knownFields.get("call"), returnTime)) {
+    if (timeParser.switchToSecondsIfFractional(knownFields.get("call"), returnTime)) {
       scaleTimes();
     }
-    long call = time("call", knownFields.get("call"));
-    long end = returnTime == null ? call : time("return", returnTime);
+    long start = time("call", knownFields.get("call"));
+    long end = returnTime == null ? start : time("return", returnTime);
     if (!EtcdRequestTranslator.isRequest(knownFields.get("input"))) {
       Op.Type type = type(knownFields.get("type"), returnTime != null);
       Exchange exchange =
-          exchange(name(knownFields.get("f"), record), knownFields, extraFields, type);
+          toExchange(name(knownFields.get("f"), record), knownFields, extraFields, type);
       historyBuilder.add(
           new TimedOperation(
               process,
               knownFields.get("key"),
               exchange,
-              call,
+              start,
               end,
               RecordedOutput.withoutZeros(extraFields)));
       return;
     }
-    etcd.operation(knownFields.get("input"), knownFields.get("output"))
+    etcd.translate(knownFields.get("input"), knownFields.get("output"))
         .map(exchange ->
             returnTime == null
                 ? new Exchange(exchange.f(), exchange.argument(), exchange.result(), Op.Type.INFO)
                 : exchange)
         .ifPresent(exchange ->
-            historyBuilder.add(new TimedOperation(process, null, exchange, call, end, Map.of())));
+            historyBuilder.add(new TimedOperation(process, null, exchange, start, end, Map.of())));
   }
 
   private String name(@Nullable Object f, Map<String, @Nullable Object> record) {
     return names
-        .operation(f)
+        .operationName(f)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 f instanceof Number
@@ -164,18 +161,18 @@ public final class OperationRecordParser {
    *     are added
    * @param recordedType the outcome according to the record's type and times
    */
-  private Exchange exchange(
+  private Exchange toExchange(
       String f,
       Map<String, @Nullable Object> knownFields,
       Map<String, @Nullable Object> extraFields,
       Op.Type recordedType) {
     Map<String, @Nullable Object> outcomeFields = new TreeMap<>(extraFields);
-    outcomeFields.keySet().removeIf(name -> !RecordedOutput.isOutcome(name));
-    extraFields.keySet().removeIf(RecordedOutput::isOutcome);
-    boolean hasWholeInput =
+    outcomeFields.keySet().removeIf(name -> !RecordedOutput.isOutcomeField(name));
+    extraFields.keySet().removeIf(RecordedOutput::isOutcomeField);
+    boolean keepsRawInput =
         names.isForCustomModel() && hasExtraFields(knownFields.get("input"), extraFields);
     RecordedOutput output = RecordedOutput.of(knownFields.get("output"), outcomeFields);
-    Object argument = argument(f, knownFields.get("value"), extraFields);
+    Object argument = extractArgument(f, knownFields.get("value"), extraFields);
     Object result =
         knownFields.containsKey("result")
             ? knownFields.get("result")
@@ -189,14 +186,14 @@ public final class OperationRecordParser {
                 .anyMatch(name -> "err".equalsIgnoreCase(String.valueOf(name)));
     Object expectedVersion = hasVersion ? extraFields.remove("version") : null;
     extraFields.putAll(output.extraFields());
-    boolean isAnswer =
+    boolean isDefinite =
         hasVersion
             ? VERSIONED_PUT_ERRORS.contains(output.error())
             : output.error().isEmpty()
                 || (KEY_NOT_FOUND.matcher(output.error()).matches()
                     && (f.equals("get") || f.equals("read")));
-    if (type == Op.Type.OK && !isAnswer) {
-      firstError = errors++ == 0 ? output.error() : firstError;
+    if (type == Op.Type.OK && !isDefinite) {
+      firstError = errorCount++ == 0 ? output.error() : firstError;
       type = Op.Type.INFO;
     }
     if (names.isForCustomModel()) {
@@ -206,8 +203,8 @@ public final class OperationRecordParser {
       output.extraFields().keySet().forEach(extraFields::remove);
       return new Exchange(
           f,
-          hasWholeInput ? knownFields.get("input") : argument,
-          wholeResult(knownFields, outcomeFields, result),
+          keepsRawInput ? knownFields.get("input") : argument,
+          rawResult(knownFields, outcomeFields, result),
           type);
     }
     if (hasVersion) {
@@ -227,9 +224,9 @@ public final class OperationRecordParser {
     }
     if (type == Op.Type.OK && output.successFlag().isPresent()) {
       if (output.successFlag().get()) {
-        confirmedNames.add(f);
+        okNames.add(f);
       } else {
-        unconfirmed.computeIfAbsent(f, unused -> new ArrayList<>()).add(historyBuilder.size());
+        notOkByName.computeIfAbsent(f, unused -> new ArrayList<>()).add(historyBuilder.size());
       }
     }
     return new Exchange(f, argument, result, type);
@@ -247,7 +244,7 @@ public final class OperationRecordParser {
    *
    * @param builtInResult the result for built-in models
    */
-  private static @Nullable Object wholeResult(
+  private static @Nullable Object rawResult(
       Map<String, @Nullable Object> knownFields,
       Map<String, @Nullable Object> outcomeFields,
       @Nullable Object builtInResult) {
@@ -267,19 +264,19 @@ public final class OperationRecordParser {
   }
 
   /** Returns the argument; a compare-and-set may have its argument in two fields. */
-  private static @Nullable Object argument(
+  private static @Nullable Object extractArgument(
       String f, @Nullable Object value, Map<String, @Nullable Object> extraFields) {
     if (!f.equals("cas")) {
       return value == null ? extraFields.remove("arg1") : value;
     }
     for (List<String> namePair :
         value instanceof List ? List.<List<String>>of() : CAS_ARGUMENT_NAMES) {
-      boolean isValue = namePair.getLast().equals("value");
+      boolean newIsInValue = namePair.getLast().equals("value");
       if (extraFields.containsKey(namePair.getFirst())
-          && (isValue || extraFields.containsKey(namePair.getLast()))) {
+          && (newIsInValue || extraFields.containsKey(namePair.getLast()))) {
         return Arrays.asList(
             extraFields.remove(namePair.getFirst()),
-            isValue ? value : extraFields.remove(namePair.getLast()));
+            newIsInValue ? value : extraFields.remove(namePair.getLast()));
       }
     }
     return value;
@@ -290,7 +287,7 @@ public final class OperationRecordParser {
       return hasEnd ? Op.Type.OK : Op.Type.INFO;
     }
     return names
-        .type(word)
+        .parseType(word)
         .filter(type -> type != Op.Type.INVOKE)
         .map(type -> hasEnd ? type : Op.Type.INFO)
         .orElseThrow(() ->
@@ -321,22 +318,22 @@ public final class OperationRecordParser {
             && number.doubleValue() >= OperationHistoryBuilder.END_OF_TIME);
   }
 
-  private long time(String part, @Nullable Object value) {
-    return times
+  private long time(String field, @Nullable Object value) {
+    return timeParser
         .nanos(value)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "the time of the %s is %s, expected a whole number, seconds or a date with its zone"
-                    .formatted(part, TextExcerpt.ofJson(value))));
+                    .formatted(field, TextExcerpt.ofJson(value))));
   }
 
   private int process(@Nullable Object value) {
     // Some recorders write all numbers with a decimal point.
-    boolean isWhole =
+    boolean isInteger =
         value instanceof Integer
             || value instanceof Long
             || (value instanceof Double fraction && fraction % 1 == 0);
-    if (isWhole && value instanceof Number number) {
+    if (isInteger && value instanceof Number number) {
       long process = number.longValue();
       if (process >= 0 && process <= Integer.MAX_VALUE) {
         return (int) process;
@@ -351,11 +348,11 @@ public final class OperationRecordParser {
   }
 
   /**
-   * Returns the fields of a record by their meaning, including those inside its input.
+   * Returns a record's known fields by standard name, including the fields of its input.
    *
-   * @param extraFields receives the fields without a meaning
+   * @param extraFields receives all other fields
    */
-  private Map<String, @Nullable Object> knownFields(
+  private Map<String, @Nullable Object> splitFields(
       Map<String, @Nullable Object> record, Map<String, @Nullable Object> extraFields) {
     Map<String, @Nullable Object> knownFields = new HashMap<>();
     Map<String, @Nullable Object> flat = new LinkedHashMap<>();
@@ -372,11 +369,11 @@ public final class OperationRecordParser {
         default -> flat.put(name, value);
       }
     });
-    Map<String, String> meanings = names.resolveFields(new ArrayList<>(flat.keySet()));
+    Map<String, String> fieldByName = names.resolveFields(new ArrayList<>(flat.keySet()));
     flat.forEach((name, value) -> {
-      String part = meanings.get(name);
-      if (part != null) {
-        knownFields.put(part, value);
+      String field = fieldByName.get(name);
+      if (field != null) {
+        knownFields.put(field, value);
       } else {
         extraFields.put(name, value);
       }

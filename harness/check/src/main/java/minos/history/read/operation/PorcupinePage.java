@@ -10,15 +10,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the operations in the HTML page that porcupine draws. Its script holds them as JSON: for
- * each partition of the history, the times and a description of each operation.
+ * Finds the operations in porcupine's HTML visualization. The page's script holds JSON with the
+ * times and description of each operation, by partition of the history.
  */
 public final class PorcupinePage {
   private static final Pattern DATA = Pattern.compile("const\\s+data\\s*=\\s*(?=[\\[{])");
 
   private PorcupinePage() {}
 
-  /** The position in a page at which the JSON begins; empty if it is not a page of porcupine. */
+  /** The offset of the JSON in a page; empty if the page is not porcupine's. */
   public static OptionalInt dataStart(String page) {
     Matcher data = DATA.matcher(page);
     return data.find() ? OptionalInt.of(data.end()) : OptionalInt.empty();
@@ -32,7 +32,7 @@ public final class PorcupinePage {
    */
   public static List<Map<String, @Nullable Object>> records(
       @Nullable Object data, UnaryOperator<String> toStandardName) {
-    // Before version 1.0, the data were the partitions alone.
+    // Before porcupine 1.0, the data was just the partition list.
     List<?> partitions = list(data instanceof Map<?, ?> map ? map.get("Partitions") : data);
     List<Map<String, @Nullable Object>> records = new ArrayList<>();
     for (int at = 0; at < partitions.size(); at++) {

@@ -35,7 +35,7 @@ record RecordedOutput(
       Set.of("ok", "nil", "<nil>", "null", "none", "success");
 
   /** Whether a field says how an operation ended, rather than what it returned. */
-  static boolean isOutcome(String field) {
+  static boolean isOutcomeField(String field) {
     String name = field.toLowerCase(Locale.ROOT);
     return SUCCESS_FIELDS.contains(name)
         || ERROR_FIELDS.contains(name)
@@ -49,7 +49,7 @@ record RecordedOutput(
   /**
    * Interprets an output.
    *
-   * @param outcomeFields fields of the record itself for which {@link #isOutcome} is true
+   * @param outcomeFields fields of the record itself for which {@link #isOutcomeField} is true
    */
   static RecordedOutput of(@Nullable Object output, Map<String, @Nullable Object> outcomeFields) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(outcomeFields);
@@ -86,8 +86,8 @@ record RecordedOutput(
     fields.keySet().removeAll(outputFields.keySet());
     if (outputFields.isEmpty()) {
       // For example, the output of a contains operation: {"Exists": true}.
-      return output.size() == 1 && output.values().iterator().next() instanceof Boolean only
-          ? only
+      return output.size() == 1 && output.values().iterator().next() instanceof Boolean flag
+          ? flag
           : null;
     }
     return outputFields.size() == 1 ? outputFields.values().iterator().next() : outputFields;
@@ -108,7 +108,7 @@ record RecordedOutput(
     return Optional.empty();
   }
 
-  /** The fields that hold something else than Go's zero values. */
+  /** Returns the fields that do not hold a Go zero value. */
   static Map<String, Object> withoutZeros(Map<String, @Nullable Object> fields) {
     Map<String, Object> nonZeroFields = new TreeMap<>();
     fields.forEach((name, value) -> {

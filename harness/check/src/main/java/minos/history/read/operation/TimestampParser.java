@@ -7,27 +7,27 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses times in the formats that recorders use: numbers, and dates such as {@code
- * 2024-05-01T12:00:00.5Z}. Numbers are nanoseconds, or seconds if one of them has a fraction:
- * recorders and spreadsheets write 13 for 13.0, and also 13.0 for 13.
+ * Parses recorded times: numbers, and dates such as {@code 2024-05-01T12:00:00.5Z}. Numbers are
+ * nanoseconds, or all seconds if any has a non-zero fraction. Recorders and spreadsheets write 13
+ * and 13.0 interchangeably.
  */
 final class TimestampParser {
   static final long NANOS_PER_SECOND = 1_000_000_000;
 
   private static final long SECONDS_MAX = 9_000_000_000L;
 
-  private boolean areSeconds;
+  private boolean inSeconds;
 
   /**
-   * Treats all times as seconds as soon as one has a fraction; returns whether that has just
-   * changed, so that earlier times must be converted, too.
+   * Treats all times as seconds once any has a fraction. Returns true if the unit just changed; the
+   * caller must then rescale earlier times.
    */
   boolean switchToSecondsIfFractional(@Nullable Object... times) {
-    boolean before = areSeconds;
+    boolean wasInSeconds = inSeconds;
     for (Object time : times) {
-      areSeconds |= time instanceof Double number && number % 1 != 0;
+      inSeconds |= time instanceof Double number && number % 1 != 0;
     }
-    return areSeconds && !before;
+    return inSeconds && !wasInSeconds;
   }
 
   /** Converts a time to nanoseconds since an arbitrary moment; empty if the value is not a time. */
@@ -35,8 +35,8 @@ final class TimestampParser {
     return switch (time) {
       case Integer number -> integerToNanos(number.longValue());
       case Long number -> integerToNanos(number);
-      case Double number when Math.abs(number) < (areSeconds ? SECONDS_MAX : 9e18) ->
-          OptionalLong.of(Math.round(areSeconds ? number * NANOS_PER_SECOND : number));
+      case Double number when Math.abs(number) < (inSeconds ? SECONDS_MAX : 9e18) ->
+          OptionalLong.of(Math.round(inSeconds ? number * NANOS_PER_SECOND : number));
       case String text when text.matches("-?[0-9]{1,18}") -> integerToNanos(Long.parseLong(text));
       case String text -> dateToNanos(text);
       case null, default -> OptionalLong.empty();
@@ -44,7 +44,7 @@ final class TimestampParser {
   }
 
   private OptionalLong integerToNanos(long number) {
-    if (!areSeconds) {
+    if (!inSeconds) {
       return OptionalLong.of(number);
     }
     return Math.abs(number) < SECONDS_MAX

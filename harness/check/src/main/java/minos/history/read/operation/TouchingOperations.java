@@ -12,19 +12,19 @@ import minos.history.Op;
 import minos.history.read.operation.OperationHistoryBuilder.TimedOperation;
 
 /**
- * Operations that start exactly when the previous operation of the same client ends, which happens
- * with times in milliseconds.
+ * Operations that start exactly when the same client's previous operation ends, as happens with
+ * millisecond timestamps.
  *
- * <p>The two operations are ordered, but concurrent with everything else at that time. A sequence
- * of events can express that for only one client: first the invocations of other clients, then that
- * client's events, then the completions of other clients.
+ * <p>Such a pair is ordered, but concurrent with everything else at that time. A sequence of events
+ * can express this for only one client: first the other clients' invocations, then this client's
+ * events, then the other clients' completions.
  *
  * @param orderedClientByTime for each time, the client whose events keep their order
- * @param unorderedPairs the number of such pairs of other clients, which lose their order
+ * @param unorderedPairs the number of other clients' pairs that lose their order
  */
 record TouchingOperations(Map<Long, Integer> orderedClientByTime, int unorderedPairs) {
   static final Comparator<TimedOperation> BY_TIME =
-      Comparator.comparingLong(TimedOperation::call).thenComparingLong(TimedOperation::end);
+      Comparator.comparingLong(TimedOperation::start).thenComparingLong(TimedOperation::end);
 
   static TouchingOperations of(List<TimedOperation> operations) {
     Map<Integer, List<TimedOperation>> byClient =
@@ -40,8 +40,8 @@ record TouchingOperations(Map<Long, Integer> orderedClientByTime, int unorderedP
           at < clientOperations.size();
           at++) {
         TimedOperation next = clientOperations.get(at);
-        if (clientOperations.get(at - 1).end() == next.call()
-            && orderedClientByTime.computeIfAbsent(next.call(), time -> next.process())
+        if (clientOperations.get(at - 1).end() == next.start()
+            && orderedClientByTime.computeIfAbsent(next.start(), time -> next.process())
                 != next.process()) {
           unorderedPairs++;
         }
@@ -56,7 +56,7 @@ record TouchingOperations(Map<Long, Integer> orderedClientByTime, int unorderedP
    */
   private static boolean isSequential(List<TimedOperation> clientOperations) {
     return IntStream.range(1, clientOperations.size())
-        .allMatch(at -> clientOperations.get(at - 1).end() <= clientOperations.get(at).call());
+        .allMatch(at -> clientOperations.get(at - 1).end() <= clientOperations.get(at).start());
   }
 
   boolean keepsOrder(TimedOperation operation, long time) {

@@ -21,13 +21,10 @@ import org.jspecify.annotations.Nullable;
  * key, value). Every write has a unique id, which this reader uses as its value.
  */
 public final class CobraLogReader {
-  /**
-   * The numbers that a read records instead of a transaction and a write if it found the initial
-   * value, or nothing.
-   */
+  /** The transaction and write ids that mark a read of the initial value, or of nothing. */
   private static final List<Long> INITIAL_VALUE_IDS = List.of(0xbebeebeeL, 0xdeadbeefL);
 
-  private static final char NEXT_CLIENT = '\n';
+  private static final char LOG_SEPARATOR = '\n';
 
   private final BinaryInput in;
   private final InvalidInputHandler problems;
@@ -85,14 +82,14 @@ public final class CobraLogReader {
         }
         case 'C' -> {
           long unused = in.readLong();
-          transactions.add(session, steps(), true);
+          transactions.add(session, openSteps(), true);
           openTransaction = null;
         }
         case 'W' -> {
           long writeId = in.readLong();
           long key = in.readLong();
           long unused = in.readLong();
-          steps().add(Arrays.asList("w", key, writeId));
+          openSteps().add(Arrays.asList("w", key, writeId));
         }
         case 'R' -> {
           long transaction = in.readLong();
@@ -101,9 +98,9 @@ public final class CobraLogReader {
           long unused = in.readLong();
           boolean isInitial =
               INITIAL_VALUE_IDS.contains(transaction) && INITIAL_VALUE_IDS.contains(writeId);
-          steps().add(Arrays.asList("r", key, isInitial ? null : (Object) writeId));
+          openSteps().add(Arrays.asList("r", key, isInitial ? null : (Object) writeId));
         }
-        case NEXT_CLIENT -> endSession();
+        case LOG_SEPARATOR -> endSession();
         default -> throw malformed("unknown record " + letter);
       }
     }
@@ -118,7 +115,7 @@ public final class CobraLogReader {
     session++;
   }
 
-  private List<List<@Nullable Object>> steps() throws MalformedHistoryException {
+  private List<List<@Nullable Object>> openSteps() throws MalformedHistoryException {
     if (openTransaction == null) {
       throw malformed("a record outside of a transaction");
     }

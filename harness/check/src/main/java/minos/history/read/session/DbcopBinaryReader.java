@@ -82,8 +82,8 @@ public final class DbcopBinaryReader {
     if (!tryReadHeader(in)) {
       throw malformed("not a binary history of dbcop");
     }
-    long sessions = readLength();
-    for (long session = 0; session < sessions; session++) {
+    long sessionCount = readLength();
+    for (long session = 0; session < sessionCount; session++) {
       long count = readLength();
       for (long i = 0; i < count; i++) {
         readTransaction(session);
@@ -96,8 +96,8 @@ public final class DbcopBinaryReader {
 
   private void readTransaction(long session) throws IOException, MalformedHistoryException {
     List<List<@Nullable Object>> steps = new ArrayList<>();
-    long events = readLength();
-    for (long i = 0; i < events; i++) {
+    long eventCount = readLength();
+    for (long i = 0; i < eventCount; i++) {
       boolean isWrite = in.readBoolean();
       long register = in.readLong();
       long value = in.readLong();

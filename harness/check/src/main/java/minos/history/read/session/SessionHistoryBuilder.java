@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionHistoryBuilder {
   /** For each session, its transactions in order. */
-  private final Map<Long, List<Recorded>> sessions = new TreeMap<>();
+  private final Map<Long, List<Transaction>> sessions = new TreeMap<>();
 
   /**
    * A recorded transaction.
    *
    * @param steps its reads and writes, such as {@code ["w", "x", 3]} and {@code ["r", "x", null]}
    */
-  private record Recorded(List<List<@Nullable Object>> steps, Op.Type outcome) {}
+  private record Transaction(List<List<@Nullable Object>> steps, Op.Type outcome) {}
 
   void add(long session, List<List<@Nullable Object>> steps, boolean isCommitted) {
     add(session, steps, isCommitted ? Op.Type.OK : Op.Type.FAIL);
@@ -37,7 +37,7 @@ public final class SessionHistoryBuilder {
   void add(long session, List<List<@Nullable Object>> steps, Op.Type outcome) {
     sessions
         .computeIfAbsent(session, unused -> new ArrayList<>())
-        .add(new Recorded(steps, outcome));
+        .add(new Transaction(steps, outcome));
   }
 
   /** Treats a read of 0 as a read of the initial value, unless 0 was written to its key. */
@@ -45,15 +45,15 @@ public final class SessionHistoryBuilder {
     List<List<@Nullable Object>> zeros =
         sessions.values().stream()
             .flatMap(List::stream)
-            .flatMap(one -> one.steps().stream())
+            .flatMap(txn -> txn.steps().stream())
             .filter(step -> step.get(2) instanceof Number value && value.longValue() == 0)
             .toList();
-    Set<@Nullable Object> written = new HashSet<>();
+    Set<@Nullable Object> zeroedKeys = new HashSet<>();
     zeros.stream()
         .filter(step -> !"r".equals(step.get(0)))
-        .forEach(step -> written.add(step.get(1)));
+        .forEach(step -> zeroedKeys.add(step.get(1)));
     zeros.stream()
-        .filter(step -> !written.contains(step.get(1)))
+        .filter(step -> !zeroedKeys.contains(step.get(1)))
         .forEach(step -> step.set(2, null));
   }
 
@@ -63,29 +63,29 @@ public final class SessionHistoryBuilder {
   }
 
   public HistoryAssembler build() {
-    HistoryAssembler columns = new HistoryAssembler();
-    columns.builder().markWithoutRealTime();
+    HistoryAssembler assembler = new HistoryAssembler();
+    assembler.builder().markWithoutRealTime();
     int longest = sessions.values().stream().mapToInt(List::size).max().orElse(0);
     for (int position = 0; position < longest; position++) {
       int process = 0;
-      for (List<Recorded> session : sessions.values()) {
+      for (List<Transaction> session : sessions.values()) {
         if (position < session.size()) {
-          Recorded transaction = session.get(position);
-          add(columns, process, Op.Type.INVOKE, transaction);
-          add(columns, process, transaction.outcome(), transaction);
+          Transaction transaction = session.get(position);
+          add(assembler, process, Op.Type.INVOKE, transaction);
+          add(assembler, process, transaction.outcome(), transaction);
         }
         process++;
       }
     }
-    return columns;
+    return assembler;
   }
 
   private static void add(
-      HistoryAssembler columns, int process, Op.Type type, Recorded transaction) {
-    columns.addInOrder(
+      HistoryAssembler assembler, int process, Op.Type type, Transaction transaction) {
+    assembler.addInOrder(
         new Op(
-            columns.numbering().nextIndex(),
-            columns.numbering().nextTime(),
+            assembler.numbering().nextIndex(),
+            assembler.numbering().nextTime(),
             process,
             type,
             "txn",

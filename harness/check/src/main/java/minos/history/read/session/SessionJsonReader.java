@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionJsonReader {
   private final SessionHistoryBuilder transactions;
-  private long session;
+  private long sessionId;
 
   public SessionJsonReader(SessionHistoryBuilder transactions) {
     this.transactions = transactions;
@@ -32,9 +32,9 @@ public final class SessionJsonReader {
       }
       List<List<@Nullable Object>> steps = new ArrayList<>();
       events.forEach(event -> steps.add(step(JsonValueNormalizer.canonical(event))));
-      transactions.add(this.session, steps, !Boolean.FALSE.equals(transaction.get("committed")));
+      transactions.add(this.sessionId, steps, !Boolean.FALSE.equals(transaction.get("committed")));
     }
-    this.session++;
+    this.sessionId++;
   }
 
   private static List<@Nullable Object> step(@Nullable Object event) {

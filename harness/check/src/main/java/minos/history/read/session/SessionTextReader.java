@@ -28,8 +28,8 @@ public final class SessionTextReader {
   private static final Pattern TRANSACTION = Pattern.compile("\\[([^\\[\\]]+)\\](!?)");
   private static final Pattern STEP = Pattern.compile("(\\w+)(:=|==)(\\d{1,18}|\\?)");
 
-  /** The number that Plume gives to all transactions that aborted. */
-  private static final long ABORTED = -1;
+  /** The id that the Plume checker gives to all aborted transactions. */
+  private static final long ABORTED_ID = -1;
 
   private final SessionHistoryBuilder transactions = new SessionHistoryBuilder();
   private final Map<Long, Long> sessionByTransaction = new LinkedHashMap<>();
@@ -42,7 +42,7 @@ public final class SessionTextReader {
     this.problems = problems;
   }
 
-  /** Whether a text is in one of these formats, according to its beginning. */
+  /** Whether the first bytes of a file are in PolySI's or dbcop's format. */
   public static boolean isFormat(byte[] firstBytes) {
     String first =
         new String(firstBytes, StandardCharsets.UTF_8)
@@ -59,25 +59,25 @@ public final class SessionTextReader {
       throws IOException, MalformedHistoryException {
     SessionTextReader reader = new SessionTextReader(problems);
     BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-    long number = 0;
+    long lineNumber = 0;
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      reader.read(line.strip(), ++number);
+      reader.read(line.strip(), ++lineNumber);
     }
     reader.addAccesses();
     reader.transactions.treatZeroAsInitial();
     return reader.transactions.build();
   }
 
-  private void read(String line, long number) throws MalformedHistoryException {
+  private void read(String line, long lineNumber) throws MalformedHistoryException {
     Matcher access = ACCESS.matcher(line);
     if (access.matches()) {
       collectAccess(access);
     } else if (line.matches("-+")) {
       session++;
     } else if (line.startsWith("[")) {
-      parseTransactions(line, number);
+      parseTransactions(line, lineNumber);
     } else if (!line.isEmpty() && !line.startsWith("//") && !line.startsWith("#")) {
-      throw malformed(number);
+      throw malformed(lineNumber);
     }
   }
 
@@ -94,24 +94,24 @@ public final class SessionTextReader {
   /** Combines the accesses into transactions, and adds these. */
   private void addAccesses() {
     for (Map.Entry<Long, List<List<@Nullable Object>>> transaction : accesses.entrySet()) {
-      long number = transaction.getKey();
+      long id = transaction.getKey();
       transactions.add(
-          sessionByTransaction.getOrDefault(number, 0L), transaction.getValue(), number != ABORTED);
+          sessionByTransaction.getOrDefault(id, 0L), transaction.getValue(), id != ABORTED_ID);
     }
   }
 
-  private void parseTransactions(String line, long number) throws MalformedHistoryException {
+  private void parseTransactions(String line, long lineNumber) throws MalformedHistoryException {
     Matcher transaction = TRANSACTION.matcher(line);
     int at = 0;
     while (at < line.length()) {
       if (!transaction.find(at) || !line.substring(at, transaction.start()).isBlank()) {
-        throw malformed(number);
+        throw malformed(lineNumber);
       }
       List<List<@Nullable Object>> steps = new ArrayList<>();
       for (String text : transaction.group(1).strip().split("\\s+", -1)) {
         Matcher step = STEP.matcher(text);
         if (!step.matches()) {
-          throw malformed(number);
+          throw malformed(lineNumber);
         }
         String value = step.group(3);
         steps.add(

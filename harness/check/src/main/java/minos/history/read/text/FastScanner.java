@@ -6,15 +6,15 @@ import minos.history.Op;
 import minos.history.Values;
 
 /**
- * Reads the most common values directly from bytes: ASCII strings without escapes, and integers of
- * up to 18 digits. For anything else {@link #plain} becomes false, and a slower parser has to read
- * the op again.
+ * Reads "plain" values directly from bytes: ASCII strings without escapes, and integers of up to 18
+ * digits. For anything else {@link #isPlain} becomes false, and a slower parser has to read the op
+ * again.
  */
 public final class FastScanner {
-  /** The result for a value that could not be read; {@link #plain} is false then. */
+  /** The result for a value that could not be read; {@link #isPlain} is false then. */
   public static final int NOT_PLAIN = -1;
 
-  /** How deep lists may be nested: a transaction has steps, and a step may have read a list. */
+  /** The maximum list nesting: a transaction lists steps, and a step may contain a list. */
   public static final int DEPTH_MAX = 4;
 
   /** A bit for each standard field of an event. */
@@ -34,7 +34,7 @@ public final class FastScanner {
   /** The result of parsing an op. */
   public enum Outcome {
     ADDED,
-    /** The op has another form and was not read. */
+    /** The op needs the slow parser and was not read. */
     NOT_PLAIN,
     /** The op was read, but contradicts earlier ones. */
     OUT_OF_PLACE
@@ -45,7 +45,7 @@ public final class FastScanner {
   public byte[] bytes = {};
   public int at;
   public int end;
-  public boolean plain;
+  public boolean isPlain;
 
   /** A stack of the elements of the lists being read; the innermost list is on top. */
   private int[] elements = new int[INITIAL_CAPACITY];
@@ -57,11 +57,11 @@ public final class FastScanner {
     this.stringCache = new StringCache(values);
   }
 
-  public void reset(byte[] from, int first, int last) {
-    bytes = from;
-    at = first;
-    end = last;
-    plain = true;
+  public void reset(byte[] buffer, int start, int limit) {
+    bytes = buffer;
+    at = start;
+    end = limit;
+    isPlain = true;
     elementCount = 0;
   }
 
@@ -71,7 +71,7 @@ public final class FastScanner {
   }
 
   public void expect(char expected) {
-    plain &= nextIs(expected);
+    isPlain &= nextIs(expected);
     at++;
   }
 
@@ -97,7 +97,7 @@ public final class FastScanner {
   }
 
   /** Reads the name of a standard field; returns its bit, or 0 if no such name comes next. */
-  public int fieldName() {
+  public int readFieldBit() {
     if (at + 2 >= end) {
       return 0;
     }
@@ -117,8 +117,8 @@ public final class FastScanner {
     return tryConsume(name) ? bit : 0;
   }
 
-  /** Reads the word for the type of an event. */
-  public Op.Type type() {
+  /** Reads invoke, ok, info or fail. */
+  public Op.Type readType() {
     if (tryConsume("invoke")) {
       return Op.Type.INVOKE;
     } else if (tryConsume("ok")) {
@@ -126,46 +126,46 @@ public final class FastScanner {
     } else if (tryConsume("info")) {
       return Op.Type.INFO;
     }
-    plain &= tryConsume("fail");
+    isPlain &= tryConsume("fail");
     return Op.Type.FAIL;
   }
 
-  public int literal(String word, int value) {
-    plain &= tryConsume(word);
+  public int readLiteral(String word, int value) {
+    isPlain &= tryConsume(word);
     return value;
   }
 
   public long readUnsigned() {
-    int begin = at;
+    int start = at;
     int next = at;
     long number = 0;
     while (next < end && bytes[next] >= '0' && bytes[next] <= '9') {
       number = 10 * number + (bytes[next++] - '0');
     }
     at = next;
-    int digits = next - begin;
-    plain &= digits > 0 && digits <= DIGITS_MAX && (digits == 1 || bytes[begin] != '0');
+    int digits = next - start;
+    isPlain &= digits > 0 && digits <= DIGITS_MAX && (digits == 1 || bytes[start] != '0');
     return number;
   }
 
   /** Reads an integer, which may be negative, and returns its value id. */
-  public int number() {
+  public int readNumber() {
     if (!nextIs('-')) {
       return values.ofNumber(readUnsigned());
     }
     at++;
     long number = readUnsigned();
-    plain &= number > 0;
+    isPlain &= number > 0;
     return values.ofNumber(-number);
   }
 
-  /** Begins a list; returns what {@link #endList} needs. */
+  /** Begins a list; returns the mark for {@link #endList}. */
   public int beginList() {
     return elementCount;
   }
 
-  /** Adds an element to the list that was begun last. */
-  public void add(int element) {
+  /** Adds an element to the innermost list. */
+  public void addElement(int element) {
     if (elementCount == elements.length) {
       elements = Arrays.copyOf(elements, 2 * elementCount);
     }
@@ -173,28 +173,28 @@ public final class FastScanner {
   }
 
   /** Ends the innermost list and returns its value id, if all of its elements were read. */
-  public int endList(int begin) {
-    int list = plain ? values.ofList(elements, begin, elementCount) : NOT_PLAIN;
-    elementCount = begin;
+  public int endList(int start) {
+    int list = isPlain ? values.ofList(elements, start, elementCount) : NOT_PLAIN;
+    elementCount = start;
     return list;
   }
 
-  /** Reads a quoted string. */
-  public int string() {
+  /** Reads a quoted string as a value id. */
+  public int readString() {
     expect('"');
-    int begin = at;
+    int start = at;
     while (at < end && bytes[at] != '"') {
-      plain &= bytes[at] >= ' ' && bytes[at] != '\\';
+      isPlain &= bytes[at] >= ' ' && bytes[at] != '\\';
       at++;
     }
-    int length = at - begin;
+    int length = at - start;
     expect('"');
-    return internString(begin, length);
+    return internString(start, length);
   }
 
   /** Returns the value id of the string in a range of bytes. */
-  public int internString(int begin, int length) {
-    return plain ? stringCache.of(bytes, begin, length) : NOT_PLAIN;
+  public int internString(int start, int length) {
+    return isPlain ? stringCache.of(bytes, start, length) : NOT_PLAIN;
   }
 
   /** A cache from the bytes of strings to their value ids. */
@@ -213,17 +213,18 @@ public final class FastScanner {
      * Returns the value id of a string; remembers only the last string of each slot, to limit
      * memory.
      */
-    int of(byte[] from, int begin, int length) {
+    int of(byte[] buffer, int start, int length) {
       int hash = length;
-      for (int i = begin; i < begin + length; i++) {
-        hash = 31 * hash + from[i];
+      for (int i = start; i < start + length; i++) {
+        hash = 31 * hash + buffer[i];
       }
       int slot = (hash ^ (hash >>> 10)) & (CAPACITY - 1);
       byte[] cached = cachedBytes[slot];
-      if (cached != null && Arrays.equals(cached, 0, cached.length, from, begin, begin + length)) {
+      if (cached != null
+          && Arrays.equals(cached, 0, cached.length, buffer, start, start + length)) {
         return valueIds[slot];
       }
-      cachedBytes[slot] = Arrays.copyOfRange(from, begin, begin + length);
+      cachedBytes[slot] = Arrays.copyOfRange(buffer, start, start + length);
       valueIds[slot] = values.of(new String(cachedBytes[slot], StandardCharsets.US_ASCII));
       return valueIds[slot];
     }

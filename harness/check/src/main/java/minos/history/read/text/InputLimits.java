@@ -6,8 +6,8 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.util.Optional;
 
 /**
- * The limits of what a history may contain, far above what people record. Without them, a file of
- * another kind could take all memory before it is refused.
+ * Size limits, far above any real history. Without them, a file that is not a history could exhaust
+ * memory before it is rejected.
  */
 public final class InputLimits {
   /** The maximum number of bytes in a line, a string or a cell. */

@@ -39,7 +39,7 @@ public final class LineReader {
       int end = filled + read;
       int start = 0;
       for (int i = findNewline(buffer, filled, end); i < end; i = findNewline(buffer, start, end)) {
-        requireShort(i - start, name, lines);
+        checkLength(i - start, name, lines);
         start += byteOrderMarkLength(buffer, start, i);
         consumer.acceptLine(buffer, start, i - start);
         start = i + 1;
@@ -48,13 +48,13 @@ public final class LineReader {
       filled = end - start;
       System.arraycopy(buffer, start, buffer, 0, filled);
       if (filled == buffer.length) {
-        requireShort(filled, name, lines);
+        checkLength(filled, name, lines);
         buffer = Arrays.copyOf(buffer, 2 * buffer.length);
       }
       read = in.read(buffer, filled, buffer.length - filled);
     }
     if (filled > 0) {
-      requireShort(filled, name, lines);
+      checkLength(filled, name, lines);
       int start = byteOrderMarkLength(buffer, 0, filled);
       if (start < filled) {
         consumer.acceptUnterminatedLine(buffer, start, filled - start);
@@ -84,8 +84,8 @@ public final class LineReader {
         : 0;
   }
 
-  /** Rejects a line that is too long for an event, since the file is probably of another kind. */
-  private static void requireShort(int bytes, String name, long lines)
+  /** Rejects a line that is too long for an event; the file is probably not a history. */
+  private static void checkLength(int bytes, String name, long lines)
       throws MalformedHistoryException {
     if (bytes > InputLimits.BYTES_MAX) {
       throw new MalformedHistoryException.LimitExceeded(

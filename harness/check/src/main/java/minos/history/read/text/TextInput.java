@@ -13,21 +13,21 @@ public final class TextInput {
   public static final int END = -1;
 
   private static final int CHUNK_BYTES = 1 << 16;
-  private static final int WINDOW_BYTES = 1 << 12;
+  private static final int LOOKAHEAD_BYTES = 1 << 12;
 
   private final InputStream in;
   private final String file;
   private byte[] buffer;
-  private int filled;
+  private int limit;
   private int at;
-  private boolean ended;
+  private boolean atEof;
 
-  /** Offset of the first byte in the buffer. */
+  /** File offset of the buffer's first byte. */
   private long offset;
 
   private long line = 1;
 
-  /** Offset of the line's beginning, corrected for characters of several bytes. */
+  /** File offset of the current line, adjusted for multi-byte characters. */
   private long lineStart;
 
   private byte[] token = new byte[64];
@@ -46,14 +46,14 @@ public final class TextInput {
   }
 
   /** Creates an input that reads a part of a line. */
-  public TextInput(byte[] line, int from, int length, String file, long number, long column) {
+  public TextInput(byte[] line, int from, int length, String file, long lineNumber, long column) {
     this.in = InputStream.nullInputStream();
     this.file = file;
     this.buffer = line;
     this.at = from;
-    this.filled = from + length;
-    this.ended = true;
-    this.line = number;
+    this.limit = from + length;
+    this.atEof = true;
+    this.line = lineNumber;
     this.lineStart = from + 1 - column;
   }
 
@@ -72,7 +72,7 @@ public final class TextInput {
     return new MalformedHistoryException(file, line, column(), what);
   }
 
-  /** The error that the input exceeds a limit at the current position. */
+  /** Creates an error for a limit exceeded at the current position. */
   public MalformedHistoryException limitExceeded(String what) {
     return new MalformedHistoryException.LimitExceeded(
         file, line, column(), InputLimits.exceededMessage(what));
@@ -120,11 +120,11 @@ public final class TextInput {
   }
 
   public int peek() throws IOException {
-    return at < filled || fill() ? buffer[at] & 0xff : END;
+    return at < limit || fill() ? buffer[at] & 0xff : END;
   }
 
   public int peekSecond() throws IOException {
-    return at + 1 < filled || (fill() && at + 1 < filled) ? buffer[at + 1] & 0xff : END;
+    return at + 1 < limit || (fill() && at + 1 < limit) ? buffer[at + 1] & 0xff : END;
   }
 
   public int read() throws IOException {
@@ -146,18 +146,18 @@ public final class TextInput {
    * where two files were concatenated.
    */
   public boolean skipByteOrderMark() throws IOException {
-    if (peek() != 0xef || peekSecond() != 0xbb || (at + 2 >= filled && !fill())) {
+    if (peek() != 0xef || peekSecond() != 0xbb || (at + 2 >= limit && !fill())) {
       return false;
     }
-    int length = LineReader.byteOrderMarkLength(buffer, at, filled);
+    int length = LineReader.byteOrderMarkLength(buffer, at, limit);
     at += length;
     lineStart += length;
     return length > 0;
   }
 
   /**
-   * Skips to the next line that begins like an element of EDN, after an error. After a syntax error
-   * the depth of brackets is unknown.
+   * Skips to the next line that begins like an EDN form. Used after a syntax error, when the
+   * nesting depth is unknown.
    */
   public void skipToLikelyForm() throws IOException {
     boolean found = false;
@@ -174,18 +174,18 @@ public final class TextInput {
   }
 
   /** Reads the remaining text. */
-  public String rest() {
-    String text = new String(buffer, at, filled - at, StandardCharsets.UTF_8);
-    at = filled;
+  public String readRest() {
+    String text = new String(buffer, at, limit - at, StandardCharsets.UTF_8);
+    at = limit;
     return text;
   }
 
   /** Lets a fast scanner read the buffered bytes. */
   public void exposeBufferTo(FastScanner scanner) throws IOException {
-    if (filled - at < WINDOW_BYTES) {
+    if (limit - at < LOOKAHEAD_BYTES) {
       fill();
     }
-    scanner.reset(buffer, at, filled);
+    scanner.reset(buffer, at, limit);
   }
 
   /** Continues at the position where the fast scanner stopped. */
@@ -201,16 +201,16 @@ public final class TextInput {
 
   /** Reads more bytes; false if there are none. */
   private boolean fill() throws IOException {
-    if (ended) {
+    if (atEof) {
       return false;
     }
-    System.arraycopy(buffer, at, buffer, 0, filled - at);
-    filled -= at;
+    System.arraycopy(buffer, at, buffer, 0, limit - at);
+    limit -= at;
     offset += at;
     at = 0;
-    int read = in.read(buffer, filled, buffer.length - filled);
-    ended = read < 0;
-    filled += Math.max(0, read);
+    int read = in.read(buffer, limit, buffer.length - limit);
+    atEof = read < 0;
+    limit += Math.max(0, read);
     return read > 0;
   }
 }

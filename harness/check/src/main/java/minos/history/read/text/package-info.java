@@ -1,6 +1,6 @@
 /**
- * Reads bytes for the parsers: by line, one by one with their position, or fast where values are
- * plain. Knows no format. Read {@link minos.history.read.text.TextInput} first.
+ * Reads bytes for the parsers: by line, byte by byte with positions, or on a fast path for simple
+ * values. Format-independent. Read {@link minos.history.read.text.TextInput} first.
  */
 @NullMarked
 package minos.history.read.text;

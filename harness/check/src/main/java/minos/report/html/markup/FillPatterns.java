@@ -22,8 +22,8 @@ public final class FillPatterns {
 
   private static void pattern(MarkupWriter markup, String id, String path, String colour) {
     markup.open("pattern", "id", id, "width", 6, "height", 6, "patternUnits", "userSpaceOnUse");
-    markup.empty("rect", "width", 6, "height", 6, "style", "fill:var(--paper);stroke:none");
+    markup.emptyTag("rect", "width", 6, "height", 6, "style", "fill:var(--paper);stroke:none");
     String stroke = "stroke:var(--" + colour + ");stroke-width:1.6";
-    markup.empty("path", "d", path, "style", stroke).close();
+    markup.emptyTag("path", "d", path, "style", stroke).close();
   }
 }

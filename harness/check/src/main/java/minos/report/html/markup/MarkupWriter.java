@@ -34,14 +34,14 @@ public final class MarkupWriter {
   }
 
   /** Writes an element without content. */
-  public MarkupWriter empty(String element, Object... attributes) {
+  public MarkupWriter emptyTag(String element, Object... attributes) {
     startTag(element, attributes);
     out.append("/>");
     return this;
   }
 
   /** Writes an element that contains only text. */
-  public MarkupWriter leaf(String element, Object text, Object... attributes) {
+  public MarkupWriter textTag(String element, Object text, Object... attributes) {
     return open(element, attributes).text(text).close();
   }
 
@@ -64,11 +64,11 @@ public final class MarkupWriter {
 
   /** Returns an HTML document. */
   public String document() {
-    return "<!DOCTYPE html>\n" + image();
+    return "<!DOCTYPE html>\n" + toMarkup();
   }
 
   /** Returns an SVG document, or a part of another document. */
-  public String image() {
+  public String toMarkup() {
     if (!openElements.isEmpty()) {
       throw new IllegalStateException("elements left open: " + openElements);
     }
@@ -79,7 +79,7 @@ public final class MarkupWriter {
     out.append('<').append(requireValidName(element));
     for (int i = 0; i < attributes.length; i += 2) {
       out.append(' ').append(requireValidName(attributes[i].toString())).append("=\"");
-      out.append(Markup.escaped(value(attributes[i + 1])));
+      out.append(Markup.escaped(formatValue(attributes[i + 1])));
       out.append('"');
     }
   }
@@ -92,7 +92,7 @@ public final class MarkupWriter {
   }
 
   /** Rounds coordinates to one decimal, which makes the page much smaller. */
-  private static String value(Object value) {
+  private static String formatValue(Object value) {
     if (!(value instanceof Double number)) {
       return value.toString();
     }

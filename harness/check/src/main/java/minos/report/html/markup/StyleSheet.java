@@ -6,7 +6,7 @@ package minos.report.html.markup;
  */
 public final class StyleSheet {
   /** The colours and the rules for charts; standalone SVG files include them too. */
-  public static final String PICTURES =
+  public static final String CHART_CSS =
       """
       :root{color-scheme:light dark;--paper:#fff;--ink:#1a1a1a;--soft:#666;--line:#ddd;--well:#f6f6f4;
       --ok:#0072b2;--info:#c77c00;--fail:#a0568a;--bad:#c4380d;--good:#00795a;--band:#8883;--on:#fff}
@@ -30,7 +30,7 @@ public final class StyleSheet {
       """;
 
   public static final String CSS =
-      PICTURES
+      CHART_CSS
           + """
           *{box-sizing:border-box}
           body{margin:0 auto;padding:20px 24px 60px;max-width:1180px;background:var(--paper);color:var(--ink);

@@ -24,7 +24,7 @@ class EtcdRequestTranslatorTest {
     Map<String, Object> response =
         Map.of("Revision", 2L, "Txn", Map.of("Failure", false, "Results", List.of(answer)));
 
-    Object result = new EtcdRequestTranslator().operation(request, response).orElseThrow().result();
+    Object result = new EtcdRequestTranslator().translate(request, response).orElseThrow().result();
 
     Map<String, Object> found =
         Map.of("count", 1L, "found", List.of(Arrays.asList("a", null, 2L, null)));
