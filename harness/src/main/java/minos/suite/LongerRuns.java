@@ -12,6 +12,10 @@ import minos.time.Durations;
  * @param required the must-run cases; if all must run, none is replaced
  */
 public record LongerRuns(RequiredCases required, DurationForecast forecast) {
+  /** The reason in the report of a case whose time another run has used. */
+  public static final String REPLACED =
+      "the store starts slowly, so a longer run with another seed took its place";
+
   /** The target ratio of load time to overhead. */
   private static final int LOAD_PER_OVERHEAD = 8;
 

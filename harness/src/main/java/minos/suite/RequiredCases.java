@@ -34,7 +34,9 @@ public record RequiredCases(double share, List<String> patterns) {
     List<CaseReport> runnable =
         reports.stream()
             .filter(each ->
-                each.status() != CaseStatus.UNAVAILABLE && each.testCase().replay().isEmpty())
+                (each.status() != CaseStatus.UNAVAILABLE
+                        || each.reason().equals(LongerRuns.REPLACED))
+                    && each.testCase().replay().isEmpty())
             .toList();
     List<SuiteCase> notRun =
         runnable.stream()

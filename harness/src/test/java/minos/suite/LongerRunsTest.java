@@ -41,4 +41,22 @@ class LongerRunsTest {
             .map(other -> longer.canReplace(CASE, other))
             .toList());
   }
+
+  @Test
+  void count_the_cases_that_they_replace_as_run() {
+    CaseReport passed = SampleCases.report(CASE, SampleCases.attempt(CaseRunResult.Ending.VALID));
+    CaseReport notRun = CaseReport.notRun(CASE, "too little of the budget was left");
+    RequiredCases half = new RequiredCases(0.5, List.of());
+
+    assertEquals(
+        List.of(),
+        half.shortfall(
+            List.of(passed, CaseReport.unavailable(CASE, LongerRuns.REPLACED), notRun, notRun),
+            "gate"));
+    assertEquals(
+        1,
+        half.shortfall(
+                List.of(passed, CaseReport.unavailable(CASE, "no queue"), notRun, notRun), "gate")
+            .size());
+  }
 }

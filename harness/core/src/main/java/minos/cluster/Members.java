@@ -50,4 +50,12 @@ public interface Members {
     /** Transfers leadership. */
     record Transfer(String node) implements Wish {}
   }
+
+  /**
+   * Whether a member that has restarted with an empty disk stays a member, and needs no
+   * readmission.
+   */
+  default boolean acceptsEmptyMember() {
+    return false;
+  }
 }

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -35,6 +36,9 @@ import minos.text.KeywordFilter;
 record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   private static final String NAME = LogLines.CHECK_NAME;
   private static final int FINDINGS_MAX = 10;
+
+  /** How late Minos may notice a line that has no timestamp. */
+  private static final long LOG_DELAY_NANOS = 500_000_000;
 
   /** Computing a signature is too slow for each of the millions of lines that may match. */
   private static final int COMPARED_LINES_MAX = 100_000;
@@ -138,10 +142,18 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   /** A server may legitimately panic after file corruption or a disk failure. */
   boolean isExcused(NodeLogs.Line line) {
     return faults.stream()
-        .filter(fault ->
-            fault.fault().family() == Fault.Family.DISK
-                && fault.fault().type() != BuiltInFaultType.DISK_SLOW)
-        .anyMatch(
-            fault -> fault.nodes().contains(line.node()) && fault.requestedNanos() <= line.nanos());
+        .filter(
+            fault -> fault.nodes().contains(line.node()) && fault.requestedNanos() <= line.nanos())
+        .anyMatch(fault -> mayCausePanicAt(fault, line.nanos()));
+  }
+
+  /** A single failed call excuses nothing after the restart that heals it. */
+  private static boolean mayCausePanicAt(FaultRecord record, long nanos) {
+    Fault fault = record.fault();
+    if (fault.type() == BuiltInFaultType.ERROR_AT_CALL) {
+      return nanos - LOG_DELAY_NANOS
+          <= Objects.requireNonNullElse(record.healedNanos(), Long.MAX_VALUE);
+    }
+    return fault.family() == Fault.Family.DISK && fault.type() != BuiltInFaultType.DISK_SLOW;
   }
 }

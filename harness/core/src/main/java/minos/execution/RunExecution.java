@@ -96,7 +96,7 @@ public final class RunExecution {
         masker.maskLogs(folder.nodesFolder());
         FinishedRun finished = checkPhase.checkAndStore(folder, loadResult);
         // Even after a failure: the suite fails anyway, and later runs should try other faults.
-        memory.addTested(finished.faults(), runningCluster.orElseThrow().takeover().toNanos());
+        memory.addTested(finished.faults());
         memory.addFatalCalls(finished.faults());
         if (finished.outcome().findings().isEmpty() && Files.exists(folder.dataFolder())) {
           Folders.deleteTemporary(folder.dataFolder());

@@ -118,7 +118,7 @@ public enum BuiltInFaultType implements FaultType {
               NodeChange.Plain.WIPE_AND_RESTART,
               Capability.WIPE_RESTART,
               "kill -9 that also deletes the disk, and a restart under the old name, as of a"
-                  + " container without a volume; readmitted as a new member later")
+                  + " container without a volume; the reference store readmits it later")
           .notSelectedWithFamily()
           .denseUse(DenseUse.DAMAGE)),
   CRASH_BEFORE_LOG_FORCE(

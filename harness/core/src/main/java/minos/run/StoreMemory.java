@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import minos.cluster.Node;
 import minos.cluster.World;
-import minos.fault.DenseUse;
 import minos.fault.FaultRecord;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
@@ -25,7 +24,6 @@ public final class StoreMemory {
   private final Map<Situation, Integer> situations = new ConcurrentHashMap<>();
   private final Set<FaultType> testedTypes = ConcurrentHashMap.newKeySet();
   private final Map<ProbedSetup, BallastLimits> ballastLimits = new ConcurrentHashMap<>();
-  private volatile boolean hasLongOutage;
 
   /** The inputs that may affect a ballast probe. */
   public record ProbedSetup(BallastLimits requested, World world, Map<String, String> variables) {}
@@ -44,14 +42,10 @@ public final class StoreMemory {
   }
 
   /** Remembers the faults of a finished run that were effective and observed. */
-  public void addTested(List<FaultRecord> faults, long takeoverNanos) {
+  public void addTested(List<FaultRecord> faults) {
     for (FaultRecord fault : faults) {
       if (fault.effective() && fault.observed()) {
         testedTypes.add(fault.fault().type());
-        if (fault.fault().type().denseUse() == DenseUse.SEPARATE
-            && fault.activeNanos() > takeoverNanos) {
-          hasLongOutage = true;
-        }
       }
     }
   }
@@ -73,11 +67,6 @@ public final class StoreMemory {
 
   public Set<FaultType> testedTypes() {
     return Set.copyOf(testedTypes);
-  }
-
-  /** Whether a node was isolated beyond the takeover time. */
-  public boolean hasLongOutage() {
-    return hasLongOutage;
   }
 
   public Optional<BallastLimits> ballastLimits(ProbedSetup setup) {

@@ -270,11 +270,7 @@ final class SuiteRunner {
     passed
         .replaced()
         .forEach(index ->
-            finish(
-                index,
-                CaseReport.unavailable(
-                    rules.cases().get(index),
-                    "the store starts slowly, so a longer run with another seed took its place")));
+            finish(index, CaseReport.unavailable(rules.cases().get(index), LongerRuns.REPLACED)));
   }
 
   private SuiteCase withoutKnownTriggers(int index) {

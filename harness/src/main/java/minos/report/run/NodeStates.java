@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import minos.cluster.Grudge;
+import minos.fault.BuiltInFaultType;
 import minos.fault.Fault.Family;
 import minos.fault.FaultRecord;
+import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.history.Op;
 import minos.outcome.Finding;
@@ -24,6 +26,10 @@ import minos.trace.TracedNodeEvent;
 public record NodeStates(String node, List<StatePeriod> periods) {
   private static final Set<Family> KILLING_FAMILIES =
       Set.of(Family.KILL, Family.WIPE, Family.CRASH);
+
+  /** Faults of these families during which the server may keep running. */
+  private static final Set<FaultType> SURVIVABLE_TYPES =
+      Set.of(BuiltInFaultType.STALL_AT_CALL, BuiltInFaultType.ERROR_AT_CALL);
 
   /** The states that reports show; a node in none of them is a follower. */
   public enum State {
@@ -149,6 +155,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
             new StatePeriod(
                 isPause ? State.PAUSED : State.DOWN, from, Math.max(to, from), description))
         .filter(any -> isPause || KILLING_FAMILIES.contains(fault.fault().family()))
+        .filter(any -> !SURVIVABLE_TYPES.contains(fault.fault().type()))
         .filter(any -> fault.nodes().contains(node));
   }
 

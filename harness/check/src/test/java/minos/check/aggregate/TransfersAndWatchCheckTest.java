@@ -41,6 +41,14 @@ class TransfersAndWatchCheckTest {
   }
 
   @Test
+  void find_a_negative_balance_although_no_transfer_was_acknowledged() {
+    add("transfer", Map.of("from", 0L, "to", 1L, "amount", 2L), Op.Type.INFO, null);
+    add("read", null, Op.Type.OK, List.of(2L, -2L));
+
+    assertEquals(Validity.INVALID, check("transfers").validity());
+  }
+
+  @Test
   void find_a_transfer_that_is_applied_in_part() {
     add("transfer", Map.of("from", 0L, "to", 1L, "amount", 2L), Op.Type.OK, null);
     add("read", null, Op.Type.OK, Map.of("1", 2L));

@@ -68,7 +68,7 @@ final class FaultLog {
             FaultExposure.FULL);
     entries.add(new Entry(fault, requested));
     int index = entries.size() - 1;
-    if (isProcessFault(fault)) {
+    if (isProcessFault(fault) || fault.isArmed()) {
       FaultFootprint.nodes(fault).forEach(node -> lastFaultByNode.put(node, index));
     }
     return index;

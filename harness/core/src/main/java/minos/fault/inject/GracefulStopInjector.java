@@ -2,6 +2,7 @@ package minos.fault.inject;
 
 import java.util.List;
 import java.util.Optional;
+import minos.cluster.Node;
 import minos.fault.BuiltInFaultType;
 import minos.fault.FaultExposure;
 import minos.fault.FaultType;
@@ -23,12 +24,22 @@ final class GracefulStopInjector implements TargetedFaultInjector {
 
   @Override
   public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
-    if (failure.isEmpty()) {
-      FaultOutcome stopped = processes.injectResolved(type, value, active);
-      if (stopped.isSuccess()) {
-        return stopped;
+    List<String> nodes =
+        processes.cluster().nodes().stream()
+            .map(Node::name)
+            .filter(value.nodes()::contains)
+            .toList();
+    FaultOutcome stopped = new FaultOutcome(new FaultValue.Nodes(nodes), List.of(), List.of());
+    for (String node : nodes) {
+      if (failure.isEmpty()) {
+        stopped =
+            stopped.and(
+                processes.injectResolved(type, new FaultValue.Nodes(List.of(node)), active));
+        failure = stopped.errors().stream().findFirst();
       }
-      failure = Optional.of(stopped.errors().getFirst());
+    }
+    if (failure.isEmpty()) {
+      return stopped;
     }
     String why = "Minos sent SIGKILL, since a stop has failed: " + failure.orElseThrow();
     return processes

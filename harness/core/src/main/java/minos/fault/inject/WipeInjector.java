@@ -1,8 +1,10 @@
 package minos.fault.inject;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import minos.cluster.FaultNotInjected;
+import minos.cluster.Members;
 import minos.cluster.Members.Wish;
 import minos.cluster.Node;
 import minos.fault.NodeChange;
@@ -15,6 +17,9 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
 
   @Override
   public Injected inject(Node node, NodeChange change) throws FaultNotInjected {
+    if (node.state() == Node.State.LOST) {
+      throw new FaultNotApplicableException(node.name() + " is down for good");
+    }
     node.kill();
     int files = node.files().wipe();
     if (files == 0) {
@@ -29,8 +34,13 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
 
   @Override
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
-    if (requester.cluster().members().isEmpty()) {
-      node.start(); // the store has promised that the node can return as it is
+    if (node.state() == Node.State.LOST) {
+      return List.of(node.name() + ": " + node.state());
+    }
+    Optional<Members> members = requester.cluster().members();
+    if (members.isEmpty()
+        || (members.get().acceptsEmptyMember() && node.state() == Node.State.RUNNING)) {
+      node.start();
       return List.of(node.name() + ": " + node.state());
     }
     Wish removal = new Wish.Remove(List.of(node.name()));

@@ -203,11 +203,11 @@ record DenseRounds(
   }
 
   private boolean isLongRoundDue(StoreView view, long nanos) {
-    if (counts.longRounds() == 0 && !view.tested().longOutage()) {
+    if (counts.longRounds() == 0) {
       return true;
     }
     return untestedTypes(view).isEmpty()
-        && (counts.longRounds() + 1) * view.takeoverNanos() * LONG_ONE_IN <= nanos;
+        && counts.longRounds() * view.takeoverNanos() * LONG_ONE_IN <= nanos;
   }
 
   /** The untested types of required families in which no type has been tested yet. */

@@ -39,15 +39,12 @@ public record StoreView(
    * @param untestedKinds the selected kinds without an effective, observed fault yet
    * @param durability whether all nodes of this run have lost power at once, right after an
    *     acknowledged write
-   * @param longOutage whether a node was isolated beyond the takeover time
    * @param situations how often each was reached, including earlier nightly runs
    */
   public record Tested(
-      List<NamedFaults> untestedKinds,
-      boolean durability,
-      boolean longOutage,
-      Map<Situation, Integer> situations) {
-    static final Tested EMPTY = new Tested(List.of(), false, false, Map.of());
+      List<NamedFaults> untestedKinds, boolean durability, Map<Situation, Integer> situations) {
+
+    static final Tested EMPTY = new Tested(List.of(), false, Map.of());
   }
 
   /**

@@ -145,11 +145,7 @@ final class FaultPacer {
         observer.events().latest(delayNanos),
         active,
         takeoverNanos,
-        new StoreView.Tested(
-            List.copyOf(untestedKinds),
-            hasTestedDurability,
-            memory.hasLongOutage(),
-            memory.situations()));
+        new StoreView.Tested(List.copyOf(untestedKinds), hasTestedDurability, memory.situations()));
   }
 
   private boolean countsAsTested(FaultRecord fault) {

@@ -49,7 +49,7 @@ final class NemesisProcess {
   private boolean isAwaitingCall;
 
   private boolean isHealing;
-  private boolean hasFailedRestart;
+  private int failedRestarts;
   private boolean stopped;
 
   /**
@@ -202,9 +202,9 @@ final class NemesisProcess {
                         + runningCalls.keySet().stream().mapToLong(Call::elapsedNanos).sum()));
   }
 
-  /** Whether a server did not start again after a fault. */
-  boolean hasFailedRestart() {
-    return hasFailedRestart;
+  /** How often a server did not start again after a fault. */
+  int failedRestarts() {
+    return failedRestarts;
   }
 
   boolean isBusy() {
@@ -296,9 +296,10 @@ final class NemesisProcess {
       }
       if (action instanceof FaultAction.Heal) {
         observer.overwriteGuard().healingEnded(recorder.nanos());
-        hasFailedRestart |=
-            action.family().has(FamilyTrait.TAKES_NODES_DOWN)
-                && completion.extra().containsKey("error");
+        if (action.family().has(FamilyTrait.TAKES_NODES_DOWN)
+            && completion.extra().containsKey("error")) {
+          failedRestarts++;
+        }
         StoreEvent.Kind event =
             action.family() == Fault.Family.KILL ? StoreEvent.Kind.RESTART : StoreEvent.Kind.HEAL;
         observer.events().add(new StoreEvent(event, ""), recorder.nanos());

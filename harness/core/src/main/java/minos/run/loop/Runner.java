@@ -138,7 +138,7 @@ public final class Runner {
     this.nemesisProcess =
         new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.timeouts());
     this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
-    this.loadLength = new LoadLength(plan, cluster.takeover(), nemesisProcess, recorder);
+    this.loadLength = new LoadLength(plan, cluster, nemesisProcess, recorder);
     reactions.watch(processes.reserve(), ballast.isPresent());
   }
 

@@ -36,6 +36,17 @@ class WipeInjectorTest {
   }
 
   @Test
+  void just_starts_if_the_store_has_no_membership_changes() throws Exception {
+    Node node = new StrictNode();
+
+    List<String> evidence =
+        new WipeInjector(new MembershipChangeRequester(new OneNodeCluster(node)))
+            .heal(node, Set.of());
+
+    assertEquals(List.of("n1: RUNNING"), evidence);
+  }
+
+  @Test
   void stays_down_when_killed_nodes_are_restarted() throws Exception {
     Node node = new StrictNode();
     Cluster cluster = new OneNodeCluster(node, Optional.empty(), Optional.of(new StrictMembers()));

@@ -78,7 +78,6 @@ class DenseScheduleTest {
                       new StoreView.Tested(
                           List.copyOf(untested),
                           steps.stream().anyMatch(Next.Begin.class::isInstance),
-                          false,
                           Map.of())))
               .next(now);
       steps.add(next);

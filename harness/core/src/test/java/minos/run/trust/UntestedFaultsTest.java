@@ -58,8 +58,7 @@ class UntestedFaultsTest {
     StoreMemory memory = new StoreMemory();
     memory.addTested(
         List.of(
-            ProvenFaults.healed(ProvenFaults.active(tested, new FaultValue.Nodes(List.of("n1"))))),
-        1);
+            ProvenFaults.healed(ProvenFaults.active(tested, new FaultValue.Nodes(List.of("n1"))))));
 
     assertEquals(
         List.of(stillRequired),

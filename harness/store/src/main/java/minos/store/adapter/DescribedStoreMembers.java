@@ -228,4 +228,10 @@ final class DescribedStoreMembers implements Members {
       return isDone ? "done according to the list" : "done by " + sender.sendChange(request, node);
     }
   }
+
+  /** Such a restart is only available if the description promises that. */
+  @Override
+  public boolean acceptsEmptyMember() {
+    return true;
+  }
 }

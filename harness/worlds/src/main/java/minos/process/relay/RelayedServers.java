@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -32,6 +33,7 @@ import minos.host.cluster.ServerPort;
 import minos.host.cluster.Servers;
 import minos.host.disk.VolumeFiles;
 import minos.host.syscall.ProcessSupervisor;
+import minos.local.Folders;
 import minos.local.FreePorts;
 import minos.local.MachineLoad;
 import minos.local.ProcFolder;
@@ -102,6 +104,7 @@ public final class RelayedServers implements Servers {
 
   private final class ServerLauncher implements RunningProgram.Launcher {
     private final ProgramOutput output;
+    private final Set<String> launched = ConcurrentHashMap.newKeySet();
 
     ServerLauncher(ProgramOutput output) {
       this.output = output;
@@ -110,6 +113,7 @@ public final class RelayedServers implements Servers {
     @Override
     public RunningProgram launch(String node, ProtocolViolations violations) throws IOException {
       ServerLocation location = Objects.requireNonNull(locationsByNode.get(node));
+      boolean wasWiped = !launched.add(node) && Folders.children(location.dataFolder()).isEmpty();
       return new ServerProgram(
           location,
           supervisors.prepareLaunch(
@@ -117,7 +121,14 @@ public final class RelayedServers implements Servers {
           startTimeout(node),
           time,
           output,
-          () -> relay.ports().updateLinks(node));
+          () -> {
+            relay.ports().updateLinks(node);
+            // As at the start of the cluster, what a server writes to set up an empty disk is
+            // durable.
+            if (wasWiped) {
+              supervisors.syncAll(node);
+            }
+          });
     }
 
     @Override

@@ -159,8 +159,13 @@ public final class ServerSupervisors implements AutoCloseable {
   }
 
   void syncAll() {
+    byNode.keySet().forEach(this::syncAll);
+  }
+
+  void syncAll(String node) {
+    ProcessSupervisor supervisor = byNode.get(node);
     try {
-      for (ProcessSupervisor supervisor : byNode.values()) {
+      if (supervisor != null) {
         supervisor.syncAll();
       }
     } catch (IOException e) {
