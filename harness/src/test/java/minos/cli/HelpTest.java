@@ -39,7 +39,7 @@ class HelpTest {
             List.of(
                 "Test a store:",
                 "Check a recorded history:",
-                "  hunt, self-test, generate-completion")),
+                "  bench, hunt, self-test, generate-completion")),
         result.out());
     assertTrue(
         lines.contains(

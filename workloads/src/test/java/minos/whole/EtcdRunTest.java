@@ -37,6 +37,7 @@ class EtcdRunTest {
             "partition-halves,kill-one",
             "--time",
             "12s",
+            "--verbose",
             "--results",
             results.toString())) {
       int exit = run.exit();

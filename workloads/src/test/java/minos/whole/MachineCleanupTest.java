@@ -75,7 +75,7 @@ class MachineCleanupTest {
             List.of("setsid"),
             folder.resolve("results"),
             machines.environment(),
-            ("run --system exec --hosts m1 --faults flag --time 60s --program "
+            ("run --system exec --hosts m1 --faults flag --time 60s --verbose --program "
                     + Files.writeString(folder.resolve("store.yaml"), STORE))
                 .split(" "));
     run.await("the fault", () -> remains().contains("/tmp/flag"));

@@ -264,7 +264,7 @@ class MachinesRunTest {
   /** A container that is killed keeps its page cache, so 'off' has to imitate the loss. */
   @ParameterizedTest
   @Tag("nightly")
-  @CsvSource({"truncate -s 0, 0, 1 proven", "sync, 2, has kept all writes"})
+  @CsvSource({"truncate -s 0, 0, 1 injected", "sync, 2, has kept all writes"})
   void proves_a_power_loss(String loss, int exit, String said) throws Exception {
     String off = "docker exec %2$s %1$s /var/lib/minos/run/unsynced/1; docker kill %2$s";
     MinosProcess.Ended run =

@@ -66,7 +66,7 @@ class ProvingGroundTest {
       assertEquals(1, run.exit(), run.said());
       assertTrue(
           run.said()
-              .matches("(?s).* run --nodes 3 --time 1m --program \\S+ --fail-fast --seed 1\n.*"),
+              .matches("(?s).* run --nodes 3 --time 1m --seed 1 --program \\S+ --fail-fast\n.*"),
           run.said());
     }
   }

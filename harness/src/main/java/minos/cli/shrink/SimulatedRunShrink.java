@@ -1,8 +1,13 @@
 package minos.cli.shrink;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import minos.cli.Console;
 import minos.cli.ConsoleTestRun;
 import minos.cli.ExitCode;
@@ -12,9 +17,12 @@ import minos.cluster.SystemUnderTest;
 import minos.execution.RunExecution;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
+import minos.fault.schedule.FaultScript;
+import minos.history.History;
 import minos.hunt.BugDetector;
 import minos.report.Paint;
 import minos.report.file.RunReportWriter;
+import minos.report.run.RunReport;
 import minos.report.terminal.TerminalReport;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
@@ -31,19 +39,13 @@ import minos.time.Durations;
 
 /** Shrinks a simulated run, whose failure can be repeated exactly. */
 record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOption results) {
+  private static final int OTHER_SEEDS = 10;
 
   /** Shrinks the run, and returns the exit code. */
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
       throws FileAccessException, ClusterFailed {
 
-    Optional<FailureReproducer.Reproduction> reproduction =
-        FailureReproducer.reproduce(
-            recorded.info().actualTest(),
-            recorded.history(),
-            recorded.faults(),
-            workload,
-            system,
-            deadline::hasExpired);
+    Optional<FailureReproducer.Reproduction> reproduction = reproduce(recorded, workload, system);
     if (reproduction.isEmpty()) {
       console.complain(
           recorded.folder().path()
@@ -78,6 +80,37 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
             .markAsShrunk(ScheduleSizeText.shrunkFrom(original, reproduction.get().schedule()));
     consoleRun.report(finished);
     return ExitCode.of(finished.outcome().validity());
+  }
+
+  /**
+   * A script repeats dense faults only roughly, so the contradiction that clients saw may need
+   * another seed.
+   */
+  private Optional<FailureReproducer.Reproduction> reproduce(
+      RecordedRun recorded, Workload workload, SystemUnderTest system) throws FileAccessException {
+    Test test = recorded.info().actualTest();
+    History history = recorded.history();
+    List<FaultScript.Entry> faults = recorded.faults();
+    LongFunction<Optional<FailureReproducer.Reproduction>> withSeed =
+        offset ->
+            FailureReproducer.reproduce(
+                test.withSeed(test.seed() + offset),
+                history,
+                faults,
+                workload,
+                system,
+                deadline::hasExpired);
+    Optional<FailureReproducer.Reproduction> first = withSeed.apply(0);
+    if (!test.faults().timing().isDense()
+        || !Files.exists(recorded.folder().path().resolve(RunReport.COUNTEREXAMPLE_FILE))) {
+      return first;
+    }
+    return Stream.concat(
+            Stream.of(first), LongStream.rangeClosed(1, OTHER_SEEDS).mapToObj(withSeed))
+        .flatMap(Optional::stream)
+        .filter(it -> it.reproducer().detector() == BugDetector.HISTORY)
+        .findFirst()
+        .or(() -> first);
   }
 
   private RunRequest request(RunnableTest baseTest, RunSchedule schedule, BugDetector detector) {

@@ -49,6 +49,7 @@ final class HarnessBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--ops",
+      paramLabel = "N",
       split = ",",
       defaultValue = "1000000,5000000",
       description = "Number of operations in each round (default: ${DEFAULT-VALUE}).")

@@ -91,7 +91,7 @@ record RoundSchedule(
     // Events during a fault's injection count, except writes, which count only from this step on.
     long from = isWrite ? waits.startNanos() : position.lastActionNanos();
     boolean occurred =
-        isWrite && await.purpose() != RoundStep.Purpose.TRIGGER
+        (isWrite && await.purpose() != RoundStep.Purpose.TRIGGER)
             ? view.hasWriteSince(from)
             : view.hasSeen(await.event(), from);
     long deadline = waits.deadline(await);

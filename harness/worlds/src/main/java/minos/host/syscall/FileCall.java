@@ -152,7 +152,33 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
       case SENDFILE -> Math.clamp(call.argument(3), 0, sourceBytes(call, 1));
       case COPY_FILE_RANGE -> Math.clamp(call.argument(4), 0, sourceBytes(call, 0));
       case SPLICE -> Math.clamp(call.argument(4), 0, Integer.MAX_VALUE);
-      default -> 0;
+      case MMAP,
+          DUP,
+          DUP2,
+          DUP3,
+          FCNTL,
+          FALLOCATE,
+          FSYNC,
+          FDATASYNC,
+          MSYNC,
+          SYNC,
+          SYNCFS,
+          RENAME,
+          RENAMEAT,
+          RENAMEAT2,
+          LINK,
+          LINKAT,
+          UNLINK,
+          UNLINKAT,
+          RMDIR,
+          MKDIR,
+          MKDIRAT,
+          SYMLINK,
+          SYMLINKAT,
+          IO_SETUP,
+          IO_URING_SETUP,
+          CONNECT ->
+          0;
     };
   }
 
