@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import minos.cluster.AnswerBuffer;
 import minos.cluster.UnreadableAnswerException;
 import minos.store.http.TlsSettings;
@@ -109,14 +111,13 @@ final class GrpcConnection {
                 .setFullMethodName(method)
                 .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
                 .build(),
-            CallOptions.DEFAULT
-                .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .withStreamTracerFactory(receiver.tracer()));
+            CallOptions.DEFAULT.withStreamTracerFactory(receiver.tracer()));
+
     call.start(receiver, metadata);
     call.request(Integer.MAX_VALUE);
     call.sendMessage(request);
     call.halfClose();
-    Reply reply = receiver.reply.join();
+    Reply reply = awaitReply(call, receiver, timeout);
     if (!awaitsStatus) {
       call.cancel("only the first message counts", null);
     }
@@ -124,7 +125,6 @@ final class GrpcConnection {
       return reply;
     }
     throw switch (reply.status().getCode()) {
-      case DEADLINE_EXCEEDED -> new SocketTimeoutException();
       case RESOURCE_EXHAUSTED -> new UnreadableAnswerException(AnswerBuffer.TOO_LARGE);
       default ->
           new IOException(
@@ -156,6 +156,24 @@ final class GrpcConnection {
   /** Shuts down after the running calls have ended; each call has a deadline. */
   void shutDownGracefully() {
     channel.shutdown();
+  }
+
+  /**
+   * The calling thread keeps the time itself: a deadline of gRPC would cost a timer for each call,
+   * here and in the server.
+   */
+  private static Reply awaitReply(ClientCall<?, ?> call, Receiver receiver, Duration timeout)
+      throws IOException {
+    try {
+      return receiver.reply.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException | ExecutionException e) {
+      call.cancel("timed out", null);
+      throw new SocketTimeoutException();
+    } catch (InterruptedException e) {
+      call.cancel("interrupted", null);
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
   }
 
   void close() {
