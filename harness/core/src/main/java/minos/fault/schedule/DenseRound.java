@@ -136,7 +136,8 @@ final class DenseRound {
   }
 
   private MoveTarget drawTarget() {
-    if (targets.roles().faultTargets().size() > 1 && steps.chance(OTHER_ROLE_PERCENT)) {
+    if (targets.roles().faultTargets().size() > 1
+        && steps.chance(Math.max(OTHER_ROLE_PERCENT, targets.otherRolesPercent()))) {
       return MoveTarget.OTHER_ROLE;
     }
     return steps.chance(style.leaderPercent())
@@ -236,7 +237,8 @@ final class DenseRound {
                   case ANY, NOBODY -> DenseTargets::anyTarget;
                 })));
     if (target == MoveTarget.OTHER_ROLE) {
-      steps.pause(3); // no event shows when that role has noticed the fault
+      steps.await(Kind.WRITE, Purpose.TRIGGER);
+      steps.pause(2); // no event shows when that role has noticed the fault
     }
     return type.isPresent() && (target == MoveTarget.LEADER || target == MoveTarget.DEAF_LEADER);
   }

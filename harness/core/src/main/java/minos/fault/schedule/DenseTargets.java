@@ -215,4 +215,12 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
         shape instanceof ExplicitTargetNodes ? fault : inMainRole(fault),
         new FaultValue.CutLinks(grudge));
   }
+
+  /**
+   * The share of the nodes that are outside the main role, such as the storage nodes behind one
+   * router.
+   */
+  int otherRolesPercent() {
+    return 100 - 100 * roles.main().nodes().size() / roles.nodes(NodeRole::isFaultTarget).size();
+  }
 }

@@ -63,10 +63,15 @@ final class MaintenanceRound {
 
   /** Injects several system call faults into one node, and may then make it leader. */
   List<RoundStep> drawCallFaults(SuccessionRound succession) {
+    if (targets.otherRolesPercent() > 0 && steps.chance(targets.otherRolesPercent())) {
+      return drawCallFaultsInOtherRoles();
+    }
+    boolean isSingleServer =
+        targets.roles().faultTargets().size() == 1 && targets.followers().isEmpty();
     List<String> followers = targets.followers();
     boolean hitsLeader = followers.isEmpty() || steps.chance(HALF);
     String node = hitsLeader ? targets.leader() : followers.getFirst();
-    for (int left = followers.isEmpty() ? SINGLE_NODE_FAULTS : FAULT_COUNT; left > 0; left--) {
+    for (int left = isSingleServer ? SINGLE_NODE_FAULTS : FAULT_COUNT; left > 0; left--) {
       // A plain power loss also discards overwrites, and a kill leaves unsynced data behind.
       boolean isPlain = followers.isEmpty() && faults.has(isKill) && steps.chance(25);
       injectAndHeal(isPlain ? isKill : isCallFault, node);
@@ -75,6 +80,17 @@ final class MaintenanceRound {
     }
     if (!hitsLeader && succession.isPossible()) {
       succession.promoteFirstFollower();
+    }
+    return steps.finish();
+  }
+
+  private List<RoundStep> drawCallFaultsInOtherRoles() {
+    for (int left = FAULT_COUNT; left > 0; left--) {
+      RoundStep heal =
+          steps.inject(faults.draw(isCallFault).orElseThrow(), DenseTargets::otherRole);
+      steps.sleepBriefly(500);
+      steps.add(heal);
+      steps.await(Kind.WRITE, Purpose.RECOVERY);
     }
     return steps.finish();
   }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.fault.FaultRecord;
@@ -75,16 +76,19 @@ public record StoreView(
   /** The nodes that active faults isolate. */
   Set<String> isolatedNodes() {
     return active.stream()
-        .flatMap(fault -> fault.unavailableNodes(roles.main().nodes()).stream())
+        .flatMap(fault -> fault.unavailableNodes(roles.nodes(NodeRole::isFaultTarget)).stream())
         .collect(Collectors.toSet());
   }
 
   /**
-   * Whether a majority of the main role is not isolated. With fewer than three nodes, one may be
+   * Whether a majority of each role is not isolated. With fewer than three nodes, one may be
    * enough.
    */
   boolean hasMajority() {
-    List<String> nodes = roles.main().nodes();
+    return roles.faultTargets().stream().map(NodeRole::nodes).allMatch(this::hasMajorityOf);
+  }
+
+  private boolean hasMajorityOf(List<String> nodes) {
     long isolatedCount = nodes.stream().filter(isolatedNodes()::contains).count();
     return nodes.size() < 3 ? isolatedCount < nodes.size() : 2 * isolatedCount < nodes.size();
   }
