@@ -28,19 +28,28 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
   /** How many other cases the run of this case should replace. */
   public int casesToReplace(SuiteCase testCase) {
     Duration overhead = forecast.overhead(testCase);
-    boolean canExtend =
-        required.share() < 1
-            && !testCase.isSimulated()
-            && testCase.expectation() == SuiteCase.Expectation.VALID
-            && testCase.replay().isEmpty()
-            && testCase.option("fault-schedule").equals("dense");
-    return canExtend && overhead.compareTo(SLOW_OVERHEAD) >= 0
+    return canExtend(testCase) && overhead.compareTo(SLOW_OVERHEAD) >= 0
         ? Math.clamp(
                 Math.ceilDiv(LOAD_PER_OVERHEAD * overhead.toNanos(), time(testCase).toNanos()),
                 1,
                 CASES_MAX)
             - 1
         : 0;
+  }
+
+  /**
+   * The time that must be left in the budget to start this case. One unusually long run, such as
+   * the first, must not keep a slow store from using the rest of its budget: a case that the suite
+   * can do without may risk being cut off.
+   */
+  public Duration timeNeeded(SuiteCase testCase) {
+    Duration overhead = forecast.overhead(testCase);
+    Duration cautious = forecast.estimate(testCase);
+    if (!canExtend(testCase) || overhead.isZero()) {
+      return cautious;
+    }
+    Duration likely = time(testCase).plus(overhead.multipliedBy(3).dividedBy(2));
+    return likely.compareTo(cautious) < 0 ? likely : cautious;
   }
 
   public boolean canReplace(SuiteCase testCase, SuiteCase other) {
@@ -55,6 +64,14 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
         ? testCase
         : testCase.with(
             SuiteCase.TIME, Durations.label(time(testCase).multipliedBy(1L + replacedCases)));
+  }
+
+  private boolean canExtend(SuiteCase testCase) {
+    return required.share() < 1
+        && !testCase.isSimulated()
+        && testCase.expectation() == SuiteCase.Expectation.VALID
+        && testCase.replay().isEmpty()
+        && testCase.option("fault-schedule").equals("dense");
   }
 
   private static Map<String, String> withoutSeed(SuiteCase testCase) {

@@ -27,6 +27,18 @@ class LongerRunsTest {
     assertEquals(time, LongerRuns.extended(CASE, replaced).option(SuiteCase.TIME));
   }
 
+  @ParameterizedTest
+  @CsvSource({"0.5, 60", "1, 150"})
+  void ignore_one_very_long_run_unless_all_cases_must_run(double mustRun, int neededSeconds) {
+    DurationForecast forecast = new DurationForecast();
+    forecast.recordDuration(CASE, Duration.ofSeconds(150));
+    forecast.recordDuration(CASE, Duration.ofSeconds(50));
+
+    assertEquals(
+        Duration.ofSeconds(neededSeconds),
+        new LongerRuns(new RequiredCases(mustRun, List.of()), forecast).timeNeeded(CASE));
+  }
+
   @Test
   void replace_only_cases_that_differ_in_their_seed_and_need_not_run() {
     LongerRuns longer =

@@ -2,7 +2,6 @@ package minos.cli.suite;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
@@ -20,11 +19,19 @@ final class RealTimeCapacity {
 
   private static final long SAMPLE_NANOS = 900_000_000;
 
+  /**
+   * A store that needs this many samples to start, such as a JVM, also needs much CPU after each
+   * kill, which a sample between two faults does not show.
+   */
+  private static final int SLOW_START_SAMPLES = 5;
+
   private final OptionalInt fixedLimit;
   private final DoubleSupplier cpuLoad;
   private final LongSupplier clock;
   private long sampledAt;
   private boolean wasSteady;
+  private int samplesOfCurrentStart;
+  private boolean hasStartedQuickly;
 
   /**
    * Creates a fixed or load-based limit.
@@ -48,17 +55,20 @@ final class RealTimeCapacity {
   /**
    * Returns whether another case can start now; may sample the CPU load.
    *
+   * @param running the number of running cases
+   * @param isSteady whether all their stores have started
    * @param canShare whether the running cases and the next one can all run side by side
    */
-  boolean tryAdmit(List<CaseRun> running, boolean canShare) {
-    if (fixedLimit.isPresent() || running.isEmpty()) {
-      return running.size() < fixedLimit.orElse(1);
+  boolean tryAdmit(int running, boolean isSteady, boolean canShare) {
+    if (fixedLimit.isPresent() || running == 0) {
+      return running < fixedLimit.orElse(1);
     }
-    boolean isSteady = running.stream().noneMatch(CaseRun::isStarting);
+
     if (clock.getAsLong() - sampledAt < SAMPLE_NANOS) {
       return false;
     }
     double load = cpuLoad.getAsDouble();
+    timeStart(isSteady);
     // A sample is meaningless if a cluster was starting during it.
     boolean hasCapacity =
         canShare
@@ -66,9 +76,25 @@ final class RealTimeCapacity {
             && wasSteady
             && load >= 0
             && load < CPU_LOAD_MAX
-            && running.size() < RUNS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors();
+            && running < runsMax();
     sampledAt = clock.getAsLong();
     wasSteady = isSteady && !hasCapacity;
+    if (hasCapacity) {
+      samplesOfCurrentStart = 0;
+    }
     return hasCapacity;
+  }
+
+  private void timeStart(boolean isOver) {
+    if (isOver) {
+      hasStartedQuickly |= samplesOfCurrentStart < SLOW_START_SAMPLES;
+    } else {
+      samplesOfCurrentStart++;
+    }
+  }
+
+  private int runsMax() {
+    return (hasStartedQuickly ? RUNS_PER_PROCESSOR : 1)
+        * Runtime.getRuntime().availableProcessors();
   }
 }

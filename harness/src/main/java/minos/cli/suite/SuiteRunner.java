@@ -51,6 +51,7 @@ final class SuiteRunner {
   private final List<Integer> pending = new ArrayList<>();
   private final Set<Symptom> toShrink = new HashSet<>();
   private final CaseAttempts caseAttempts;
+  private final LongerRuns longerRuns;
   private final Map<Integer, CaseReport> reports = new TreeMap<>();
   private final ParallelRuns<ActiveRun, CaseRunResult> pool = new ParallelRuns<>();
 
@@ -93,6 +94,7 @@ final class SuiteRunner {
     this.folder = folder;
     this.printer = printer;
     this.caseAttempts = new CaseAttempts(rules);
+    this.longerRuns = new LongerRuns(rules.suite().mustRun(), forecast);
     IntStream.range(0, rules.cases().size())
         .boxed()
         .sorted(
@@ -214,14 +216,13 @@ final class SuiteRunner {
     for (ActiveRun other : pool.activeJobs()) {
       canShare &= runFactory.runsSideBySide(rules.cases().get(other.index()));
     }
-    return rules
-        .capacity()
-        .tryAdmit(pool.activeJobs().stream().map(ActiveRun::run).toList(), canShare);
+    boolean isSteady = pool.activeJobs().stream().noneMatch(other -> other.run().isStarting());
+    return rules.capacity().tryAdmit(pool.activeJobs().size(), isSteady, canShare);
   }
 
   private boolean fitsBudget(SuiteCase testCase) {
     NightBudget budget = new NightBudget(rules.budget());
-    Duration end = elapsed().plus(forecast.estimate(testCase));
+    Duration end = elapsed().plus(longerRuns.timeNeeded(testCase));
     return testCase.replay().isPresent()
         ? budget.allowsReplay(elapsed(), end)
         : budget.allowsCase(end, toShrink.size());
@@ -248,15 +249,15 @@ final class SuiteRunner {
   }
 
   private List<Integer> casesToReplace(int index) {
-    LongerRuns longer = new LongerRuns(rules.suite().mustRun(), forecast);
+
     SuiteCase testCase = rules.cases().get(index);
-    int count = longer.casesToReplace(testCase);
+    int count = longerRuns.casesToReplace(testCase);
     while (count > 0 && !fitsBudget(LongerRuns.extended(testCase, count))) {
       count--;
     }
     return pending.stream()
         .filter(other -> caseAttempts.attempts(other).isEmpty() && !isBeingReplaced(other))
-        .filter(other -> longer.canReplace(testCase, rules.cases().get(other)))
+        .filter(other -> longerRuns.canReplace(testCase, rules.cases().get(other)))
         .limit(count)
         .toList();
   }

@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import minos.suite.SampleCases;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The number of cases in real time")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -21,22 +21,19 @@ class RealTimeCapacityTest {
   private static final long SECOND = 1_000_000_000;
   private long now;
   private double busy = 0.2;
-  private final List<CaseRun> one =
-      List.of(
-          new ProcessCaseRun(
-              SampleCases.real("a", 1),
-              List.of(),
-              Path.of("."),
-              "tcp://127.0.0.1:1",
-              Path.of("log")));
+
   private final RealTimeCapacity capacity =
       new RealTimeCapacity(OptionalInt.empty(), () -> busy, () -> now);
 
   private List<Boolean> answers(int seconds, boolean canShare) {
+    return answers(seconds, 1, /* isSteady= */ true, canShare);
+  }
+
+  private List<Boolean> answers(int seconds, int running, boolean isSteady, boolean canShare) {
     return IntStream.range(0, seconds)
         .mapToObj(second -> {
           now += SECOND;
-          return capacity.tryAdmit(one, canShare);
+          return capacity.tryAdmit(running, isSteady, canShare);
         })
         .toList();
   }
@@ -51,12 +48,24 @@ class RealTimeCapacityTest {
     assertEquals(List.of(false, false, false), answers(3, false));
     busy = 0.9;
     assertEquals(List.of(false, false, false), answers(3, true));
-    assertTrue(capacity.tryAdmit(List.of(), false));
+    assertTrue(capacity.tryAdmit(0, true, false));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "8, false"})
+  void exceeds_the_processors_only_for_a_store_that_starts_quickly(
+      int startSeconds, boolean exceeds) {
+    int processors = Runtime.getRuntime().availableProcessors();
+    answers(startSeconds, 1, /* isSteady= */ false, /* canShare= */ true);
+
+    assertEquals(
+        exceeds, answers(3, processors, /* isSteady= */ true, /* canShare= */ true).contains(true));
   }
 
   @Test
   void is_what_the_user_chose_whatever_the_load() {
-    assertTrue(new RealTimeCapacity(OptionalInt.of(2), () -> 1, () -> 0).tryAdmit(one, false));
-    assertFalse(new RealTimeCapacity(OptionalInt.of(1), () -> 0, () -> SECOND).tryAdmit(one, true));
+    assertTrue(new RealTimeCapacity(OptionalInt.of(2), () -> 1, () -> 0).tryAdmit(1, true, false));
+    assertFalse(
+        new RealTimeCapacity(OptionalInt.of(1), () -> 0, () -> SECOND).tryAdmit(1, true, true));
   }
 }
