@@ -62,6 +62,7 @@ final class JraftStateMachine extends StateMachineAdapter {
       done.run(new Status(RaftError.EIO, "cannot save the map: %s", e));
       return;
     }
+    System.out.println("saved snapshot " + writer.getPath());
     done.run(writer.addFile(FILE) ? Status.OK() : new Status(RaftError.EIO, "cannot add the map"));
   }
 
