@@ -153,7 +153,7 @@ final class GrpcConnection {
     return metadata;
   }
 
-  /** Shuts down after the running calls have ended; each call has a deadline. */
+  /** Shuts down after the running calls have ended; each caller cancels its call at its timeout. */
   void shutDownGracefully() {
     channel.shutdown();
   }
