@@ -26,6 +26,7 @@ public final class SideClient implements AutoCloseable {
 
   private final Source source;
   private @Nullable Client client;
+  private int process;
   private boolean closed;
 
   /** Opens side clients for one cluster, and numbers their operations. */
@@ -73,10 +74,11 @@ public final class SideClient implements AutoCloseable {
     Call call = new Call(done);
     try {
       if (client == null) {
-        client = source.cluster.open(source.nextProcess++);
+        process = source.nextProcess++;
+        client = source.cluster.open(process);
       }
       client.invoke(
-          NodeSwitches.routeTo(node, request).op(source.nextIndex++, 0, source.nextProcess),
+          NodeSwitches.routeTo(node, request).op(source.nextIndex++, 0, process),
           completion -> source.time.after(0, () -> call.end(completion)));
     } catch (ClientContractViolationException e) {
       source.time.after(0, () -> call.giveUp(String.valueOf(e.getMessage())));
