@@ -76,7 +76,10 @@ public final class MarkdownSummary {
     if (!rows.isEmpty()) {
       addTable("| | finding | nights | commits | next |\n|---|---|---|---|---|\n", rows);
     }
-    report.findingSummary().warnings().forEach(warning -> add("\n⚠️ " + code(warning) + "\n"));
+    report
+        .findingSummary()
+        .warnings()
+        .forEach(warning -> add("\n⚠️ " + code(truncate(warning)) + "\n"));
   }
 
   private static String row(TrackedFinding finding, SuiteReport report) {
@@ -90,7 +93,7 @@ public final class MarkdownSummary {
         .formatted(
             finding.status().label(),
             finding.fingerprint(),
-            code(findingText.title(report)),
+            code(truncate(findingText.title(report))),
             code(findingText.sparkline()),
             findingText.rate(),
             escape(findingText.commitRange()),
@@ -221,9 +224,12 @@ public final class MarkdownSummary {
         .replaceAll("\\s+", " ");
   }
 
-  /** Formats text as code, even if it contains backticks. */
+  /**
+   * Formats text as code, even if it contains backticks. Does not truncate: a command must stay
+   * whole.
+   */
   static String code(String value) {
-    String text = truncate(value).replace("|", "\\|").replaceAll("\\s+", " ");
+    String text = value.replace("|", "\\|").replaceAll("\\s+", " ");
     String fence = "`";
     while (text.contains(fence)) {
       fence += "`";

@@ -244,6 +244,8 @@ class SuiteReportFormatsTest {
     assertEquals("`minos run`", MarkdownSummary.code("minos run"));
     assertEquals("``run --program 'a`b'``", MarkdownSummary.code("run --program 'a`b'"));
     assertEquals("`` run a` ``", MarkdownSummary.code("run a`"));
+    String longCommand = "minos run --program " + "folder/".repeat(60) + "minos.yaml --seed 7";
+    assertEquals("`" + longCommand + "`", MarkdownSummary.code(longCommand));
   }
 
   @Test
