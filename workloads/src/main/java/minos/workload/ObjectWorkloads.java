@@ -125,7 +125,7 @@ public final class ObjectWorkloads {
       new DeclaredWorkload(
           "lock",
           "a few locks with fencing tokens: acquire, release, read",
-          options -> LockOperationGenerator.of(options, /* reads= */ 0.3),
+          options -> LockOperationGenerator.of(options, /* readFraction= */ 0.3),
           options ->
               Generators.each(
                   LongStream.range(0, options.keys())

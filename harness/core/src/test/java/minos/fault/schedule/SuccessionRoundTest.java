@@ -47,7 +47,7 @@ class SuccessionRoundTest {
       List<String> present =
           lengths.keySet().stream()
               .filter(node -> !away.contains(node))
-              .sorted(Comparator.comparing(this::length).reversed())
+              .sorted(Comparator.comparingInt(this::length).reversed())
               .toList();
       assertTrue(2 * present.size() > lengths.size(), "it waits for a write without a majority");
       if (away.contains(leader)) {
