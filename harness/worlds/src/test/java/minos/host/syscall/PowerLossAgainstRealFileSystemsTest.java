@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Makes random calls under a supervisor and on real file systems, and cuts the power of all. For
  * more or other sequences, use {@code -Dsequences=1000 -Dseed=5000}.
  */
-@Tag("long")
+// Not beside the long tests: its mount namespaces would keep their loop disks from being unmounted.
+@Tag("computing")
 @DisplayName("The model of a power loss")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class PowerLossAgainstRealFileSystemsTest {
