@@ -51,6 +51,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private int nextFreeId;
 
   private final boolean isOpaque;
+  private final ReadLikelihood readLikelihood;
   private DenseNumbering transitionIds = new DenseNumbering();
 
   /** The resulting state of each cached transition. */
@@ -74,6 +75,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
     this.kinds = kinds;
     this.observedStrings = observedStrings;
     this.isOpaque = !Models.isBuiltIn(model);
+    this.readLikelihood = new ReadLikelihood(isOpaque ? kinds : List.of());
     this.onlyReads = new boolean[kinds.size()];
     this.overwrites = new boolean[kinds.size()];
     for (int kind = 0; kind < onlyReads.length; kind++) {
@@ -111,6 +113,9 @@ final class MemoizedTransitions<S> implements StateTransitions {
     int next = ILLEGAL;
     if (after != null) {
       next = after.equals(before) ? state : intern(after); // saves the hash for most reads
+      if (isOpaque) {
+        readLikelihood.recordLegalStep(kind, next != state);
+      }
     }
     if (transitionIds.size() == targets.length) {
       targets = Arrays.copyOf(targets, 2 * targets.length);
@@ -127,6 +132,11 @@ final class MemoizedTransitions<S> implements StateTransitions {
   @Override
   public boolean isOpaque() {
     return isOpaque;
+  }
+
+  @Override
+  public boolean isLikelyRead(int kind) {
+    return onlyReads[kind] || (isOpaque && readLikelihood.isLikelyRead(kind));
   }
 
   @Override

@@ -25,6 +25,14 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   boolean onlyReads(int kind);
 
   /**
+   * Whether similar calls have often left the state unchanged. The answer may change during a
+   * search, so it must affect only the speed.
+   */
+  default boolean isLikelyRead(int kind) {
+    return onlyReads(kind);
+  }
+
+  /**
    * Whether calls of this kind are always possible and lead to the same state from every state, as
    * writes do. Does not depend on the other calls.
    */

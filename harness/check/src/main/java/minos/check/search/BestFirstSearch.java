@@ -23,6 +23,12 @@ final class BestFirstSearch {
 
   private static final int OLD_CRASH_PENALTY = 48;
 
+  /**
+   * The penalty for each open call that another one overtakes. So a dead end first leads to one
+   * swap at each of the last few returns, and only then to all orders at the last one.
+   */
+  private static final int REORDER_PENALTY = 8;
+
   /** For how many events a call of unknown outcome is recent. */
   private static final int RECENT_EVENTS = 128;
 
@@ -61,15 +67,17 @@ final class BestFirstSearch {
    *
    * @param entry the index of the configuration in {@link #seen}
    * @param from the index of the first call to try
-   * @param score the position, minus all penalties including this choice's
+   * @param score the position, minus the penalties for calls of unknown outcome, including this
+   *     choice's
+   * @param detour the penalties for reordered calls since the search last got further
    */
-  private record Task(int entry, int position, Choice choice, int from, int score, int serial)
+  private record Task(
+      int entry, int position, Choice choice, int from, int score, int detour, int serial)
       implements Comparable<Task> {
     @Override
     public int compareTo(Task other) {
-      return score != other.score
-          ? Integer.compare(other.score, score)
-          : Integer.compare(other.serial, serial);
+      int byPriority = Integer.compare(other.score - other.detour, score - detour);
+      return byPriority != 0 ? byPriority : Integer.compare(other.serial, serial);
     }
   }
 
@@ -101,7 +109,7 @@ final class BestFirstSearch {
     int firstReturn = nextReturn(0);
     for (long[] start : first) {
       System.arraycopy(start, 0, current, 0, current.length);
-      if (advance(firstReturn, 0)) {
+      if (advance(firstReturn, 0, 0)) {
         return new SearchResult.Linearizable();
       }
     }
@@ -118,7 +126,7 @@ final class BestFirstSearch {
       Task task = tasks.remove();
       if (seen.isLive(task.entry())
           && tryNextChoice(task)
-          && advance(position, task.position() - task.score())) {
+          && advance(position, task.position() - task.score(), task.detour())) {
         return new SearchResult.Linearizable();
       }
     }
@@ -134,7 +142,7 @@ final class BestFirstSearch {
    * Advances over returns as far as possible, and queues a task wherever there is a choice. Returns
    * true at the end of the history.
    */
-  private boolean advance(int from, int totalPenalty) {
+  private boolean advance(int from, int crashPenalty, int detour) {
     for (int at = from; at < calls.events().length; at = nextReturn(at + 1)) {
       goTo(at);
       moves.normalize(current);
@@ -144,7 +152,15 @@ final class BestFirstSearch {
         if (entry < 0) {
           return false;
         }
-        tasks.add(new Task(entry, at, Choice.OPEN, 0, at - totalPenalty, nextSerial++));
+        tasks.add(
+            new Task(
+                entry,
+                at,
+                Choice.OPEN,
+                0,
+                at - crashPenalty,
+                at > furthestReturn ? 0 : detour,
+                nextSerial++));
       }
       if (!mayReturn) {
         noteDeadEnd();
@@ -177,7 +193,9 @@ final class BestFirstSearch {
     int count = choice == Choice.OPEN ? moves.open().size() : moves.crashed().candidates();
     for (int i = task.from(); i < count; i++) {
       if (choice == Choice.OPEN ? tryOpenCall(i) : tryCrashedCall(count - 1 - i, choice)) {
-        tasks.add(new Task(task.entry(), position, choice, i + 1, task.score(), nextSerial++));
+        int detour = task.detour() + (choice == Choice.OPEN ? REORDER_PENALTY : 0);
+        tasks.add(
+            new Task(task.entry(), position, choice, i + 1, task.score(), detour, nextSerial++));
         return true;
       }
     }
@@ -190,6 +208,7 @@ final class BestFirstSearch {
               next,
               0,
               task.score() + choice.penalty - next.penalty,
+              task.detour(),
               nextSerial++));
     }
     return false;

@@ -263,8 +263,11 @@ final class FrontierSearch {
   private void advanceByCrashedCalls() {
     for (int i = 0; i < moves.crashed().candidates(); i++) {
       int kind = moves.crashed().candidates(i);
+      if (!moves.isNextCrashed(current, kind)) {
+        continue;
+      }
       int state = transitions.step(SearchMoves.state(current), kind);
-      if (state != StateTransitions.ILLEGAL && moves.isNextCrashed(current, kind)) {
+      if (state != StateTransitions.ILLEGAL) {
         System.arraycopy(current, 0, successor, 0, current.length);
         moves.linearizeCrashed(successor, kind, state);
         addConfiguration(successor, enablesReturn());

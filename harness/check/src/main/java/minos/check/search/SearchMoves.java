@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Any open write may have taken effect, unread, just before another write. So linearizing a
  * write settles all open writes: each may return, and until then may still be linearized.
  *
- * <p>A user's model does not say which calls only read. There, a call is settled as soon as it
- * would not change the state. Like a write, it may still be linearized until it returns: a put of
- * the current value would change a later state.
+ * <p>A user's model does not say which calls only read. There, a likely read is settled as soon as
+ * it would not change the state. Like a write, it may still be linearized until it returns: a put
+ * of the current value would change a later state.
  *
  * <p>This file is long because it hides the bit layout, and most moves change several parts at
  * once.
@@ -243,15 +243,35 @@ final class SearchMoves {
   private boolean actsAsRead(int state, int kind) {
     return isEager(kind)
         ? transitions.step(state, kind) != StateTransitions.ILLEGAL
-        : mayApplyAfterSettling[kind] && transitions.step(state, kind) == state;
+        : mayApplyAfterSettling[kind]
+            && transitions.isLikelyRead(kind)
+            && transitions.step(state, kind) == state;
+  }
+
+  /** Requests the steps of the likely reads, and of the update that the search will try first. */
+  private void prefetch(long[] configuration) {
+    int firstUpdate = firstUnsettledUpdate(configuration);
+    transitions.prefetch(
+        state(configuration),
+        open.size(),
+        i -> {
+          boolean isNeeded = i == firstUpdate || transitions.isLikelyRead(open.kind(i));
+          return isNeeded && !isSettled(configuration, open.slot(i)) ? open.kind(i) : -1;
+        });
+  }
+
+  private int firstUnsettledUpdate(long[] configuration) {
+    for (int i = 0; i < open.size(); i++) {
+      if (!isSettled(configuration, open.slot(i)) && !transitions.isLikelyRead(open.kind(i))) {
+        return i;
+      }
+    }
+    return -1;
   }
 
   private void linearizeReads(long[] configuration) {
     if (transitions.isOpaque()) {
-      transitions.prefetch(
-          state(configuration),
-          open.size(),
-          i -> isSettled(configuration, open.slot(i)) ? -1 : open.kind(i));
+      prefetch(configuration);
     }
     for (int i = 0; i < open.size(); i++) {
       int slot = open.slot(i);

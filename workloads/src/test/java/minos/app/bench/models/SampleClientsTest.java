@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import minos.check.Limits;
 import minos.check.Validity;
 import minos.history.History;
 import minos.history.Operation;
 import minos.library.LinearizabilityCheck;
+import minos.model.Model;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,6 +34,27 @@ class SampleClientsTest {
             object.model(), history, new Limits(Duration.ofMinutes(1), 32 << 20));
 
     assertEquals(Validity.VALID, check.verdict().validity(), check.toString());
+  }
+
+  @ParameterizedTest
+  @MethodSource("objects")
+  <S> void needs_few_steps_of_the_model_for_each_operation(SampleObject<S> object) {
+    AtomicInteger steps = new AtomicInteger();
+    Model<S> model = object.model();
+    Model<S> counting =
+        Model.of(
+            "counting",
+            model::initial,
+            (state, call) -> {
+              steps.incrementAndGet();
+              return model.step(state, call);
+            });
+
+    LinearizabilityCheck check =
+        LinearizabilityCheck.of(counting, new SampleClients(2_500, 8, 0, false, 1).history(object));
+
+    assertEquals(Validity.VALID, check.verdict().validity());
+    assertTrue(steps.get() < 5 * 2_500, steps + " steps");
   }
 
   @ParameterizedTest

@@ -1,0 +1,42 @@
+package minos.check.calls;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import minos.model.Call;
+
+/**
+ * Learns which calls of a user's model tend to leave the state unchanged. It groups calls by their
+ * function and a boolean result, since a transfer that returns {@code false} usually acts as a
+ * read.
+ */
+final class ReadLikelihood {
+  /** A group counts as updates once it has this many changes for each step without a change. */
+  private static final int CHANGES_PER_READ = 8;
+
+  private final int[] groupOfKind;
+
+  /** For each group: its changes, minus CHANGES_PER_READ for each step without a change. */
+  private final long[] excessChanges;
+
+  ReadLikelihood(List<Call> kinds) {
+    Map<String, Integer> groups = new HashMap<>();
+    groupOfKind = new int[kinds.size()];
+    for (int kind = 0; kind < groupOfKind.length; kind++) {
+      Call call = kinds.get(kind);
+      String group = call.result() instanceof Boolean result ? call.f() + " " + result : call.f();
+      groups.putIfAbsent(group, groups.size());
+      groupOfKind[kind] = Objects.requireNonNull(groups.get(group));
+    }
+    excessChanges = new long[groups.size()];
+  }
+
+  void recordLegalStep(int kind, boolean changedState) {
+    excessChanges[groupOfKind[kind]] += changedState ? 1 : -CHANGES_PER_READ;
+  }
+
+  boolean isLikelyRead(int kind) {
+    return excessChanges[groupOfKind[kind]] < CHANGES_PER_READ;
+  }
+}
