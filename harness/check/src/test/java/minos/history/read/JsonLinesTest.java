@@ -335,4 +335,10 @@ class JsonLinesTest {
     return String.valueOf(
         assertThrows(MalformedHistoryException.class, () -> read(text)).getMessage());
   }
+
+  @Test
+  void may_name_an_operation_by_a_keyword_in_any_line() throws Exception {
+    String lines = INVOKE + OK + INVOKE.replace("\"index\":0", "\"index\":2");
+    assertEquals(read(lines), read(lines.replace("write", ":write")));
+  }
 }

@@ -67,7 +67,7 @@ final class FastJsonParser {
             time = assembler.numbering().clampTimeIfClose(scanner.readUnsigned());
         case FastScanner.PROCESS -> process = scanner.readUnsigned();
         case FastScanner.TYPE -> type = type();
-        case FastScanner.F -> f = nonEmptyString();
+        case FastScanner.F -> f = operationName();
         case FastScanner.KEY -> key = value(FastScanner.DEPTH_MAX);
         case FastScanner.VALUE -> value = value(FastScanner.DEPTH_MAX);
         case EXTRA_FIELD -> extra = extraFieldMap();
@@ -189,11 +189,11 @@ final class FastJsonParser {
     return scanner.endList(start);
   }
 
-  /** Reads a string that is not empty. */
-  private int nonEmptyString() {
+  /** Leaves an empty name, and a keyword such as {@code ":read"}, to the general parser. */
+  private int operationName() {
     int start = scanner.at;
     int valueId = scanner.readString();
-    scanner.isPlain &= scanner.at > start + 2;
+    scanner.isPlain &= scanner.at > start + 2 && scanner.bytes[start + 1] != ':';
     return valueId;
   }
 }
