@@ -34,7 +34,9 @@ public final class UrlPath {
         bytes.put((byte) (high * 16 + low));
         i += 2;
       } else {
-        bytes.put(String.valueOf(c).getBytes(StandardCharsets.UTF_8));
+        String character = Character.toString(text.codePointAt(i));
+        bytes.put(character.getBytes(StandardCharsets.UTF_8));
+        i += character.length() - 1;
       }
     }
     try {
