@@ -60,6 +60,10 @@ final class DeadlineStream extends FilterInputStream {
    */
   @Override
   public int read(byte[] bytes, int from, int length) throws IOException {
+    // One read past the deadline is allowed, since it may be Minos that is late.
+    if (lastReadNanos > deadlineNanos) {
+      throw new SocketTimeoutException("Read timed out");
+    }
     socket.setSoTimeout((int) Math.max(1, (deadlineNanos - clock.nanos()) / 1_000_000));
     int count = in.read(bytes, from, length);
     lastReadNanos = clock.nanos();
