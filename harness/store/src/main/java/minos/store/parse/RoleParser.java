@@ -97,7 +97,7 @@ record RoleParser(
       rolePlaceholders.addAll(placeholders.ofRole(draft.name, draft.fields.has("member")));
       int count =
           nodeCount(draft, draft.name.equals(clientRoles.getFirst()))
-              .orElse(Math.max(1, draft.services.size()));
+              .orElse(Math.max(1, compose.instances(draft.services, OptionalInt.empty()).size()));
       Deployment.nodeNames(nodesSoFar + 1, count).stream()
           .flatMap(placeholders::ofNode)
           .forEach(rolePlaceholders::add);

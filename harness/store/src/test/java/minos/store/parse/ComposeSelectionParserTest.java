@@ -88,4 +88,16 @@ class ComposeSelectionParserTest {
     return StoreDescriptionParser.read(
         Files.writeString(folder.resolve("store.yaml"), keys + REQUESTS));
   }
+
+  @Test
+  void has_placeholders_for_each_replica_of_a_service() throws Exception {
+    Files.writeString(
+        folder.resolve("replicas.yml"),
+        "services: {db: {image: a, ports: ['7000'], deploy: {replicas: 3}}}");
+
+    StoreDescription store =
+        read("compose: replicas.yml\nroles: {db: {ready: {command: 'ping {n3.address}'}}}");
+
+    assertEquals(3, store.mainRole().services().size());
+  }
 }
