@@ -8,13 +8,22 @@ import minos.node.json.JsonFields;
 /** The keys and values of a Maelstrom node, stored as raw JSON strings. */
 final class MaelstromKvState {
   private static final int NOT_SUPPORTED = 10;
+  private static final int MALFORMED_REQUEST = 12;
   private static final int KEY_DOES_NOT_EXIST = 20;
   private static final int PRECONDITION_FAILED = 22;
 
   private final Map<String, String> values = new HashMap<>();
 
-  /** Executes a request. */
+  /** Executes a request. It is already committed, so a missing field must not stop the node. */
   MaelstromReply execute(JsonFields request) {
+    try {
+      return dispatch(request);
+    } catch (IllegalArgumentException e) {
+      return MaelstromReply.error(MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private MaelstromReply dispatch(JsonFields request) {
     return switch (request.string("type")) {
       case "read" -> read(request.json("key"));
       case "write" -> {

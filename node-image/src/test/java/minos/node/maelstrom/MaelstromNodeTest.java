@@ -112,6 +112,17 @@ class MaelstromNodeTest {
   }
 
   @Test
+  void keeps_serving_after_a_request_without_a_key() {
+    ask("n1", 1, "\"type\":\"read\"");
+    pass(100);
+    ask("n1", 2, "\"type\":\"write\",\"key\":7,\"value\":1");
+    pass(100);
+
+    assertTrue(answers.getFirst().contains("\"code\":12"), answers::toString);
+    assertTrue(answers.getLast().contains("write_ok"), answers::toString);
+  }
+
+  @Test
   void refuses_what_is_no_message() {
     MaelstromNode node = Objects.requireNonNull(nodes.get("n1"));
 
