@@ -6,10 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import minos.check.knossos.Knossos;
@@ -215,14 +213,13 @@ public final class SuiteCommand implements Callable<Integer> {
 
   private void list(SuitePlan plan, CaseParser parser) throws BadArguments {
     CasePrerequisiteCheck prerequisites = new CasePrerequisiteCheck(parser);
-    Map<String, Integer> skipCounts = new TreeMap<>();
+    List<String> skipReasons = new ArrayList<>();
     for (SuiteCase testCase : plan.cases()) {
       Optional<String> obstacle =
           storeOptions.isSet() ? prerequisites.whyUnavailable(testCase) : Optional.empty();
-      obstacle.ifPresentOrElse(
-          why -> skipCounts.merge(why, 1, Integer::sum), () -> console.say(testCase.command()));
+      obstacle.ifPresentOrElse(skipReasons::add, () -> console.say(testCase.command()));
     }
-    skipCounts.forEach((why, count) -> console.complain("skipped " + count + ": " + why));
+    SkipLines.of(skipReasons).forEach(console::complain);
   }
 
   private void validateEngines() throws BadArguments {

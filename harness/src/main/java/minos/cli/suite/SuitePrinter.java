@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import minos.cli.Console;
 import minos.report.Paint;
 import minos.report.terminal.TerminalReport;
@@ -107,7 +106,8 @@ final class SuitePrinter {
     }
     printNextSteps(report);
     report.problems().forEach(problem -> console.say("problem: " + Paint.harmless(problem)));
-    countSkipReasons(report).forEach((why, count) -> console.say("skipped " + count + ": " + why));
+    SkipLines.of(report.skippedCases().stream().map(CaseReport::reason).toList())
+        .forEach(console::say);
     report
         .notTested()
         .forEach((store, entries) ->
@@ -180,14 +180,6 @@ final class SuitePrinter {
 
   void warnNotShrunk(String why) {
     console.complain("warning: cannot shrink that run: " + why);
-  }
-
-  private static Map<String, Integer> countSkipReasons(SuiteReport report) {
-    Map<String, Integer> reasons = new TreeMap<>();
-    report
-        .skippedCases()
-        .forEach(each -> reasons.merge(Paint.harmless(each.reason()), 1, Integer::sum));
-    return reasons;
   }
 
   private static String name(SuiteCase testCase) {
