@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 @DisplayName("A store that is no special program")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -43,7 +45,7 @@ class DescribedStoreSystemTest {
   /** Alone, since it looks at all child processes. */
   @Test
   @Tag("docker")
-  @Tag("alone")
+  @ResourceLock(Resources.GLOBAL)
   void that_does_not_start_in_containers_leaves_nothing_of_its_clients() throws Exception {
     String file = file("build: .\nclient: python3 client.py\noperations: [read, write]\n");
     Path unused = Files.writeString(folder.resolve("Dockerfile"), "FROM scratch\nCOPY none /\n");
