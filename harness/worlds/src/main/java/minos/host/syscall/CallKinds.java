@@ -17,7 +17,10 @@ import minos.time.RealTime;
  * pattern, such as {@code fsync *.wal after write}. Thread-safe.
  */
 public final class CallKinds {
-  private static final Pattern NUMBER = Pattern.compile("(?<=tmp)\\w{6,}|[0-9a-f]{8,}|\\d+");
+  /** The parts of a file name that vary: a UUID, a random suffix, or a number. */
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}|(?<=tmp)\\w{6,}|[0-9a-f]{8,}|\\d+");
 
   /**
    * Beyond this many patterns, all new file names, such as random names, share the pattern {@code

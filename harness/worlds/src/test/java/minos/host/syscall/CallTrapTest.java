@@ -42,4 +42,12 @@ class CallTrapTest {
 
     assertTrue(kinds.armedChance(ofElection, fault, 1) > 3 * kinds.armedChance(routine, fault, 1));
   }
+
+  @Test
+  void sees_one_kind_of_call_in_folders_that_are_named_by_random_uuids() {
+    Path file = Path.of("snapshot-3f2b8c1e-bf07-4d2a-a9dd-0c5e7a1b9f44/data");
+
+    assertEquals(
+        "write snapshot-*/data", new CallKinds().count("write", file, new HashMap<>(), false));
+  }
 }
