@@ -12,6 +12,8 @@ final class StoreHttpServer {
   private StoreHttpServer() {}
 
   static void start(String address, String port, Store store) throws IOException {
+    // Otherwise the body of each response waits up to 40 ms for the ACK of its headers.
+    System.setProperty("sun.net.httpserver.nodelay", "true");
     HttpServer http = HttpServer.create(new InetSocketAddress(address, Integer.parseInt(port)), 0);
     http.setExecutor(Executors.newCachedThreadPool());
     http.createContext(

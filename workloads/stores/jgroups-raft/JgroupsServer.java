@@ -15,8 +15,8 @@ public final class JgroupsServer {
             diag.enabled="false"/>
         <TCPPING initial_hosts="%s" port_range="0"/>
         <MERGE3 min_interval="1000" max_interval="3000"/>
-        <FD_ALL3 timeout="8000" interval="1000"/>
-        <VERIFY_SUSPECT timeout="1500"/>
+        <FD_ALL3 timeout="3000" interval="500"/>
+        <VERIFY_SUSPECT timeout="500"/>
         <pbcast.NAKACK2 use_mcast_xmit="false"/>
         <UNICAST3/>
         <pbcast.STABLE/>

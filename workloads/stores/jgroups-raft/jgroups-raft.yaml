@@ -10,7 +10,7 @@ ports: [client, peer]
 member: "{id}={address}:{peer.link}"
 start: {within: 90s}
 restart: {expected: view with duplicate members} # if it is back before the others have missed it
-takeover: 20s
+takeover: 12s
 # A server that joins during the election may not learn who leads until somebody writes:
 # https://github.com/jgroups-extras/jgroups-raft/issues/253
 ready: {http: "PUT http://{address}:{client}/write/ready/1"}

@@ -77,10 +77,10 @@ public final class RatisServer {
     RaftServerConfigKeys.Rpc.setTimeoutMin(settings, TimeDuration.ONE_SECOND);
     RaftServerConfigKeys.Rpc.setTimeoutMax(settings, TimeDuration.ONE_SECOND.multiply(2));
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(settings, true);
-    RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(settings, 500);
+    RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(settings, 200);
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(settings, true);
     RaftServerConfigKeys.Log.setPurgeGap(settings, 100);
-    RaftServerConfigKeys.Log.setSegmentSizeMax(settings, SizeInBytes.valueOf("256KB"));
+    RaftServerConfigKeys.Log.setSegmentSizeMax(settings, SizeInBytes.valueOf("8KB"));
     return settings;
   }
 

@@ -8,6 +8,7 @@ ports: [client, peer]
 member: "{id}={address}:{peer}"
 start: {within: 90s}
 takeover: 10s
+promises: {empty-disk: true} # see RATIS-1995
 ready: {http: "GET http://{address}:{client}/read/0"}
 leads: {http: "GET http://{address}:{client}/leads", ok: {status: 200, has: "true"}}
 state: {http: "GET http://{address}:{client}/state"}

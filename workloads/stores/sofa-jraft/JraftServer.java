@@ -5,8 +5,13 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.rocksdb.util.Environment;
 
 /**
  * JraftServer ADDRESS HTTP-PORT PORT FOLDER ADDRESS:PORT,...: a server that performs /read/KEY,
@@ -29,11 +34,22 @@ public final class JraftServer {
 
   public static void main(String[] args) {
     try {
+      unpackRocksDb(Path.of(args[3]));
       JraftServer server = new JraftServer(args[0] + ":" + args[2], args[3], args[4]);
       StoreHttpServer.start(args[0], args[1], server::perform);
     } catch (Throwable e) {
       e.printStackTrace();
       Runtime.getRuntime().halt(1); // its threads would keep the process alive
+    }
+  }
+
+  /** Otherwise RocksDB unpacks its library into /tmp at each start, and a kill leaves it there. */
+  private static void unpackRocksDb(Path folder) throws IOException {
+    String name = Environment.getJniLibraryFileName("rocksdb");
+    if (!Files.exists(folder.resolve(name))) {
+      try (InputStream library = ClassLoader.getSystemResourceAsStream(name)) {
+        Files.copy(library, folder.resolve(name));
+      }
     }
   }
 

@@ -1,12 +1,11 @@
 # SOFAJRaft: a map as its state machine, with reads by read index.
 name: SOFAJRaft
 build: .
-# Its RPC library would log to the home folder, and each killed server would leave a copy of RocksDB's library in /tmp.
+# Its RPC library would log to the home folder.
 command: >-
   java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsofa.middleware.log.disable=true
   --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
-  -cp lib:lib/* JraftServer {address} {client} {peer} {data} {members}
-environment: {ROCKSDB_SHAREDLIB_DIR: "{data}"}
+  -Djava.library.path={data} -cp lib:lib/* JraftServer {address} {client} {peer} {data} {members}
 ports: [client, peer]
 member: "{address}:{peer}"
 start: {within: 90s}

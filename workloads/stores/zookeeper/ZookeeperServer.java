@@ -1,5 +1,6 @@
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 /**
  * ZookeeperServer ADDRESS HTTP-PORT PORT FOLDER: a server with the settings in FOLDER/zoo.cfg, and
  * clients of it that perform /read/KEY, /sync-read/KEY, /log-read/KEY, /write/KEY/VALUE,
- * /cas/KEY/OLD/NEW, /add/MEMBER and /remove/ID. The key "config" has the members.
+ * /cas/KEY/OLD/NEW, /add/MEMBER, /remove/ID and /status. The key "config" has the members.
  */
 public final class ZookeeperServer {
   private static final int ANY_VERSION = -1;
@@ -36,8 +37,21 @@ public final class ZookeeperServer {
   private static void start(String[] args) throws Exception {
     String server = args[0] + ":" + args[2];
     StoreHttpServer.start(
-        args[0], args[1], request -> perform(session(request[0], server), request));
+        args[0],
+        args[1],
+        request ->
+            request[0].equals("status")
+                ? status(args[0], args[2])
+                : perform(session(request[0], server), request));
     QuorumPeerMain.main(new String[] {args[3] + "/zoo.cfg"});
+  }
+
+  private static String status(String address, String port) throws IOException {
+    try (Socket socket = new Socket(address, Integer.parseInt(port))) {
+      socket.setSoTimeout(1000);
+      socket.getOutputStream().write("srvr".getBytes());
+      return new String(socket.getInputStream().readAllBytes());
+    }
   }
 
   /** A session that expired, as after a pause of the server, never works again. */

@@ -30,7 +30,7 @@ ready: {http: "GET http://{address}:{http}/{var.read}/0"}
 read: {http: "GET http://{address}:{http}/{var.read}/{key}"}
 write: {http: "PUT http://{address}:{http}/write/{key}/{value}"}
 cas: {http: "PUT http://{address}:{http}/cas/{key}/{old}/{new}", fail: {status: 200, has: "false|null"}}
-leads: {command: "bash -c 'exec 3<>/dev/tcp/{address}/{client} && echo srvr >&3 && grep -m 1 Mode <&3'", ok: {has: "leader|standalone"}}
+leads: {http: "GET http://{address}:{http}/status", ok: {status: 200, has: "Mode: (leader|standalone)"}}
 state: {http: "GET http://{address}:{http}/read/{key}"}
 members:
   add: {http: "PUT http://{address}:{http}/add/{member}"}
