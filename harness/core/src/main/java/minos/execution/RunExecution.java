@@ -97,7 +97,7 @@ public final class RunExecution {
         FinishedRun finished = checkPhase.checkAndStore(folder, loadResult);
         // Even after a failure: the suite fails anyway, and later runs should try other faults.
         memory.addTested(finished.faults());
-        memory.addFatalCalls(finished.faults());
+        memory.addOutcome(finished.faults(), !finished.outcome().findings().isEmpty());
         if (finished.outcome().findings().isEmpty() && Files.exists(folder.dataFolder())) {
           Folders.deleteTemporary(folder.dataFolder());
         }

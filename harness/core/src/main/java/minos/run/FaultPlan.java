@@ -3,6 +3,7 @@ package minos.run;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import minos.fault.ExcludedFaults;
 import minos.fault.FaultSupport;
 import minos.fault.FaultType;
@@ -63,6 +64,13 @@ public record FaultPlan(
    */
   public Set<FaultType> skippableTypes() {
     return needsEachKind ? Set.of() : memory.testedTypes();
+  }
+
+  /** Draws the skippable types that this run avoids; see {@link SuspectFaults}. */
+  public Set<FaultType> drawAvoidedTypes() {
+    return memory.drawSuspectTypes(seed.child("avoided")).stream()
+        .filter(skippableTypes()::contains)
+        .collect(Collectors.toSet());
   }
 
   /** Whether faults are drawn during the run, in reaction to the store. */

@@ -5,12 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import minos.cluster.Node;
 import minos.cluster.World;
 import minos.fault.FaultRecord;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.fault.Situation;
+import minos.generate.Seed;
 
 /**
  * What the runs of one store have tested and learned. A suite's runs share it, so that each focuses
@@ -22,6 +24,7 @@ public final class StoreMemory {
 
   private final Map<String, Integer> callHits = new ConcurrentHashMap<>();
   private final Map<Situation, Integer> situations = new ConcurrentHashMap<>();
+  private final SuspectFaults suspects = new SuspectFaults();
   private final Set<FaultType> testedTypes = ConcurrentHashMap.newKeySet();
   private final Map<ProbedSetup, BallastLimits> ballastLimits = new ConcurrentHashMap<>();
 
@@ -51,10 +54,16 @@ public final class StoreMemory {
   }
 
   /**
-   * Makes later runs avoid the system calls after which a server did not restart; that bug would
-   * end most runs, and hide all others.
+   * Makes later runs avoid the fault types of failed runs, and the system calls after which a
+   * server did not restart; one bug would end most runs, and hide all others.
    */
-  public void addFatalCalls(List<FaultRecord> faults) {
+  public void addOutcome(List<FaultRecord> faults, boolean hasFindings) {
+    suspects.addRun(
+        faults.stream()
+            .filter(FaultRecord::proven)
+            .map(it -> it.fault().type())
+            .collect(Collectors.toSet()),
+        hasFindings);
     for (FaultRecord fault : faults) {
       FaultValue value = fault.value();
       if (value != null && fault.proven() && !fault.errors().isEmpty()) {
@@ -63,6 +72,10 @@ public final class StoreMemory {
             .forEach(point -> callHits.merge(point.kind(), FATAL_CALL_HITS, Integer::sum));
       }
     }
+  }
+
+  Set<FaultType> drawSuspectTypes(Seed seed) {
+    return suspects.draw(seed);
   }
 
   public Set<FaultType> testedTypes() {

@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import minos.fault.BuiltInFaultType;
+import minos.fault.Fault;
 import minos.fault.FaultType;
 import minos.generate.Seed;
 
@@ -47,8 +49,25 @@ final class DenseFaults {
     FaultType drawn = seed.pick(weighted);
     untested.removeIf(type -> type.family() == drawn.family());
     if (drawn.isNodePartition()) {
-      types.replaceAll(type -> type.isNodePartition() ? drawn : type);
+      partitionOnlyBy(drawn);
     }
     return Optional.of(drawn);
+  }
+
+  /**
+   * Leaves out pauses, and makes all partitions reset their connections, so that the store need not
+   * wait for a timeout. Does nothing while such an outage is untested.
+   */
+  void avoidSilentOutages() {
+    Predicate<FaultType> isPause = type -> type.family() == Fault.Family.PAUSE;
+    if (types.contains(BuiltInFaultType.PARTITION_REJECT)
+        && !hasUntested(isPause.or(FaultType::isNodePartition))) {
+      types.removeIf(isPause);
+      partitionOnlyBy(BuiltInFaultType.PARTITION_REJECT);
+    }
+  }
+
+  private void partitionOnlyBy(FaultType partition) {
+    types.replaceAll(type -> type.isNodePartition() ? partition : type);
   }
 }

@@ -36,6 +36,9 @@ record DenseRounds(
 
   private static final int ALONE_ONE_IN = 6;
 
+  /** For a slow store, 1/this of the rounds may use outages that it notices only by a timeout. */
+  private static final int SILENT_ONE_IN = 3;
+
   /** A fault kind still untested after this many rounds is no longer preferred. */
   private static final int TRIES_MAX = 5;
 
@@ -162,12 +165,16 @@ record DenseRounds(
     List<FaultType> overdue =
         nanos < OVERDUE_NANOS ? List.of() : requiredTypes(untestedTypes(view));
     List<FaultType> untested = overdue.isEmpty() ? untestedTypes(view) : overdue;
-    List<FaultType> types = selected.stream().map(Fault::type).distinct().toList();
+    List<FaultType> types = typesToDraw(view);
     DenseFaults faults = new DenseFaults(types, untested, seed.child("types"));
+    if (view.isSlow() && !oneIn(SILENT_ONE_IN, "silent")) {
+      faults.avoidSilentOutages();
+    }
     DenseTargets targets = new DenseTargets(roles, selected, view, seed);
     RoundBuilder steps = new RoundBuilder(targets, counts.faults(), seed);
     DenseRound round = new DenseRound(faults, targets, steps, seed);
-    Optional<FaultType> powerLoss = types.stream().filter(FaultType::losesPower).findFirst();
+    Optional<FaultType> powerLoss =
+        selected.stream().map(Fault::type).filter(FaultType::losesPower).findFirst();
     if (powerLoss.isPresent()
         && !view.tested().durability()
         && counts.blackouts() < BLACKOUTS_MAX) {
@@ -202,9 +209,17 @@ record DenseRounds(
         afterRound(steps, isLong ? RoundKind.LONG : RoundKind.OTHER, lag));
   }
 
+  private List<FaultType> typesToDraw(StoreView view) {
+    List<FaultType> all = selected.stream().map(Fault::type).distinct().toList();
+    List<FaultType> kept =
+        all.stream().filter(type -> !view.tested().avoidedTypes().contains(type)).toList();
+    return kept.stream().anyMatch(DenseRound.usedAs(DenseUse.SEPARATE)) ? kept : all;
+  }
+
   private boolean isLongRoundDue(StoreView view, long nanos) {
     if (counts.longRounds() == 0) {
-      return true;
+      // A slow store has few rounds in each run, so a suite's later runs may do without a long one.
+      return !view.isSlow() || !untestedTypes(view).isEmpty() || oneIn(4, "long");
     }
     return untestedTypes(view).isEmpty()
         && counts.longRounds() * view.takeoverNanos() * LONG_ONE_IN <= nanos;
@@ -221,9 +236,7 @@ record DenseRounds(
 
   /** Successions are longer than other rounds, so their quota counts faults, not rounds. */
   private boolean isSuccessionDue(StoreView view) {
-    int percent =
-        (view.takeoverNanos() >= StoreView.SLOW_TAKEOVER_NANOS ? 55 : 20)
-            + (view.hasBallast() ? 15 : 0);
+    int percent = (view.isSlow() ? 55 : 20) + (view.hasBallast() ? 15 : 0);
     return 100 * counts.successionFaults() < percent * counts.faults() && !oneIn(4, "succession");
   }
 

@@ -9,6 +9,7 @@ import minos.cluster.NodeRole;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
 import minos.fault.FaultRecord;
+import minos.fault.FaultType;
 import minos.fault.NamedFaults;
 import minos.fault.Situation;
 
@@ -41,11 +42,16 @@ public record StoreView(
    * @param durability whether all nodes of this run have lost power at once, right after an
    *     acknowledged write
    * @param situations how often each was reached, including earlier nightly runs
+   * @param avoidedTypes the types that this run leaves out, since earlier runs with them have
+   *     failed
    */
   public record Tested(
-      List<NamedFaults> untestedKinds, boolean durability, Map<Situation, Integer> situations) {
+      List<NamedFaults> untestedKinds,
+      boolean durability,
+      Map<Situation, Integer> situations,
+      Set<FaultType> avoidedTypes) {
 
-    static final Tested EMPTY = new Tested(List.of(), false, Map.of());
+    static final Tested EMPTY = new Tested(List.of(), false, Map.of(), Set.of());
   }
 
   /**
@@ -95,5 +101,9 @@ public record StoreView(
 
   boolean hasBallast() {
     return events.containsKey(StoreEvent.Kind.BALLAST);
+  }
+
+  boolean isSlow() {
+    return takeoverNanos >= SLOW_TAKEOVER_NANOS;
   }
 }

@@ -54,8 +54,11 @@ record StoreWaits(StoreView view, ElectionTime election, long startNanos) {
     if (!isArmed) {
       return startNanos;
     }
+    // A slow store may take as long to reconnect to a node as to elect a leader.
+    long catchUpNanos =
+        view.isSlow() ? Math.max(2 * workNanos(), electionNanos()) : 2 * workNanos();
     return startNanos
-        + (view.hasWriteSince(startNanos) ? 2 * workNanos() : eventTimeout(StoreEvent.Kind.WRITE));
+        + (view.hasWriteSince(startNanos) ? catchUpNanos : eventTimeout(StoreEvent.Kind.WRITE));
   }
 
   /**

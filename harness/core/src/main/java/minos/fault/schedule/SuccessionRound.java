@@ -40,6 +40,12 @@ final class SuccessionRound {
 
   private static final int DAMAGE_PERCENT = 20;
 
+  /**
+   * The chance that a slow store's node is struck again in its next catch-up, which costs no
+   * election.
+   */
+  private static final int REARM_PERCENT = 60;
+
   private final DenseFaults faults;
   private final DenseTargets targets;
   private final RoundBuilder steps;
@@ -49,7 +55,7 @@ final class SuccessionRound {
   private final Predicate<FaultType> causesLag;
   private final Predicate<FaultType> isKill;
   private final Predicate<FaultType> isCallFault;
-  private final Predicate<FaultType> damagesSnapshot;
+  private final Predicate<FaultType> damagesData;
 
   SuccessionRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
     this.faults = faults;
@@ -61,9 +67,12 @@ final class SuccessionRound {
     // A paused node does not lag: missed messages wait in its sockets.
     this.causesLag = isolatesNodes.and(type -> type.family() != Family.PAUSE);
     this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
-    this.damagesSnapshot =
+    this.damagesData =
         type ->
-            BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type) && targets.hitsMainRole(type);
+            (type == BuiltInFaultType.WIPE_RESTART
+                    || (hasSnapshots()
+                        && BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type)))
+                && targets.hitsMainRole(type);
     this.isCallFault = DenseRound.usedAs(DenseUse.AT_CALL).and(targets::hitsMainRole);
   }
 
@@ -89,7 +98,11 @@ final class SuccessionRound {
     if (plan.isSuccessorNeeded()) {
       voterReturns.add(isolate(lastVoter));
     }
-    rejoin(List.of(successorReturn), successor(), plan.strikes().get(Moment.CATCH_UP));
+    rejoin(
+        List.of(successorReturn),
+        successor(),
+        plan.strikes().get(Moment.CATCH_UP),
+        !plan.isSuccessorNeeded());
     if (plan.crashesInRecovery()) {
       crashInRecovery();
     }
@@ -118,25 +131,25 @@ final class SuccessionRound {
       steps.await(Kind.SNAPSHOT, Purpose.TRIGGER);
     }
     RoundStep leaderReturn = isolate(leaving, isolatesNodes);
-    if (faults.has(damagesSnapshot) && hasSnapshots() && steps.chance(DAMAGE_PERCENT)) {
-      electWithDamagedSnapshot(voterReturns);
+    if (faults.has(damagesData) && steps.chance(DAMAGE_PERCENT)) {
+      electWithDamagedData(voterReturns);
       steps.add(leaderReturn);
       return;
     }
     String victim = steps.nextSeed().flip() ? successor() : steps.nextSeed().pick(voters());
-    rejoin(voterReturns, victim, strikes.get(Moment.ELECTION));
+    rejoin(voterReturns, victim, strikes.get(Moment.ELECTION), false);
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     steps.addWorkTime(1);
-    rejoin(List.of(leaderReturn), targets.leader(), strikes.get(Moment.LEADER_RETURN));
+    rejoin(List.of(leaderReturn), targets.leader(), strikes.get(Moment.LEADER_RETURN), true);
   }
 
   /**
    * The node may rightly refuse to start, so nothing else is injected until its file is restored.
    */
-  private void electWithDamagedSnapshot(List<RoundStep> voterReturns) {
+  private void electWithDamagedData(List<RoundStep> voterReturns) {
     RoundStep restore =
         steps.inject(
-            faults.draw(damagesSnapshot).orElseThrow(),
+            faults.draw(damagesData).orElseThrow(),
             (chooser, type) -> Fault.onNodes(type, List.of(successor())));
     steps.addAll(voterReturns);
     steps.awaitElection();
@@ -160,10 +173,17 @@ final class SuccessionRound {
   /**
    * Heals faults, and injects the extra fault while the node rejoins. Falls back to an interruption
    * if that fault's types are not selected.
+   *
+   * @param hasMajorityWithoutNode whether clients are served while the node is away
    */
-  private void rejoin(List<RoundStep> heals, String node, @Nullable Strike strike) {
+  private void rejoin(
+      List<RoundStep> heals, String node, @Nullable Strike strike, boolean hasMajorityWithoutNode) {
     if (strike == Strike.AT_CALL && faults.has(isCallFault)) {
-      rejoinArmed(heals, node);
+      RoundStep restart = rejoinArmed(heals, node);
+      while (hasMajorityWithoutNode && targets.view().isSlow() && steps.chance(REARM_PERCENT)) {
+        restart = rejoinArmed(List.of(restart), node);
+      }
+      steps.add(restart);
       return;
     }
     steps.addAll(heals);
@@ -184,20 +204,27 @@ final class SuccessionRound {
     }
   }
 
-  /** Only a running node can be armed, so the order is: restart or resume, arm, heal partitions. */
-  private void rejoinArmed(List<RoundStep> heals, String node) {
+  /**
+   * Only a running node can be armed, so the order is: restart or resume, arm, heal partitions.
+   * Returns the step that heals the armed fault.
+   */
+  private RoundStep rejoinArmed(List<RoundStep> heals, String node) {
     heals.stream()
         .filter(heal -> !RoundBuilder.healsFamily(heal, Family.PARTITION))
         .forEach(steps::add);
-    RoundStep restart =
-        steps.injectAtCall(faults.draw(isCallFault).orElseThrow(), node, CallPoint.Timing.ARMED);
+    FaultType type = faults.draw(isCallFault).orElseThrow();
+    RoundStep restart = steps.injectAtCall(type, node, CallPoint.Timing.ARMED);
     steps.add(new RoundStep.Sleep(ARMING_NANOS));
     heals.stream()
         .filter(heal -> RoundBuilder.healsFamily(heal, Family.PARTITION))
         .forEach(steps::add);
     steps.add(new RoundStep.AwaitArmedFault());
-    steps.addWorkTime(1);
-    steps.add(restart);
+    if (type == BuiltInFaultType.ERROR_AT_CALL) {
+      steps.pause(1); // the node may retry, and go on as if the write had succeeded
+    } else {
+      steps.addWorkTime(1);
+    }
+    return restart;
   }
 
   private void crashInRecovery() {

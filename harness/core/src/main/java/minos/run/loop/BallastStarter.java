@@ -5,6 +5,7 @@ import java.util.Optional;
 import minos.cluster.Cluster;
 import minos.cluster.StoreEvent;
 import minos.fault.schedule.FaultScript;
+import minos.fault.schedule.StoreView;
 import minos.run.RunPlan;
 import minos.run.SideClient;
 import minos.run.ballast.BallastLoad;
@@ -24,8 +25,7 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
 
   /**
    * With several nodes, ballast runs only in the second half of the load, so that the first half
-   * tests catch-up from the log rather than from a snapshot. A repeating scenario has ballast
-   * throughout, or not at all.
+   * tests catch-up from the log rather than from a snapshot.
    */
   void start(BallastLoad load, LeaderRecorder leaders) {
     StoreEvents events = recorder.observer().events();
@@ -39,10 +39,17 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
     Runnable onFirstChange =
         () -> events.add(new StoreEvent(StoreEvent.Kind.BALLAST, ""), recorder.nanos());
     time.after(
-        cluster.nodes().size() == 1
-                || plan.faults().script().filter(FaultScript::repeats).isPresent()
-            ? 0
-            : plan.loadDuration().toNanos() / 2,
-        () -> load.start(onFirstChange));
+        startsAtOnce() ? 0 : plan.loadDuration().toNanos() / 2, () -> load.start(onFirstChange));
+  }
+
+  /**
+   * A repeating scenario has ballast throughout, or not at all. A slow store has few rounds in a
+   * run, so three of four runs have ballast in all of them.
+   */
+  private boolean startsAtOnce() {
+    boolean isSlow = cluster.takeover().toNanos() >= StoreView.SLOW_TAKEOVER_NANOS;
+    return cluster.nodes().size() == 1
+        || plan.faults().script().filter(FaultScript::repeats).isPresent()
+        || (isSlow && plan.background().seed().child("start").below(4) > 0);
   }
 }

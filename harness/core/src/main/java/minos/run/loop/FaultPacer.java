@@ -54,6 +54,7 @@ final class FaultPacer {
   private final long takeoverNanos;
   private final Roles roles;
   private final List<NamedFaults> untestedKinds;
+  private final Set<FaultType> avoidedTypes;
   private FaultSchedule schedule;
   private long delayNanos;
   private long waitedNanos;
@@ -80,6 +81,10 @@ final class FaultPacer {
     this.observer = observer;
     this.leaders = leaders;
     this.takeoverNanos = cluster.takeover().toNanos();
+    this.avoidedTypes =
+        takeoverNanos >= StoreView.SLOW_TAKEOVER_NANOS
+            ? plan.faults().drawAvoidedTypes()
+            : Set.of();
     this.roles = cluster.roles();
     this.schedule = plan.faults().schedule();
     this.untestedKinds = new ArrayList<>(plan.faults().kinds());
@@ -145,7 +150,8 @@ final class FaultPacer {
         observer.events().latest(delayNanos),
         active,
         takeoverNanos,
-        new StoreView.Tested(List.copyOf(untestedKinds), hasTestedDurability, memory.situations()));
+        new StoreView.Tested(
+            List.copyOf(untestedKinds), hasTestedDurability, memory.situations(), avoidedTypes));
   }
 
   private boolean countsAsTested(FaultRecord fault) {

@@ -20,6 +20,7 @@ import minos.cluster.Deployment;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent.Kind;
 import minos.cluster.capability.StoreVariants;
+import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.FaultTrigger;
@@ -57,8 +58,19 @@ class DenseScheduleTest {
       long electionNanos,
       long seed,
       Map<Kind, StoreView.SeenEvent> earlier) {
+    return steps(faults, nodes, electionNanos, seed, earlier, Set.of());
+  }
+
+  private static List<Next> steps(
+      String faults,
+      int nodes,
+      long electionNanos,
+      long seed,
+      Map<Kind, StoreView.SeenEvent> earlier,
+      Set<FaultType> avoided) {
     List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(nodes, Map.of()));
     List<NamedFaults> untested = new ArrayList<>(kinds);
+    untested.removeIf(kind -> avoided.contains(kind.faults().getFirst().type()));
     FaultSchedule schedule =
         DenseRounds.schedule(
             kinds, Roles.singleRole(Deployment.nodeNames(nodes)), Optional.empty(), new Seed(seed));
@@ -78,7 +90,8 @@ class DenseScheduleTest {
                       new StoreView.Tested(
                           List.copyOf(untested),
                           steps.stream().anyMatch(Next.Begin.class::isInstance),
-                          Map.of())))
+                          Map.of(),
+                          avoided)))
               .next(now);
       steps.add(next);
       switch (next) {
@@ -140,6 +153,42 @@ class DenseScheduleTest {
               .toList();
       assertTrue(types.containsAll(List.of("members-remove", "disk-flip-log")), "seed " + seed);
     }
+  }
+
+  @Test
+  void gives_a_slow_store_mostly_partitions_that_it_notices_without_a_timeout() {
+    assertTrue(shareOfResets(250 * MILLISECOND) < 0.5);
+    assertTrue(shareOfResets(1_000 * MILLISECOND) > 0.6);
+  }
+
+  private static double shareOfResets(long electionNanos) {
+    return LongStream.rangeClosed(1, 20)
+        .mapToObj(seed -> injections(actions("partition,partition-reject", 3, electionNanos, seed)))
+        .flatMap(List::stream)
+        .mapToInt(it -> it.fault().type() == BuiltInFaultType.PARTITION_REJECT ? 1 : 0)
+        .average()
+        .orElseThrow();
+  }
+
+  @Test
+  void uses_an_avoided_power_loss_only_for_the_test_of_durability() {
+    List<Next> steps =
+        steps(
+            "kill,power-loss",
+            3,
+            250 * MILLISECOND,
+            1,
+            Map.of(),
+            Set.of(BuiltInFaultType.POWER_LOSS));
+
+    assertEquals(
+        1,
+        steps.stream()
+            .filter(step ->
+                step instanceof Next.Begin begin
+                    && begin.action() instanceof FaultAction.Inject inject
+                    && inject.fault().type().losesPower())
+            .count());
   }
 
   @Test

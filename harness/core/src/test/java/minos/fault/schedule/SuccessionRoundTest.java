@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import minos.cluster.Deployment;
 import minos.cluster.Roles;
 import minos.cluster.StoreEvent;
+import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
@@ -114,6 +116,35 @@ class SuccessionRoundTest {
     assertEquals(List.of("inject", "arm", "stop-partition", "restart"), actions.subList(0, 4));
   }
 
+  @ParameterizedTest
+  @CsvSource({"10, false, true", "10, true, false", "3, false, false"})
+  void strikes_a_catch_up_again_only_if_the_store_is_slow_and_can_serve_without_the_node(
+      int takeoverSeconds, boolean isSuccessorNeeded, boolean strikesAgain) {
+    SuccessionPlan plan =
+        new SuccessionPlan(
+            Lag.DIFF, Lag.DIFF, isSuccessorNeeded, Map.of(Moment.CATCH_UP, Strike.AT_CALL), false);
+    StoreView view = view(3, takeoverSeconds * 1_000_000_000L);
+
+    assertEquals(
+        strikesAgain,
+        LongStream.range(0, 20)
+            .mapToObj(seed -> draw("kill,crash-at-call", view, plan, new Seed(seed)))
+            .anyMatch(steps -> Collections.frequency(steps, new RoundStep.AwaitArmedFault()) > 1));
+  }
+
+  @Test
+  void may_empty_the_disk_of_the_successor() {
+    SuccessionPlan plan = new SuccessionPlan(Lag.DIFF, Lag.DIFF, false, Map.of(), false);
+
+    assertTrue(
+        LongStream.range(0, 40)
+            .mapToObj(seed -> draw("kill,wipe-restart", view(3), plan, new Seed(seed)))
+            .flatMap(List::stream)
+            .anyMatch(step ->
+                step instanceof RoundStep.Inject inject
+                    && inject.fault().apply(view(3), 1L).type() == BuiltInFaultType.WIPE_RESTART));
+  }
+
   @Test
   void aims_more_often_at_a_situation_that_other_runs_have_not_reached() {
     assertTrue(recoveryStrikes(0) > 3 * recoveryStrikes(20));
@@ -129,22 +160,30 @@ class SuccessionRoundTest {
   }
 
   private static StoreView view(int nodes) {
+    return view(nodes, 1);
+  }
+
+  private static StoreView view(int nodes, long takeoverNanos) {
     return new StoreView(
         Roles.singleRole(Deployment.nodeNames(nodes)),
         Optional.of("n1"),
         Map.of(),
         List.of(),
-        1,
+        takeoverNanos,
         StoreView.Tested.EMPTY);
   }
 
   private static List<RoundStep> draw(String faults, int nodes, SuccessionPlan plan) {
-    Seed seed = new Seed(1);
+    return draw(faults, view(nodes), plan, new Seed(1));
+  }
+
+  private static List<RoundStep> draw(
+      String faults, StoreView view, SuccessionPlan plan, Seed seed) {
     List<Fault> selected =
-        NamedFaults.parse(faults, new FaultSupport(nodes, Map.of())).stream()
+        NamedFaults.parse(faults, new FaultSupport(view.roles().nodeCount(), Map.of())).stream()
             .flatMap(kind -> kind.faults().stream())
             .toList();
-    DenseTargets targets = new DenseTargets(view(nodes).roles(), selected, view(nodes), seed);
+    DenseTargets targets = new DenseTargets(view.roles(), selected, view, seed);
     DenseFaults types =
         new DenseFaults(selected.stream().map(Fault::type).distinct().toList(), List.of(), seed);
     return new SuccessionRound(types, targets, new RoundBuilder(targets, 0, seed)).draw(plan, 1);

@@ -1,0 +1,54 @@
+package minos.run;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import minos.fault.BuiltInFaultType;
+import minos.fault.DenseUse;
+import minos.fault.FaultType;
+import minos.generate.Seed;
+
+/**
+ * Counts how often the runs with each fault type have failed, so that later runs can leave out the
+ * likely trigger. Otherwise one easy bug, such as a lost snapshot after a purge, ends most runs of
+ * a first night. Thread-safe.
+ */
+final class SuspectFaults {
+  private final Map<FaultType, Integer> runs = new HashMap<>();
+  private final Map<FaultType, Integer> failedRuns = new HashMap<>();
+
+  synchronized void addRun(Set<FaultType> injected, boolean hasFailed) {
+    for (FaultType type : injected) {
+      runs.merge(type, 1, Integer::sum);
+      failedRuns.merge(type, hasFailed ? 1 : 0, Integer::sum);
+    }
+  }
+
+  /**
+   * Draws the types that a run leaves out. After two failures in three runs, a type is drawn with
+   * probability 2/4, so it is never ruled out.
+   */
+  synchronized Set<FaultType> draw(Seed seed) {
+    return runs.keySet().stream()
+        .filter(SuspectFaults::isDispensable)
+        .filter(type -> {
+          // One draw for all power losses, since each of them shows the same bugs.
+          double drawn =
+              seed.child(discardsUnsyncedData(type) ? "power loss" : type.label()).uniform();
+          return drawn * (runs.getOrDefault(type, 0) + 1) < failedRuns.getOrDefault(type, 0);
+        })
+        .collect(Collectors.toSet());
+  }
+
+  /** Rounds are built from partitions, kills and pauses, so those are never left out. */
+  private static boolean isDispensable(FaultType type) {
+    return type.denseUse() == DenseUse.ALONE
+        || type.denseUse() == DenseUse.DAMAGE
+        || discardsUnsyncedData(type);
+  }
+
+  private static boolean discardsUnsyncedData(FaultType type) {
+    return type.losesPower() || type == BuiltInFaultType.POWER_LOSS_AT_CALL;
+  }
+}
