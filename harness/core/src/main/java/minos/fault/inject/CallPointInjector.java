@@ -44,12 +44,21 @@ final class CallPointInjector implements SingleNodeFaultInjector {
       throw change.unsupportedError();
     }
     SystemCalls calls = calls(node);
+    Optional<SystemCalls.Hit> awaited =
+        calls.awaitCall(
+            callPoint, () -> isDisarmed && callPoint.timing() == CallPoint.Timing.ARMED);
+    if (awaited.isEmpty()
+        && callPoint.timing() == CallPoint.Timing.AFTER_RESTART
+        && node.state().isGone()) {
+      // The crash before the restart did happen, and is the likely reason for the exit.
+      String why =
+          node.name() + " exited in the restart that precedes the call: " + callPoint.label();
+      return new Injected(change, List.of(why), FaultExposure.ineffective(why));
+    }
     SystemCalls.Hit hit =
-        calls
-            .awaitCall(callPoint, () -> isDisarmed && callPoint.timing() == CallPoint.Timing.ARMED)
-            .orElseThrow(() ->
-                new FaultNotApplicableException(
-                    node.name() + " " + whyMissed(callPoint, calls.seenKinds())));
+        awaited.orElseThrow(() ->
+            new FaultNotApplicableException(
+                node.name() + " " + whyMissed(callPoint, calls.seenKinds())));
     if (callPoint.action() == CallPoint.Action.FAIL) {
       nodesWithError.add(node.name());
       node.mayEnd(true);

@@ -69,7 +69,7 @@ final class SituationCounter {
     for (int position = 0; position < faults.size(); position++) {
       FaultRecord fault = faults.get(position);
       FaultValue value = fault.value();
-      if (value != null && fault.proven() && !countedFaults.get(position)) {
+      if (value != null && fault.effective() && !countedFaults.get(position)) {
         countedFaults.set(position);
         value
             .callPoints()
