@@ -25,7 +25,7 @@ public final class JgroupsServer {
         <FRAG2/>
         <raft.ELECTION vote_timeout="2000"/>
         <raft.RAFT members="%s" raft_id="%s" log_dir="%s" max_log_size="16000"
-            log_class="org.jgroups.protocols.raft.FileBasedLog"/>
+            log_class="org.jgroups.protocols.raft.FileBasedLog" log_use_fsync="true"/>
         <raft.REDIRECT/>
       </config>
       """;

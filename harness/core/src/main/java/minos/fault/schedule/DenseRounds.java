@@ -173,8 +173,7 @@ record DenseRounds(
     DenseTargets targets = new DenseTargets(roles, selected, view, seed);
     RoundBuilder steps = new RoundBuilder(targets, counts.faults(), seed);
     DenseRound round = new DenseRound(faults, targets, steps, seed);
-    Optional<FaultType> powerLoss =
-        selected.stream().map(Fault::type).filter(FaultType::losesPower).findFirst();
+    Optional<FaultType> powerLoss = types.stream().filter(FaultType::losesPower).findFirst();
     if (powerLoss.isPresent()
         && !view.tested().durability()
         && counts.blackouts() < BLACKOUTS_MAX) {

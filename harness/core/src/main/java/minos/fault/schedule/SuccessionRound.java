@@ -38,6 +38,12 @@ final class SuccessionRound {
   /** Time allowed for arming a fault, since the schedule does not await it. */
   private static final long ARMING_NANOS = 10_000_000;
 
+  /**
+   * Time for a slow store's node to retry after a failed write: it may go on as if the write had
+   * succeeded.
+   */
+  private static final long RETRY_NANOS = 2_000_000_000L;
+
   private static final int DAMAGE_PERCENT = 20;
 
   /**
@@ -219,11 +225,10 @@ final class SuccessionRound {
         .filter(heal -> RoundBuilder.healsFamily(heal, Family.PARTITION))
         .forEach(steps::add);
     steps.add(new RoundStep.AwaitArmedFault());
-    if (type == BuiltInFaultType.ERROR_AT_CALL) {
-      steps.pause(1); // the node may retry, and go on as if the write had succeeded
-    } else {
-      steps.addWorkTime(1);
+    if (type == BuiltInFaultType.ERROR_AT_CALL && targets.view().isSlow()) {
+      steps.add(new RoundStep.Sleep(RETRY_NANOS));
     }
+    steps.addWorkTime(1);
     return restart;
   }
 

@@ -171,7 +171,7 @@ class DenseScheduleTest {
   }
 
   @Test
-  void uses_an_avoided_power_loss_only_for_the_test_of_durability() {
+  void leaves_out_an_avoided_type_even_in_the_test_of_durability() {
     List<Next> steps =
         steps(
             "kill,power-loss",
@@ -182,7 +182,7 @@ class DenseScheduleTest {
             Set.of(BuiltInFaultType.POWER_LOSS));
 
     assertEquals(
-        1,
+        0,
         steps.stream()
             .filter(step ->
                 step instanceof Next.Begin begin
