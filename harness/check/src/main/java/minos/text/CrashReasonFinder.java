@@ -84,6 +84,8 @@ public final class CrashReasonFinder {
   /**
    * A crash in the output.
    *
+   * @param reason not shortened for display, since a fingerprint would then depend on the length of
+   *     paths and numbers
    * @param report the crash report, including its stack trace
    * @param rest the output after the report
    */
@@ -94,7 +96,9 @@ public final class CrashReasonFinder {
    * line and the last lines, joined by {@code |}; empty if there is no output.
    */
   public static String reasonIn(String output) {
-    return lastCrash(output).map(Crash::reason).orElseGet(() -> lastLines(sanitize(output)));
+    return lastCrash(output)
+        .map(crash -> truncate(crash.reason()))
+        .orElseGet(() -> lastLines(sanitize(output)));
   }
 
   /** The crash report at the end of the output, if any. */
@@ -108,9 +112,7 @@ public final class CrashReasonFinder {
         sanitize(output).lines().filter(HAS_ALPHANUMERIC).toList().reversed().stream()
             .limit(TAIL_LINES)
             .toList();
-    return Stream.concat(last.stream().filter(ERROR_LINE), last.stream())
-        .findFirst()
-        .map(CrashReasonFinder::truncate);
+    return Stream.concat(last.stream().filter(ERROR_LINE), last.stream()).findFirst();
   }
 
   private static Optional<Crash> lastCrash(String output) {
@@ -120,9 +122,7 @@ public final class CrashReasonFinder {
         .reduce((one, other) -> other.end() >= one.end() ? other : one)
         .map(match ->
             new Crash(
-                truncate(reason(match.group(), match.group(1))),
-                match.group(),
-                text.substring(match.end())))
+                reason(match.group(), match.group(1)), match.group(), text.substring(match.end())))
         .filter(crash -> crash.rest().lines().noneMatch(ERROR_LINE.and(NOISE_LINE.negate())));
   }
 

@@ -156,4 +156,16 @@ class SignatureTest {
       assertTrue(found.reason().length() <= 200 && found.frames().size() <= 2, output);
     }
   }
+
+  @Test
+  void of_a_long_message_does_not_depend_on_the_length_of_its_paths() {
+    String crash =
+        "java.io.IOException: /tmp/RUN/log "
+            + "is damaged ".repeat(12)
+            + "\n\tat Store.open(Store.java:1)\n";
+
+    assertEquals(
+        ofCrash(crash.replace("RUN", "a".repeat(200))),
+        ofCrash(crash.replace("RUN", "a".repeat(201))));
+  }
 }
