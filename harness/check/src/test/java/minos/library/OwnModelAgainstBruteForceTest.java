@@ -155,6 +155,7 @@ class OwnModelAgainstBruteForceTest {
         violations++;
         Counterexample found = Verdicts.counterexamples(check.verdict()).findFirst().orElseThrow();
         assertTrue(found.core().size() <= 20, message);
+        assertTrue(found.possible().stream().allMatch(state -> state.matches("\\d")), message);
         assertTrue(found.explanation().get().getLast().endsWith("confirms this."), message);
       }
     }

@@ -63,9 +63,9 @@ class OwnModelTest {
 
     assertEquals(
         "INVALID\n"
-            + "no order: process 0 called release(501) and got true (ops 1000-1001), but the state"
-            + " was 500 in every possible order. The model says: \"only 500 are taken\". Earlier"
-            + " operations (485) are not listed; they leave the state 485.",
+            + "no order: process 0 called release(501) and got true (ops 1000-1001), which fits no"
+            + " order. When it returned, the state was 500. The model says: \"only 500 are taken\"."
+            + " Earlier operations (485) are not listed; they leave the state 485.",
         check.toString());
     assertEquals(16, check.contradiction().size());
   }

@@ -3,13 +3,16 @@ package minos.check.calls;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import minos.history.DenseNumbering;
 import minos.model.Access;
 import minos.model.Call;
@@ -20,6 +23,7 @@ import minos.model.GrowOnlySet;
 import minos.model.ListAppend;
 import minos.model.Model;
 import minos.model.Models;
+import minos.model.NondeterministicModel;
 import minos.model.OneValue;
 import minos.model.PriorityQueue;
 import minos.model.Stack;
@@ -197,6 +201,14 @@ final class MemoizedTransitions<S> implements StateTransitions {
   @Override
   public String describe(int state) {
     return model.describe(state(state));
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // the states of such a model are sets
+  public Stream<String> describeAlternatives(int state) {
+    return model instanceof NondeterministicModel<?> && state(state) instanceof Set<?> alternatives
+        ? alternatives.stream().map(one -> model.describe((S) Collections.singleton(one)))
+        : Stream.of(describe(state));
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import minos.model.Call;
 import minos.model.Model;
 import minos.model.OneValue;
@@ -42,6 +43,14 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   boolean observesState(int kind);
 
   String describe(int state);
+
+  /**
+   * Describes each state of the object that a state number stands for: several, if the model is
+   * nondeterministic.
+   */
+  default Stream<String> describeAlternatives(int state) {
+    return Stream.of(describe(state));
+  }
 
   /** Whether the model is user-defined, so that only its step function is known. */
   default boolean isOpaque() {

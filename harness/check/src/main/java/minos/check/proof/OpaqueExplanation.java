@@ -37,10 +37,7 @@ public record OpaqueExplanation(
 
   public Certificate certificate() {
     Reason evidence =
-        Reason.of(
-                possibleStates.size() == 1
-                    ? "%s, but the state was %s in every possible order.%s%s"
-                    : "%s, which fits no possible state: %s.%s%s")
+        Reason.of("%s, which fits no order. When it returned, the state was %s.%s%s")
             .formatted(
                 OperationFormatter.neutralPhrase(refused),
                 formatStates(possibleStates),

@@ -72,7 +72,12 @@ public final class OpaqueRefutation {
     OpaqueExplanation.OmittedPrefix omitted =
         new OpaqueExplanation.OmittedPrefix(
             callsWhere(call -> calls.invoked()[call] < from && !window.get(call)).cardinality(),
-            starts.stream().map(ResumeState::state).distinct().map(transitions::describe).toList(),
+            starts.stream()
+                .map(ResumeState::state)
+                .distinct()
+                .flatMap(transitions::describeAlternatives)
+                .distinct()
+                .toList(),
             core.cardinality() - listed.cardinality());
     Operation refusedOperation = calls.operation(refused.call());
     OpaqueExplanation explanation =

@@ -133,8 +133,10 @@ final class BestFirstSearch {
     return new SearchResult.Refused(
         calls.events()[furthestReturn] >> 1,
         statesAtFurthest.stream()
+            .boxed()
+            .flatMap(transitions::describeAlternatives)
+            .distinct()
             .limit(FrontierSearch.REPORTED_STATES_MAX)
-            .mapToObj(transitions::describe)
             .toList());
   }
 

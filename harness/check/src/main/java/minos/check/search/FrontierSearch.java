@@ -303,6 +303,11 @@ final class FrontierSearch {
         states.set(seen.state(entry));
       }
     }
-    return states.stream().limit(REPORTED_STATES_MAX).mapToObj(transitions::describe).toList();
+    return states.stream()
+        .boxed()
+        .flatMap(transitions::describeAlternatives)
+        .distinct()
+        .limit(REPORTED_STATES_MAX)
+        .toList();
   }
 }

@@ -74,7 +74,7 @@ class UserModelJarTest {
     assertTrue(good.out().contains(": LINEARIZABLE · maximum · 3 ops"), good.out());
     assertEquals(1, bad.code(), bad.out() + bad.err());
     assertTrue(
-        bad.out().contains("called read() and got 3 (ops 4-5), but the state was 5"), bad.out());
+        bad.out().contains("called read() and got 3 (ops 4-5), which fits no order"), bad.out());
   }
 
   @Test
