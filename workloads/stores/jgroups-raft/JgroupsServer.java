@@ -25,7 +25,7 @@ public final class JgroupsServer {
         <FRAG2/>
         <raft.ELECTION vote_timeout="2000"/>
         <raft.RAFT members="%s" raft_id="%s" log_dir="%s" max_log_size="16000"
-            log_class="org.jgroups.protocols.raft.FileBasedLog" log_use_fsync="true"/>
+            log_class="org.jgroups.protocols.raft.FileBasedLog" resend_interval="${resend}"/>
         <raft.REDIRECT/>
       </config>
       """;
@@ -47,8 +47,9 @@ public final class JgroupsServer {
     JChannel channel = new JChannel(new ByteArrayInputStream(stack.getBytes())).name(args[0]);
     JgroupsMap map = new JgroupsMap(channel);
     map.raftId(args[0]).timeout(2000);
-    channel.connect("minos");
     RAFT raft = channel.getProtocolStack().findProtocol(RAFT.class);
+    raft.logUseFsync(true);
+    channel.connect("minos");
     StoreHttpServer.start(
         args[1],
         args[2],

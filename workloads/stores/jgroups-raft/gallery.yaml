@@ -1,8 +1,8 @@
 description: jgroups-raft.yaml
 promise: linearizability
 versions:
-  1.0.10: {maven: ["org.jgroups:jgroups-raft:1.0.10.Final@jar", "org.jgroups:jgroups:5.2.3.Final@jar"], variables: {read: read}}
-  1.0.11: {maven: ["org.jgroups:jgroups-raft:1.0.11.Final@jar", "org.jgroups:jgroups:5.2.14.Final@jar"], variables: {read: read}}
+  1.0.10: {maven: ["org.jgroups:jgroups-raft:1.0.10.Final@jar", "org.jgroups:jgroups:5.2.3.Final@jar"], variables: {read: read, resend-millis: 1000}}
+  1.0.11: {maven: ["org.jgroups:jgroups-raft:1.0.11.Final@jar", "org.jgroups:jgroups:5.2.14.Final@jar"], variables: {read: read, resend-millis: 1000}}
   1.0.12: {maven: ["org.jgroups:jgroups-raft:1.0.12.Final@jar", "org.jgroups:jgroups:5.3.0.Final@jar"]}
   1.0.13: {maven: ["org.jgroups:jgroups-raft:1.0.13.Final@jar", "org.jgroups:jgroups:5.3.4.Final@jar"]}
   1.1.0: {maven: ["org.jgroups:jgroups-raft:1.1.0.Final"]}

@@ -2,9 +2,10 @@
 name: jgroups-raft
 build: .
 # log-read goes through the log, and needs 1.0.11 or later; read is the map's own get.
-variables: {read: [log-read, read]}
+# A leader resends entries only after resend-millis without a request. With its default, 1000, no follower catches up under load.
+variables: {read: [log-read, read], resend-millis: [20, 1000]}
 command: >-
-  java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp lib:lib/* JgroupsServer
+  java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dresend={var.resend-millis} -cp lib:lib/* JgroupsServer
   {id} {address} {client} {peer} {peer.link} {data} {members}
 ports: [client, peer]
 member: "{id}={address}:{peer.link}"
