@@ -21,6 +21,9 @@ final class CallTrap {
   private static final Pattern NEEDS_SPACE =
       Pattern.compile("(write|allocate|create|rename|link) ");
 
+  /** A UUID in a script of version 0.4.0, which replaced only its numbers. */
+  private static final Pattern OLD_UUID = Pattern.compile("\\*(-[*a-f]{1,4}){3}-\\*");
+
   /** Completes when a thread has arrived at the call. */
   final CompletableFuture<SystemCalls.Hit> triggered = new CompletableFuture<>();
 
@@ -74,7 +77,8 @@ final class CallTrap {
 
   private boolean shouldTrigger(String kind) {
     if (!target.kind().startsWith(CallPoint.ANY_KIND_PREFIX)) {
-      return target.kind().equals(kind);
+      return target.kind().equals(kind)
+          || OLD_UUID.matcher(target.kind()).replaceAll("*").equals(kind);
     }
     if (target.action() == CallPoint.Action.FAIL && !NEEDS_SPACE.matcher(kind).lookingAt()) {
       return false;

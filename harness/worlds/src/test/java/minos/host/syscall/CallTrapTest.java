@@ -50,4 +50,14 @@ class CallTrapTest {
     assertEquals(
         "write snapshot-*/data", new CallKinds().count("write", file, new HashMap<>(), false));
   }
+
+  @Test
+  void matches_a_uuid_as_older_scripts_have_recorded_it() {
+    CallPoint recorded =
+        CallPoint.parse("before 'write *-bf*-*d*-a*dd-*/data'; hold 0 ms; kill").orElseThrow();
+
+    assertTrue(
+        new CallTrap(recorded, new CallKinds())
+            .tryHold(1, Optional.of("write */data"), "data", () -> {}, () -> {}));
+  }
 }
