@@ -1,6 +1,5 @@
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +10,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
@@ -41,17 +41,9 @@ public final class ZookeeperServer {
         args[1],
         request ->
             request[0].equals("status")
-                ? status(args[0], args[2])
+                ? FourLetterWordMain.send4LetterWord(args[0], Integer.parseInt(args[2]), "srvr")
                 : perform(session(request[0], server), request));
     QuorumPeerMain.main(new String[] {args[3] + "/zoo.cfg"});
-  }
-
-  private static String status(String address, String port) throws IOException {
-    try (Socket socket = new Socket(address, Integer.parseInt(port))) {
-      socket.setSoTimeout(1000);
-      socket.getOutputStream().write("srvr".getBytes());
-      return new String(socket.getInputStream().readAllBytes());
-    }
   }
 
   /** A session that expired, as after a pause of the server, never works again. */
