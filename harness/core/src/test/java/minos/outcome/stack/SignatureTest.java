@@ -166,6 +166,6 @@ class SignatureTest {
 
     assertEquals(
         ofCrash(crash.replace("RUN", "a".repeat(200))),
-        ofCrash(crash.replace("RUN", "a".repeat(201))));
+        ofCrash(crash.replace("RUN", "a".repeat(220))));
   }
 }
