@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("With a random automaton as the model")
 @DisplayNameGeneration(ReplaceUnderscores.class)
@@ -41,11 +41,10 @@ class OwnModelAgainstBruteForceTest {
 
   private record Edge(int from, Input input, Output output, int to) {}
 
-  /** Many edges are loops, so that a call reads in one state and changes another. */
-  private static List<Edge> automaton(SplittableRandom random, int choices) {
+  /** Some edges are loops, so that a call reads in one state and changes another. */
+  private static List<Edge> automaton(SplittableRandom random, int choices, boolean hasManyLoops) {
     int states = random.nextInt(2, 6);
-    // With few loops, the search stops expecting reads.
-    int loopOneIn = random.nextBoolean() ? 2 : 20;
+
     List<Edge> edges = new ArrayList<>();
     for (int from = 0; from < states; from++) {
       for (Input input : Input.values()) {
@@ -55,13 +54,18 @@ class OwnModelAgainstBruteForceTest {
                   from,
                   input,
                   new Output(random.nextInt(3)),
-                  random.nextInt(loopOneIn) == 0
-                      ? from
-                      : (from + random.nextInt(1, states)) % states));
+                  hasManyLoops
+                      ? (random.nextBoolean() ? from : random.nextInt(states))
+                      : rarelyTheSame(from, states, random)));
         }
       }
     }
     return edges;
+  }
+
+  /** With few loops, the search stops expecting reads. */
+  private static int rarelyTheSame(int from, int states, SplittableRandom random) {
+    return random.nextInt(20) == 0 ? from : (from + random.nextInt(1, states)) % states;
   }
 
   private static List<Edge> possible(List<Edge> edges, int state, Call call) {
@@ -114,14 +118,15 @@ class OwnModelAgainstBruteForceTest {
                         tried)));
   }
 
-  @ParameterizedTest(name = "with up to {0} next states")
-  @ValueSource(ints = {1, 3})
-  void the_verdict_is_that_of_the_definition_and_comes_with_its_proof(int choices) {
+  @ParameterizedTest(name = "with up to {0} next states, many loops: {1}")
+  @CsvSource({"1, true", "3, true", "1, false", "3, false"})
+  void the_verdict_is_that_of_the_definition_and_comes_with_its_proof(
+      int choices, boolean hasManyLoops) {
     int violations = 0;
-    int outOfMemory = 0;
+
     for (int seed = 0; seed < SEEDS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
-      List<Edge> edges = automaton(random, choices);
+      List<Edge> edges = automaton(random, choices, hasManyLoops);
       List<TimedCall> calls = calls(edges, random);
       Model<?> model =
           choices == 1
@@ -137,20 +142,13 @@ class OwnModelAgainstBruteForceTest {
 
       LinearizabilityCheck check =
           LinearizabilityCheck.of(
-              model, Histories.of(calls), seed % 2 == 0 ? Limits.DEFAULT : TIGHT);
+              model, Histories.of(calls), seed % 2 == 0 || !hasManyLoops ? Limits.DEFAULT : TIGHT);
 
-      if (check.toString().contains("ran out of memory (24 KiB)")) {
-        outOfMemory++;
-        continue;
-      }
       boolean isValid = hasOrder(edges, 0, calls, new HashSet<>());
       String message = "seed " + seed + ": " + check;
       assertEquals(
           isValid ? Validity.VALID : Validity.INVALID, check.verdict().validity(), message);
-      assertEquals(
-          isValid,
-          LinearizabilityCheck.of(model, Histories.of(calls)).order().isPresent(),
-          message);
+      assertEquals(isValid, check.order().isPresent(), message);
       if (!isValid) {
         violations++;
         Counterexample found = Verdicts.counterexamples(check.verdict()).findFirst().orElseThrow();
@@ -159,7 +157,7 @@ class OwnModelAgainstBruteForceTest {
         assertTrue(found.explanation().get().getLast().endsWith("confirms this."), message);
       }
     }
-    assertTrue(outOfMemory <= SEEDS / 100, outOfMemory + " checks ran out of memory");
+
     assertTrue(violations > SEEDS / 10 && violations < SEEDS * 9 / 10, violations + " violations");
   }
 }

@@ -13,11 +13,13 @@ final class SearchPaths {
   /** The node of the tree before the first call. */
   static final int ROOT = 0;
 
-  private int[] parent = new int[1024];
-  private int[] call = new int[1024];
+  private static final int INITIAL_CAPACITY = 16;
+
+  private int[] parent = new int[INITIAL_CAPACITY];
+  private int[] call = new int[INITIAL_CAPACITY];
 
   /** For each call in the tree, the rank of the first return after its linearization. */
-  private int[] rank = new int[1024];
+  private int[] rank = new int[INITIAL_CAPACITY];
 
   private int size = 1;
 
