@@ -78,21 +78,29 @@ public final class RecordedSchedules {
   }
 
   /**
-   * Ends a fault when its healing began, because healing takes time. In real time, the history
-   * records the end of the healing slightly after the fault's own end time.
+   * Ends a fault when its healing began, because healing takes time. The history records each
+   * healing as a request and a result.
    */
   private static FaultScript.Entry endingAtHealRequest(FaultScript.Entry fault, History history) {
     String healName = fault.fault().family().healOperation();
     List<Op> healings =
         history.ops().stream().filter(op -> op.isByNemesis() && op.f().equals(healName)).toList();
-    for (int endIndex = 1;
-        endIndex < healings.size() && fault.endNanos().isPresent();
-        endIndex += 2) {
-      if (healings.get(endIndex).time() >= fault.endNanos().getAsLong()) {
-        long requestNanos = Math.max(fault.startNanos(), healings.get(endIndex - 1).time());
+    for (int resultIndex = 1; resultIndex < healings.size(); resultIndex += 2) {
+      if (isEndOf(fault, healings.get(resultIndex))) {
+        long requestNanos = Math.max(fault.startNanos(), healings.get(resultIndex - 1).time());
         return fault.withTimes(fault.startNanos(), OptionalLong.of(requestNanos));
       }
     }
     return fault;
+  }
+
+  /**
+   * A fault has no recorded end if its node failed to restart. That restart may be the bug, so a
+   * scenario must repeat it.
+   */
+  private static boolean isEndOf(FaultScript.Entry fault, Op healResult) {
+    return fault.endNanos().isPresent()
+        ? healResult.time() >= fault.endNanos().getAsLong()
+        : healResult.time() >= fault.startNanos() && healResult.extra().containsKey("error");
   }
 }
