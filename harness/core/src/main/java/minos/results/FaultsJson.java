@@ -64,7 +64,8 @@ public final class FaultsJson {
 
   private static List<String> ignoredKeys(JsonNode root) {
     boolean isScenario = root.has("test") && root.has("runs");
-    Set<String> known = isScenario ? Set.of("about", "failed", "runs", "test") : Set.of(FAULTS);
+    Set<String> known =
+        isScenario ? Set.of("about", "failed", "finding", "runs", "test") : Set.of(FAULTS);
     JsonNode header = StoredJsonFormat.FAULTS.newObject();
     Stream<String> topLevelKeys =
         root.propertyStream()

@@ -171,6 +171,17 @@ class FaultsJsonTest {
   }
 
   @Test
+  void knows_the_finding_of_a_scenario() throws Exception {
+    Path file =
+        written(
+            """
+            {"schemaVersion": 1, "finding": "02643819", "failed": 1, "runs": 1, "test": {}}
+            """);
+
+    assertEquals(List.of(), FaultsJson.ignoredKeys(file));
+  }
+
+  @Test
   void names_keys_that_are_misplaced_or_have_an_unusable_value() throws Exception {
     Path file =
         written(
