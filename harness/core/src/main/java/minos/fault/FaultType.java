@@ -116,6 +116,11 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().losesData;
   }
 
+  /** Whether the fault flips a bit in a file, truncates it, or reverts it. */
+  default boolean damagesFile() {
+    return requiredCapability() == Capability.DISK_ROT;
+  }
+
   /** The relative probability of this type with these targets; see {@link Fault#weight}. */
   default int weight(FaultTarget target) {
     return target.weight();

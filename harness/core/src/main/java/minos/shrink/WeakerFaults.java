@@ -77,6 +77,12 @@ public final class WeakerFaults {
     return new FaultValue.Changes(changes);
   }
 
+  /** Replaces a fault that damages a file with a plain kill; returns other faults unchanged. */
+  public static FaultScript.Entry withoutDamage(FaultScript.Entry entry) {
+    FaultType type = entry.fault().type();
+    return type.damagesFile() ? new Replacement(type, BuiltInFaultType.KILL).applyTo(entry) : entry;
+  }
+
   /** Replaces each fault that includes a kill, such as a power loss, with a plain kill. */
   public static List<FaultScript.Entry> withKills(List<FaultScript.Entry> faults) {
     List<FaultScript.Entry> weaker = new ArrayList<>(faults);

@@ -12,12 +12,16 @@ import minos.cli.BadArguments;
 import minos.cli.options.ResolvedRun;
 import minos.cli.options.SecondOpinionOptions;
 import minos.cluster.World;
+import minos.execution.RunRequest;
 import minos.fault.ExcludedFaults;
 import minos.fault.Situation;
 import minos.generate.Seed;
 import minos.results.FileAccessException;
+import minos.results.RunFolder;
 import minos.run.RunOptions;
 import minos.run.StoreMemory;
+import minos.scenario.RetryWithoutDamage;
+import minos.suite.CaseRunResult;
 import minos.suite.SuiteCase;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.PassedRuns;
@@ -74,16 +78,11 @@ final class CaseRunFactory {
     return resolved.system().runsSideBySide(resolved.options().get(RunOptions.IN));
   }
 
-  CaseRun create(int index, SuiteCase testCase, int attempt)
+  CaseRun create(int index, SuiteCase testCase, List<CaseRunResult> earlierAttempts)
       throws FileAccessException, BadArguments {
     if (testCase.isSimulated() || !hasNamedEngines) {
       return new LocalCaseRun(
-          parser.parse(testCase),
-          Long.parseLong(testCase.option(SuiteCase.SEED)),
-          results,
-          knossos,
-          memoryOf(testCase.store()),
-          parser.repeatCommands());
+          request(testCase, earlierAttempts), memoryOf(testCase.store()), parser.repeatCommands());
     }
     String engine = freeEngines.removeFirst();
     enginesInUse.put(index, engine);
@@ -92,7 +91,27 @@ final class CaseRunFactory {
         secondOpinion.argumentsFor(parser.parse(testCase).workload()),
         results,
         engine,
-        folder.logFile(index, attempt));
+        folder.logFile(index, earlierAttempts.size() + 1));
+  }
+
+  private RunRequest request(SuiteCase testCase, List<CaseRunResult> earlierAttempts)
+      throws FileAccessException, BadArguments {
+    ResolvedRun resolved = parser.parse(testCase);
+    long seed = Long.parseLong(testCase.option(SuiteCase.SEED));
+    RunRequest request =
+        resolved
+            .toRequest(resolved.options().get(RunOptions.IN), seed, results)
+            .withKnossos(knossos);
+    // The damage may be the trigger of a known bug or of an earlier finding.
+    boolean mustKeepFaults =
+        testCase.replay().isPresent() || testCase.expectation() == SuiteCase.Expectation.INVALID;
+    if (earlierAttempts.isEmpty() || mustKeepFaults) {
+      return request;
+    }
+    CaseRunResult last = earlierAttempts.getLast();
+    return last.finding().isEmpty() && last.folder().isPresent()
+        ? RetryWithoutDamage.of(request, new RunFolder(results.resolve(last.folder().get())))
+        : request;
   }
 
   /** Loads how often earlier nights reached each situation, so that runs target the rarest. */

@@ -1,21 +1,15 @@
 package minos.cli.suite;
 
 import java.nio.file.Path;
-import java.util.Optional;
-import minos.check.knossos.Knossos;
-import minos.cli.BadArguments;
 import minos.cli.ci.CaseRunResultFactory;
-import minos.cli.options.ResolvedRun;
 import minos.cli.options.ShortRepeatCommand;
 import minos.cluster.ClusterFailed;
-import minos.cluster.World;
 import minos.execution.RunExecution;
 import minos.execution.RunListener;
 import minos.execution.RunRequest;
 import minos.report.run.RunReport;
 import minos.results.FileAccessException;
 import minos.results.FinishedRun;
-import minos.run.RunOptions;
 import minos.run.RunResult;
 import minos.run.RunStatus;
 import minos.run.StoreMemory;
@@ -32,19 +26,11 @@ final class LocalCaseRun implements CaseRun {
   private volatile boolean isStarting = true;
   private final RealTime clock = new RealTime();
 
-  LocalCaseRun(
-      ResolvedRun resolved,
-      long seed,
-      Path results,
-      Optional<Knossos> knossos,
-      StoreMemory memory,
-      ShortRepeatCommand repeatCommands)
-      throws BadArguments {
-    this.results = results;
+  LocalCaseRun(RunRequest request, StoreMemory memory, ShortRepeatCommand repeatCommands) {
+    this.results = request.results();
     this.repeatCommands = repeatCommands;
-    this.store = resolved.system().storeName();
-    World world = resolved.options().get(RunOptions.IN);
-    this.isSimulated = world.hasVirtualTime();
+    this.store = request.system().storeName();
+    this.isSimulated = request.test().isSimulated();
     RunListener startupListener =
         new RunListener() {
           @Override
@@ -54,12 +40,7 @@ final class LocalCaseRun implements CaseRun {
         };
     this.run =
         new RunExecution(
-            resolved
-                .toRequest(world, seed, results)
-                .with(RunRequest.Mode.FAIL_FAST, !isSimulated)
-                .withKnossos(knossos),
-            startupListener,
-            memory);
+            request.with(RunRequest.Mode.FAIL_FAST, !isSimulated), startupListener, memory);
   }
 
   @Override

@@ -10,6 +10,7 @@ import minos.report.Paint;
 import minos.report.terminal.TerminalReport;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
+import minos.suite.CaseStatus;
 import minos.suite.FailureGroup;
 import minos.suite.SuiteCase;
 import minos.suite.SuiteReport;
@@ -91,6 +92,9 @@ final class SuitePrinter {
       List<String> reasons =
           firstCase.allReasons().stream().limit(REASONS_MAX).map(Paint::harmless).toList();
       TerminalReport.labelled("why", reasons, console.columns()).forEach(console::say);
+      if (firstCase.status() == CaseStatus.UNKNOWN && firstCase.finding().isPresent()) {
+        console.say("  note    the store failed, but gave no wrong answer; that counts as unknown");
+      }
       console.say("  repeat  " + firstCase.command());
       firstCase.folder().ifPresent(run -> console.say("  folder  " + results.resolve(run)));
       firstCase

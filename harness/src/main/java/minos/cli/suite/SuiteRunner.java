@@ -244,7 +244,7 @@ final class SuiteRunner {
   private void start(int index) throws FileAccessException, BadArguments {
     List<Integer> replaced = casesToReplace(index);
     SuiteCase testCase = LongerRuns.extended(withoutKnownTriggers(index), replaced.size());
-    CaseRun run = runFactory.create(index, testCase, caseAttempts.attempts(index).size() + 1);
+    CaseRun run = runFactory.create(index, testCase, caseAttempts.attempts(index));
     pool.start(new ActiveRun(index, testCase, run, replaced), run::execute);
   }
 

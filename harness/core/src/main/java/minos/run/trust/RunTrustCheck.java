@@ -10,7 +10,6 @@ import minos.check.SuccessRate;
 import minos.check.Validity;
 import minos.check.Verdict;
 import minos.check.proof.Reason;
-import minos.cluster.Capability;
 import minos.fault.FaultRecord;
 import minos.outcome.Doubt;
 import minos.outcome.Outcome;
@@ -152,7 +151,7 @@ public final class RunTrustCheck {
         .filter(fault ->
             result.faults().stream()
                 .noneMatch(it ->
-                    it.fault().requiredCapability() == Capability.DISK_ROT
+                    it.fault().type().damagesFile()
                         && it.proven()
                         && it.requestedNanos() < fault.requestedNanos()))
         .filter(fault ->

@@ -1,0 +1,51 @@
+package minos.scenario;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import minos.execution.RunRequest;
+import minos.fault.FaultRecord;
+import minos.fault.schedule.FaultScript;
+import minos.results.FaultsJson;
+import minos.results.FileAccessException;
+import minos.results.RecordedRun;
+import minos.results.RunFolder;
+import minos.run.FaultSelection;
+import minos.shrink.WeakerFaults;
+
+/**
+ * Finds out why a node with a damaged file did not restart. The node may have rejected the file,
+ * which is correct, or it may have hit a bug. A retry with random faults would usually miss the
+ * bug. So the retry repeats the recorded faults, with plain kills in place of the damage.
+ */
+public final class RetryWithoutDamage {
+  private RetryWithoutDamage() {}
+
+  /** Returns the retry with the recorded faults; unchanged if all damaged nodes restarted. */
+  public static RunRequest of(RunRequest retry, RunFolder unknownRun) throws FileAccessException {
+    if (!hasUnhealedDamagedNode(FaultsJson.readRecords(unknownRun))) {
+      return retry;
+    }
+    List<FaultScript.Entry> faults =
+        RecordedFailure.schedule(RecordedRun.read(unknownRun), retry.system()).faults().stream()
+            .map(WeakerFaults::withoutDamage)
+            .toList();
+    FaultScript script = new FaultScript(FaultScript.SHRUNK, faults).withoutConflicts();
+    FaultSelection selected = retry.test().faults();
+    // Under the name "available", a crash point that is not reached again leaves no doubt.
+    return retry.with(
+        retry.test().with(selected.withScript(Optional.of(script)).withNames(selected.names())));
+  }
+
+  private static boolean hasUnhealedDamagedNode(List<FaultRecord> faults) {
+    Set<String> damagedNodes =
+        faults.stream()
+            .filter(it -> it.proven() && it.fault().type().damagesFile())
+            .flatMap(it -> it.nodes().stream())
+            .collect(Collectors.toSet());
+    return faults.stream()
+        .anyMatch(it -> !it.healed() && !Collections.disjoint(it.nodes(), damagedNodes));
+  }
+}
