@@ -25,11 +25,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Servers with mutual TLS")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class TlsClusterTest {
   @TempDir private static Path keys;
   private static Certificates certificates = new Certificates(Path.of("."));

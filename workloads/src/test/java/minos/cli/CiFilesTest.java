@@ -146,6 +146,7 @@ class CiFilesTest {
 
   @Tag("long")
   @Test
+  @Tag("nightly")
   void install_Minos_in_Jenkins_and_name_suites_that_it_has(@TempDir Path folder) throws Exception {
     String file = Files.readString(CI.resolve("Jenkinsfile"));
     CiMachine machine = CiMachine.in(folder);

@@ -12,11 +12,13 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Shrinking a simulated run")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class ShrinkKeepsFindingTest {
   @TempDir private Path folder = Path.of(".");
 

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 @DisplayName("In figure 8 a replica that commits")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("nightly")
 class FigureEightTest {
   private static final long MILLI = 1_000_000;
   private static final int PLACES = 10;

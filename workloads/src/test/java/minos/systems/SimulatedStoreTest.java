@@ -30,6 +30,7 @@ import minos.sim.SimulatedStore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,7 @@ class SimulatedStoreTest {
   }
 
   @Test
+  @Tag("long")
   void loses_a_write_that_it_answers_before_the_fsync_and_can_be_replayed_and_traced() {
     SimSystem<Single> hasty =
         host ->

@@ -99,6 +99,7 @@ class AnyStoreRunTest {
   }
 
   @Test
+  @Tag("nightly")
   void loses_them_with_the_power_at_a_call_on_its_log(@TempDir Path results) throws Exception {
     try (MinosProcess run = start(results, "power-loss-at-call")) {
       assertEquals(1, run.exit(), run.said());

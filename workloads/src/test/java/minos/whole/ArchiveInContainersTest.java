@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("The archive, for a user who may talk to a Docker engine")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 @Tag("long")
+@Tag("nightly")
 class ArchiveInContainersTest {
   @TempDir private Path folder = Path.of(".");
 

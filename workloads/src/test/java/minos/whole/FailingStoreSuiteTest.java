@@ -65,6 +65,7 @@ class FailingStoreSuiteTest {
   @DisplayName("in containers")
   class InContainers {
     @Test
+    @Tag("nightly")
     void fails_if_the_store_promised_to_recover_unless_a_supervisor_restarts_it()
         throws IOException {
       EmbeddedCommandLine.Result result =
@@ -98,6 +99,7 @@ class FailingStoreSuiteTest {
     }
 
     @Test
+    @Tag("nightly")
     void ends_the_run_when_all_servers_have_exited() {
       EmbeddedCommandLine.Result result =
           EmbeddedCommandLine.execute(

@@ -147,6 +147,7 @@ class MachinesRunTest {
   }
 
   @Test
+  @Tag("nightly")
   void cuts_ipv6_too() throws Exception {
     assumeTrue(
         TestMachines.HAS_IPV6 && machines.asRoot("m1", "ip6tables -S || true").contains("INPUT"),

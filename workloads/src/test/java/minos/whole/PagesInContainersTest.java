@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 @DisplayName("What users are told to type, in containers")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("nightly")
 class PagesInContainersTest {
 
   @Test

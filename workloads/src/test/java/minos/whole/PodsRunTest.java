@@ -94,6 +94,7 @@ class PodsRunTest {
   }
 
   @Test
+  @Tag("nightly")
   void keeps_the_data_of_a_pod_that_is_deleted_and_removes_its_namespace() throws Exception {
     MinosProcess.Ended run =
         run("run" + described(STORE) + " --nodes 1 --time 8s --faults delete-pod-one");

@@ -20,11 +20,13 @@ import minos.model.Next;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("With a random automaton as the model")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("computing")
 class OwnModelAgainstBruteForceTest {
   private static final int SEEDS = Integer.getInteger("seeds", 1500);
 

@@ -26,6 +26,7 @@ import minos.suite.triage.SampleNights;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class FindingsFolderTest {
   }
 
   @Test
+  @Tag("long")
   void stays_small_and_keeps_the_range_for_a_thousand_nights() throws Exception {
     night(0, passed(50));
     for (int number = 1; number < 1000; number++) {

@@ -26,6 +26,7 @@ import minos.systems.InstalledInterpreter;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -176,6 +177,7 @@ class InitCommandTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("long")
   void describes_the_cluster_that_it_has_watched_tries_that_and_ends_all_servers()
       throws Exception {
     String unused = InstalledInterpreter.needed("python3");

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A run of a described store, and what it leaves out")
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class NotTestedRunTest {
   /** A correct register in files that all nodes share. */
   private static final String REGISTERS =
@@ -202,7 +203,7 @@ class NotTestedRunTest {
 
   /** Minos waits 40 s for a log, and each operation meanwhile starts a process. */
   @Test
-  @Tag("long")
+  @Tag("nightly")
   void is_unknown_if_described_files_could_not_be_damaged() throws IOException {
     EmbeddedCommandLine.Result run =
         minos(

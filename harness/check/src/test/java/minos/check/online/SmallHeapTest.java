@@ -20,6 +20,7 @@ class SmallHeapTest {
 
   @Test
   @Tag("load")
+  @Tag("nightly")
   void is_judged_while_it_happens_however_long_it_is() throws Exception {
     assertTrue(soak("-Xmx64m", "REGISTER", "5000000", "5", "5", "0.1", "0").contains("VALID"));
   }
