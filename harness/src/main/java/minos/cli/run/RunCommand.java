@@ -285,6 +285,15 @@ public final class RunCommand implements Callable<Integer> {
                 describeFaults(test.faults()),
                 Durations.label(test.time()),
                 test.seed() + (runs == 1 ? "" : " to " + (test.seed() + runs - 1))));
+    test.faults().script().stream()
+        .flatMap(script -> script.inOrder().stream())
+        .flatMap(entry -> entry.leader().stream())
+        .findFirst()
+        .filter(leader -> test.deployment().nodes() > 1)
+        .ifPresent(leader ->
+            console.say(
+                "the script calls the leader %s; if another node leads, their faults are swapped"
+                    .formatted(leader)));
   }
 
   private static String describeFaults(FaultSelection faults) {

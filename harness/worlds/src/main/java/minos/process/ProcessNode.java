@@ -327,7 +327,7 @@ final class ProcessNode implements ServerNode {
     } else if (current != null && hasFailed()) {
       diagnostics.addCrash(current.processTree());
       if (crashCount++ == 0) {
-        violations.add(lastWords() + "; it was restarted");
+        violations.add(lastWords() + "; Minos started it again");
       }
     }
   }

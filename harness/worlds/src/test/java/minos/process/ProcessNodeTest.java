@@ -40,7 +40,7 @@ class ProcessNodeTest {
     node.start();
 
     assertEquals(
-        Optional.of("n1 exited with code 3; last output: out of range; it was restarted"),
+        Optional.of("n1 exited with code 3; last output: out of range; Minos started it again"),
         node.diagnosis());
     node.close();
   }

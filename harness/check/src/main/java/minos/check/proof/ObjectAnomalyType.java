@@ -75,7 +75,7 @@ enum ObjectAnomalyType {
       it -> it.evidence() == Evidence.LOST_WRITE,
       it ->
           Reason.of(
-                  "%s, although %s before that %s began. The last read on every node that answered"
+                  "%s, although %s, before that %s began. The last read on every node that answered"
                       + " found the old value")
               .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   STALE_READ(
@@ -83,7 +83,7 @@ enum ObjectAnomalyType {
       Certificate.Overwritten.class,
       it -> it.evidence() == Evidence.SEEN_WRITE,
       it ->
-          Reason.of("%s, although %s before that %s began")
+          Reason.of("%s, although %s, before that %s began")
               .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   STALE_READ_OR_LOST_WRITE(
       "stale read",
@@ -91,7 +91,7 @@ enum ObjectAnomalyType {
       it -> it.evidence() == Evidence.UNSEEN_WRITE,
       it ->
           Reason.of(
-                  "%s, although %s before that %s began. Nobody read that value, so the"
+                  "%s, although %s, before that %s began. Nobody read that value, so the"
                       + " write may also be lost")
               .formatted(phrase(it.finder()), phrase(it.since()), it.finder().f())),
   OLDER_THAN_SEEN(
@@ -214,7 +214,7 @@ enum ObjectAnomalyType {
       Certificate.Lost.class,
       it -> it.read().f().equals("read"),
       it ->
-          Reason.of("%s without %s, although %s before that read began")
+          Reason.of("%s without %s, although %s, before that read began")
               .formatted(
                   phrase(it.read()), value(it.add().invocation().value()), phrase(it.add()))),
   LOST_MEMBER(

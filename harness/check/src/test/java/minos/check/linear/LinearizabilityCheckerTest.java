@@ -141,7 +141,7 @@ class LinearizabilityCheckerTest {
     Counterexample counterexample = refuted(new Register(), recorder.history());
 
     assertEquals(
-        "stale read: process 3 read 2 (ops 8-9), although process 1 wrote 4 (ops 2-3) before that"
+        "stale read: process 3 read 2 (ops 8-9), although process 1 wrote 4 (ops 2-3), before that"
             + " read began.",
         counterexample.sentence());
     assertEquals(List.of("4"), counterexample.possible());

@@ -109,7 +109,7 @@ class ObjectAnomalyTypeTest {
               new Register(),
               "0 write 1, 0 ok @n1, 0 write 2, 0 ok @n1, 1 read, 1 ok 2 @n2, 1 read, 1 ok 1 @n1,"
                   + " 1 read, 1 ok 1 @n2",
-              "lost write: process 1 read 1 (ops 6-7), although process 0 wrote 2 (ops 2-3) before"
+              "lost write: process 1 read 1 (ops 6-7), although process 0 wrote 2 (ops 2-3), before"
                   + " that read began. The last read on every node that answered found the old"
                   + " value."),
           new Example(
@@ -117,26 +117,26 @@ class ObjectAnomalyTypeTest {
               new Register(),
               "0 write 1, 0 ok @n1, 0 write 2, 0 ok @n1, 1 read, 1 ok 2 @n2, 1 read, 1 ok 1 @n1",
               "stale read: process 1 read 1 (ops 6-7), although process 0 wrote 2 (ops 2-3)"
-                  + " before that read began."),
+                  + ", before that read began."),
           new Example(
               ObjectAnomalyType.STALE_READ,
               new Register(),
               "0 write 1, 0 ok, 0 write 2, 0 ok, 1 read, 1 ok 2, 1 read, 1 ok 1",
               "stale read: process 1 read 1 (ops 6-7), although process 0 wrote 2 (ops 2-3)"
-                  + " before that read began."),
+                  + ", before that read began."),
           new Example(
               ObjectAnomalyType.STALE_READ_OR_LOST_WRITE,
               new KeyValue(),
               "0 put 1, 0 ok, 0 delete, 0 ok, 1 get, 1 ok 1",
               "stale read: process 1 got 1 (ops 4-5), although process 0 deleted the value (ops"
-                  + " 2-3) before that get began. Nobody read that value, so the write"
+                  + " 2-3), before that get began. Nobody read that value, so the write"
                   + " may also be lost."),
           new Example(
               ObjectAnomalyType.STALE_READ_OR_LOST_WRITE,
               new Register(),
               "0 write 1, 0 ok, 1 read, 1 ok nil",
               "stale read: process 1 read nothing (ops 2-3), although process 0 wrote 1 (ops 0-1)"
-                  + " before that read began. Nobody read that value, so the write may"
+                  + ", before that read began. Nobody read that value, so the write may"
                   + " also be lost."),
           new Example(
               ObjectAnomalyType.OLDER_THAN_SEEN,
@@ -263,7 +263,7 @@ class ObjectAnomalyTypeTest {
               new GrowOnlySet(),
               "0 add 1, 0 ok, 0 add 2, 0 ok, 1 read, 1 ok [2]",
               "lost element: process 1 read [2] (ops 4-5) without 1, although process 0 added 1"
-                  + " (ops 0-1) before that read began."),
+                  + " (ops 0-1), before that read began."),
           new Example(
               ObjectAnomalyType.LOST_MEMBER,
               new Elements(),

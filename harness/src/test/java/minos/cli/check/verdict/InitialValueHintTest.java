@@ -57,7 +57,7 @@ class InitialValueHintTest {
         "a value out of nowhere on key x: process 0 read 0 (ops 0-1), but nobody had written 0"
             + " before. If the initial value was 0, add --initial 0, but this violation remains:"
             + " stale read on key x: process 0 read 3 (ops 8-9), although process 0 wrote 4 (ops"
-            + " 4-5) before that read began.",
+            + " 4-5), before that read began.",
         refusal(file));
   }
 
