@@ -1,6 +1,6 @@
 package minos.cli;
 
-/** The arguments or files of the user are wrong; the message has one line for each mistake. */
+/** Thrown if the user's arguments or files are invalid. The message has one line per error. */
 public final class BadArguments extends Exception {
   public BadArguments(String message) {
     super(message);

@@ -5,26 +5,26 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Keeps output from servers and clients from acting as a CI runner command; runners scan all
- * output. Writes the last character of a command marker as a Unicode escape, which preserves the
- * value of a JSON or EDN string.
+ * Escapes server and client output that a CI runner would interpret as a command. The last
+ * character of each command marker becomes a Unicode escape, so JSON and EDN strings keep their
+ * value.
  */
 final class CiSafeWriter extends PrintWriter {
-  /** Begins a command of GitHub Actions, at the start of a line or after white space. */
+  /** Starts a GitHub Actions command if it is first on its line, ignoring indentation. */
   private static final String LINE_MARKER = "::";
 
   /** Markers that begin a GitHub, Azure, TeamCity or GitLab command anywhere in a line. */
   private static final List<String> MARKERS =
       List.of("##[", "##vso[", "##teamcity[", "section_start:", "section_end:");
 
-  /** More than the length of any marker. */
+  /** Longer than any marker. */
   private static final int TAIL_LENGTH = 32;
 
   private final PrintWriter target;
 
   /**
-   * The end of the current line in lower case, since a marker may be written in pieces. It has no
-   * indentation and only printable ASCII, since runners skip invisible characters.
+   * The end of the current line, lowercased, to detect markers that span writes. Omits indentation
+   * and anything but printable ASCII, since runners skip invisible characters.
    */
   private final StringBuilder lineTail = new StringBuilder();
 
@@ -59,11 +59,11 @@ final class CiSafeWriter extends PrintWriter {
   public void write(String text, int offset, int length) {
     synchronized (target) {
       int pendingStart = offset;
-      for (int at = offset; at < offset + length; at++) {
-        if (appendAndMatch(text.charAt(at))) {
-          target.write(text, pendingStart, at - pendingStart);
-          target.write(String.format(Locale.ROOT, "\\u%04x", (int) text.charAt(at)));
-          pendingStart = at + 1;
+      for (int index = offset; index < offset + length; index++) {
+        if (appendAndMatch(text.charAt(index))) {
+          target.write(text, pendingStart, index - pendingStart);
+          target.write(String.format(Locale.ROOT, "\\u%04x", (int) text.charAt(index)));
+          pendingStart = index + 1;
         }
       }
       target.write(text, pendingStart, offset + length - pendingStart);
@@ -77,7 +77,7 @@ final class CiSafeWriter extends PrintWriter {
     flush();
   }
 
-  /** Adds a character to the current line, and returns whether a marker ends with it. */
+  /** Appends a character to the current line, and returns whether it completes a marker. */
   private boolean appendAndMatch(char next) {
     if (next == '\n' || next == '\r') {
       lineTail.setLength(0);

@@ -17,7 +17,7 @@ import minos.run.WorkloadSource;
 
 /**
  * Finds the workloads, systems and commands on the class path. Each kind is loaded lazily: loading
- * all systems takes 0.1 s, which would slow the check of a small file.
+ * all systems would add 0.1 s to {@code minos check}.
  */
 final class ClassPathExtensions implements InstalledExtensions {
   @Override
@@ -60,7 +60,7 @@ final class ClassPathExtensions implements InstalledExtensions {
     }
   }
 
-  /** Finds the services file with the mistake: Java's error names only the class. */
+  /** Names the faulty services file, since Java's error names only the class. */
   private static String explanation(Class<?> service, ClassLoader loader, Error failure) {
     String message = String.valueOf(failure.getMessage()).replace('/', '.');
     String file = "META-INF/services/" + service.getName();

@@ -8,10 +8,11 @@ import java.util.Map;
 import minos.report.Paint;
 
 /**
- * The output of commands. CI runner commands are escaped, except for annotations.
+ * The output streams of commands. Escapes anything that a CI runner would execute, except in {@link
+ * #annotate}.
  *
  * @param live whether lines can be overwritten, as on a terminal
- * @param colour whether escape codes may be used
+ * @param colour whether ANSI escape codes may be used
  * @param columns the maximum line width
  */
 public record Console(PrintWriter out, PrintWriter err, boolean live, boolean colour, int columns) {
@@ -58,7 +59,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean live, boolean co
     return colour ? Paint.ANSI : Paint.NONE;
   }
 
-  /** Prints without a line end. */
+  /** Prints without a newline. */
   public void print(String text) {
     out.print(text);
     out.flush();

@@ -58,9 +58,9 @@ public record ConsoleTestRun(
   }
 
   /**
-   * Sets what the first, the second and the third Ctrl-C do.
+   * Installs the Ctrl-C handlers: the first press stops, the second aborts, the third halts.
    *
-   * @param stopMessage a message that explains what the first Ctrl-C does
+   * @param stopMessage shown on the first press
    */
   public static void handleCtrlC(
       StatusLine status, String stopMessage, Runnable stop, Runnable abort) {

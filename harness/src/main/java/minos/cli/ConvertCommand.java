@@ -66,7 +66,7 @@ final class ConvertCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "IN",
       description = "History file, run's folder (also Jepsen's), or - for standard input.")
-  private String in = STDIO_ARGUMENT;
+  private String input = STDIO_ARGUMENT;
 
   @Parameters(
       index = "1",
@@ -75,7 +75,7 @@ final class ConvertCommand implements Callable<Integer> {
       description =
           "File to write, gzipped if it ends in .gz (default: standard output); a new folder for"
               + " knossos and jepsen.")
-  private String out = STDIO_ARGUMENT;
+  private String output = STDIO_ARGUMENT;
 
   @Option(
       names = "--to",
@@ -99,36 +99,36 @@ final class ConvertCommand implements Callable<Integer> {
     Optional<ExportTarget> tool = Optional.ofNullable(targetFormat).flatMap(ExportTarget::named);
     HistoryPrinter printer = tool.isPresent() ? HistoryConverter::writeForElle : printer(format());
     boolean writesFolder = tool.isPresent() && tool.get() != ExportTarget.ELLE;
-    if (writesFolder && out.equals(STDIO_ARGUMENT)) {
+    if (writesFolder && output.equals(STDIO_ARGUMENT)) {
       throw new BadArguments(
           "--to "
               + targetFormat
               + " writes a folder; give the folder's name as second argument, after "
-              + in);
+              + input);
     }
     LoadedHistory loaded = load();
     loaded.warnings().forEach(warning -> console.complain("warning: " + warning));
     if (!loaded.columns().hasRealTime()) {
       throw new BadArguments(
-          in + " has only the order within each session, which none of the formats can express");
+          input + " has only the order within each session, which none of the formats can express");
     }
     try {
       List<String> lossNotes =
           writesFolder
               ? ExportFolderWriter.write(
-                  loaded.columns(), tool.orElseThrow(), Path.of(in), Path.of(out))
-              : out.equals(STDIO_ARGUMENT)
+                  loaded.columns(), tool.orElseThrow(), Path.of(input), Path.of(output))
+              : output.equals(STDIO_ARGUMENT)
                   ? writeToStdout(loaded, printer)
                   : writeToFile(loaded, printer);
-      loaded.notes().forEach(note -> console.complain("note: " + in + ": " + note));
+      loaded.notes().forEach(note -> console.complain("note: " + input + ": " + note));
       lossNotes.forEach(note -> console.complain("note: " + note));
       return ExitCode.VALID;
     } catch (NotRepresentableException e) {
-      throw new BadArguments(in + ": " + e.getMessage());
+      throw new BadArguments(input + ": " + e.getMessage());
     }
   }
 
-  /** Prints a history, and returns notes on what is lost. */
+  /** Prints a history, and returns notes on any information lost. */
   private interface HistoryPrinter {
     List<String> print(Columns columns, Writer out) throws IOException, NotRepresentableException;
   }
@@ -144,17 +144,17 @@ final class ConvertCommand implements Callable<Integer> {
               .formatted(targetFormat, HistoryFormat.labels(), ExportTarget.labels());
       return HistoryFormat.named(targetFormat).orElseThrow(() -> new BadArguments(errorMessage));
     }
-    String why = out.equals(STDIO_ARGUMENT) ? "" : out + " has no known ending; ";
-    return HistoryFormat.ofFileName(out)
-        .orElseThrow(
-            () -> new BadArguments(why + "name the format with --to: " + HistoryFormat.labels()));
+    String prefix = output.equals(STDIO_ARGUMENT) ? "" : output + " has no known ending; ";
+    return HistoryFormat.ofFileName(output)
+        .orElseThrow(() ->
+            new BadArguments(prefix + "name the format with --to: " + HistoryFormat.labels()));
   }
 
   private LoadedHistory load() throws BadArguments, FileAccessException {
-    Path path = Path.of(in);
+    Path path = Path.of(input);
     Path file = Files.isDirectory(path) ? historyFile(path) : path;
     HistoryLoader loader = new HistoryLoader(lenient, fields.names());
-    if (in.equals(STDIO_ARGUMENT)) {
+    if (input.equals(STDIO_ARGUMENT)) {
       return loader.loadStandardInput();
     }
     BadArguments.unless(Files.exists(file), "cannot read " + file + ": no such file");
@@ -183,8 +183,8 @@ final class ConvertCommand implements Callable<Integer> {
   /** Writes to a temporary file first, so that the target is never incomplete. */
   private List<String> writeToFile(LoadedHistory loaded, HistoryPrinter printer)
       throws FileAccessException, NotRepresentableException {
-    Path target = Path.of(out);
-    Path tempFile = Path.of(out + ".part");
+    Path target = Path.of(output);
+    Path tempFile = Path.of(output + ".part");
     try {
       List<String> notes = write(loaded, printer, tempFile);
       Files.move(tempFile, target, StandardCopyOption.REPLACE_EXISTING);
@@ -199,7 +199,7 @@ final class ConvertCommand implements Callable<Integer> {
   private List<String> write(LoadedHistory loaded, HistoryPrinter printer, Path tempFile)
       throws IOException, NotRepresentableException {
     try (OutputStream file = Files.newOutputStream(tempFile);
-        OutputStream bytes = out.endsWith(".gz") ? new GZIPOutputStream(file) : file;
+        OutputStream bytes = output.endsWith(".gz") ? new GZIPOutputStream(file) : file;
         Writer writer = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
       return printer.print(loaded.columns(), writer);
     }

@@ -21,9 +21,9 @@ final class ExportFolderWriter {
   private ExportFolderWriter() {}
 
   /**
-   * Writes the folder for a tool; the folder gets its final name only when it is complete.
+   * Writes the folder under a temporary name, and renames it when complete.
    *
-   * @param source the file or folder that contains the history, and its verdict if there is one
+   * @param source the history file, or a run folder that may also hold a verdict
    * @return one note for each kind of information that the export loses
    */
   static List<String> write(Columns columns, ExportTarget tool, Path source, Path target)

@@ -15,11 +15,11 @@ import minos.results.FileAccessException;
  *
  * @param lenient whether to skip malformed lines
  */
-public record HistoryLoader(boolean lenient, FieldNames names) {
+public record HistoryLoader(boolean lenient, FieldNames fieldNames) {
 
   public LoadedHistory load(Path file) throws BadArguments, FileAccessException {
     try {
-      return HistoryReader.load(file, lenient, names);
+      return HistoryReader.load(file, lenient, fieldNames);
     } catch (HistoryTooLongException e) {
       throw new FileAccessException(String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -36,7 +36,7 @@ public record HistoryLoader(boolean lenient, FieldNames names) {
    */
   public LoadedHistory load(InputStream in, String name) throws BadArguments, IOException {
     try {
-      return HistoryReader.load(in, name, lenient, names);
+      return HistoryReader.load(in, name, lenient, fieldNames);
     } catch (MalformedHistoryException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }

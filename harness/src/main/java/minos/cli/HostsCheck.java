@@ -10,8 +10,8 @@ import minos.ssh.MachineDoctor;
 import minos.text.TextTable;
 
 /**
- * {@code minos doctor --hosts}: shows what each machine supports, and marks the machines for tests
- * if the user agrees.
+ * {@code minos doctor --hosts}: shows what each machine supports. With the user's consent, marks
+ * them as test machines.
  */
 record HostsCheck(Console console, TextTable table) {
   /** Examines the hosts, and returns whether a run can use all of them. */
@@ -19,14 +19,14 @@ record HostsCheck(Console console, TextTable table) {
     List<MachineDoctor.Report> reports = MachineDoctor.examine(hosts, false);
     List<String> unmarked =
         reports.stream()
-            .filter(it -> it.obstacle().isEmpty() && !it.isMarked())
+            .filter(it -> it.whyUnusable().isEmpty() && !it.isMarked())
             .map(MachineDoctor.Report::host)
             .toList();
     if (fix && !unmarked.isEmpty() && askForConfirmation(unmarked)) {
       reports = MachineDoctor.examine(hosts, true);
     }
     reports.forEach(this::print);
-    return reports.stream().allMatch(it -> it.obstacle().isEmpty() && it.isMarked());
+    return reports.stream().allMatch(it -> it.whyUnusable().isEmpty() && it.isMarked());
   }
 
   private boolean askForConfirmation(List<String> hosts) throws IOException {
@@ -39,8 +39,8 @@ record HostsCheck(Console console, TextTable table) {
   }
 
   private void print(MachineDoctor.Report report) {
-    print(report.host(), "kills, pauses, files", report.obstacle());
-    if (report.obstacle().isEmpty()) {
+    print(report.host(), "kills, pauses, files", report.whyUnusable());
+    if (report.whyUnusable().isEmpty()) {
       print(
           report.host(),
           "mark of a test machine",
@@ -49,11 +49,11 @@ record HostsCheck(Console console, TextTable table) {
     report.unavailableReasons().forEach((faults, why) -> print(report.host(), faults, why));
   }
 
-  private void print(String host, String feature, Optional<String> missing) {
+  private void print(String host, String feature, Optional<String> missingReason) {
     console.say(
         table.line(
-            missing.isEmpty() ? "ok" : "missing",
+            missingReason.isEmpty() ? "ok" : "missing",
             host,
-            feature + missing.map("  -> "::concat).orElse("")));
+            feature + missingReason.map("  -> "::concat).orElse("")));
   }
 }

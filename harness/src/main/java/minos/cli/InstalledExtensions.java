@@ -36,7 +36,7 @@ public interface InstalledExtensions {
   }
 
   /** The workloads, systems and commands on the class path. */
-  static InstalledExtensions installed() {
+  static InstalledExtensions fromClassPath() {
     return new ClassPathExtensions();
   }
 
@@ -45,7 +45,7 @@ public interface InstalledExtensions {
     return new InstalledExtensions() {
       @Override
       public List<Workload> workloads() {
-        return InstalledExtensions.installed().workloads();
+        return InstalledExtensions.fromClassPath().workloads();
       }
 
       @Override
@@ -125,7 +125,7 @@ public interface InstalledExtensions {
         .toList();
   }
 
-  /** The named system with the user's own program, if any. */
+  /** The named system, configured to run the user's program, if any. */
   default SystemUnderTest system(String name, List<String> program) throws BadArguments {
     SystemUnderTest system = system(name);
     return ArgumentChecks.parseOrReject("", () -> system.bringing(program));
@@ -172,7 +172,7 @@ public interface InstalledExtensions {
   }
 
   private static BadArguments unknownNameError(String kind, String name, List<String> known) {
-    // No similar name: probably not a typo, but the user's own class in a recorded run.
+    // With no similar name, this is probably a user's class from a recorded run, not a typo.
     String hint =
         ClosestMatch.of(name, known).isEmpty()
             ? "; if it is your own, add its classes to MINOS_CP"

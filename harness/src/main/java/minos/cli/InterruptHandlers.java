@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Handles Ctrl-C and other signals that end a program. Uses reflection, since the class for signals
- * is not part of the Java standard; without it, Ctrl-C ends Minos at once.
+ * Handles Ctrl-C and other termination signals. Uses reflection, since {@code sun.misc.Signal} is
+ * nonstandard. If that class is missing, Ctrl-C ends Minos at once.
  */
 public final class InterruptHandlers {
   private static final List<String> SIGNALS = List.of("INT", "TERM", "HUP");
@@ -26,9 +26,9 @@ public final class InterruptHandlers {
     AtomicInteger received = new AtomicInteger();
     Runnable onSignal =
         () -> {
-          int number = received.getAndIncrement();
-          if (number < handlers.length) {
-            handlers[number].run();
+          int index = received.getAndIncrement();
+          if (index < handlers.length) {
+            handlers[index].run();
           }
         };
     SIGNALS.forEach(name -> install(name, onSignal));
@@ -66,8 +66,8 @@ public final class InterruptHandlers {
         stop,
         () -> {
           abort.run();
-          // Exit instead of halt: only a shutdown hook knows the containers that are still
-          // starting, and removes them.
+          // Exit instead of halt, so that the shutdown hook removes containers that are still
+          // starting.
           System.exit(ExitCode.FAILED);
         },
         () -> Runtime.getRuntime().halt(ExitCode.FAILED));

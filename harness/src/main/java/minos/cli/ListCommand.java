@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     footer = {"  minos list", "  minos list faults", "  minos list --program minos.yaml"})
 final class ListCommand implements Callable<Integer> {
-  /** The name of the system that runs the store of a description file. */
+  /** The system that runs stores defined by a description file. */
   private static final String DESCRIBED_STORE_SYSTEM = "exec";
 
   private static final String ALL = "all";
@@ -230,7 +230,7 @@ final class ListCommand implements Callable<Integer> {
 
   private static Map<String, String> schedules() {
     Map<String, String> schedules = new LinkedHashMap<>();
-    // The overview shows only the first names.
+    // Common schedules go first, since the overview is truncated.
     Stream.of(SchedulePattern.TURNS, SchedulePattern.DENSE, SchedulePattern.KNOWN_SEQUENCES)
         .forEach(common -> schedules.put(common.label(), common.summary()));
     for (SchedulePattern schedule : SchedulePattern.values()) {
@@ -252,7 +252,7 @@ final class ListCommand implements Callable<Integer> {
     for (World world : World.values()) {
       Map<String, String> missingCapabilities = new TreeMap<>();
       Map<String, String> injectionMethods = new TreeMap<>();
-      // Listing contacts no other machine; a remote world is shown only if the store has no other.
+      // Avoid contacting other machines: show a remote world only if it is the store's only world.
       boolean isShown =
           world.isRemote()
               ? system.worlds().equals(Set.of(world))
@@ -285,7 +285,7 @@ final class ListCommand implements Callable<Integer> {
       return;
     }
     int width = entries.keySet().stream().mapToInt(String::length).max().orElse(0);
-    // A pipe gets long lines, so that grep finds whole entries.
+    // Do not wrap piped output, so that grep finds whole entries.
     int columns = console.live() ? console.columns() : Integer.MAX_VALUE;
     console.say(heading);
     entries.forEach((name, summary) -> {

@@ -68,15 +68,16 @@ public final class Main {
     StandardOutput output = StandardOutput.install();
     Console console = Console.standard(System.getenv());
     try {
-      return output.finalExitCode(execute(console, InstalledExtensions.installed(), args), console);
+      return output.finalExitCode(
+          execute(console, InstalledExtensions.fromClassPath(), args), console);
     } catch (LinkageError e) {
       return reportFailure(console, e);
     }
   }
 
   /**
-   * Exits with the code. Lets main simply return if possible, since {@link System#exit} searches
-   * all jars for a logger, which takes 50 ms.
+   * Exits with the code. Where possible it just returns, since {@link System#exit} spends 50 ms
+   * searching all jars for a logger.
    */
   static void exit(int code) {
     ProcessGroups.killAll();
@@ -90,7 +91,7 @@ public final class Main {
 
   /** Runs one command, and returns its {@link ExitCode}. */
   static int execute(Console console, InstalledExtensions extensions, String... args) {
-    return reportingErrors(console, List.of(args), () -> dispatch(console, extensions, args));
+    return runReportingErrors(console, List.of(args), () -> dispatch(console, extensions, args));
   }
 
   /** Runs a command that the caller has created, with these options. */
@@ -98,11 +99,11 @@ public final class Main {
     CommandLine cli = new CommandLine(new Minos()).addSubcommand(command);
     List<String> args = new ArrayList<>(cli.getSubcommands().keySet());
     args.addAll(options);
-    return reportingErrors(
+    return runReportingErrors(
         console, args, () -> configure(cli, console).execute(args.toArray(String[]::new)));
   }
 
-  private static int reportingErrors(Console console, List<String> args, IntSupplier command) {
+  private static int runReportingErrors(Console console, List<String> args, IntSupplier command) {
     try {
       return command.getAsInt();
     } catch (ServiceConfigurationError e) {
@@ -158,7 +159,7 @@ public final class Main {
             commands(console, extensions).values().stream().map(Supplier::get), extensionCommands));
   }
 
-  /** Creates all commands: the harness's, and other modules' {@link Subcommand}s. */
+  /** Creates the built-in commands and the {@link Subcommand}s of other modules. */
   static CommandLine commandLine(Console console, InstalledExtensions extensions) {
     CommandLine cli = new CommandLine(new Minos());
     cli.getCommandSpec()
@@ -172,8 +173,8 @@ public final class Main {
   }
 
   /**
-   * The harness's commands by name, created lazily: picocli needs about 10 ms for each, which would
-   * slow the check of a small file.
+   * The built-in commands by name. They are created lazily, since picocli needs about 10 ms for
+   * each.
    */
   private static Map<String, Supplier<Object>> commands(
       Console console, InstalledExtensions extensions) {
@@ -212,7 +213,7 @@ public final class Main {
     return OptionConverters.register(cli);
   }
 
-  /** Sets what the help texts of all commands have in common. */
+  /** Applies the help settings shared by all commands. */
   private static void configureHelp(CommandLine cli) {
     UsageMessageSpec usage = cli.getCommandSpec().usageMessage();
     usage.sortOptions(false);
@@ -297,7 +298,7 @@ public final class Main {
         yield ExitCode.FAILED;
       }
       case InvalidPathException e -> {
-        console.complain(unusablePath(e));
+        console.complain(badPathMessage(e));
         yield ExitCode.BAD_ARGUMENTS;
       }
       default -> {
@@ -308,7 +309,7 @@ public final class Main {
     };
   }
 
-  private static String unusablePath(InvalidPathException e) {
+  private static String badPathMessage(InvalidPathException e) {
     return e.getInput().chars().anyMatch(each -> each > Byte.MAX_VALUE)
         ? "%s: Java cannot use this file name in the present locale; set LC_ALL=C.UTF-8"
             .formatted(e.getInput())

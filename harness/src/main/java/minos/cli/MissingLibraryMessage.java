@@ -8,7 +8,7 @@ import java.util.Optional;
  * libraries that their tests do not need.
  */
 public final class MissingLibraryMessage {
-  /** What needs each library, by the prefix of its class names. */
+  /** The hint for each missing library, by class name prefix. */
   private static final Map<String, String> HINT_BY_PREFIX =
       Map.of(
           "org/testcontainers/", "containers need Testcontainers",

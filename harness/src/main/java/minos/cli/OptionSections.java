@@ -9,9 +9,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Splits the help of a command with many options: first the ten options that most people need, then
- * the rest. The main options are listed per command, since commands that share mixins differ in
- * which options matter most.
+ * Splits a long help text into the ten main options and the rest. Each command has its own list,
+ * since the importance of a shared option varies by command.
  */
 final class OptionSections {
   private static final Map<String, String> MAIN_OPTIONS =

@@ -42,15 +42,16 @@ final class StandardOutput extends FilterOutputStream {
   }
 
   /**
-   * Reports lost output, and adjusts the command's exit code. A violation outranks lost output, and
-   * a broken pipe, as in {@code minos list | head}, is not a failure.
+   * Reports a failed write and returns {@link ExitCode#FAILED}, unless the command found a
+   * violation. Ignores a broken pipe, as in {@code minos list | head}.
    */
   int finalExitCode(int code, Console console) {
-    Optional<String> why =
+    Optional<String> errorMessage =
         failure
             .map(e -> String.valueOf(e.getMessage()))
             .filter(message -> !message.contains("Broken pipe"));
-    why.ifPresent(message -> console.complain("cannot write to standard output: " + message));
-    return why.isEmpty() || code == ExitCode.INVALID ? code : ExitCode.FAILED;
+    errorMessage.ifPresent(
+        message -> console.complain("cannot write to standard output: " + message));
+    return errorMessage.isEmpty() || code == ExitCode.INVALID ? code : ExitCode.FAILED;
   }
 }

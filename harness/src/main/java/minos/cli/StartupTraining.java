@@ -17,13 +17,13 @@ public final class StartupTraining {
   /**
    * Runs the training commands.
    *
-   * @param args first an empty folder for results, or {@code check} to run only that command; then
-   *     the history files
+   * @param args an empty results folder, then the history files. Pass {@code check} instead of the
+   *     folder to train only that command
    */
   public static void main(String[] args) {
     StandardOutput output = StandardOutput.install();
     Console console = Console.standard(System.getenv());
-    InstalledExtensions extensions = InstalledExtensions.installed();
+    InstalledExtensions extensions = InstalledExtensions.fromClassPath();
     for (String history : List.of(args).subList(1, args.length)) {
       Main.execute(console, extensions, "check", history);
     }

@@ -11,8 +11,8 @@ import minos.run.Test;
 import minos.time.Durations;
 
 /**
- * Shows the progress of a run: a line that is overwritten on a terminal, or a new line every few
- * seconds elsewhere. Shows nothing for very short runs.
+ * Shows the progress of a run. On a terminal it overwrites one line; otherwise it prints a line
+ * every few seconds. Very short runs show nothing.
  */
 public final class StatusLine implements RunListener {
   private static final long INITIAL_SILENCE_NANOS = 1_000_000_000;

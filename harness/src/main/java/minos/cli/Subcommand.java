@@ -1,8 +1,8 @@
 package minos.cli;
 
 /**
- * A command that another module adds, found by {@link java.util.ServiceLoader}. The harness itself
- * does not know the reference store.
+ * A command that another module adds, found by {@link java.util.ServiceLoader}. This keeps the
+ * harness independent of the reference store.
  */
 public interface Subcommand {
   /**
@@ -13,9 +13,9 @@ public interface Subcommand {
   }
 
   /**
-   * Creates the command: a {@code Callable<Integer>} whose class has picocli's {@code @Command}. It
-   * prints to the console and returns an {@link ExitCode}. The message of a {@link BadArguments} or
-   * {@link minos.cluster.ClusterFailed} that it throws is printed as one line.
+   * Creates the command: a {@code Callable<Integer>} annotated with picocli's {@code @Command}. It
+   * prints to the console and returns an {@link ExitCode}. If it throws {@link BadArguments} or
+   * {@link minos.cluster.ClusterFailed}, Minos prints the message as one line.
    */
   Object command(Console console);
 }

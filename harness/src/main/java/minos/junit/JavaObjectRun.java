@@ -7,10 +7,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 
 /** Runs a test method once, and then checks the calls on Java objects that the method recorded. */
-record JavaObjectRun(String model, int run, int runs) implements TestTemplateInvocationContext {
+record JavaObjectRun(String model, int runNumber, int runCount)
+    implements TestTemplateInvocationContext {
   @Override
   public String getDisplayName(int invocationIndex) {
-    return "linearizable as " + model + ", run " + run + " of " + runs;
+    return "linearizable as " + model + ", run " + runNumber + " of " + runCount;
   }
 
   @Override

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * A test that fails unless the recorded history is linearizable, repeated {@link #runs()} times.
  *
- * <p>With a {@link #model()}, it tests an object in this JVM: the method calls the object from
- * several threads and records the calls in its {@link Minos} parameter; they are checked when the
- * method returns. The other settings are for stores and have no effect.
+ * <p>With a {@link #model()}, it tests an object in this JVM. The method calls the object from
+ * several threads and records the calls in its {@link Minos} parameter. The calls are checked when
+ * the method returns. The other settings are ignored.
  *
- * <p>Without a model, it tests a replicated store: runs a cluster, injects faults, and checks what
- * clients saw, once for each seed. Workload and system come from the class path, as for {@code
- * minos run}, whose options these are. The method is called after each run that passed; it may be
- * empty.
+ * <p>Without a model, it tests a replicated store. For each seed, it runs a cluster, injects
+ * faults, and checks the history. The settings match the options of {@code minos run}, and the
+ * workload and system come from the class path. The method, which may be empty, is called after
+ * each passing run.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -37,23 +37,23 @@ public @interface LinearizabilityTest {
   String program() default "";
 
   /**
-   * The name of a method of the test class that has no parameters and returns the store: a {@link
-   * minos.testcontainers.ContainerStore}, or any other {@link minos.cluster.SystemUnderTest}. It is
-   * called once for each seed.
+   * The name of a no-argument method in the test class that creates the store, once per seed. It
+   * returns a {@link minos.testcontainers.ContainerStore} or any other {@link
+   * minos.cluster.SystemUnderTest}.
    */
   String store() default "";
 
   String system() default StoreRun.DEFAULT_SYSTEM;
 
   /**
-   * The name of the workload. With {@link #program()} or {@link #store()}, the default value lets
-   * the store choose.
+   * The name of the workload. With {@link #program()} or {@link #store()}, defaults to the store's
+   * own workload.
    */
   String workload() default StoreRun.DEFAULT_WORKLOAD;
 
   /**
-   * The faults to inject. With {@link #program()} or {@link #store()}, the default value lets the
-   * store choose, as {@code minos run} without {@code --faults} does.
+   * The faults to inject. With {@link #program()} or {@link #store()}, defaults to the store's own
+   * faults, as in {@code minos run}.
    */
   String faults() default StoreRun.DEFAULT_FAULTS;
 
@@ -68,14 +68,14 @@ public @interface LinearizabilityTest {
   String time() default "10s";
 
   /**
-   * Where the store runs: {@code sim}, {@code docker} or {@code process}. With the default value, a
-   * store that cannot be simulated runs in the first world that fits it.
+   * Where the store runs: {@code sim}, {@code docker} or {@code process}. The default falls back to
+   * the first supported option if the store cannot be simulated.
    */
   String in() default StoreRun.DEFAULT_WORLD;
 
   /**
-   * The time limit within which the store must serve clients again after all faults were healed,
-   * such as {@code 30s}. Without it, a run whose store does not recover fails as unknown.
+   * How soon the store must serve clients after all faults are healed, such as {@code 30s}. If
+   * unset, a store that does not recover fails the test with an unknown verdict.
    */
   String recovery() default "";
 

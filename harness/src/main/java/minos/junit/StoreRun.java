@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import minos.cli.BadArguments;
 import minos.cli.Console;
-import minos.cli.EchoedText;
+import minos.cli.EchoingWriter;
 import minos.cli.ExitCode;
 import minos.cli.InstalledExtensions;
 import minos.cli.Main;
@@ -66,14 +66,14 @@ record StoreRun(LinearizabilityTest annotation, long seed)
   /**
    * Runs the store, and fails the test unless the run is valid.
    *
-   * @param test the instance of the test class
+   * @param testInstance the instance of the test class
    */
-  void run(Object test) {
+  void run(Object testInstance) {
     try {
       run(
           annotation.store().isEmpty()
-              ? InstalledExtensions.installed()
-              : InstalledExtensions.withOnlySystem(createStore(annotation.store(), test)));
+              ? InstalledExtensions.fromClassPath()
+              : InstalledExtensions.withOnlySystem(createStore(annotation.store(), testInstance)));
     } catch (NoClassDefFoundError e) {
       // minos-junit leaves out the libraries that only stores need.
       throw new AssertionError(
@@ -95,8 +95,8 @@ record StoreRun(LinearizabilityTest annotation, long seed)
         folder -> reports.append("  report  " + folder.resolve("report.html").toUri() + "\n");
     // The command line cannot refer to a store that a test method creates.
     boolean isRepeatable = annotation.store().isEmpty();
-    // The output is also printed as it comes, since a run may take minutes.
-    StringWriter output = new EchoedText();
+    // Also echo the output live, since a run may take minutes.
+    StringWriter output = new EchoingWriter();
     PrintWriter writer = new PrintWriter(output);
     Console console = new Console(writer, writer, false, false, Minos.COLUMNS);
     RunCommand command = new RunCommand(console, extensions, description, isRepeatable, addLink);
@@ -171,25 +171,25 @@ record StoreRun(LinearizabilityTest annotation, long seed)
   /**
    * Calls the method that creates the store.
    *
-   * @param test the instance of the test class; a nested test may also use a static method of an
-   *     enclosing class
+   * @param testInstance the instance of the test class; a nested test may also use a static method
+   *     of an enclosing class
    */
-  private static SystemUnderTest createStore(String method, Object test) {
+  private static SystemUnderTest createStore(String method, Object testInstance) {
     Optional<Method> factory = Optional.empty();
-    for (Class<?> type = test.getClass();
+    for (Class<?> type = testInstance.getClass();
         type != null && factory.isEmpty();
         type = type.getEnclosingClass()) {
       factory =
           ReflectionSupport.findMethod(type, method)
-              .filter(
-                  it -> it.getDeclaringClass().isInstance(test) || ModifierSupport.isStatic(it));
+              .filter(it ->
+                  it.getDeclaringClass().isInstance(testInstance) || ModifierSupport.isStatic(it));
     }
     if (factory.isEmpty()
-        || !(ReflectionSupport.invokeMethod(factory.get(), test)
+        || !(ReflectionSupport.invokeMethod(factory.get(), testInstance)
             instanceof SystemUnderTest store)) {
       throw new ExtensionConfigurationException(
           "store = \"%1$s\": %2$s has no method %1$s() that returns a store; add one that returns a ContainerStore or a SimulatedStore"
-              .formatted(method, test.getClass().getSimpleName()));
+              .formatted(method, testInstance.getClass().getSimpleName()));
     }
     return store;
   }

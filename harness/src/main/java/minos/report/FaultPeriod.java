@@ -25,14 +25,14 @@ import minos.fault.target.ExplicitTargetNodes;
 import minos.report.picture.ChartFrame;
 
 /**
- * The period of a run during which a fault was active.
+ * The period of a run during which a fault was active. Times are nanoseconds since the run began.
  *
  * @param kind the concrete kind of fault: {@code partition-halves}
- * @param label kind and target in a few words: {@code partition-halves n1 | n2 n3}
- * @param requestedNanos when Minos began to inject the fault
- * @param from when it was proven, or else when it was requested, in nanoseconds since the run began
- * @param to when it was healed; the end of the run if it never was
- * @param exposure why the fault did not test the store, if it did not
+ * @param label kind and target: {@code partition-halves n1 | n2 n3}
+ * @param requestedNanos when injection began
+ * @param from when the fault was confirmed; if never, {@code requestedNanos}
+ * @param to when it was healed; if never, the end of the run
+ * @param exposure any reasons why the fault was ineffective or unobserved
  */
 public record FaultPeriod(
     String kind,
@@ -47,10 +47,10 @@ public record FaultPeriod(
   /**
    * The evidence that a fault happened.
    *
-   * @param applicable whether the fault had a target; otherwise it needs no proof
+   * @param applicable false if the fault had no target, and so needs no proof
    * @param proven whether there is evidence that it took effect
    * @param healed whether there is evidence that it was undone
-   * @param lines the observations
+   * @param lines the evidence, as text
    */
   public record Proof(boolean applicable, boolean proven, boolean healed, List<String> lines) {}
 
@@ -81,7 +81,8 @@ public record FaultPeriod(
   }
 
   /**
-   * Joins periods that overlap, so that no time counts twice; each has the name of its first fault.
+   * Merges overlapping periods, so that no time counts twice. A merged period is named after its
+   * first fault.
    */
   public static List<FaultPeriod> merged(List<FaultPeriod> faults) {
     List<FaultPeriod> merged = new ArrayList<>();
@@ -179,8 +180,8 @@ public record FaultPeriod(
   }
 
   /**
-   * Whether the fault overlaps a period. The fault starts at its request, since a killed process
-   * dies before its exit is proven.
+   * Whether the fault overlaps a period. Counts from the request, since a fault takes effect before
+   * it is confirmed.
    */
   public boolean overlaps(long start, long end) {
     return requestedNanos <= end && to >= start;

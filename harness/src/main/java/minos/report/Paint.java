@@ -3,7 +3,7 @@ package minos.report;
 import java.util.Locale;
 import minos.check.Validity;
 
-/** Whether terminal output is coloured. */
+/** Styles terminal output, with or without colour. */
 public enum Paint {
   NONE,
   ANSI;

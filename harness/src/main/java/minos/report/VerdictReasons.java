@@ -11,8 +11,8 @@ import minos.check.proof.Reasons;
 import minos.report.picture.Contradiction;
 
 /**
- * Lists the reasons for a verdict: first the contradiction that the report shows, then all others
- * in short form.
+ * Lists the reasons for a verdict: the displayed contradiction first, then the other reasons in
+ * brief.
  */
 public final class VerdictReasons {
   private static final int REASONS_MAX = 6;

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Wraps text between words. */
 public final class WordWrap {
-  /** Narrower text is harder to read than lines that are too long. */
+  /** Below this width, overflowing is more readable than wrapping. */
   private static final int COLUMNS_MIN = 30;
 
   private static final Pattern BREAK = Pattern.compile("(?<!\\d) | (?!(?:us|ms|s|min|h)\\b)");

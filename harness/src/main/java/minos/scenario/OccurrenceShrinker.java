@@ -16,7 +16,10 @@ import minos.shrink.ShrinkDeadline;
 import minos.suite.finding.Occurrence;
 import minos.suite.finding.Symptom;
 
-/** Shrinks a failed run of a suite, silently, to find its trigger and its regression test. */
+/**
+ * Shrinks a suite's failed run to find the triggering faults and build a regression test. Prints
+ * nothing.
+ */
 public record OccurrenceShrinker(
     RecordedRun recorded, Workload workload, SystemUnderTest system, ShrinkDeadline deadline) {
 
@@ -44,7 +47,7 @@ public record OccurrenceShrinker(
       return shrunk
           .scenario(Optional.of(targetFinding.get().symptomClass().fingerprint()))
           .map(it -> withShrunkRun(it, shrunk, occurrence))
-          .orElseGet(() -> withWholeRun(occurrence, (int) shrunk.runs()));
+          .orElseGet(() -> withWholeRun(occurrence, (int) shrunk.runCount()));
     }
   }
 

@@ -35,7 +35,7 @@ import minos.shrink.Shrinker;
 /**
  * A recorded run, and the finding that shrinking must preserve.
  *
- * @param run holds the test that is the template for all smaller runs
+ * @param run the template for all smaller runs
  */
 public record RecordedFailure(
     RunnableTest run, Finding targetFinding, FailedRun<Optional<FinishedRun>> originalRun) {
@@ -45,11 +45,11 @@ public record RecordedFailure(
    *
    * @param isComplete whether all smaller candidates were tried
    * @param isMinimal see {@link Shrinker#hasMinimalGroups}
-   * @param otherFindingRuns the first run of each other finding, by the finding's title
+   * @param otherFindingRuns the first run for each unrelated finding, keyed by title
    */
   public record ShrinkOutcome(
       RealTrials.Result<Optional<FinishedRun>> result,
-      long runs,
+      long runCount,
       boolean isComplete,
       boolean isMinimal,
       List<String> otherTriggers,
@@ -66,8 +66,8 @@ public record RecordedFailure(
   }
 
   /**
-   * Returns the findings of a run. Checks its history again, since the stored files only name the
-   * operations of a contradiction.
+   * Returns the findings of a run. Rechecks the history, since the stored verdict only references
+   * the contradicting operations.
    */
   public static List<Finding> findings(
       RecordedRun recorded, Workload workload, ShrinkDeadline deadline) throws FileAccessException {
@@ -83,7 +83,7 @@ public record RecordedFailure(
             .distinctFindings();
     if (findings.isEmpty()
         && VerdictJson.readValidity(recorded.folder()).equals(Optional.of(Validity.INVALID))) {
-      // This check had less time than the run's, so trust the stored verdict.
+      // This recheck had a shorter time limit, so trust the stored verdict.
       return List.of(
           Finding.of(RunCheck.HISTORY, true, VerdictJson.readReasons(recorded.folder())));
     }
@@ -117,9 +117,9 @@ public record RecordedFailure(
   /**
    * Searches for the smallest run that still has the finding.
    *
-   * @param isForSuite whether to look for a regression test. Then any symptom of the same class
-   *     counts, and the workload generates the operations, since a few fixed operations miss the
-   *     bug once the timing changes
+   * @param isForSuite whether the goal is a regression test. If so, any symptom of the same class
+   *     counts. Operations are then generated anew, since fixed ones miss the bug when timing
+   *     changes
    * @param tempFolder receives the failed runs
    */
   public ShrinkOutcome shrink(

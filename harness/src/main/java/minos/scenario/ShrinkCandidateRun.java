@@ -26,22 +26,19 @@ import minos.shrink.FailedRun;
 import minos.shrink.RunSchedule;
 import minos.shrink.ScheduleExecution;
 
-/**
- * Runs a schedule, writing all the usual files of a run, and keeps the files only if the run fails.
- */
+/** Executes a schedule as a normal run, but keeps its files only if it fails. */
 final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun>> {
   private final Context context;
   private final RunSchedule schedule;
   private final RunExecution execution;
 
   /**
-   * What all runs of a shrink have in common.
+   * State shared by all candidate runs.
    *
-   * @param templateTest the recorded test, which supplies all settings that are not in a schedule
-   * @param targetFinding the finding that a run must have to count as failed
+   * @param templateTest the recorded test, which supplies all settings that a schedule lacks
+   * @param targetFinding the finding to reproduce
    * @param matchesBySymptomClass whether any symptom of the same class counts, too
-   * @param otherFindingRuns for every different finding, receives the first run that has it, keyed
-   *     by the finding's title
+   * @param otherFindingRuns collects the first run for each unrelated finding, keyed by title
    */
   record Context(
       Test templateTest,
@@ -52,10 +49,10 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
       boolean matchesBySymptomClass,
       Map<String, FinishedRun> otherFindingRuns) {
     /**
-     * Builds the test to run and store for a schedule. Enables node checks for a crash, or its
-     * replay would not fail.
+     * Builds the test for a schedule. A crash needs node checks enabled, or replaying it would
+     * pass.
      */
-    Test test(RunSchedule schedule) {
+    Test buildTest(RunSchedule schedule) {
       return schedule
           .toTest(templateTest)
           .withNodeChecks(targetFinding.kind() == Finding.Kind.CRASH);
@@ -67,7 +64,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
     this.schedule = schedule;
     RunRequest request =
         RunRequest.of(
-                context.test(schedule),
+                context.buildTest(schedule),
                 context.workload(),
                 context.system(),
                 context.tempFolder().folder())
@@ -114,7 +111,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
   private FinishedRun withExecutedSchedule(RunSchedule executed, FinishedRun finished) {
     return new FinishedRun(
         finished.folder(),
-        finished.info().withTest(context.test(executed)),
+        finished.info().withTest(context.buildTest(executed)),
         finished.history(),
         finished.outcome(),
         finished.faults(),
@@ -123,7 +120,7 @@ final class ShrinkCandidateRun implements ScheduleExecution<Optional<FinishedRun
   }
 
   /**
-   * Removing operations changes a symptom: without a later read, a stale read looks like a lost
+   * May match by symptom class, since removing a later read makes a stale read look like a lost
    * write.
    */
   private boolean matchesTarget(Finding finding) {

@@ -22,9 +22,12 @@ final class ComparePage {
   private ComparePage() {}
 
   static WebResponse of(ResultsPathResolver resolver, QueryString query) throws IOException {
-    Optional<Path> a = resolver.findFolder(UrlPath.encode(query.string("a")));
-    Optional<Path> b = resolver.findFolder(UrlPath.encode(query.string("b")));
-    if (a.isEmpty() || b.isEmpty() || query.string("a").isEmpty() || query.string("b").isEmpty()) {
+    Optional<Path> a = resolver.findFolder(UrlPath.encode(query.getString("a")));
+    Optional<Path> b = resolver.findFolder(UrlPath.encode(query.getString("b")));
+    if (a.isEmpty()
+        || b.isEmpty()
+        || query.getString("a").isEmpty()
+        || query.getString("b").isEmpty()) {
       return WebResponse.error(400, "select two runs to compare, one as a and one as b");
     }
     MarkupWriter markup = PageLayout.begin("Compare runs");
@@ -46,7 +49,7 @@ final class ComparePage {
     for (String side : List.of("a", "b")) {
       markup.open("th").text(side + ": ");
       markup
-          .textTag("a", query.string(side), "href", PageLayout.reportUrl(query.string(side)))
+          .textTag("a", query.getString(side), "href", PageLayout.reportUrl(query.getString(side)))
           .close();
     }
     markup.close();

@@ -48,12 +48,12 @@ final class PageLayout {
         "name",
         "q",
         "value",
-        query.string("q"),
+        query.getString("q"),
         "aria-label",
         "runs to show",
         "placeholder",
         "verdict=invalid workload=register since=2026-11-20, or any word");
-    markup.emptyTag("input", "type", "hidden", "name", "sort", "value", query.string("sort"));
+    markup.emptyTag("input", "type", "hidden", "name", "sort", "value", query.getString("sort"));
     markup.textTag("button", "search", "type", "submit").close();
   }
 

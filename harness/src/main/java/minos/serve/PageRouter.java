@@ -20,7 +20,7 @@ final class PageRouter {
   private final Path results;
   private final LongSupplier nanoClock;
   private List<RunSummary> cachedRuns = List.of();
-  private long readAt;
+  private long cachedAtNanos;
   private boolean hasCachedRuns;
 
   /**
@@ -59,16 +59,16 @@ final class PageRouter {
 
   /** Reads the folder once a second at most. */
   synchronized List<RunSummary> runs() throws FileAccessException {
-    if (!hasCachedRuns || nanoClock.getAsLong() - readAt >= CACHE_TTL_NANOS) {
+    if (!hasCachedRuns || nanoClock.getAsLong() - cachedAtNanos >= CACHE_TTL_NANOS) {
       cachedRuns = index.runs();
-      readAt = nanoClock.getAsLong();
+      cachedAtNanos = nanoClock.getAsLong();
       hasCachedRuns = true;
     }
     return cachedRuns;
   }
 
   private List<RunSummary> matchingRuns(QueryString query) throws FileAccessException {
-    return RunQuery.parse(query.string("q"), query.string("sort")).select(runs());
+    return RunQuery.parse(query.getString("q"), query.getString("sort")).select(runs());
   }
 
   private WebResponse serveFiles(String path) throws IOException {

@@ -25,13 +25,13 @@ record QueryString(Map<String, String> values) {
     return new QueryString(values);
   }
 
-  String string(String name) {
+  String getString(String name) {
     return values.getOrDefault(name, "");
   }
 
   /** A value as a non-negative number; 0 if it is missing or invalid. */
-  int number(String name) {
-    return string(name).matches("\\d{1,6}") ? Integer.parseInt(string(name)) : 0;
+  int getInt(String name) {
+    return getString(name).matches("\\d{1,6}") ? Integer.parseInt(getString(name)) : 0;
   }
 
   /** Formats this query string with one value replaced. */

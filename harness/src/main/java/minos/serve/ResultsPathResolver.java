@@ -27,7 +27,7 @@ record ResultsPathResolver(Path results) {
     try {
       Path root = results.toRealPath();
       Path resolved = root;
-      // Each name is decoded once; it must not be hidden, be "..", or hold a separator.
+      // Decode each segment once. Reject hidden names, "..", and separators.
       for (String segment : encoded.split("/", -1)) {
         Optional<String> name = UrlPath.decode(segment);
         if (name.isEmpty() || name.get().startsWith(".") || !isSafeName(name.get())) {

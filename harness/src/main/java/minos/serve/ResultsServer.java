@@ -18,7 +18,7 @@ import minos.time.RealTime;
 /** Serves the results folder over HTTP, read-only. */
 public final class ResultsServer implements AutoCloseable {
   private static final MinosLog LOG = MinosLog.of(ResultsServer.class);
-  private static final Set<String> METHODS = Set.of("GET", "HEAD");
+  private static final Set<String> ALLOWED_METHODS = Set.of("GET", "HEAD");
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
   private static final int BACKLOG = 50;
 
@@ -84,7 +84,7 @@ public final class ResultsServer implements AutoCloseable {
   }
 
   private WebResponse respond(HttpExchange exchange) {
-    if (!METHODS.contains(exchange.getRequestMethod())) {
+    if (!ALLOWED_METHODS.contains(exchange.getRequestMethod())) {
       return WebResponse.error(405, "this server is read-only: use GET or HEAD");
     }
     if (!hasAllowedHost(exchange)) {

@@ -38,7 +38,7 @@ final class RunsPage {
     MarkupWriter markup = PageLayout.begin("Runs");
     PageLayout.writeSearchForm(markup, "/", query);
     int pages = Math.max(1, (runs.size() + RUNS_PER_PAGE - 1) / RUNS_PER_PAGE);
-    int page = Math.min(query.number("page"), pages - 1);
+    int page = Math.min(query.getInt("page"), pages - 1);
     List<RunSummary> shown =
         runs.subList(page * RUNS_PER_PAGE, Math.min(runs.size(), (page + 1) * RUNS_PER_PAGE));
     writeCounts(markup, runs);
@@ -77,7 +77,7 @@ final class RunsPage {
   private static void writeHeadings(MarkupWriter markup, QueryString query) {
     markup.open("tr").textTag("th", "a").textTag("th", "b");
     HEADINGS.forEach((heading, sort) -> {
-      String nextSort = query.string("sort").equals("-" + sort) ? sort : "-" + sort;
+      String nextSort = query.getString("sort").equals("-" + sort) ? sort : "-" + sort;
       markup.open("th").textTag("a", heading, "href", "/" + query.with("sort", nextSort)).close();
     });
     markup.textTag("th", "").close();

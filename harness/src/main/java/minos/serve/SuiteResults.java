@@ -100,7 +100,8 @@ record SuiteResults(Map<String, List<SuiteRun>> bySuite) {
   }
 
   /**
-   * Parses a suite run. An unreadable run has no groups, and the reason in place of its verdict.
+   * Parses a suite run. If it is unreadable, the result has no groups and its verdict holds the
+   * error.
    */
   private static SuiteRun read(Path folder, String text) {
     String started = RunSummary.startTimeOf(folder.getFileName().toString());

@@ -15,7 +15,7 @@ import minos.suite.report.FindingText;
 import minos.text.MinosCommandName;
 import org.jspecify.annotations.Nullable;
 
-/** Shows each suite as tables: a row per finding or group of cases, a column per night. */
+/** Shows each suite as tables: a row per finding or group of cases, a column per suite run. */
 final class SuitesPage {
   private static final int TIMESTAMP_CHARS = 16;
 
@@ -23,7 +23,7 @@ final class SuitesPage {
 
   static String of(SuiteResults results, QueryString query) {
     MarkupWriter markup = PageLayout.begin("Suites");
-    String nameFilter = query.string("q");
+    String nameFilter = query.getString("q");
     results
         .bySuite()
         .forEach((suite, suiteRuns) -> {
@@ -57,8 +57,8 @@ final class SuitesPage {
   }
 
   /**
-   * Writes the table of findings. The nights come from the findings folder, so they include nights
-   * that ran on other machines.
+   * Writes the table of findings. The data comes from the findings folder, so it includes runs on
+   * other machines.
    */
   private static void writeFindings(MarkupWriter markup, List<TrackedFinding> findings) {
     List<Night> nights =

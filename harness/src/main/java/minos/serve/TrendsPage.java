@@ -19,23 +19,23 @@ final class TrendsPage {
   private static final int RUNS_MAX = 100;
 
   /**
-   * A measure to draw.
+   * A metric to draw.
    *
    * @param axisMax the value at the top of the chart, or 0 to use the largest measured value
    */
-  private record Measure(
+  private record Metric(
       String name,
       double axisMax,
       Function<RunSummary, @Nullable Number> value,
       Function<Double, String> formatter) {}
 
-  private static final List<Measure> MEASURES =
+  private static final List<Metric> METRICS =
       List.of(
-          new Measure(
+          new Metric(
               "availability", 1, run -> run.figures().availability(), RunTable::formatPercent),
-          durationMeasure("longest recovery", run -> run.figures().recoveryNanos()),
-          durationMeasure("p99 latency of successful operations", run -> run.figures().p99Nanos()),
-          durationMeasure("time until the contradiction", run -> run.figures().seenNanos()));
+          durationMetric("longest recovery", run -> run.figures().recoveryNanos()),
+          durationMetric("p99 latency of successful operations", run -> run.figures().p99Nanos()),
+          durationMetric("time until the contradiction", run -> run.figures().detectedNanos()));
 
   private TrendsPage() {}
 
@@ -81,30 +81,29 @@ final class TrendsPage {
   /** Whether none of the runs has a value to draw. */
   private static boolean hasNoMeasurements(List<RunSummary> runs) {
     return runs.stream()
-        .allMatch(run -> MEASURES.stream().allMatch(measure -> measure.value().apply(run) == null));
+        .allMatch(run -> METRICS.stream().allMatch(metric -> metric.value().apply(run) == null));
   }
 
   private static void drawCharts(MarkupWriter markup, String name, List<RunSummary> runs) {
     markup.textTag("h2", name).open("div", "class", "trend");
-    for (Measure measure : MEASURES) {
+    for (Metric metric : METRICS) {
       List<TrendChart.Point> points = new ArrayList<>();
       for (int i = 0; i < runs.size(); i++) {
-        Number value = measure.value().apply(runs.get(i));
+        Number value = metric.value().apply(runs.get(i));
         if (value != null) {
           points.add(new TrendChart.Point(i, value.doubleValue(), runs.get(i)));
         }
       }
       if (!points.isEmpty()) {
-        markup.open("div").textTag("h3", measure.name());
-        new TrendChart(points, runs.size(), measure.axisMax(), measure.formatter()).draw(markup);
+        markup.open("div").textTag("h3", metric.name());
+        new TrendChart(points, runs.size(), metric.axisMax(), metric.formatter()).draw(markup);
         markup.close();
       }
     }
     markup.close();
   }
 
-  private static Measure durationMeasure(
-      String name, Function<RunSummary, @Nullable Number> value) {
-    return new Measure(name, 0, value, nanos -> RunTable.formatNanos(nanos.longValue()));
+  private static Metric durationMetric(String name, Function<RunSummary, @Nullable Number> value) {
+    return new Metric(name, 0, value, nanos -> RunTable.formatNanos(nanos.longValue()));
   }
 }

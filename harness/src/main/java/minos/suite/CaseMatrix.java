@@ -8,13 +8,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Creates a case for each combination of option values; leaves out the excluded combinations, and
- * adds the included ones.
+ * The cross product of option values, as in a CI build matrix. Each combination is a case.
  *
  * @param options the values of each option, including the seeds
- * @param excludes each entry gives values by option; a combination that matches all options of an
- *     entry is left out
- * @param includes each entry gives values by option; all their combinations are added
+ * @param excludes patterns that remove a combination if all their options match
+ * @param includes extra matrices whose combinations are added
  * @param location the file and line that define the matrix
  */
 public record CaseMatrix(
@@ -22,11 +20,11 @@ public record CaseMatrix(
     List<Map<String, List<String>>> excludes,
     List<Map<String, List<String>>> includes,
     SuiteCase.Expectation expectation,
-    boolean ifAvailable,
+    boolean isOptional,
     String location) {
   /**
-   * Seeds reserved per night, so that nights never overlap; a power of ten, so that a seed shows
-   * its night.
+   * Each nightly run gets its own seed range. A power of ten, so a seed's leading digits are the
+   * night number.
    */
   private static final long SEEDS_PER_NIGHT = 1_000_000;
 
@@ -51,7 +49,7 @@ public record CaseMatrix(
             excludes.stream().map(exclude -> withShiftedSeeds(exclude, night)).toList(),
             includes.stream().map(include -> withShiftedSeeds(include, night)).toList(),
             expectation,
-            ifAvailable,
+            isOptional,
             location);
   }
 

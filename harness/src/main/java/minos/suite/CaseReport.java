@@ -11,9 +11,9 @@ import minos.quarantine.Quarantine;
 /**
  * The result of a case.
  *
- * @param reason a sentence without its full stop; empty if the first attempt passed
- * @param attempts the runs of the case, in order; the last attempt counts, and no attempt follows a
- *     violation
+ * @param reason a sentence without a final period; empty if the first attempt passed
+ * @param attempts the runs of the case, in order. The last one decides, and a violation is never
+ *     retried
  */
 public record CaseReport(
     SuiteCase testCase, CaseStatus status, String reason, List<CaseRunResult> attempts) {
@@ -23,7 +23,7 @@ public record CaseReport(
     return new CaseReport(testCase, CaseStatus.NOT_RUN, why, List.of());
   }
 
-  /** The report of a case whose world is not available. */
+  /** The report of a case that cannot run in this environment. */
   public static CaseReport unavailable(SuiteCase testCase, String why) {
     return new CaseReport(testCase, CaseStatus.UNAVAILABLE, why, List.of());
   }
@@ -40,7 +40,7 @@ public record CaseReport(
       List<Quarantine> quarantine,
       LocalDate today) {
     CaseRunResult last = attempts.getLast();
-    if (testCase.ifAvailable() && last.ending() == CaseRunResult.Ending.FAULT_UNAVAILABLE) {
+    if (testCase.isOptional() && last.ending() == CaseRunResult.Ending.FAULT_UNAVAILABLE) {
       return unavailable(testCase, last.reason());
     }
     if (testCase.replay().isPresent() && last.finding().isEmpty()) {
@@ -53,8 +53,8 @@ public record CaseReport(
   }
 
   /**
-   * Returns the unexpired quarantine entry that matches the name of a case, and so covers all its
-   * failures.
+   * Returns the unexpired quarantine entry for the case's name. Such an entry covers any failure of
+   * the case.
    */
   public static Optional<Quarantine> quarantineOf(
       SuiteCase testCase, List<Quarantine> quarantine, LocalDate today) {

@@ -14,13 +14,13 @@ import minos.untested.NotTested;
 /**
  * The result of one run of a case.
  *
- * @param reasons the reasons as sentences, the most important first; for a valid run they only say
- *     whether its planted flaw was reached
+ * @param reasons sentences, the most important first; a valid run has at most a note on its planted
+ *     flaw
  * @param command the command that repeats the run, if recorded
  * @param folder the run's folder, if any, relative to the results folder
- * @param finding the violation if the run is invalid, or else any other failure of the store
- * @param secondOpinion how the verdict of another checker compares: {@code agrees}, {@code differs}
- *     or {@code undecided}; empty if only Minos checked
+ * @param finding the violation or other store failure, if any
+ * @param secondOpinion Knossos's result: {@code agrees}, {@code differs} or {@code undecided};
+ *     empty if it did not run
  * @param notTested what the run did not test, the most important first
  */
 public record CaseRunResult(
@@ -55,7 +55,7 @@ public record CaseRunResult(
      */
     FAULT_UNAVAILABLE;
 
-    /** The name in reports, which call all errors {@code error}. */
+    /** The name in reports; both kinds of error appear as {@code error}. */
     public String label() {
       return isError() ? "error" : name().toLowerCase(Locale.ROOT);
     }
@@ -66,16 +66,15 @@ public record CaseRunResult(
   }
 
   /**
-   * A violation, and the data that identify it in later suites.
+   * A violation, and the data that identifies it in later suite runs.
    *
    * @param anomaly the kind of violation: {@code stale read}
-   * @param circumstances describes the fault and the role of the node; empty if unknown
-   * @param fingerprint the fingerprint of the {@link TrackedFinding}, or of the symptom in a single
-   *     run
-   * @param firstSeen when the first earlier suite that found the violation started; empty if none
-   *     found it
-   * @param knownBug describes the matching known bug of the store; empty if none matches
-   * @param occurrences one for each symptom of the run; none in reports before version 0.5.0
+   * @param circumstances the fault and the node's role; empty if unknown
+   * @param fingerprint identifies the {@link TrackedFinding}; outside a suite, identifies the
+   *     symptom
+   * @param firstSeen the start of the suite run that first found it; empty if it is new
+   * @param knownBug the matching known bug of the store, if any
+   * @param occurrences one per symptom of the run; empty in reports before version 0.5.0
    */
   public record Finding(
       String anomaly,
@@ -122,12 +121,12 @@ public record CaseRunResult(
       long fail,
       long info,
       OptionalLong p99Micros,
-      Faults faults,
+      FaultCounts faults,
       Map<String, Long> recoveryMillis,
       List<String> faultGroups,
       Map<String, Integer> situations) {
     static final Figures NONE =
-        new Figures(0, 0, 0, OptionalLong.empty(), Faults.NONE, Map.of(), List.of(), Map.of());
+        new Figures(0, 0, 0, OptionalLong.empty(), FaultCounts.NONE, Map.of(), List.of(), Map.of());
 
     public long ops() {
       return ok + fail + info;
@@ -135,17 +134,17 @@ public record CaseRunResult(
   }
 
   /**
-   * The numbers of faults that hit a node, that were proven to take effect, and that were healed.
+   * Fault counts.
    *
    * @param injected faults that hit a node
-   * @param proven those proven to have taken effect
-   * @param healed those proven to be healed
+   * @param proven faults proven to have taken effect
+   * @param healed faults proven to be healed
    */
-  public record Faults(long injected, long proven, long healed) {
-    public static final Faults NONE = new Faults(0, 0, 0);
+  public record FaultCounts(long injected, long proven, long healed) {
+    public static final FaultCounts NONE = new FaultCounts(0, 0, 0);
 
-    public Faults plus(Faults more) {
-      return new Faults(injected + more.injected, proven + more.proven, healed + more.healed);
+    public FaultCounts plus(FaultCounts more) {
+      return new FaultCounts(injected + more.injected, proven + more.proven, healed + more.healed);
     }
   }
 

@@ -14,9 +14,7 @@ public enum CaseStatus {
   ERROR,
   /** The case failed, but is quarantined until a given day. */
   QUARANTINED,
-  /**
-   * The case cannot run here, for example for lack of Docker, and may be skipped for that reason.
-   */
+  /** The case is optional and cannot run here, for example without Docker. */
   UNAVAILABLE,
   /** The budget ended, or an earlier violation stopped the suite. */
   NOT_RUN;
@@ -26,7 +24,7 @@ public enum CaseStatus {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The name as used after a number of cases: {@code not run}, {@code violations}. */
+  /** The label to follow a count, pluralized if needed: {@code not run}, {@code violations}. */
   String labelForCount(long count) {
     boolean isPlural = count != 1 && (this == VIOLATION || this == ERROR);
     return label().replace('-', ' ') + (isPlural ? "s" : "");

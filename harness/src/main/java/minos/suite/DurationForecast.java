@@ -8,13 +8,13 @@ import java.util.Map;
 import minos.time.Durations;
 
 /**
- * Predicts the real time of a case, including its check, from earlier cases. Errs on the long side,
- * since every started case must finish within the budget. Not thread-safe.
+ * Predicts the wall time of a case, including its check, from earlier cases. Overestimates, since
+ * every started case must finish within the budget. Not thread-safe.
  */
 public final class DurationForecast {
   private static final int SAMPLES_MAX = 12;
 
-  /** First estimate for starting and removing containers and for the check. */
+  /** Initial estimate for container startup, teardown and checking. */
   private static final double REAL_OVERHEAD_SECONDS = 45;
 
   /** First estimate of real seconds per simulated second. */
@@ -23,7 +23,8 @@ public final class DurationForecast {
   private static final double SIMULATED_MIN_SECONDS = 1;
 
   /**
-   * Recent samples per world: wall time minus configured time, or their ratio in the simulation.
+   * Recent samples per world: {@code wall - configured} seconds for real runs, {@code wall /
+   * configured} for simulated runs.
    */
   private final Map<String, Deque<Double>> samplesByWorld = new HashMap<>();
 

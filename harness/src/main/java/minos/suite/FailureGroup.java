@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public record FailureGroup(CaseReport first, List<CaseReport> others) {
   private static final int LISTED_CASES_MAX = 5;
 
-  /** Groups cases, in the order of the first case of each group. */
+  /** Groups cases in order of first appearance. */
   public static List<FailureGroup> of(List<CaseReport> failures) {
     Map<Object, List<CaseReport>> groups = new LinkedHashMap<>();
     for (CaseReport failure : failures) {

@@ -84,7 +84,7 @@ public record KubernetesJob(
     return name.substring(0, Math.min(NAME_LENGTH_MAX, name.length())).replaceFirst("-+$", "");
   }
 
-  /** Escapes dollar signs, since Kubernetes replaces $(...) by variables. */
+  /** Escapes dollar signs, since Kubernetes expands $(...) as a variable. */
   private String command() {
     Stream<String> escapedArguments =
         podCommand.stream().map(argument -> argument.replace("$", "$$"));

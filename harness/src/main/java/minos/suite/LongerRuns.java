@@ -6,23 +6,23 @@ import java.util.Map;
 import minos.time.Durations;
 
 /**
- * Gives a slow store fewer, longer runs. If starting and ending a run takes 30 s, one run of 120 s
- * replaces four of 30 s that differ only in their seeds.
+ * Merges cases into fewer, longer runs if the store is slow to start. Example: with 30 s of
+ * overhead per run, one 120 s run replaces four 30 s runs that differ only in seed.
  *
- * @param required the must-run cases; if all must run, none is replaced
+ * @param required the must-run cases, which are never replaced
  */
 public record LongerRuns(RequiredCases required, DurationForecast forecast) {
-  /** The reason in the report of a case whose time another run has used. */
-  public static final String REPLACED =
+  /** The skip reason for a case that was merged into a longer run. */
+  public static final String REPLACED_REASON =
       "the store starts slowly, so a longer run with another seed took its place";
 
   /** The target ratio of load time to overhead. */
   private static final int LOAD_PER_OVERHEAD = 8;
 
-  /** A store with less overhead is not slow, and gains more from further seeds. */
+  /** Below this overhead, more seeds are better than longer runs. */
   private static final Duration SLOW_OVERHEAD = Duration.ofSeconds(12);
 
-  /** Limits the cases per run: longer runs shrink worse. */
+  /** Limits the cases per run, since longer runs are harder to shrink. */
   private static final int CASES_MAX = 4;
 
   /** How many other cases the run of this case should replace. */
@@ -38,9 +38,9 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
   }
 
   /**
-   * The time that must be left in the budget to start this case. One unusually long run, such as
-   * the first, must not keep a slow store from using the rest of its budget: a case that the suite
-   * can do without may risk being cut off.
+   * The remaining budget needed to start this case. Optional cases use an optimistic estimate, and
+   * risk being cut off. Otherwise one outlier, such as the first run, could leave much of the
+   * budget unused.
    */
   public Duration timeNeeded(SuiteCase testCase) {
     Duration overhead = forecast.overhead(testCase);
@@ -67,7 +67,7 @@ public record LongerRuns(RequiredCases required, DurationForecast forecast) {
   }
 
   private boolean canExtend(SuiteCase testCase) {
-    return required.share() < 1
+    return required.minFraction() < 1
         && !testCase.isSimulated()
         && testCase.expectation() == SuiteCase.Expectation.VALID
         && testCase.replay().isEmpty()

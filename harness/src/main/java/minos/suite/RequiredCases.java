@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 /**
  * The cases that must run; otherwise the verdict on the suite is unknown.
  *
- * @param share the fraction of all cases that must run, from 0 to 1
+ * @param minFraction the fraction of all cases that must run, from 0 to 1
  * @param patterns name patterns, as for {@link SuiteCase#matchesName}
  */
-public record RequiredCases(double share, List<String> patterns) {
+public record RequiredCases(double minFraction, List<String> patterns) {
   /** The default, which requires all cases. */
   public static final RequiredCases ALL = new RequiredCases(1, List.of());
 
@@ -26,16 +26,16 @@ public record RequiredCases(double share, List<String> patterns) {
   }
 
   /**
-   * Describes in sentences which required cases did not run; ignores replays and unavailable cases.
+   * Returns messages about required cases that did not run. Ignores replays and unavailable cases.
    *
    * @param file the suite's file, as the user named it
    */
-  List<String> shortfall(List<CaseReport> reports, String file) {
+  List<String> notRunProblems(List<CaseReport> reports, String file) {
     List<CaseReport> runnable =
         reports.stream()
             .filter(each ->
                 (each.status() != CaseStatus.UNAVAILABLE
-                        || each.reason().equals(LongerRuns.REPLACED))
+                        || each.reason().equals(LongerRuns.REPLACED_REASON))
                     && each.testCase().replay().isEmpty())
             .toList();
     List<SuiteCase> notRun =
@@ -57,7 +57,7 @@ public record RequiredCases(double share, List<String> patterns) {
                   requiredButNotRun.size() > LISTED_CASES_MAX ? ", ..." : ""));
     }
     int ranCount = runnable.size() - notRun.size();
-    return runnable.isEmpty() || (double) ranCount / runnable.size() >= share
+    return runnable.isEmpty() || (double) ranCount / runnable.size() >= minFraction
         ? List.of()
         : List.of(
             String.format(
@@ -66,7 +66,7 @@ public record RequiredCases(double share, List<String> patterns) {
                     + " %s.",
                 ranCount,
                 runnable.size(),
-                share == 1 ? "all" : Math.round(100 * share) + " %",
+                minFraction == 1 ? "all" : Math.round(100 * minFraction) + " %",
                 file));
   }
 }

@@ -57,12 +57,12 @@ public final class ShardMerger {
         problems.add("Shard " + index + "/" + count + " did not finish.");
       }
       shardReport.problems().stream()
-          .filter(each -> !problems.contains(each) && !shardReport.shortfall().contains(each))
+          .filter(each -> !problems.contains(each) && !shardReport.notRunProblems().contains(each))
           .forEach(problems::add);
       cases.addAll(shardReport.cases());
     }
     SuiteReport merged = merged(firstReport, shardReports, problems, cases);
-    problems.addAll(merged.shortfall());
+    problems.addAll(merged.notRunProblems());
     return merged;
   }
 

@@ -33,10 +33,9 @@ public record StoreOverride(
   }
 
   /**
-   * Returns a copy of the case for the chosen store; the copy is skipped if that store does not
-   * support it.
+   * Returns a copy of the case for the new store, marked to be skipped if unsupported.
    *
-   * @return empty if the case plants a bug, which only the store in the file has
+   * @return empty if the case plants a bug, which works only in the original store
    */
   public Optional<SuiteCase> applyTo(SuiteCase testCase) {
     if (isNone()) {

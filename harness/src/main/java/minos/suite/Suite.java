@@ -9,15 +9,13 @@ import minos.quarantine.Quarantine;
  * A suite as described by its file.
  *
  * @param scenarios named cases, which run first
- * @param matrices matrices of cases
- * @param budget the real time limit in the file, if any
+ * @param budget the wall time limit in the file, if any
  * @param mustRun the cases that must run regardless of the budget
- * @param retries how often an unknown or failed case is retried; a failure of the store is never
+ * @param retries how often to retry after an error or unknown verdict; store failures are never
  *     retried
- * @param tolerance how much worse the measured values may be than a baseline
- * @param seedsFromCommit whether the commit under test determines the night, and so the seeds
- * @param randomizesVariables whether cases pick random values for the variables that a store
- *     description marks with {@code vary}
+ * @param tolerance the allowed regression from a baseline
+ * @param seedsFromCommit whether to derive the seeds from the commit under test
+ * @param randomizesVariables whether cases randomize the store variables marked {@code vary}
  */
 public record Suite(
     String name,
@@ -31,10 +29,7 @@ public record Suite(
     boolean seedsFromCommit,
     boolean randomizesVariables) {
 
-  /**
-   * A copy for one night of a nightly suite, whose seeds no other night uses; night 0 keeps the
-   * seeds in the file.
-   */
+  /** A copy with the seed range of the given nightly run. Night 0 keeps the seeds in the file. */
   public Suite forNight(long night) {
     return new Suite(
         name,

@@ -19,12 +19,10 @@ import minos.text.MinosCommandName;
  * @param name unique in the suite
  * @param options the {@code minos run} options, by name without dashes; always includes the seed
  * @param expectation the verdict that counts as passed
- * @param ifAvailable whether to skip the case if its world is not available
+ * @param isOptional whether to skip the case if it cannot run here
  * @param location the file and line that define the case: {@code smoke.yaml:12}
- * @param store the store's name in reports: the name in its description, or else the name of the
- *     system
- * @param attemptLimit how many runs may be used to find an expected violation; more than 1 if a bug
- *     appears only in some runs
+ * @param store the store's name in reports; defaults to the system name
+ * @param attemptLimit the maximum number of runs to find an expected, possibly flaky violation
  * @param replay the earlier finding that this case replays; empty for a case from the suite's file
  */
 public record SuiteCase(
@@ -32,7 +30,7 @@ public record SuiteCase(
     String name,
     Map<String, String> options,
     Expectation expectation,
-    boolean ifAvailable,
+    boolean isOptional,
     String location,
     String store,
     int attemptLimit,
@@ -67,8 +65,8 @@ public record SuiteCase(
   /**
    * Marks a case that replays the scenario of an earlier finding.
    *
-   * @param isWeakened whether the replay has weaker faults than the scenario, so that a failure
-   *     would be a different bug
+   * @param isWeakened whether the replay uses weaker faults. A failure then indicates a different
+   *     bug
    */
   public record Replay(String fingerprint, boolean isWeakened) {}
 
@@ -78,14 +76,14 @@ public record SuiteCase(
       String name,
       Map<String, String> options,
       Expectation expectation,
-      boolean ifAvailable,
+      boolean isOptional,
       String location) {
     this(
         suite,
         name,
         options,
         expectation,
-        ifAvailable,
+        isOptional,
         location,
         options.getOrDefault(SYSTEM, ""),
         1,
@@ -95,12 +93,12 @@ public record SuiteCase(
   /** A copy with another name for the store. */
   public SuiteCase withStoreName(String storeName) {
     return new SuiteCase(
-        suite, name, options, expectation, ifAvailable, location, storeName, attemptLimit, replay);
+        suite, name, options, expectation, isOptional, location, storeName, attemptLimit, replay);
   }
 
   public SuiteCase withReplay(Optional<Replay> newReplay) {
     return new SuiteCase(
-        suite, name, options, expectation, ifAvailable, location, store, attemptLimit, newReplay);
+        suite, name, options, expectation, isOptional, location, store, attemptLimit, newReplay);
   }
 
   /**
@@ -117,7 +115,7 @@ public record SuiteCase(
         renamed,
         CaseMatrix.seedLast(newOptions),
         expectation,
-        ifAvailable,
+        isOptional,
         location,
         store,
         attemptLimit,
@@ -145,9 +143,9 @@ public record SuiteCase(
   }
 
   /** A copy that may run several times until it finds its bug. */
-  public SuiteCase withAttempts(int maxAttempts) {
+  public SuiteCase withAttemptLimit(int maxAttempts) {
     return new SuiteCase(
-        suite, name, options, expectation, ifAvailable, location, store, maxAttempts, replay);
+        suite, name, options, expectation, isOptional, location, store, maxAttempts, replay);
   }
 
   /**
@@ -165,15 +163,7 @@ public record SuiteCase(
     newOptions.put(SEED, Long.toString(seed));
     String renamed = name.replace("[seed " + option(SEED) + "]", "[seed " + seed + "]");
     return new SuiteCase(
-        suite,
-        renamed,
-        newOptions,
-        expectation,
-        ifAvailable,
-        location,
-        store,
-        attemptLimit,
-        replay);
+        suite, renamed, newOptions, expectation, isOptional, location, store, attemptLimit, replay);
   }
 
   /**

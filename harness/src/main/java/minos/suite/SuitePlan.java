@@ -12,9 +12,8 @@ import java.util.StringJoiner;
 import minos.text.Sha256;
 
 /**
- * The cases of a suite in the order in which they run. Matrices are interleaved, so that each gets
- * its share no matter when the budget ends, and every combination runs with the first seed before
- * any runs with the second.
+ * The cases of a suite in execution order. Matrices are interleaved, so each gets its share even if
+ * time runs out. All combinations run with the first seed, then with the second, and so on.
  *
  * @param cases only the cases of one shard, if the suite is sharded
  */
@@ -93,7 +92,7 @@ public record SuitePlan(String suite, List<SuiteCase> cases) {
         caseName(options),
         options,
         matrix.expectation(),
-        matrix.ifAvailable(),
+        matrix.isOptional(),
         matrix.location());
   }
 

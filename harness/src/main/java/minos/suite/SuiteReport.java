@@ -144,14 +144,14 @@ public record SuiteReport(
   }
 
   /**
-   * Describes in sentences which required cases did not run. Empty if a case failed: the suite
-   * fails anyway, and the failure may have stopped it.
+   * Returns messages about required cases that did not run. Empty after a failure, which may have
+   * stopped the suite early.
    */
-  public List<String> shortfall() {
+  public List<String> notRunProblems() {
     return casesFailingSuite().isEmpty()
         ? request
             .mustRun()
-            .map(required -> required.shortfall(cases, request.file()))
+            .map(required -> required.notRunProblems(cases, request.file()))
             .orElse(List.of())
         : List.of();
   }
@@ -169,7 +169,10 @@ public record SuiteReport(
         .toList();
   }
 
-  /** Each store's coverage gaps: hidden by quarantines, or untested by every passed case. */
+  /**
+   * Each store's coverage gaps: the gaps caused by quarantines, and the gaps common to all passed
+   * cases.
+   */
   public Map<String, List<String>> notTested() {
     Map<String, List<List<NotTested>>> byStore = new TreeMap<>();
     for (CaseReport each : cases) {

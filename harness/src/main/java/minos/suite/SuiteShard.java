@@ -18,7 +18,7 @@ public record SuiteShard(int index, int count) {
 
   private static final Pattern SHARD_PATTERN = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
 
-  /** The variables in which a CI system passes index and number of parallel jobs. */
+  /** The names of a CI system's variables for the job index and job count. */
   private record CiVariables(String index, int firstIndex, String count) {}
 
   private static final List<CiVariables> CI_VARIABLES =

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * components.
  */
 final class MessageBodyConverter {
-  /** The key under which the map of a record contains its class name. */
+  /** The map key for a record's class name. */
   static final String TYPE = "type";
 
-  /** The old names of renamed classes, by their new names; existing files contain the old ones. */
-  private static final Map<String, String> STORED_TYPES =
+  /** Maps renamed classes to their old names, for compatibility with existing files. */
+  private static final Map<String, String> LEGACY_NAMES =
       Map.of(
           "ListTransaction", "Transaction",
           "SnapshotChunk", "Chunk",
@@ -62,7 +62,7 @@ final class MessageBodyConverter {
   private static Map<String, Object> fields(Record record) {
     Map<String, Object> fields = new LinkedHashMap<>();
     String type = record.getClass().getSimpleName();
-    fields.put(TYPE, STORED_TYPES.getOrDefault(type, type));
+    fields.put(TYPE, LEGACY_NAMES.getOrDefault(type, type));
     for (RecordComponent component : COMPONENTS.get(record.getClass())) {
       String name = component.getName().equals(TYPE) ? "is" : component.getName();
       fields.put(name, of(component(record, component.getAccessor())));

@@ -38,7 +38,7 @@ public final class MessageLogReader {
 
   private final List<Traced> events = new ArrayList<>();
 
-  /** Events that are buffered until the start of the run is known on the log's clock. */
+  /** Events buffered until {@link #runStartNanos} is known. */
   private final List<LongFunction<Traced>> pendingEvents = new ArrayList<>();
 
   private final TraceWindow window;
@@ -57,11 +57,11 @@ public final class MessageLogReader {
   }
 
   /**
-   * Reads the trace of a run. Any other recipient of the programs' messages counts as a node, too.
-   * Clients are named after their processes: {@code client-0}, {@code client-1} and so on.
+   * Reads the trace of a run. Every recipient that is not a client counts as a node. Clients are
+   * named after their processes: {@code client-0}, {@code client-1} and so on.
    *
    * @param start when the run began; if empty, it is derived from the first client message
-   * @throws IllegalArgumentException naming the line that is invalid
+   * @throws IllegalArgumentException with the number of the invalid line
    */
   public static RunTrace of(
       List<String> nodes,
@@ -116,10 +116,7 @@ public final class MessageLogReader {
     pendingEvents.add(startNanos -> event(line, nanos - startNanos, from, to));
   }
 
-  /**
-   * Adds a client; if the start of the run is unknown, derives it from the first message of the
-   * first client.
-   */
+  /** Adds a client. The first client message also sets the run's start time, if unknown. */
   private void addClient(String name, long nanos) {
     Matcher digits = NUMBER.matcher(name);
     int number = digits.find() ? Integer.parseInt(digits.group()) : 0;

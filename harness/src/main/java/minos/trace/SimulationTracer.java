@@ -43,7 +43,7 @@ public final class SimulationTracer {
     try {
       SimulatedRun.perform(
           new RunnableTest(test, workload, system),
-          this::compare,
+          this::checkNextOp,
           event -> {
             if (window.keeps(event)) {
               events.add(event);
@@ -56,7 +56,7 @@ public final class SimulationTracer {
     return hasDiverged ? Optional.empty() : Optional.of(events);
   }
 
-  private void compare(Op op) {
+  private void checkNextOp(Op op) {
     hasDiverged = comparedOps == recordedOps.size() || !op.equals(recordedOps.get(comparedOps));
     comparedOps++;
     if (hasDiverged || op.time() > window.end()) {

@@ -12,10 +12,10 @@ import minos.history.write.JsonLines;
 import minos.json.JsonTrees;
 
 /**
- * Writes a trace as JSON lines {@code {"time":...,"what":...}}, ordered by time. {@code what} is
- * {@code send}, {@code receive} or {@code drop} of a numbered message, {@code event} of a node, or
- * {@code op} of a client or the nemesis, as in the history. Suitable for trace validation against a
- * model, because no line depends on a later one.
+ * Writes a trace as JSON lines {@code {"time":...,"what":...}}, ordered by time. The {@code what}
+ * field is {@code send}, {@code receive} or {@code drop} for messages, {@code event} for node
+ * events, and {@code op} for history operations. No line refers to a later line, which allows trace
+ * validation against a model.
  */
 public final class TraceJsonLines {
 

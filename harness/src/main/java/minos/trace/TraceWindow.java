@@ -14,11 +14,10 @@ import minos.history.History;
 import minos.history.Op;
 
 /**
- * The periods of a run whose messages a trace keeps. Each operation causes dozens of events, so
- * tracing all of a long run would need too much memory and keep the user waiting too long.
+ * The periods of a run for which messages are traced. Each operation causes dozens of events, so a
+ * full trace of a long run takes too much memory and time.
  *
- * @param periods maps the start of each period to its end, in nanoseconds since the run began;
- *     periods do not overlap
+ * @param periods start to end, in nanoseconds since the run began; periods do not overlap
  */
 public record TraceWindow(NavigableMap<Long, Long> periods) {
   public static final TraceWindow WHOLE =
@@ -90,10 +89,7 @@ public record TraceWindow(NavigableMap<Long, Long> periods) {
         || (event instanceof Traced.Noted noted && TracedNodeEvent.isAboutLeadership(noted.line()));
   }
 
-  /**
-   * Cuts a history down to its faults and the operations that begin or end in the window, each with
-   * its invocation and completion.
-   */
+  /** Keeps only the faults, and the whole operations that begin or end in the window. */
   public History restrict(History history) {
     if (isWhole()) {
       return history;

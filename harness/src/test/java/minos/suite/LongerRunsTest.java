@@ -62,12 +62,13 @@ class LongerRunsTest {
 
     assertEquals(
         List.of(),
-        half.shortfall(
-            List.of(passed, CaseReport.unavailable(CASE, LongerRuns.REPLACED), notRun, notRun),
+        half.notRunProblems(
+            List.of(
+                passed, CaseReport.unavailable(CASE, LongerRuns.REPLACED_REASON), notRun, notRun),
             "gate"));
     assertEquals(
         1,
-        half.shortfall(
+        half.notRunProblems(
                 List.of(passed, CaseReport.unavailable(CASE, "no queue"), notRun, notRun), "gate")
             .size());
   }

@@ -60,7 +60,7 @@ public final class SampleCases {
             8,
             2,
             OptionalLong.of(4200),
-            new CaseRunResult.Faults(4, 4, 3),
+            new CaseRunResult.FaultCounts(4, 4, 3),
             Map.of("kill", 812L),
             List.of("kill"),
             Map.of("led-after-diff", 2)),

@@ -31,7 +31,7 @@ class StoreOverrideTest {
     assertEquals("kill", moved.option("faults"));
     assertEquals("suite.exec.register", moved.classname());
     assertEquals(SuitePlan.caseName(moved.options()), moved.name());
-    assertTrue(moved.ifAvailable());
+    assertTrue(moved.isOptional());
   }
 
   @Test
@@ -137,7 +137,7 @@ class StoreOverrideTest {
     options.put(option, value);
     return generated(
         new SuiteCase(
-            one.suite(), "", options, one.expectation(), one.ifAvailable(), one.location()));
+            one.suite(), "", options, one.expectation(), one.isOptional(), one.location()));
   }
 
   private static SuiteCase generated(SuiteCase one) {
@@ -146,7 +146,7 @@ class StoreOverrideTest {
         SuitePlan.caseName(one.options()),
         one.options(),
         one.expectation(),
-        one.ifAvailable(),
+        one.isOptional(),
         one.location());
   }
 

@@ -101,7 +101,7 @@ public final class RecordLayout {
         field.codec.encode(field.accessor.invoke(record), to);
       }
     } catch (ReflectiveOperationException e) {
-      throw unwrapped(e);
+      throw unwrapCause(e);
     }
   }
 
@@ -113,12 +113,12 @@ public final class RecordLayout {
     try {
       return constructor.newInstance(arguments);
     } catch (ReflectiveOperationException e) {
-      throw unwrapped(e);
+      throw unwrapCause(e);
     }
   }
 
   /** Returns the exception that the record itself threw, for example to reject a decoded value. */
-  private static RuntimeException unwrapped(ReflectiveOperationException e) {
+  private static RuntimeException unwrapCause(ReflectiveOperationException e) {
     if (e.getCause() instanceof Error error) {
       throw error;
     }

@@ -12,16 +12,15 @@ import minos.raft.RaftRules;
 
 /**
  * A client of the reference store as a pure state machine: {@link Event}s in, {@link Effect}s out.
- * Many calls may be in progress at a time, all changes in one session; each call ends with exactly
- * one {@link Effect.Finish}.
+ * Calls may be concurrent, and all changes share one session. Each call ends with exactly one
+ * {@link Effect.Finish}.
  *
- * <p>A change is retried with the same session and sequence number until its outcome is known or
- * the time limit is reached, so the store executes it at most once. Calls are sent in the order in
- * which they were made; those in progress at the same time may take effect in any order. The core's
- * only clock is {@link Event.Tick}: send one before other events if time has passed.
+ * <p>A change is retried until its outcome is known or it times out. Retries reuse the session and
+ * sequence number, so the store executes the change at most once. Calls are sent in order, but
+ * concurrent calls may take effect in any order. The core's only clock is {@link Event.Tick}: send
+ * a tick before other events if time has passed.
  *
- * <p>The file is long because it contains the events and effects, which define what the client
- * does.
+ * <p>The file is long because it also defines the events and effects.
  */
 public final class ClientCore {
 
@@ -298,7 +297,6 @@ public final class ClientCore {
     return failureOutcome(!isRead && rules.isUnknownAtTheLimit(overdue.isIndeterminate()), why);
   }
 
-  /** Indeterminate if an attempt may have taken effect; else rejected. */
   private static CallOutcome failureOutcome(boolean inDoubt, String why) {
     return inDoubt ? new CallOutcome.Indeterminate(why) : new CallOutcome.Rejected(why);
   }
@@ -309,7 +307,7 @@ public final class ClientCore {
     pending.releaseSequence();
     attempts.removeTimedOut(pending);
     if (calls.isEmpty()) {
-      // An unused session does no harm.
+      // Stop opening a session; if it opens anyway, that is harmless.
       openSessionCall.ifPresent(attempts::remove);
       openSessionCall = Optional.empty();
     }

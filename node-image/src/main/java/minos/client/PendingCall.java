@@ -69,8 +69,8 @@ final class PendingCall {
   }
 
   /**
-   * Removes the call from its session, which has expired. The call may use another session only if
-   * no attempt may have taken effect.
+   * Removes the call from its expired session. Allowed only if every attempt certainly had no
+   * effect.
    */
   void leaveSession() {
     Assertion.that(!inDoubt, "a change that may have taken effect must stay in its session");
@@ -108,7 +108,7 @@ final class PendingCall {
     return inDoubt;
   }
 
-  /** Whether the call is in doubt and has an effect that the user can see, unlike a read. */
+  /** Whether the call may have changed user-visible state; never true for a read. */
   boolean isIndeterminate() {
     return switch (clientCall) {
       case ClientCall.Ask read -> false;

@@ -12,7 +12,7 @@ public sealed interface ServerAdminRequest {
    * Requests log entries, committed or not; answered by {@link ServerAdminResponse.LogEntries}.
    *
    * @param from the first index; raised to the log's first index if compacted
-   * @param max the most entries to return; large entries may mean fewer
+   * @param max the maximum count; fewer are returned if entries are large
    */
   record Entries(long from, int max) implements ServerAdminRequest {}
 

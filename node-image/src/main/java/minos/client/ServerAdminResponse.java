@@ -31,7 +31,7 @@ public sealed interface ServerAdminResponse {
   /**
    * The first, commit, applied and last index of a server's log.
    *
-   * @param firstIndex only the snapshot holds earlier entries
+   * @param firstIndex the first index that is not compacted
    */
   record LogIndices(long firstIndex, long commitIndex, long appliedIndex, long lastIndex) {}
 

@@ -54,9 +54,9 @@ final class UnfinishedCalls {
   }
 
   /**
-   * Removes and returns the call that this response answers. An attempt that has timed out accepts
-   * only a reply from the store, not a rejection. Ignoring late replies too would starve a client
-   * whose attempts all time out.
+   * Removes and returns the call that this response answers. After an attempt times out, a late
+   * rejection is ignored, but a late result is accepted. Otherwise a client whose attempts all time
+   * out would starve.
    */
   Optional<PendingCall> removeAnswered(NodeId server, ClientResponse response) {
     boolean inTime = inFlight.containsKey(response.id());

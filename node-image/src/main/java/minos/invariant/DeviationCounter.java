@@ -11,14 +11,13 @@ import minos.raft.flaw.Flaw;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how often the rules of a flaw decide differently from the Raft paper. As long as they
- * decide the same, servers with the flaw behave like correct servers, so no test can detect the
- * flaw. Not thread-safe.
+ * Counts how often a flaw (a planted bug) decides differently from the Raft paper. While the count
+ * is 0, the servers behave correctly, so no test can detect the flaw. Not thread-safe.
  */
 public final class DeviationCounter {
   /**
-   * For each flaw class, the constructor of a delegate that counts only the rules that the flaw
-   * overrides, and calls the flaw directly for the other rules.
+   * The constructor of each flaw class's delegate. The delegate sends overridden rules to the
+   * counting proxy, and the rest directly to the flaw.
    */
   private static final ClassValue<Constructor<?>> DELEGATE_CONSTRUCTORS =
       new ClassValue<>() {

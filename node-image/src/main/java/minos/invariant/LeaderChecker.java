@@ -112,7 +112,7 @@ public final class LeaderChecker {
             leadership.transferDeadline = server.monotonicNanos() + TRANSFER_MAX_NANOS);
   }
 
-  /** Checks that a leader which has rejected a command was transferring its leadership. */
+  /** Checks that a leader rejects commands only during a leadership transfer. */
   public void onCommandRejected(ObservedServer server) {
     leadershipOf(server)
         .ifPresent(leadership ->

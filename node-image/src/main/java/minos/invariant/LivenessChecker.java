@@ -122,9 +122,9 @@ public final class LivenessChecker {
   }
 
   /**
-   * Called after a paused server has resumed: it sees the new time, but no message yet. After a
-   * long pause it must wait one grace period for the leader's queued messages. If its election
-   * timeout was short, a shorter pause may already have used that grace period.
+   * Called after a paused server sees the new time, but before it receives any message. After a
+   * long pause, a follower must wait once for its leader's queued messages before it campaigns.
+   * With a short election timeout, an earlier, shorter pause may have used up this grace period.
    */
   public void afterResume(ObservedServer server, RaftCore.Status before) {
     Long heardAt = lastHeardLeaderAt.get(server.id());

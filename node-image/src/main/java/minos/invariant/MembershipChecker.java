@@ -161,10 +161,7 @@ public final class MembershipChecker {
     return committedEntry;
   }
 
-  /**
-   * Whether the membership names this incarnation of the server, or does not know the server's
-   * incarnation.
-   */
+  /** Whether the membership lists this incarnation for the server, or none. */
   public static boolean matchesIncarnation(Membership membership, ServerIncarnation server) {
     long expectedIncarnation = membership.incarnationOf(server.id());
     return expectedIncarnation == Member.UNKNOWN || expectedIncarnation == server.number();

@@ -277,9 +277,9 @@ public final class SafetyChecker {
     } else if (message instanceof Message.VoteRequest request) {
       candidateLastEntries.put(senderAndTerm, request.lastEntry());
     } else if (message instanceof Message.AppendReply reply && reply.matched()) {
-      // An acknowledgement may be sent after a newer leader has truncated the entry, if one fsync
-      // covers both append and truncation. That is safe: the server held the entry until it learned
-      // of the newer term, and until then it voted for no candidate that lacked the entry.
+      // One fsync may cover both an append and its truncation by a newer leader, so an ack may
+      // refer to a truncated entry. That is safe. Until the server saw the newer term, it held the
+      // entry and voted only for candidates that had it too.
       PropertyViolationError.throwUnless(
           from.disk().termAndVote().term() > reply.term() || from.disk().coversIndex(reply.index()),
           "Entries must be durable before they are acknowledged",

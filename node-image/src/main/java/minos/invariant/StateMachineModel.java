@@ -6,10 +6,7 @@ import minos.kv.StateMachine;
 import minos.kv.TimestampedCommand;
 import minos.raft.RaftRules;
 
-/**
- * Predicts replies by applying every entry once to a state machine of its own, with the correct
- * rules.
- */
+/** Predicts replies by applying each entry to a separate state machine without flaws. */
 public final class StateMachineModel implements StoreModel {
   private final StateMachine machine = new StateMachine(RaftRules.OF_THE_PAPER);
 

@@ -18,8 +18,8 @@ import minos.bytes.MalformedBytesException;
  */
 final class ClientSessions {
   /**
-   * The maximum number of sessions; this and the next two limits must be the same on all servers,
-   * because they determine the state.
+   * The maximum number of sessions. All limits here affect the replicated state, so they must be
+   * equal on all servers.
    */
   static final int SESSIONS_MAX = 10_000;
 

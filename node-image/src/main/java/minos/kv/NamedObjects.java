@@ -17,7 +17,7 @@ import minos.kv.Command.Change;
  */
 final class NamedObjects {
   private final NavigableMap<String, StoredObject> objects;
-  private final StoredQueue.Numbered queues = new StoredQueue.Numbered();
+  private final StoredQueue.QueuesById queues = new StoredQueue.QueuesById();
 
   NamedObjects() {
     this.objects = new TreeMap<>();
@@ -87,7 +87,7 @@ final class NamedObjects {
     if (mismatch.isPresent()) {
       return mismatch.get();
     }
-    @SuppressWarnings("unchecked") // one class for each kind
+    @SuppressWarnings("unchecked") // the kind determines the class
     T object = (T) stored;
     return operation.apply(object);
   }
@@ -103,7 +103,7 @@ final class NamedObjects {
         .map(kind -> new Reply.WrongKind(name, kind));
   }
 
-  StoredQueue.Numbered queues() {
+  StoredQueue.QueuesById queues() {
     return queues;
   }
 

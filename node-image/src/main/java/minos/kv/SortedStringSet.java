@@ -50,8 +50,8 @@ final class SortedStringSet implements StringCollection {
   }
 
   /**
-   * Replaces a leaf after an insert. Splits an oversized leaf in half, or before the new string if
-   * that is last.
+   * Replaces a leaf after an insert. Splits an oversized leaf in half; after an append, splits off
+   * only the new string.
    */
   private void setOrSplit(int leafIndex, String[] leaf, int insertIndex) {
     if (leaf.length <= LEAF_SIZE_MAX) {

@@ -100,8 +100,8 @@ public final class StateMachine {
   }
 
   /**
-   * Returns the reply that a change of a register would get now, without applying it. Other
-   * commands may be applied first, so it is only a guess.
+   * Predicts the reply to a register change from the current state. The real reply may differ if
+   * other commands are applied first.
    */
   public Optional<Reply> predictReply(Command command) {
     if (!(command instanceof InSession in)

@@ -108,7 +108,7 @@ public final class StoredQueue implements StoredCollection {
   }
 
   /** All queues, by id. */
-  static final class Numbered {
+  static final class QueuesById {
     private final List<StoredQueue> queues = new ArrayList<>();
 
     /**

@@ -28,8 +28,8 @@ import minos.raft.TermAndVote;
  * Records the events of a real or simulated server as metrics and in the event log; some also go to
  * the operator's log. Thread-safe.
  *
- * <p>Commits are frequent, so at most one per second is recorded, plus the latest commit before any
- * other event.
+ * <p>Commit events are throttled to one per second. Any other event first flushes the latest
+ * commit.
  */
 public final class EventRecorder implements ReplicaListener, Closeable {
   private static final long COMMIT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -24,7 +24,7 @@ import minos.wire.FrameSizeEstimate;
 /**
  * Passes messages and requests from connections to the server's event loop.
  *
- * @param shuttingDown whether requests are rejected, since the server shuts down
+ * @param shuttingDown if true, client requests are rejected
  */
 record InboundDispatcher(
     PeerLinks peers,
@@ -77,12 +77,12 @@ record InboundDispatcher(
   }
 
   @Override
-  public boolean watchEntries(long from, Consumer<News> watcher) {
+  public boolean watchEntries(long from, Consumer<WatchUpdate> watcher) {
     return loop.offer(replica -> replica.watchers().add(from, watcher));
   }
 
   @Override
-  public void cancelWatch(Consumer<News> watcher) {
+  public void cancelWatch(Consumer<WatchUpdate> watcher) {
     // If the loop is overloaded, the watcher stays until the next committed entry removes it.
     boolean ignored = loop.offer(replica -> replica.watchers().remove(watcher));
   }

@@ -10,8 +10,7 @@ import java.util.Deque;
 import minos.node.net.HostPort;
 
 /**
- * The resources that a starting server has opened so far. Unless the start succeeds, they are
- * closed in reverse order.
+ * The resources opened during server startup. If startup fails, they are closed in reverse order.
  */
 final class OpenedResources implements Closeable {
   private static final int BACKLOG = 1024;

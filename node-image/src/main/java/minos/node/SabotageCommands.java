@@ -52,8 +52,8 @@ final class SabotageCommands {
   }
 
   /**
-   * Executes a command of {@link SabotagedDisk#execute}, or {@code wait MILLIS}, which sleeps so
-   * that the caller can check the duration of sleeps.
+   * Runs a {@link SabotagedDisk#execute} command, or {@code wait MILLIS}, which lets the caller
+   * measure how long a sleep takes.
    *
    * @return JSON with the active faults and the wall and monotonic times
    * @throws IllegalArgumentException if there is no such command

@@ -58,8 +58,8 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
   }
 
   /**
-   * Renumbers the entries of a request by their position after the previous entry: most stores send
-   * no index with each entry, so they cannot notice that a leader skipped an entry.
+   * Renumbers a request's entries consecutively from prevLogIndex + 1. This mimics most stores,
+   * which send no per-entry index and so cannot notice a skipped entry.
    */
   private static List<Entry> renumbered(Message.AppendRequest request) {
     List<Entry> renumbered = new ArrayList<>();

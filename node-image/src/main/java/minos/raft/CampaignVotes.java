@@ -44,7 +44,7 @@ record CampaignVotes(
     }
   }
 
-  /** How many votes of one server count: at most one. */
+  /** The number of votes counted for a voter; at most 1 under correct rules. */
   int votesOf(NodeId voter) {
     return votes.getOrDefault(voter, 0);
   }

@@ -68,8 +68,8 @@ public interface ClientRules {
   }
 
   /**
-   * Whether a leader ends its lease before it asks another server to campaign. It must: that server
-   * does not wait for the election timeout on which the lease relies (dissertation §6.4.1, §3.10).
+   * Whether a leader ends its lease before a leadership transfer. It must, because the target skips
+   * the election timeout that the lease relies on (dissertation §6.4.1, §3.10).
    */
   default boolean endsLeaseAtTransfer() {
     return true;
@@ -86,9 +86,9 @@ public interface ClientRules {
   }
 
   /**
-   * Whether a later leader may still commit the commands of a deposed leader. It may, so their
-   * outcome is unknown, as "if the leader crashes after committing the log entry but before
-   * responding to the client" (§8), and must not be reported as a failure.
+   * Whether a later leader may still commit a deposed leader's commands. It may, so their outcome
+   * must be reported as unknown, not failed. The same holds "if the leader crashes after committing
+   * the log entry but before responding to the client" (§8).
    */
   default boolean mayStillCommit() {
     return true;
@@ -122,8 +122,8 @@ public interface ClientRules {
   }
 
   /**
-   * Whether a command of an unknown session is executed in a new session. It must not be: it may
-   * have been executed before its session expired, so the client gets an error (dissertation §6.3).
+   * Whether a command with an unknown session runs in a new session. It must be rejected instead,
+   * since it may have run before its session expired (dissertation §6.3).
    */
   default boolean recreatesExpiredSessions() {
     return false;
@@ -138,8 +138,8 @@ public interface ClientRules {
   }
 
   /**
-   * Whether a server stops at a committed command that it cannot decode. It must not skip the
-   * command, since no other server may apply a different entry at this index (§5.4.3).
+   * Whether a server stops at a committed command that it cannot decode. Skipping the command would
+   * violate State Machine Safety (§5.4.3).
    */
   default boolean stopsAtUndecodable() {
     return true;

@@ -4,7 +4,7 @@ package minos.raft;
  * When a server takes a snapshot, and how much of the log before the snapshot it keeps (§7). An
  * entry's size is its payload plus 32 bytes.
  *
- * @param logBytes take a snapshot once the bytes applied since the last one reach max(logBytes, its
+ * @param logBytes take a snapshot once newly applied bytes reach max(logBytes, last snapshot's
  *     size), so that snapshots do not dominate the work (dissertation §5.1.2)
  * @param tailBytes log to keep before a snapshot, so that slightly lagging followers need no
  *     snapshot

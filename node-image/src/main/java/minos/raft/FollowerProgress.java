@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * What a leader knows about one follower: nextIndex, matchIndex and the batches in flight. The
- * leader streams batches, up to a window of unacknowledged bytes, until one is rejected; then it
- * probes for the last entry on which the logs agree, and streams on from there.
+ * A leader's view of one follower: nextIndex, matchIndex and the batches in flight. The leader
+ * streams batches, limited by a window of unacknowledged bytes. After a rejection, it probes for
+ * the last matching entry and resumes from there.
  */
 final class FollowerProgress {
   private record Batch(long lastIndex, long bytes) {}
@@ -104,10 +104,9 @@ final class FollowerProgress {
   }
 
   /**
-   * Records that the follower's log matches up to {@code index}; acknowledgements may arrive in any
-   * order.
+   * Records that the follower's log matches up to {@code ackedIndex}; acknowledgements may arrive
+   * in any order.
    *
-   * @param newMatchIndex the new matchIndex
    * @param newestRound the newest read round that the leader has begun
    */
   void onAcknowledged(long ackedIndex, long newMatchIndex, long newestRound) {
@@ -126,10 +125,10 @@ final class FollowerProgress {
   }
 
   /**
-   * Handles a rejected request: chooses an earlier entry to try next.
+   * Handles a rejected request by lowering nextIndex.
    *
-   * @param hintIndex the highest index up to which the logs may agree; a late rejection names an
-   *     index that was already sent
+   * @param hintIndex the highest index at which the logs may match; ignored unless it lowers
+   *     nextIndex
    * @return whether the leader must send a probe; false for a late or repeated rejection
    */
   boolean onRejected(long hintIndex) {
@@ -158,8 +157,8 @@ final class FollowerProgress {
   /**
    * Starts probing, because the follower does not reply and sent batches may be lost.
    *
-   * @param base the leader's last compacted index; only a rejection proves that the follower lacks
-   *     that entry
+   * @param base the leader's last compacted index; the follower is assumed to have it until it
+   *     rejects a probe
    */
   void onUnresponsive(long base) {
     probeFrom(Math.max(matchIndex, base) + 1);

@@ -18,8 +18,8 @@ final class IncomingSnapshot {
   }
 
   /**
-   * Whether this transfer continues after the request: true if the request is for this snapshot, or
-   * for an older one in the same term. The latter is stale, since a leader never goes back.
+   * Whether this transfer continues after the request. True if the request is for this snapshot, or
+   * is stale: an older snapshot in the same term.
    */
   boolean staysValidAfter(Message.InstallRequest request) {
     return request.mark().equals(metadata)

@@ -81,10 +81,9 @@ final class LeaderElection {
   }
 
   /**
-   * Whether this server may start an election. A voter that is being removed may: "it might still
-   * be needed until the C-new entry is committed" (dissertation §4.2.2). A server that finds
-   * another incarnation of itself in the log may not, because it has forgotten the votes of that
-   * incarnation.
+   * Whether this server may start an election. A voter that is being removed still may: "it might
+   * still be needed until the C-new entry is committed" (dissertation §4.2.2). A server whose disk
+   * was wiped (new incarnation) may not, because it has forgotten its votes.
    */
   private boolean mayCampaign() {
     Membership membership = server.membership();
@@ -231,8 +230,8 @@ final class LeaderElection {
   }
 
   /**
-   * Grants or denies the vote that a candidate requests. Learners vote, too: they may be voters in
-   * entries that they have not received yet, and only the candidate knows whether the vote counts.
+   * Grants or denies a vote. Learners vote too, since they may have been promoted without knowing
+   * it yet. The candidate decides whether the vote counts.
    */
   void onVoteRequest(NodeId candidate, Message.VoteRequest request) {
     boolean granted =

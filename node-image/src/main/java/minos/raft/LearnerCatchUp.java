@@ -1,9 +1,8 @@
 package minos.raft;
 
 /**
- * Decides whether a new server has caught up with the log, in rounds: a round ends when the server
- * has all entries that the leader's log contained at the beginning of the round (dissertation
- * §4.2.1).
+ * Tracks a new server's catch-up rounds (dissertation §4.2.1). Each round targets the leader's last
+ * index at its start, and ends when the server reaches it.
  */
 final class LearnerCatchUp {
   /** The number of rounds after which the server counts as too slow. */

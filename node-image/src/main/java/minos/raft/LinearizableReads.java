@@ -4,15 +4,15 @@ import java.util.function.ToLongFunction;
 
 /**
  * Answers reads without writing to the log (§8, dissertation §6.4). The leader notes its commit
- * index, confirms with a round of heartbeats that it still leads, and answers once its state
- * machine has reached that index. Rounds are numbered, so a late answer to an older heartbeat
- * confirms no newer read. With {@link LeaderLease}s no round is needed.
+ * index, confirms its leadership with a heartbeat round, and answers once that index is applied.
+ * Rounds are numbered, so a late heartbeat reply cannot confirm a newer read. A {@link LeaderLease}
+ * makes the round unnecessary.
  */
 record LinearizableReads(ServerState server, RaftRules rules, LogReplication replication) {
 
   /** Handles a ReadIndex request from a server that wants to serve reads to its own clients. */
   void onRequest(NodeId from, Message.ReadIndexRequest request) {
-    PendingReads.Reader reader = new PendingReads.Reader.Other(from, request.id());
+    PendingReads.Reader reader = new PendingReads.Reader.Remote(from, request.id());
     server
         .leaderState()
         .ifPresentOrElse(
@@ -41,23 +41,23 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
 
   /** Answers from this server's own state; only flawed rules allow it. */
   void serveLocally(long request) {
-    serve(new PendingReads.Reader.Own(request), server.commitIndex());
+    serve(new PendingReads.Reader.Local(request), server.commitIndex());
   }
 
   /** Creates the rejection of a read by a server that does not lead. */
   static Effect rejection(ServerState server, PendingReads.Reader reader) {
     return switch (reader) {
-      case PendingReads.Reader.Own(long request) -> new Effect.Reject(request, server.leader());
-      case PendingReads.Reader.Other(NodeId peer, long id) ->
+      case PendingReads.Reader.Local(long request) -> new Effect.Reject(request, server.leader());
+      case PendingReads.Reader.Remote(NodeId peer, long id) ->
           new Effect.Send(peer, new Message.ReadIndexReply(server.term(), id, false, 0), 0);
     };
   }
 
   private void serve(PendingReads.Reader reader, long readIndex) {
     switch (reader) {
-      case PendingReads.Reader.Own(long request) ->
+      case PendingReads.Reader.Local(long request) ->
           server.emit(new Effect.ServeRead(request, rules.servesReadAt(readIndex)));
-      case PendingReads.Reader.Other(NodeId peer, long id) ->
+      case PendingReads.Reader.Remote(NodeId peer, long id) ->
           server.emit(
               new Effect.Send(
                   peer, new Message.ReadIndexReply(server.term(), id, true, readIndex), 0));

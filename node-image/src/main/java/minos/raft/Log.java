@@ -121,10 +121,7 @@ final class Log {
     base = snapshot;
   }
 
-  /**
-   * The index up to which to remove the log, so that at most {@code bytes} of entries remain before
-   * {@code index}.
-   */
+  /** The index to compact to, keeping at most {@code bytes} of the entries up to {@code index}. */
   long compactionIndex(long index, long bytes) {
     long upTo = index;
     long totalBytes = 0;

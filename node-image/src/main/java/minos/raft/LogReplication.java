@@ -265,9 +265,8 @@ final class LogReplication {
   }
 
   /**
-   * Handles the rejection of an entry that the follower had acknowledged. Such a rejection is
-   * usually just late. But if the follower rejects a message that was sent after the
-   * acknowledgement arrived, in a later round, its disk has lost the end of its log.
+   * Handles the rejection of an already acknowledged entry. Usually the rejection is just stale.
+   * But if its round began after the ack arrived, the follower's disk has lost the end of its log.
    */
   private void onAcknowledgedEntryRejected(
       LeaderState leadership, FollowerProgress progress, Message.AppendReply reply) {

@@ -84,9 +84,9 @@ public interface MembershipRules {
   }
 
   /**
-   * Whether a majority is enough to elect this candidate: only if its log is not empty. A candidate
-   * with an empty log needs the votes of all members: a majority may have lost their disks, and
-   * would start a new log although the others still have the old one.
+   * Whether a majority can elect this candidate. A candidate with an empty log needs a unanimous
+   * vote. Otherwise a majority with wiped disks could start a new log while the others still hold
+   * the old log.
    *
    * @param hasLogEntries whether the candidate's log holds any entry
    */

@@ -12,11 +12,11 @@ import java.util.TreeMap;
  * @param requests all requests for this change; they will get the same answer
  */
 record PendingMembershipChange(
-    MembershipChange wanted,
+    MembershipChange requested,
     Membership before,
     List<Long> requests,
     SortedMap<NodeId, LearnerCatchUp> catchingUp) {
-  PendingMembershipChange(long request, MembershipChange wanted, Membership before) {
-    this(wanted, before, new ArrayList<>(List.of(request)), new TreeMap<>());
+  PendingMembershipChange(long request, MembershipChange requested, Membership before) {
+    this(requested, before, new ArrayList<>(List.of(request)), new TreeMap<>());
   }
 }

@@ -13,14 +13,14 @@ final class PendingReads {
   /** The origin of a read. */
   sealed interface Reader {
     /** A client of the leader. */
-    record Own(long request) implements Reader {}
+    record Local(long request) implements Reader {}
 
     /**
      * A peer, on behalf of its clients.
      *
      * @param id the peer's request id
      */
-    record Other(NodeId server, long id) implements Reader {}
+    record Remote(NodeId server, long id) implements Reader {}
   }
 
   private final Deque<Reader> queued = new ArrayDeque<>();

@@ -149,7 +149,7 @@ public final class RaftCore {
 
   private void read(long request, boolean followerRead) {
     if (server.leaderState().isPresent()) {
-      server.leaderState().get().reads().add(new PendingReads.Reader.Own(request));
+      server.leaderState().get().reads().add(new PendingReads.Reader.Local(request));
     } else if (server.rules().asksLeaderBeforeItReads(server.role())) {
       heldRequests.read(request, followerRead);
     } else {

@@ -8,14 +8,14 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 
 /**
- * Changes the members of the cluster: new servers are learners until they have caught up
- * (dissertation §4.2.1), then a joint configuration needs both majorities, then the new members
- * decide alone (§6). Each step is a log entry that must be committed before the next; a new leader
- * completes a half-finished change.
+ * Changes the cluster's membership in three steps. New servers catch up as learners (dissertation
+ * §4.2.1), the cluster enters joint consensus, and then it switches to the new members (§6). Each
+ * step is a log entry that must commit before the next. A new leader completes a half-finished
+ * change.
  *
- * <p>A leader also records incarnations: for the initial members before any other entry, and for
- * new servers before they vote. So every server with a log rejects a peer that returns with a wiped
- * disk.
+ * <p>A leader also logs each member's incarnation (a random id of its disk): initial members in the
+ * first entry, new servers before they vote. So every server with a log rejects a peer that returns
+ * with a wiped disk.
  */
 record Reconfiguration(
     ServerState server, RaftRules rules, LogReplication replication, LeadershipTransfer transfers) {
@@ -50,7 +50,7 @@ record Reconfiguration(
   private static boolean isDuplicate(LeaderState leadership, MembershipChange requested) {
     return leadership
         .pendingChange()
-        .filter(change -> change.wanted().equals(requested))
+        .filter(change -> change.requested().equals(requested))
         .isPresent();
   }
 
@@ -112,7 +112,7 @@ record Reconfiguration(
 
   private void takeNextStep(LeaderState leadership, PendingMembershipChange change) {
     Membership current = server.membership();
-    Membership goal = change.wanted().applyTo(current);
+    Membership goal = change.requested().applyTo(current);
     if (goal.equals(current)) {
       finish(leadership, change);
       return;
@@ -127,7 +127,7 @@ record Reconfiguration(
       append(
           leadership,
           current.with(
-              goal.voters(), current.voters(), goal.learners(), change.wanted().addresses()));
+              goal.voters(), current.voters(), goal.learners(), change.requested().addresses()));
     } else {
       abortIfTooSlow(leadership, change, joining);
     }
@@ -138,7 +138,7 @@ record Reconfiguration(
     SortedSet<NodeId> learners = new TreeSet<>(current.learners());
     learners.addAll(joining);
     return current.with(
-        current.voters(), current.outgoing(), learners, change.wanted().addresses());
+        current.voters(), current.outgoing(), learners, change.requested().addresses());
   }
 
   private static Membership withoutOutgoing(Membership joint) {

@@ -8,8 +8,8 @@ import java.util.Optional;
  *
  * @param snapshot the newest complete snapshot; the state machine starts from it
  * @param log contiguous; begins at index 1, or later if the snapshot covers the earlier entries
- * @param damagedIn the last term in which log damage was found that may have lost acknowledged
- *     entries; 0 if never. Precedes the current term
+ * @param damagedIn the last term in which disk damage may have lost acknowledged entries; 0 if
+ *     never. Less than the current term
  */
 public record RecoveredState(
     TermAndVote ballot, Optional<SnapshotMetadata> snapshot, List<Entry> log, long damagedIn) {

@@ -91,8 +91,8 @@ final class RequestsAwaitingLeader {
   }
 
   /**
-   * Whether this server can expect to learn of a leader: no leader contacts a non-member. A client
-   * that waited at two non-members would time out before it tries the other servers.
+   * False for a non-member, which no leader will contact. If non-members held requests, a client
+   * could time out before it reaches a member.
    */
   private boolean expectsLeader() {
     return server.leaderState().isPresent() || server.membership().all().contains(server.self());
@@ -140,7 +140,7 @@ final class RequestsAwaitingLeader {
     } else if (request.command().isPresent()) {
       replication.propose(leadership.get(), request.request(), request.command().get());
     } else {
-      leadership.get().reads().add(new PendingReads.Reader.Own(request.request()));
+      leadership.get().reads().add(new PendingReads.Reader.Local(request.request()));
     }
   }
 

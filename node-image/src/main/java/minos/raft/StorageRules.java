@@ -17,11 +17,11 @@ public interface StorageRules {
   }
 
   /**
-   * Whether a server whose log was damaged may vote and lead: only once it holds an entry from the
-   * leader of a later term, and thus has recovered every entry that it may have acknowledged and
-   * lost (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). That
-   * later leader was elected without this server's vote; so by leader completeness its log holds
-   * every entry that was committed with this server's acknowledgement.
+   * Whether a server whose log was damaged may vote and lead. It may once it holds an entry from a
+   * later term. That term's leader was elected without this server's vote, so by Leader
+   * Completeness it has every committed entry that this server lost. By then, this server has
+   * received them again (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage",
+   * FAST 2018).
    *
    * @param damagedInTerm term in which the damage was found; 0 if never
    */
@@ -64,9 +64,8 @@ public interface StorageRules {
   }
 
   /**
-   * Whether a server treats a damaged record as the end of its log. Only a torn write may be
-   * removed, since it was never acknowledged; other records may have been (Alagappan et al., FAST
-   * 2018).
+   * Whether a server treats a damaged record as the end of its log. That is safe only for a torn
+   * write, which was never acknowledged (Alagappan et al., FAST 2018).
    *
    * @param maybeAcked whether the record may have been acknowledged
    */
@@ -88,11 +87,11 @@ public interface StorageRules {
   }
 
   /**
-   * The last index that counts as written after a newer leader has replaced the end of the log:
-   * "delete the existing entry and all that follow it" (figure 2). The new entries count only once
-   * they are on stable storage themselves.
+   * The durable index after a newer leader overwrites the end of the log: "delete the existing
+   * entry and all that follow it" (figure 2). The new entries count only after their own write is
+   * durable.
    *
-   * @param writtenIndex the last index that counted before
+   * @param writtenIndex the previous durable index
    * @param from the index of the first replaced entry
    */
   default long writtenAfterReplacing(long writtenIndex, long from) {

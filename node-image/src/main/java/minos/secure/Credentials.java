@@ -47,8 +47,7 @@ public record Credentials(Optional<MutualTls> tls, String token) {
   /**
    * Starts TLS on an outgoing connection, if it is configured.
    *
-   * @param socket the socket
-   * @param serverName the server name that the other side's certificate must contain; empty for any
+   * @param serverName the name that the other side's certificate must contain; empty for any
    */
   public Socket secureOutgoing(Socket socket, Optional<String> serverName) throws IOException {
     return tls.isPresent() ? tls.get().secureOutgoing(socket, serverName) : socket;
@@ -57,7 +56,6 @@ public record Credentials(Optional<MutualTls> tls, String token) {
   /**
    * Starts TLS on an incoming connection, if it is configured.
    *
-   * @param socket the socket
    * @throws IOException with one line if the other side is not trusted
    */
   public Socket secureIncoming(Socket socket) throws IOException {
@@ -72,8 +70,7 @@ public record Credentials(Optional<MutualTls> tls, String token) {
   }
 
   /**
-   * Checks the certificate of a server that connects over TLS, and the token of every other
-   * incoming connection.
+   * Authenticates an incoming connection: servers on TLS by certificate, everyone else by token.
    *
    * @param connection as returned by {@link #secureIncoming}
    * @param serverName the name that the other side claims; empty for a client

@@ -27,7 +27,7 @@ final class PemFiles {
   private PemFiles() {}
 
   /**
-   * Reads the X.509 certificates in a file.
+   * Reads the PKCS#8 private key in a file.
    *
    * @throws IOException with one line: which file, what is wrong
    */
@@ -52,7 +52,7 @@ final class PemFiles {
   }
 
   /**
-   * Reads the X.509 certificates in a file.
+   * Reads the PKCS#8 private key in a file.
    *
    * @throws IOException with one line: which file, what is wrong
    */

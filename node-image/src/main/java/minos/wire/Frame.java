@@ -14,8 +14,8 @@ import minos.raft.NodeId;
 
 /**
  * A message on a connection: a 4-byte big-endian length, then the content. The connecting side
- * sends {@link Hello} first, and a periodic {@link Ping}; the other side answers each ping with a
- * {@link Pong}, so that both notice a dead connection.
+ * sends {@link Hello} first, then periodic {@link Ping}s. The other side answers each with a {@link
+ * Pong}, so that both notice a dead connection.
  */
 public sealed interface Frame {
   /** The maximum length of a frame; a longer one closes its connection. */

@@ -13,7 +13,7 @@ import minos.cli.Console;
 import minos.cli.Subcommand;
 import minos.cli.SubcommandSource;
 
-/** Lists the commands that the application adds to those of the harness. */
+/** Lists the commands that the application adds to the harness's commands. */
 public final class ApplicationCommands implements SubcommandSource {
   @Override
   public List<Subcommand> subcommands() {

@@ -1,6 +1,6 @@
 /**
- * The application's own commands, one per subpackage, and the lists of its commands and workloads.
- * Workloads, systems and the gallery do not import them.
+ * The application's commands (one per subpackage), and the registries of commands and workloads.
+ * Workloads, systems and the gallery do not import these packages.
  */
 @NullMarked
 package minos.app;

@@ -37,8 +37,8 @@ final class FetchedJdbcDrivers {
         jars.add(jar.toUri().toURL());
       }
     }
-    // The loader stays open: its drivers are used until Minos exits. Without our SLF4J, the drivers
-    // would log to the terminal.
+    // Never closed, since the drivers are used until exit. The parent loader provides SLF4J,
+    // without which drivers log to the terminal.
     URLClassLoader loader =
         new URLClassLoader(jars.toArray(URL[]::new), FetchedJdbcDrivers.class.getClassLoader());
     for (Driver driver : ServiceLoader.load(Driver.class, loader)) {
@@ -46,7 +46,7 @@ final class FetchedJdbcDrivers {
     }
   }
 
-  /** A wrapper for {@link DriverManager}, which refuses drivers from other class loaders. */
+  /** Wraps a driver, because {@link DriverManager} rejects drivers from other class loaders. */
   private record Delegate(Driver driver) implements Driver {
     @Override
     public @Nullable Connection connect(String url, Properties info) throws SQLException {

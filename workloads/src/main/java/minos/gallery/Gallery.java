@@ -15,7 +15,7 @@ import java.util.Map;
 import minos.local.Folders;
 import minos.yaml.MalformedYamlException;
 
-/** All stores of the gallery, which comes with Minos. */
+/** The gallery: the real stores with known bugs that are bundled with Minos. */
 record Gallery(List<GalleryStore> stores) {
   /** A known file, used to locate the gallery. */
   private static final String README = "/minos/gallery/stores/README.md";

@@ -28,11 +28,11 @@ record GalleryBug(
     boolean quick) {
 
   /**
-   * How a violation is recognized as this bug.
+   * The criteria for attributing a violation to this bug.
    *
-   * @param expectedAnomalies the anomalies or findings by which Minos reports the bug
-   * @param triggerFaults faults of which at least one must have been injected; empty if the bug
-   *     needs none
+   * @param expectedAnomalies the anomalies or findings that the bug causes
+   * @param triggerFaults at least one of these must have been injected; empty if the bug needs no
+   *     fault
    */
   record Symptoms(List<String> expectedAnomalies, List<String> triggerFaults) {
     boolean match(ObservedViolation violation) {
@@ -55,7 +55,7 @@ record GalleryBug(
    */
   record CleanRun(String version, Map<String, String> options) {}
 
-  /** Whether a run of this version found this bug and nothing else. */
+  /** Whether this bug fully accounts for the violation. */
   boolean explains(ObservedViolation violation) {
     return violation.workload().equals(options.getOrDefault("workload", violation.workload()))
         && symptoms.match(violation);

@@ -17,8 +17,8 @@ import minos.yaml.YamlFields;
 import minos.yaml.YamlParser;
 
 /**
- * Parses {@code gallery.yaml}, which is in the same folder as a store's description; reports each
- * mistake with its line and how to correct it.
+ * Parses the {@code gallery.yaml} next to a store's description. Errors include the line and a
+ * suggested fix.
  */
 record GalleryFileParser(YamlFields root, Path folder) {
   static final String FILE = "gallery.yaml";
@@ -96,7 +96,10 @@ record GalleryFileParser(YamlFields root, Path folder) {
   }
 
   /**
-   * @param packages the fields that list the packages; a variant uses its base version's fields
+   * Parses a version.
+   *
+   * @param packages the fields that list its packages; a variant inherits them from its base
+   *     version
    */
   private GalleryVersion parseVersion(String name, YamlFields fields, YamlFields packages) {
     fields.requireKnownKeys(List.of(DEBIAN, RELEASE, MAVEN, NPM, CONDA, DESCRIPTION, VARIABLES));

@@ -9,12 +9,12 @@ import minos.cluster.ObservedViolation;
 import minos.text.ClosestMatch;
 
 /**
- * A store of the gallery.
+ * A real store in the gallery of known bugs.
  *
- * @param name the name of its folder
- * @param promise what it promises to clients, in a few words
- * @param minNodes the smallest number of nodes with which it starts
- * @param needsContainers whether its servers are only installed in its image
+ * @param name its folder name
+ * @param promise its guarantee to clients, in a few words
+ * @param minNodes the minimum cluster size
+ * @param needsContainers whether it is available only as an image
  * @param versions its versions, oldest first
  */
 record GalleryStore(

@@ -44,7 +44,10 @@ final class SimulatedGallerySystem extends SimulatedStore {
     this.cache = withCurrentJdk(cache);
   }
 
-  /** The {@code javac} on the path may be too old for the classes of Minos. */
+  /**
+   * Puts the running JDK first on the search path. The default {@code javac} may be too old for
+   * Minos's classes.
+   */
   private static StoreCache withCurrentJdk(StoreCache cache) {
     return new StoreCache(
         cache.root(),
@@ -114,8 +117,8 @@ final class SimulatedGallerySystem extends SimulatedStore {
   }
 
   /**
-   * Loads the classes and jars of a folder. It takes only Minos and SLF4J from the class path,
-   * which may contain another version of the library.
+   * Loads a folder's classes and jars in isolation, since the class path may hold another version
+   * of the library. Only Minos and SLF4J are shared.
    */
   private static final class LibraryLoader extends URLClassLoader {
     LibraryLoader(Path folder) throws IOException {

@@ -9,8 +9,7 @@ import minos.host.net.HostHttp;
 /**
  * Sends HTTP requests to a node from inside its own container.
  *
- * <p>A partition between a node and its clients also cuts off Minos, which must still see what the
- * node does.
+ * <p>This lets Minos observe a node that is partitioned from its clients, and therefore from Minos.
  */
 public record ContainerHttp(Containers containers, int port) {
   /** The status and the body of a response. */

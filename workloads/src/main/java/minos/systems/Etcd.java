@@ -72,9 +72,9 @@ public final class Etcd implements SystemUnderTest {
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    Map<Capability, String> lacks = LazySystem.SYSTEM.lacks(world);
-    lacks.put(Capability.CLOCK_RATE, "libfaketime has no effect on Go programs");
-    return lacks;
+    Map<Capability, String> unavailable = LazySystem.SYSTEM.lacks(world);
+    unavailable.put(Capability.CLOCK_RATE, "libfaketime has no effect on Go programs");
+    return unavailable;
   }
 
   @Override

@@ -9,7 +9,7 @@ import minos.cluster.FaultNotInjected;
 import minos.docker.NodeControl;
 import minos.host.net.HostHttp;
 
-/** Sends commands for fault injection to the admin endpoint of a node of the reference store. */
+/** Sends fault injection commands to a reference store node's admin endpoint. */
 record HttpNodeControl(String node, NodeHttp http) implements NodeControl {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 

@@ -75,7 +75,7 @@ public final class LeaderLookup implements AutoCloseable {
 
   private record Claim(String node, long term) {}
 
-  /** The nodes that claim to be leader; the one with the highest term first. */
+  /** The nodes that claim to be leader, highest term first. */
   public List<String> claimedLeaders() {
     List<CompletableFuture<Optional<Claim>>> pendingClaims =
         http.endpoints().keySet().stream()

@@ -16,11 +16,11 @@ import minos.host.cluster.Servers;
 import minos.host.net.HostHttp;
 
 /**
- * Sends HTTP requests to nodes: directly, or from the node's own host if the node is partitioned
- * from its clients.
+ * Sends HTTP requests to nodes. If a node is partitioned from its clients, sends them from the
+ * node's own host.
  *
- * @param endpoints the address at which this machine reaches each node
- * @param port the port of the same endpoint on a node's host
+ * @param endpoints each node's address, as seen from this machine
+ * @param port the endpoint's port, as seen on the node's host
  */
 record NodeHttp(
     Map<String, InetSocketAddress> endpoints, Servers servers, int port, HttpClient client) {

@@ -112,21 +112,21 @@ public final class RaftKv implements SystemUnderTest {
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    Map<Capability, String> lacks = new EnumMap<>(Capability.class);
-    lacks.put(Capability.KILL_FOR_GOOD, NO_NODE_LOSS_REASON);
-    lacks.put(Capability.UPGRADE, NO_UPGRADE_REASON);
-    lacks.put(Capability.SPARES, "raft-kv has no spare nodes");
+    Map<Capability, String> unavailable = new EnumMap<>(Capability.class);
+    unavailable.put(Capability.KILL_FOR_GOOD, NO_NODE_LOSS_REASON);
+    unavailable.put(Capability.UPGRADE, NO_UPGRADE_REASON);
+    unavailable.put(Capability.SPARES, "raft-kv has no spare nodes");
     if (world.isRemote()) {
-      StoreWorld.of(world).unavailableFaults(Optional.empty()).forEach(lacks::putIfAbsent);
-      lacks.keySet().removeAll(RaftKvWorlds.BUILT_IN_FAULTS);
-      return lacks;
+      StoreWorld.of(world).unavailableFaults(Optional.empty()).forEach(unavailable::putIfAbsent);
+      unavailable.keySet().removeAll(RaftKvWorlds.BUILT_IN_FAULTS);
+      return unavailable;
     }
 
-    lacks.putAll(
+    unavailable.putAll(
         world.runsImages()
             ? EngineFaultLimits.of(RaftKvImage.NAME)
             : SimulatedStore.lacksInSimulation());
-    return lacks;
+    return unavailable;
   }
 
   @Override
@@ -181,14 +181,14 @@ public final class RaftKv implements SystemUnderTest {
             setup.nodes(),
             rules(setup.deployment().flaws()),
             tuning(setup, SimSettings.of(setup)),
-            readsAnywhere(setup),
+            allowsFollowerReads(setup),
             setup.watched() ? Optional.of(time::nanos) : Optional.empty()),
         setup,
         time);
   }
 
   /** Whether clients read at any server, instead of only at the leader. */
-  static boolean readsAnywhere(Setup setup) {
+  static boolean allowsFollowerReads(Setup setup) {
     return new WorkloadSettings(setup.settings()).readsFromAll();
   }
 

@@ -28,7 +28,7 @@ import minos.systems.kv.SocketKvClient;
 import minos.systems.simulated.RaftKvSimulation;
 import minos.time.Time;
 
-/** Adapts real servers of the reference store, in any world. */
+/** The store adapter for real (not simulated) reference store servers. */
 final class RaftKvAdapter implements ContainerCluster.Service {
   static final int PORT = 7000;
   static final int ADMIN_PORT = 7001;
@@ -74,7 +74,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
     }
   }
 
-  /** Whether a fault of the run must be injected by the servers themselves. */
+  /** Whether the run has faults that the servers must inject themselves. */
   static boolean needsFaultCommands(Setup setup) {
     return hasClockFaults(setup)
         || setup.needsAny(
@@ -107,7 +107,7 @@ final class RaftKvAdapter implements ContainerCluster.Service {
             rules,
             setup.seed() + process,
             time::nanos),
-        RaftKv.readsAnywhere(setup),
+        RaftKv.allowsFollowerReads(setup),
         time);
   }
 

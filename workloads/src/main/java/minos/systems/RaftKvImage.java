@@ -15,10 +15,10 @@ import minos.node.image.ImageBuildContext;
 import minos.node.image.ImageJavaRuntime;
 
 /**
- * Builds the container image of the reference store.
+ * Builds the reference store's container image.
  *
- * <p>The image gets a copy of this process's Java runtime if it works in a container, or else a
- * public image's runtime.
+ * <p>Copies this process's Java runtime if it works in a container. Otherwise takes the runtime
+ * from a public image.
  */
 record RaftKvImage(Engine engine, StartProgress progress) {
   static final String NAME = "minos-node";

@@ -1,5 +1,5 @@
 /**
- * The systems under test that come with Minos, and helpers for those of users. Read {@link
+ * The built-in systems under test, and helpers for writing your own. Read {@link
  * minos.systems.RaftKv} first.
  */
 @NullMarked

@@ -1,6 +1,6 @@
 /**
- * Old names of classes in {@code minos.systems}, for systems under test that were copied from
- * {@code minos.target.Etcd}, as the tutorial advised before version 0.2.0.
+ * Old names of classes in {@code minos.systems}. They keep copies of {@code minos.target.Etcd}
+ * compiling; the tutorial recommended copying it before version 0.2.0.
  */
 @NullMarked
 package minos.target;

@@ -11,11 +11,11 @@ import minos.generate.Seed;
 import minos.run.Workload;
 
 /**
- * Lets each client alternately acquire and release locks. One release in four targets a random
- * lock, since a client may not know whether its last release took effect.
+ * Each client alternates between acquiring and releasing a lock. One release in four targets a
+ * random lock, in case an earlier release did not take effect.
  *
- * <p>Locks are owned by clients, not processes, so a crashed process's successor can release a lock
- * after an indeterminate acquire.
+ * <p>Locks belong to clients, not Jepsen processes. After an indeterminate acquire, the client's
+ * next process can thus release the lock.
  *
  * @param readFraction the fraction of operations that are reads
  * @param lockByClient the lock that each client last tried to acquire; empty after a release

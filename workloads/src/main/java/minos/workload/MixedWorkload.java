@@ -21,11 +21,11 @@ import minos.run.Workload.Options;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients use objects of several kinds at the same time, so that one run can find the anomalies of
- * each kind: a stale read, a lost or repeated change, a wrong order.
+ * Mixes several object kinds, so that one run can find stale reads and lost, duplicated or
+ * reordered updates.
  *
- * <p>An object's key, modulo the number of kinds, determines its kind. Stored histories depend on
- * that, so the list of kinds must not change.
+ * <p>An object's kind is {@code key % KINDS.size()}. Stored histories rely on this, so the list of
+ * kinds must not change.
  */
 public final class MixedWorkload {
   private static final List<Workload> KINDS =
@@ -97,8 +97,8 @@ public final class MixedWorkload {
   }
 
   /**
-   * Takes each operation from the endless generator of a random kind. A read-only client gets only
-   * kinds for which it never writes, so that it does not switch servers.
+   * Draws each operation from a random kind's generator. Read-only clients use only registers and
+   * counters. Other kinds would make them write, which could move them to another server.
    */
   private record RandomKindGenerator(Seed seed, int concurrency, List<Generator> generators)
       implements Generator {

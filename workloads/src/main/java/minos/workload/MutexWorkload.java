@@ -11,7 +11,7 @@ import minos.run.Workload;
 
 /** Clients acquire and release a few locks; checks that a lock has at most one holder. */
 public final class MutexWorkload implements Workload {
-  /** Added to a lock's key to get an unused key; exceeds the lock count of any run. */
+  /** Added to a key to get a fresh lock. It is larger than any run's lock count. */
   private static final long UNUSED_LOCK_OFFSET = 1_000_000;
 
   @Override
@@ -29,7 +29,7 @@ public final class MutexWorkload implements Workload {
     return LockOperationGenerator.of(options, 0);
   }
 
-  /** Acquires locks that were never used, since the state of a lock cannot be read. */
+  /** Acquires fresh locks in place of final reads, since a mutex cannot be read. */
   @Override
   public Generator finalGenerator(Options options) {
     return Generators.each(
@@ -38,7 +38,7 @@ public final class MutexWorkload implements Workload {
             .toList());
   }
 
-  /** Acquires another unused lock: the first attempt may have succeeded without an answer. */
+  /** Retries with another fresh lock, since the timed-out attempt may have acquired its lock. */
   @Override
   public Invocation nextAttempt(Invocation finalRead) {
     return finalAcquire(UNUSED_LOCK_OFFSET + Long.parseLong(String.valueOf(finalRead.key())));
@@ -49,8 +49,7 @@ public final class MutexWorkload implements Workload {
   }
 
   /**
-   * Accepts locks without any successful operation: each final attempt that timed out leaves such a
-   * lock.
+   * Tolerates locks with no successful operation, which occur whenever a final acquire times out.
    */
   @Override
   public Checker checker(Options options) {

@@ -11,14 +11,14 @@ import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
 /**
- * Generates random reads and changes of a few objects of one kind.
+ * Generates random reads and changes on a few objects of one kind.
  *
- * <p>All values are unique, so that a read shows which change it saw, and a counterexample has few
- * operations.
+ * <p>Values are unique, so each read identifies the change that it saw, and counterexamples stay
+ * small.
  *
  * @param nextValue the next unused value
- * @param objects objects in use, with their changes so far
- * @param isSurging whether all operations concern the first object
+ * @param objects the active objects
+ * @param isSurging whether a load surge is active, which directs all operations to the first object
  */
 record ObjectOperationGenerator(
     ObjectWorkload workload,
@@ -28,7 +28,7 @@ record ObjectOperationGenerator(
     List<ActiveObject> objects,
     boolean isSurging)
     implements Generator {
-  /** After this many changes, a growing object is read half as often as a new one. */
+  /** After this many changes, the read probability of a growing object (set or list) has halved. */
   private static final double READ_HALVING_CHANGES = 50;
 
   /**
@@ -37,7 +37,7 @@ record ObjectOperationGenerator(
    */
   static final long CHANGES_MAX = 2_000;
 
-  /** Limits how many generations of replaced objects a read goes back. */
+  /** A read of a replaced object goes back at most this many generations. */
   private static final int MAX_READ_LOOKBACK = 12;
 
   /**
@@ -50,7 +50,7 @@ record ObjectOperationGenerator(
   record Parameters(int concurrency, int changesPerKey) {}
 
   /**
-   * The changes that clients have requested for one object, whatever their outcome.
+   * An object in use. Counts all requested changes, regardless of outcome.
    *
    * @param latestValue value of the last change; 0 if there is none
    */
@@ -94,11 +94,11 @@ record ObjectOperationGenerator(
   }
 
   /**
-   * Whether the next operation is a read, by default with probability 1/2.
+   * Whether the next operation is a read; the default probability is 1/2.
    *
-   * <p>Growing objects are read ever more rarely, so that the history's size stays linear. For
-   * other objects, one process in three only reads: a client that also writes leaves a partitioned
-   * leader at its first write, and would never see that leader's stale reads.
+   * <p>Sets and lists are read less often as they grow, to keep the history size linear. For other
+   * objects, every third client only reads, so that it can see a partitioned leader's stale reads.
+   * A write would make it switch to another node.
    */
   private boolean shouldRead(Context context, long changeCount) {
     return workload.objectsGrow()
@@ -121,7 +121,9 @@ record ObjectOperationGenerator(
             workload, seed.next(), parameters, nextValue, objects, isSurging));
   }
 
-  /** Half of the reads target replaced objects, mostly recent ones. */
+  /**
+   * If objects are being replaced, half of the reads go to an earlier object, usually a recent one.
+   */
   private long keyToRead(long activeKey) {
     if (parameters.changesPerKey == 0 || seed.child("replaced").flip()) {
       return activeKey;

@@ -35,11 +35,11 @@ public final class ObjectWorkloads {
   public static final Workload LIN_KV = registerWorkload("lin-kv", " (Maelstrom)");
 
   /**
-   * Clients read a few registers, and change them mostly by compare-and-set.
+   * Clients read a few registers, and change them mostly by compare-and-set (CAS).
    *
-   * <p>Each compare-and-set expects the value of the one before. So a change breaks the chain if it
-   * is lost, applied twice, or applied after it was reported as failed. One change in eight is a
-   * plain write: it starts a new chain after a compare-and-set of unknown outcome.
+   * <p>Each CAS expects the previous change's value, forming a chain. The chain breaks if a change
+   * is lost, duplicated, or applied despite a reported failure. One change in eight is a plain
+   * write, which restarts the chain after an indeterminate CAS.
    */
   public static final Workload CAS_REGISTER =
       new ObjectWorkload(
@@ -94,7 +94,7 @@ public final class ObjectWorkloads {
           (key, newValue, lastValue, seed) -> objectOperation("counter", "add", key, 1L));
 
   /**
-   * Clients add unique elements to a few sets, and read whole sets. Every later read shows a lost
+   * Clients add unique elements to a few sets, and read whole sets. Any later read reveals a lost
    * element.
    */
   public static final Workload SET =
@@ -106,7 +106,7 @@ public final class ObjectWorkloads {
           (key, newValue, lastValue, seed) -> objectOperation("set", "add", key, newValue));
 
   /**
-   * Clients append unique values to a few lists, and read whole lists. Every later read shows a
+   * Clients append unique values to a few lists, and read whole lists. Any later read reveals a
    * lost, duplicate or reordered append.
    */
   public static final Workload LIST_APPEND =

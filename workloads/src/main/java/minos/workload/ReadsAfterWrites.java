@@ -5,11 +5,10 @@ import java.util.List;
 import minos.generate.Generator;
 
 /**
- * After each change, lets other clients read the changed object: a server that has not yet received
- * the change returns a stale value.
+ * Follows each change with reads by other clients, to expose stale reads on lagging servers.
  *
  * @param readsPerWrite number of reads after each change
- * @param operations the operations without these reads
+ * @param operations the underlying generator
  */
 record ReadsAfterWrites(ObjectWorkload workload, int readsPerWrite, Generator operations)
     implements Generator {

@@ -13,13 +13,13 @@ import minos.run.Workload;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates transactions of a few steps on a few objects: reads, and writes of one kind. All values
- * written to an object are different, so that a read shows which write it saw. A new object
- * replaces one that was written often.
+ * Generates small transactions of reads and writes on a few objects. Values are unique per object,
+ * so each read identifies the write that it saw. An object is replaced when it reaches its write
+ * limit.
  *
- * @param writeFunction name of the steps that write, such as {@code append}
- * @param keys keys of the objects in use
- * @param writeCounts number of writes to each object, which is also the last value
+ * @param writeFunction the write step's name, such as {@code append}
+ * @param keys the active keys
+ * @param writeCounts each key's write count, which is also its last value
  * @param nextUnusedKey the next unused key
  */
 public record TransactionGenerator(

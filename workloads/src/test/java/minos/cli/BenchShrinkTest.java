@@ -24,7 +24,7 @@ class BenchShrinkTest {
 
     int code =
         Main.commandLine(
-                new Console(writer, writer, false, false, 120), InstalledExtensions.installed())
+                new Console(writer, writer, false, false, 120), InstalledExtensions.fromClassPath())
             .execute("bench", "shrink", "--flaw", "CL12", "--seeds", "1", "--budget", "1s");
 
     assertEquals(ExitCode.UNKNOWN, code, out::toString);

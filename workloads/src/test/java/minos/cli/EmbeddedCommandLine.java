@@ -23,7 +23,7 @@ public final class EmbeddedCommandLine {
 
   /** Runs a command with the workloads and systems on the class path, and prints nothing. */
   public static Result execute(List<String> arguments) {
-    return execute(arguments, InstalledExtensions.installed());
+    return execute(arguments, InstalledExtensions.fromClassPath());
   }
 
   public static Result execute(List<String> arguments, InstalledExtensions extensions) {

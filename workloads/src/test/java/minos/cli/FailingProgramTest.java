@@ -200,7 +200,7 @@ class FailingProgramTest {
     all.addAll(List.of("--results", folder.toString()));
     PrintWriter writer = new PrintWriter(out, true);
     return Main.commandLine(
-            new Console(writer, writer, false, false, 120), InstalledExtensions.installed())
+            new Console(writer, writer, false, false, 120), InstalledExtensions.fromClassPath())
         .execute(all.toArray(String[]::new));
   }
 }

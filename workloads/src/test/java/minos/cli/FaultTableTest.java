@@ -192,9 +192,9 @@ class FaultTableTest {
             Containers.diskObstacle(),
             Containers.clientCutObstacle(),
             Containers.limitObstacle(),
-            VolumeAccessCheck.obstacle(),
-            VdsoClock.obstacle(),
-            SupervisorProbe.local().filesObstacle(),
+            VolumeAccessCheck.whyUnsupported(),
+            VdsoClock.whyUnsupported(),
+            SupervisorProbe.local().whyCannotWatch(),
             RelayedServers.whyUnsupported());
     return Stream.concat(
             obstacles.flatMap(Optional::stream), Stream.of("the kernel of the Docker host"))

@@ -40,7 +40,7 @@ class ListProgramTest {
     all[0] = "list";
     System.arraycopy(arguments, 0, all, 1, arguments.length);
     return Main.commandLine(
-            new Console(writer, writer, false, false, 120), InstalledExtensions.installed())
+            new Console(writer, writer, false, false, 120), InstalledExtensions.fromClassPath())
         .execute(all);
   }
 }

@@ -40,7 +40,7 @@ class ReferenceTest {
       "Generated from the code; to update it: `mvn -pl workloads -am test -Dtest=ReferenceTest"
           + " -Dfix=true -Dsurefire.failIfNoSpecifiedTests=false`.\n";
 
-  private final InstalledExtensions extensions = InstalledExtensions.installed();
+  private final InstalledExtensions extensions = InstalledExtensions.fromClassPath();
 
   @Test
   void lists_every_command_and_option() throws IOException {
@@ -170,7 +170,7 @@ class ReferenceTest {
 
   @Test
   void the_help_lists_every_command() {
-    CommandLine line = Main.commandLine(silent(), InstalledExtensions.installed());
+    CommandLine line = Main.commandLine(silent(), InstalledExtensions.fromClassPath());
     String help = EmbeddedCommandLine.execute(List.of("--help")).text();
 
     assertEquals(help, line.getUsageMessage());

@@ -133,7 +133,7 @@ class LinearizabilityTestTest {
     return String.join(
         " ",
         RunOptions.arguments(
-            seed(method, 3).description(InstalledExtensions.installed()).toStringMap()));
+            seed(method, 3).description(InstalledExtensions.fromClassPath()).toStringMap()));
   }
 
   @Test

@@ -73,7 +73,7 @@ class ProvingGroundTest {
 
   @Test
   void gets_its_latency_without_link_ports_and_faults() throws Exception {
-    assumeTrue(SupervisorProbe.local().connectObstacle().isEmpty());
+    assumeTrue(SupervisorProbe.local().whyCannotRedirect().isEmpty());
     peerPort = "{peer}";
     try (MinosProcess run = run("", "--faults=none", "--latency=50ms", "--time=4s")) {
       int unused = run.exit();
@@ -110,7 +110,7 @@ class ProvingGroundTest {
 
   @Test
   void strikes_an_armed_crash_in_the_election_that_a_later_fault_causes() throws Exception {
-    assumeTrue(SupervisorProbe.local().filesObstacle().isEmpty());
+    assumeTrue(SupervisorProbe.local().whyCannotWatch().isEmpty());
     Path script =
         Files.writeString(
             folder.resolve("script.json"),

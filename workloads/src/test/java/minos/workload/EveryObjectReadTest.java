@@ -53,7 +53,7 @@ class EveryObjectReadTest {
   }
 
   private static Stream<Workload> installed() {
-    return InstalledExtensions.installed().workloads().stream();
+    return InstalledExtensions.fromClassPath().workloads().stream();
   }
 
   @ParameterizedTest(name = "{0}")

@@ -53,7 +53,7 @@ class WorkloadsTest {
   private static final int NODES = 5;
 
   static List<Workload> all() {
-    return InstalledExtensions.installed().workloads().stream()
+    return InstalledExtensions.fromClassPath().workloads().stream()
         .filter(workload -> new RaftKv().refuses(workload.name()).isEmpty())
         .sorted(Comparator.comparing(Workload::name))
         .toList();

@@ -5,8 +5,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The limits of one check, and the clock that measures its time; a check that exceeds a limit has
- * the verdict unknown.
+ * The limits for one check, and the clock that times it. Exceeding a limit gives an unknown
+ * verdict.
  *
  * @param nanoClock a monotonic clock in nanoseconds; the only clock that checkers read
  */

@@ -9,10 +9,7 @@ import minos.history.History;
 public interface Checker {
   String name();
 
-  /**
-   * Returns the verdict on a history; returns unknown, instead of throwing, if the history cannot
-   * be checked.
-   */
+  /** Checks a history. Returns unknown instead of throwing if it cannot be checked. */
   Verdict check(Columns history, Budget budget);
 
   /** A faster copy whose verdicts contain no counterexamples. */
@@ -20,7 +17,7 @@ public interface Checker {
     return this;
   }
 
-  /** Checks a history that is not in columns yet. */
+  /** Converts the history to {@link Columns} and checks it. */
   default Verdict check(History history, Budget budget) {
     return check(Columns.of(history), budget);
   }

@@ -12,15 +12,14 @@ import minos.history.Operation;
 import minos.model.Model;
 
 /**
- * Operations on one object that contradict each other, with an explanation.
+ * Contradictory operations on one object, with an explanation.
  *
- * @param refused the earliest-completing operation that fits no legal order
- * @param possible describes the object's possible states when that operation returned; empty if
- *     unknown. Omits states left by indeterminate operations that no result depends on, and is
- *     truncated if very long
- * @param certificate the contradiction, as an instance of a named rule
- * @param explanation the contradiction step by step, in sentences; computed on demand
- * @param order a longest legal order of the counterexample's operations; empty if none is known
+ * @param refused the first operation, by completion, that fits no legal order
+ * @param possible the object's possible states when {@code refused} returned; empty if unknown. May
+ *     be truncated. Ignores indeterminate operations that no result depends on
+ * @param certificate the violated rule and the operations involved
+ * @param explanation a step-by-step explanation; computed on demand
+ * @param order the longest legal ordering of these operations; empty if none is known
  */
 public record Counterexample(
     Operation refused,
@@ -53,8 +52,8 @@ public record Counterexample(
   }
 
   /**
-   * The few contradicting operations, including {@code refused}, in invocation order. No other
-   * operation in the history resolves the contradiction.
+   * The contradictory operations, including {@code refused}, in invocation order. The contradiction
+   * holds regardless of the rest of the history.
    */
   public List<Operation> core() {
     return Stream.concat(certificate.operations().stream(), Stream.of(refused))

@@ -4,10 +4,10 @@ import java.util.List;
 import minos.history.Columns;
 
 /**
- * Tries equivalent checkers in turn until a verdict is not unknown; otherwise returns the first
- * checker's verdict.
+ * Tries equivalent checkers in order, and returns the first definite verdict. If all are unknown,
+ * returns the first checker's verdict.
  *
- * @param checkers the fastest first; they never contradict each other
+ * @param checkers fastest first; they never contradict each other
  */
 public record FallbackChecker(String name, List<Checker> checkers) implements Checker {
 

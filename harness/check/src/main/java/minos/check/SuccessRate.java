@@ -17,19 +17,19 @@ import minos.history.Op;
  */
 public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstErrors) {
   /**
-   * The number of successful operations that a meaningful test needs, unless only few operations
-   * were started.
+   * The successes needed for a meaningful test. Applies only to histories of 100 or more
+   * operations.
    */
   private static final int MIN_SUCCESSES = 10;
 
   private static final int ATTEMPTS_PER_SUCCESS = 10;
 
-  /** With fewer attempts, all attempts of an operation may fail by coincidence. */
+  /** Below this many attempts, zero successes may be a coincidence. */
   public static final int MIN_ATTEMPTS = 30;
 
   /**
-   * An operation that never succeeded is reported only if the other operations' success rate
-   * predicts at least this many successes.
+   * An operation type with no successes is reported only if {@link #expectedSuccesses} is at least
+   * this.
    */
   private static final int MIN_EXPECTED_SUCCESSES = 10;
 
@@ -75,15 +75,14 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
     return Optional.ofNullable(completion.extra().get("error")).map(String::valueOf);
   }
 
-  /** The sum of all operations. */
+  /** The counts summed over all operation types. */
   public Counts total() {
     return Counts.total(counts.values());
   }
 
   /**
-   * Explains in one sentence why too few operations succeeded; empty if enough did. A tiny history
-   * with only failures is accepted, since hand-written examples, including some in Knossos, look
-   * like that.
+   * Explains in one sentence why too few operations succeeded; empty if enough did. Accepts a tiny
+   * all-failed history, since some hand-written examples (as in Knossos) look like that.
    */
   public Optional<String> tooFewReason() {
     Counts total = total();
@@ -94,9 +93,8 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
   /**
    * Explains in one sentence why too few operations succeeded; empty if enough did.
    *
-   * @param ignoredSuccesses the number of successful operations that do not count
-   * @param phase the phase of the counted operations, for the sentence: {@code " under load"}, or
-   *     empty
+   * @param ignoredSuccesses the number of successes to subtract
+   * @param phase a phrase for the message, such as {@code " under load"}; may be empty
    */
   public Optional<String> tooFewReason(long ignoredSuccesses, String phase) {
     Counts total = total();
@@ -118,8 +116,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
   }
 
   /**
-   * One sentence for each operation that was tried often but never succeeded, so that it was not
-   * tested.
+   * One sentence for each operation type that went untested: often attempted, but never successful.
    */
   public Stream<String> noSuccessReasons() {
     return noSuccessReasons(
@@ -138,9 +135,9 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
   }
 
   /**
-   * Estimates the successes as {@code attempts * rate^2}, where rate is the other operations'
-   * success rate. It is squared because a compare-and-set fails if either it or the write of its
-   * expected value reached a non-leader.
+   * Returns {@code attempts * rate^2}, where rate is the success rate of all other operations. The
+   * rate is squared because a compare-and-set needs two requests to reach the leader: the preceding
+   * write, and itself.
    */
   private double expectedSuccesses(Counts failed) {
     Counts total = total();

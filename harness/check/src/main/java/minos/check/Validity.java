@@ -1,9 +1,6 @@
 package minos.check;
 
-/**
- * The result of a check: valid, invalid or unknown. If results are combined, the later constant
- * wins.
- */
+/** The result of a check, in order of increasing severity. */
 public enum Validity {
   VALID,
   UNKNOWN,

@@ -11,10 +11,10 @@ import minos.check.proof.ViolationExplainer;
  * The result of a check, with its reasons.
  *
  * @param checker the name of the checker
- * @param reasons whole sentences: notes if the verdict is valid, otherwise at least one reason.
- *     Combine them through {@link Reasons}, so that reports can identify operations by time
+ * @param reasons full sentences; optional notes if valid, otherwise at least one. Combine them with
+ *     {@link Reasons}, which keeps the operation references that reports show as times
  * @param parts sub-verdicts, such as one for each key; may be empty
- * @param counterexample the counterexample of this verdict itself, not of its parts
+ * @param counterexample this verdict's own counterexample; parts have their own
  */
 public record Verdict(
     Validity validity,
@@ -44,7 +44,7 @@ public record Verdict(
         Optional.of(counterexample));
   }
 
-  /** Creates an invalid verdict with a reason in words. */
+  /** Creates an invalid verdict without a counterexample. */
   public static Verdict invalid(String checker, String reason) {
     return new Verdict(Validity.INVALID, checker, List.of(reason), List.of());
   }

@@ -9,7 +9,7 @@ import minos.history.Operation;
 import minos.model.ExternalModel;
 import minos.model.Model;
 
-/** Creates and examines verdicts in ways that are not part of the released {@link Verdict}. */
+/** Internal helpers for {@link Verdict}, kept out of its public API. */
 public final class Verdicts {
   private Verdicts() {}
 
@@ -35,7 +35,10 @@ public final class Verdicts {
         verdict.parts().stream().flatMap(Verdicts::counterexamples));
   }
 
-  /** The shortest contradiction in a verdict and its parts; empty if there is none. */
+  /**
+   * The operations of the smallest counterexample in a verdict or its parts; empty if there is
+   * none.
+   */
   public static List<Operation> contradiction(Verdict verdict) {
     return counterexamples(verdict)
         .map(Counterexample::core)

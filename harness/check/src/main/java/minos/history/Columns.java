@@ -9,13 +9,13 @@ import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole history stored in columns: arrays of numbers instead of objects, so that ten million
- * operations fit in memory. Well-formed like {@link History}. Operations of the nemesis are only
- * visible in {@link #forEachOp}.
+ * A whole history stored in primitive arrays, so that ten million operations fit in memory. It is
+ * well-formed as defined by {@link History}. Nemesis operations are visible only in {@link
+ * #forEachOp}.
  *
- * <p>Operations are numbered from 0 in order of invocation, and events (invocations and
- * completions) in the order of the history. Values have the numbers of {@link #values()}. Objects
- * (keys) and names of operations have their own numbers, in the order in which they first appear.
+ * <p>Operations are numbered from 0 in invocation order, and events (invocations and completions)
+ * in history order. Values are ids in {@link #values()}. Keys and operation names are numbered
+ * separately, in order of first appearance.
  */
 public final class Columns {
   /** Outcome of an operation. */
@@ -58,15 +58,12 @@ public final class Columns {
     return builder.size;
   }
 
-  /** Whether the history has no events at all, not even of the nemesis. */
+  /** Whether the history has neither client nor nemesis events. */
   public boolean isEmpty() {
     return builder.isEmpty();
   }
 
-  /**
-   * Whether the order of the events is the order in which they happened in real time. If not, only
-   * the operations of one process are in order.
-   */
+  /** Whether events are in real-time order. If not, they are ordered only within each process. */
   public boolean hasRealTime() {
     return builder.hasRealTime;
   }
@@ -94,7 +91,7 @@ public final class Columns {
     return builder.key[operation];
   }
 
-  /** The key of an object; null if there is only one object, without a key. */
+  /** The key with this number; null if the history has no keys. */
   public @Nullable Object keyAt(int key) {
     return builder.values.get((int) builder.keys.key(key));
   }
@@ -172,7 +169,6 @@ public final class Columns {
         invocation, Optional.of(op(operation, completed(operation), type, result(operation))));
   }
 
-  /** The type of the completion that leads to an outcome. */
   private static Op.Type completionType(byte outcome) {
     return switch (outcome) {
       case OK -> Op.Type.OK;
@@ -181,7 +177,7 @@ public final class Columns {
     };
   }
 
-  /** Passes every op to a function, including those of the nemesis, in the order of the history. */
+  /** Passes every op, including nemesis ops, to the consumer in history order. */
   public <E extends Exception> void forEachOp(Taker<E> consumer) throws E {
     int nextNemesisOp = 0;
     for (int event = 0; event < events(); event++) {

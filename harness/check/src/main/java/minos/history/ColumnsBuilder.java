@@ -29,10 +29,10 @@ public final class ColumnsBuilder {
   int[] events;
   long[] times;
 
-  /** The index of each event; empty until an index differs from the event's number. */
+  /** Each event's recorded index; left empty while all indices equal their positions. */
   private long[] indices = {};
 
-  /** The extra fields of each event; empty until an event has some. */
+  /** Each event's extra fields; allocated on first use. */
   private int[] extras = {};
 
   /** For each process, its open operation plus one, or {@link #IDLE} or {@link #CRASHED}. */
@@ -44,7 +44,7 @@ public final class ColumnsBuilder {
   private long lastIndex = -1;
   private long lastTime = -1;
 
-  /** Whether the order of events of different processes is their order in real time. */
+  /** Whether events are in real-time order across processes. */
   boolean hasRealTime = true;
 
   public ColumnsBuilder() {
@@ -52,9 +52,9 @@ public final class ColumnsBuilder {
   }
 
   /**
-   * Creates columns with space for some operations; they grow if there are more.
+   * Creates an empty builder.
    *
-   * @param operations at least 2
+   * @param operations the initial capacity; at least 2
    */
   public ColumnsBuilder(int operations) {
     process = new int[operations];
@@ -83,7 +83,7 @@ public final class ColumnsBuilder {
     return lastIndex < 0;
   }
 
-  /** The smallest index that a further op may have. */
+  /** The smallest index allowed for the next op. */
   public long nextIndex() {
     return lastIndex + 1;
   }
@@ -96,7 +96,7 @@ public final class ColumnsBuilder {
     return event < extras.length ? extras[event] : Values.NIL;
   }
 
-  /** Adds an op; returns what is wrong with it if it violates a rule. */
+  /** Adds an op, or returns an error message if it would make the history malformed. */
   public Optional<String> add(Op op) {
     if (op.isByNemesis()) {
       return addNemesisOp(op);
@@ -134,7 +134,7 @@ public final class ColumnsBuilder {
     return Optional.empty();
   }
 
-  /** Adds an op whose name, key, value and extra fields are given by their numbers. */
+  /** Adds an op whose name, key, value and extra fields are value ids. */
   public Optional<String> add(
       long index,
       long time,
@@ -212,7 +212,7 @@ public final class ColumnsBuilder {
         : operation.completion();
   }
 
-  /** Replaces the value of an event by the one with this number. */
+  /** Sets an event's value id. */
   public void setValue(int event, int value) {
     ((events[event] & 1) == 0 ? argument : result)[events[event] >> 1] = value;
   }
@@ -312,10 +312,7 @@ public final class ColumnsBuilder {
     outcome = Arrays.copyOf(outcome, capacity);
   }
 
-  /**
-   * Asks {@link WellFormednessCheck} for the message, after replaying the events that matter for
-   * the op.
-   */
+  /** Gets the error message from {@link WellFormednessCheck} by replaying the relevant events. */
   private String describeError(Op op) {
     WellFormednessCheck rules = new WellFormednessCheck();
     Columns columns = columns();

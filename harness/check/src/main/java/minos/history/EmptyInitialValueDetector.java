@@ -2,15 +2,15 @@ package minos.history;
 
 import java.util.Set;
 
-/** Finds out which initial value the keys of a history have. */
+/** Detects histories whose keys start as the empty string instead of nil. */
 public final class EmptyInitialValueDetector {
   private static final Set<String> READS = Set.of("get", "read");
 
   private EmptyInitialValueDetector() {}
 
   /**
-   * Whether the initial value is the empty string, as in porcupine's key-value histories: a read
-   * returned it although nobody had written it, and no read returned nil.
+   * Whether keys start as the empty string, as in Porcupine's key-value histories. True if "" was
+   * read but never written, and no read returned nil.
    */
   public static boolean startsWithEmptyString(Columns columns) {
     int emptyStringId = columns.values().find("");

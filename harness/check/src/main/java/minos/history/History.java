@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A whole history in memory. It is well-formed: indices increase, time never decreases, and each
- * process has at most one open operation, completes what it invoked, and does nothing after an
- * info. These rules do not apply to the nemesis.
+ * A whole, well-formed history in memory. Indices increase, and time never decreases. Each client
+ * process has at most one open operation, completes only what it invoked, and stops after an info.
+ * The nemesis is exempt from the process rules.
  */
 public record History(List<Op> ops) {
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Splits the values {@code [key, value]} of Jepsen's independent workloads into keys and values.
  */
 public final class IndependentTuples {
-  /** First elements of operations within transactions, such as {@code [:append x 1]}. */
+  /** The names of transaction steps, as in {@code [:append x 1]}. */
   private static final Set<String> STEP_NAMES =
       Set.of("r", "w", "read", "write", "append", "send", "poll");
 
@@ -73,8 +73,8 @@ public final class IndependentTuples {
   }
 
   /**
-   * Whether the argument of an operation is a key with its value, rather than the {@code [old,
-   * new]} of a cas or a transaction of two operations.
+   * Whether the argument is {@code [key, value]}, as opposed to a cas's {@code [old, new]} or a
+   * two-step transaction.
    */
   private static boolean isTuple(ColumnsBuilder columns, int operation) {
     Values values = columns.values;
@@ -100,10 +100,7 @@ public final class IndependentTuples {
         && STEP_NAMES.contains(String.valueOf(list.getFirst()));
   }
 
-  /**
-   * Whether the first element of a pair may be a key, rather than the name of a step in a
-   * transaction.
-   */
+  /** Whether a pair's first element can be a key: neither nil nor a transaction step. */
   public static boolean isKey(@Nullable Object value) {
     return value != null && !isStep(value);
   }

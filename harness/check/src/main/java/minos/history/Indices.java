@@ -48,7 +48,7 @@ public final class Indices {
     return Arrays.copyOf(found, size);
   }
 
-  /** Sorts indices by a key, and in ascending order if keys are equal. */
+  /** Sorts indices by a key, breaking ties by index. */
   public static int[] sorted(int[] elements, IntUnaryOperator key) {
     long[] keys = new long[elements.length];
     Arrays.setAll(keys, at -> (long) key.applyAsInt(elements[at]) << 32 | elements[at]);

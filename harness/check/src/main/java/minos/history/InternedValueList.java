@@ -44,7 +44,7 @@ final class InternedValueList extends AbstractList<@Nullable Object> implements 
     return super.equals(other);
   }
 
-  /** Equal lists of other classes have the same hash code. */
+  /** Must match the hash code of other List implementations. */
   @Override
   public int hashCode() {
     return super.hashCode();

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of an in-memory history that contains a record, enum, set or byte array. User-defined
- * models get the value itself; built-in models get its JSON form.
+ * Wraps a history value that contains a record, enum, set or byte array. User-defined models get
+ * the value itself; built-in models get its JSON form.
  */
 public record JavaValue(Object value) {
   /** Wraps a value, unless it is a JSON value. */
@@ -43,7 +43,7 @@ public record JavaValue(Object value) {
     };
   }
 
-  /** Outside of records, whole numbers become {@code Long}, as in any other value. */
+  /** Copies a value, widening integers to {@code Long} except inside records. */
   private static @Nullable Object copy(@Nullable Object value) {
     return switch (value) {
       case Record kept -> kept;
@@ -62,11 +62,11 @@ public record JavaValue(Object value) {
   }
 
   /**
-   * Converts a value so that equal contents are equal: {@code new Point(1, 2)} is {@code
-   * {"my.Point": {"x": 1, "y": 2}}}, a set a sorted list, an enum its type and name, and bytes are
-   * hexadecimal.
+   * Converts a value to JSON, so that it compares by content. {@code new Point(1, 2)} becomes
+   * {@code {"my.Point": {"x": 1, "y": 2}}}. Sets become sorted lists, enums become qualified names,
+   * and bytes become hex.
    *
-   * @throws IllegalArgumentException if a part has another type, and is no JSON value
+   * @throws IllegalArgumentException if the value contains an unsupported type
    */
   public static @Nullable Object toJson(@Nullable Object value) {
     return switch (value) {
@@ -102,14 +102,14 @@ public record JavaValue(Object value) {
   }
 
   /**
-   * Shows the content of byte arrays, for which Java prints an address such as {@code [B@75ed9710}.
+   * Like {@code toString}, but prints the content of byte arrays instead of {@code [B@75ed9710}.
    */
   public static String describe(@Nullable Object value) {
     String plain = String.valueOf(value);
     try {
       return plain.contains("[B@") ? String.valueOf(toJson(value)) : plain;
     } catch (IllegalArgumentException e) {
-      return plain; // It also contains unsupported types.
+      return plain; // The value contains types that toJson rejects.
     }
   }
 

@@ -54,7 +54,7 @@ public final class JsonValueNormalizer {
     return Collections.unmodifiableList(copy);
   }
 
-  @SuppressWarnings("NullAway") // JSON allows null values, unlike Object
+  @SuppressWarnings("NullAway") // JSON values may be null, despite the declared type
   private static Map<String, Object> canonicalMap(Map<?, ?> map) {
     Map<String, Object> copy = new TreeMap<>();
     map.forEach((key, value) -> {

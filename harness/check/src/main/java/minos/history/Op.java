@@ -38,7 +38,7 @@ public record Op(
    */
   public static final String CLOCK_OFFSETS = "clock-offsets";
 
-  /** Field in which the nemesis records the nodes that claim to lead, each time they change. */
+  /** The field in which the nemesis records each change in the set of self-declared leaders. */
   public static final String LEADERS = "leaders";
 
   /** Field of a completion that lists the requests, redirects and raw answers of its operation. */
@@ -51,7 +51,10 @@ public record Op(
     OK,
     /** The operation certainly did not happen and never will. */
     FAIL,
-    /** The outcome is unknown: the operation may have happened, may still happen, or never does. */
+    /**
+     * The outcome is unknown: the operation may have happened, may happen later, or may never
+     * happen.
+     */
     INFO
   }
 

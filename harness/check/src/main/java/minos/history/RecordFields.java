@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the components of any record, also of a private one. */
+/** Reads the components of any record, including private records. */
 public final class RecordFields {
   private static final ClassValue<List<Field>> FIELDS =
       new ClassValue<>() {

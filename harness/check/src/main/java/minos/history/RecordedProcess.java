@@ -1,11 +1,11 @@
 package minos.history;
 
 /**
- * The process number as it was recorded. An op has a different number if its client continued while
- * an earlier operation was open, since a process has one operation at a time.
+ * An op's original process number. A process may have only one open operation, so a client with
+ * overlapping operations is renumbered.
  */
 public final class RecordedProcess {
-  /** The extra field in which such an invocation keeps the recorded number. */
+  /** The extra field that holds a renumbered invocation's original process. */
   public static final String FIELD = "recorded-process";
 
   private RecordedProcess() {}

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Interns the values of a history: equal values get equal ids, and nil gets {@link #NIL}. Integers
- * and lists are stored without objects; other values are rare or repeated.
+ * and lists are stored in primitive arrays. Other types have few distinct values and stay objects.
  *
  * <p>A list is stored as (prefix, last element), so all reads of a growing list need no more memory
  * than the longest read.
@@ -44,9 +44,9 @@ public final class Values {
   private int[] table = new int[2 * CAPACITY_MIN];
 
   /**
-   * A small cache of recently used values, by hash. Reads repeat what was written shortly before,
-   * so most lookups hit this array, which fits in the CPU cache. It grows with the table, since
-   * there may be a small instance for each object.
+   * Recently used values, by hash. Reads usually return recent writes, so most lookups hit this
+   * array, which fits in the CPU cache. It starts small, since each object may have its own
+   * instance of this class.
    */
   private int[] recent = new int[CAPACITY_MIN];
 
@@ -92,7 +92,7 @@ public final class Values {
     return typeTags[value] == LIST || typeTags[value] == PAIR;
   }
 
-  /** Whether some list begins with a list, as a transaction begins with its first step. */
+  /** Whether any list's first element is itself a list, as in a transaction. */
   public boolean hasNestedLists() {
     return hasNestedLists;
   }
@@ -117,7 +117,7 @@ public final class Values {
     return (int) contents[list];
   }
 
-  /** A list without its last element, if it has at least three; otherwise {@link #NONE}. */
+  /** The list minus its last element; {@link #NONE} if it has fewer than three elements. */
   public int withoutLast(int list) {
     int rest = typeTags[list] == LIST ? (int) (contents[list] >>> 32) : NONE;
     return rest == NONE || contents[rest] == EMPTY ? NONE : rest;
@@ -212,7 +212,7 @@ public final class Values {
   }
 
   private int findList(List<?> list) {
-    // A loop, since a stream needs too much of the stack for deeply nested lists.
+    // Not a stream, which would overflow the stack on deeply nested lists.
     int[] elements = new int[list.size()];
     int size = 0;
     for (Object element : list) {

@@ -17,7 +17,7 @@ public final class WellFormednessCheck {
   private final Set<Integer> crashed = new HashSet<>();
   private @Nullable Op previousOp;
 
-  /** Returns what is wrong with the next op and what to do; empty if it follows the rules. */
+  /** Returns an error message for the next op; empty if the op is well-formed. */
   public Optional<String> checkNext(Op op) {
     Optional<String> error = checkOrder(op);
     if (error.isEmpty() && !op.isByNemesis()) {

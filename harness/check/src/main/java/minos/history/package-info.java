@@ -1,7 +1,7 @@
 /**
- * Histories: operations of clients and the nemesis in the order in which they were recorded, as ops
- * or in columns. Below it, {@code read} parses files, and {@code write} and {@code convert} write
- * them. Imports nothing of Minos. Read {@link minos.history.Op} first.
+ * Histories: client and nemesis operations in recorded order, as ops or in columns. The subpackage
+ * {@code read} parses files; {@code write} and {@code convert} write them. Depends on no other
+ * Minos package. Read {@link minos.history.Op} first.
  */
 @NullMarked
 package minos.history;

@@ -56,18 +56,19 @@ public final class Histories {
   }
 
   /**
-   * Reads the folder of a run of Jepsen, or a file: EDN, Jepsen's log, JSON or CSV, also gzipped.
+   * Reads a Jepsen run folder, or a file in EDN, Jepsen log, JSON or CSV format, optionally
+   * gzipped.
    *
-   * @param warnings receives what was assumed or left out, such as a last line that is cut off
-   * @throws IOException also if the file is malformed; the message names the line
+   * @param warnings receives notes on assumptions and skipped input, such as a truncated last line
+   * @throws IOException if the file is unreadable or malformed; parse errors name the line
    */
   public static History read(Path path, Consumer<String> warnings) throws IOException {
     return read(path, FieldNames.DEFAULT, warnings);
   }
 
   /**
-   * Reads a history for a given model. A custom model receives false results and whole records
-   * unconverted.
+   * Reads a history for a given model. For a custom model, results of {@code false} and multi-field
+   * records are not converted.
    */
   public static History read(Path path, Model<?> model, Consumer<String> warnings)
       throws IOException {

@@ -69,8 +69,8 @@ public final class LinearizabilityCheck {
   }
 
   /**
-   * Returns a linearization, including the operations of unknown outcome that it needs. Runs a new
-   * search, and replays the order against the model. Empty unless the history is valid and the
+   * Returns a linearization, including any indeterminate operations that it needs. Runs a new
+   * search, and verifies the order against the model. Empty unless the history is valid and the
    * search ends within the limits.
    */
   public Optional<List<Operation>> order() {

@@ -37,7 +37,7 @@ final class CollectionModelFunctions {
     return Optional.of(List.copyOf(remaining));
   }
 
-  /** Whether the call certainly found the object empty. */
+  /** Whether the call is a successful {@code f} that returned null. */
   static boolean foundEmpty(String f, Call call) {
     return call.f().equals(f) && call.known() && call.result() == null;
   }

@@ -53,15 +53,15 @@ public record Counter(long initialCount) implements Model<Long> {
    */
   public static Optional<Long> added(String f, @Nullable Object argument) {
     return switch (f) {
-      case "add" -> Optional.of(number(f, argument));
-      case "increment", "inc" -> Optional.of(argument == null ? 1L : number(f, argument));
+      case "add" -> Optional.of(requireLong(f, argument));
+      case "increment", "inc" -> Optional.of(argument == null ? 1L : requireLong(f, argument));
       case "decrement" ->
-          Optional.of(argument == null ? -1L : Math.negateExact(number(f, argument)));
+          Optional.of(argument == null ? -1L : Math.negateExact(requireLong(f, argument)));
       default -> Optional.empty();
     };
   }
 
-  private static long number(String f, @Nullable Object argument) {
+  private static long requireLong(String f, @Nullable Object argument) {
     if (argument instanceof Long number) {
       return number;
     }

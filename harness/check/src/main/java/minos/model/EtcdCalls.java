@@ -21,7 +21,7 @@ public final class EtcdCalls {
    *
    * @param value null if the result omits it
    * @param revision the revision of the key's last change
-   * @param until a revision up to which the key has not changed again
+   * @param until the key is known to be unchanged through this revision
    */
   public record Found(String key, @Nullable Object value, long revision, long until) {}
 
@@ -53,7 +53,8 @@ public final class EtcdCalls {
   }
 
   /**
-   * The revision at which a read-only call has read; {@code "at"} may also appear in its result.
+   * The revision that a read saw: {@code "at"} from its argument or result, or else the current
+   * revision.
    */
   public static Optional<Long> readRevision(Call call) {
     return Optional.<Object>ofNullable(map(call.argument()).get("at"))

@@ -28,10 +28,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
 
   private final Map<Long, List<EtcdCalls.Found>> observedByRevision = new HashMap<>();
 
-  /**
-   * For each key, maps the revision of each observed change to the latest revision at which the key
-   * was seen unchanged.
-   */
+  /** For each key: mod revision to the last revision at which that value was still seen. */
   private final Map<String, NavigableMap<Long, Long>> unchangedUntil = new HashMap<>();
 
   /** The observed mod revision of each (key, value) pair. */
@@ -79,7 +76,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   @Override
   public Optional<EtcdStore.State> step(EtcdStore.State state, Call call) {
     Optional<EtcdStore.State> after = store.step(state, call);
-    // A call that changes nothing might as well never take effect.
+    // An indeterminate call that changes nothing can be treated as never executed.
     return call.known()
         ? after
         : after.filter(it ->

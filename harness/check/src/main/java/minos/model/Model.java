@@ -99,10 +99,10 @@ public interface Model<S> {
   }
 
   /**
-   * For a single-valued object, returns the value that the call expects and the value that it
-   * writes; must agree with {@link #step}. Empty if the call does more.
+   * For a register, returns the values that the call expects and writes; must agree with {@link
+   * #step}. Empty for other kinds of calls, such as append.
    *
-   * @throws IllegalArgumentException as {@link #step}
+   * @throws IllegalArgumentException in the same cases as {@link #step}
    */
   default Optional<Access> access(Call call) {
     return Optional.empty();

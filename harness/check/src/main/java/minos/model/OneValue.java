@@ -56,7 +56,7 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
     return initial;
   }
 
-  /** Empty for an append, whose result depends on the value. */
+  /** Empty for an append, whose new value depends on the old value. */
   @Override
   public final Optional<Access> access(Call call) {
     Deed deed =

@@ -6,10 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register that counts its changes, as Jepsen's tests of etcd record it: each value is {@code
- * [version, value]}. A write or a cas returns the new version, which is the previous version plus
- * one; a read returns version and value. A null version is not checked, but a read whose value is
- * also null means that nothing was written yet.
+ * A register that counts its changes, as in Jepsen's etcd tests: each value is {@code [version,
+ * value]}. A write or cas increments the version and returns it; a read returns version and value.
+ * A null version is not checked. A read of {@code [null, null]} means that nothing was written yet.
  */
 public record VersionedRegister() implements Model<VersionedRegister.State> {
   /**

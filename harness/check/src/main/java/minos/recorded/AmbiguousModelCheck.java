@@ -13,9 +13,9 @@ import minos.recorded.infer.IgnoredResults;
 
 /**
  * Checks a history with each model that fits its operations, so that a wrong guess never hides a
- * violation. With an inferred model or check, a valid or invalid verdict requires that all fitting
- * models agree. A valid verdict also requires evidence for the choice, and that no result is
- * ignored. Otherwise the verdict is unknown, and its reason names the option that selects a model.
+ * violation. If the model or check was inferred, all fitting models must agree. To pass, the
+ * history must also support the guess, and no result may be ignored. Otherwise the verdict is
+ * unknown, and its reason names the option that selects a model.
  */
 public final class AmbiguousModelCheck {
   private AmbiguousModelCheck() {}
@@ -27,7 +27,7 @@ public final class AmbiguousModelCheck {
    */
   public record Result(ChosenChecker choice, Verdict verdict, boolean isDecided) {}
 
-  /** Runs a checker on the history; the command may also ask Knossos. */
+  /** Runs a checker on the history; the CLI may also run Knossos. */
   public interface CheckerRunner<E extends Exception> {
     Verdict check(ChosenChecker choice) throws E;
   }
@@ -42,7 +42,7 @@ public final class AmbiguousModelCheck {
       CheckerRunner<E> runner, Columns columns, List<ChosenChecker> choices) throws E {
     ChosenChecker first = choices.getFirst();
     List<Result> results = new ArrayList<>(List.of(new Result(first, runner.check(first), true)));
-    // Enqueue and dequeue mean FIFO; another order matters only if it explains a violation.
+    // Assume that queues are FIFO; try other orders only if FIFO is violated.
     if (first.model().name().equals(new FifoQueue().name())
         && validity(results.getFirst()) == Validity.VALID) {
       return unknownIfGuessed(results.getFirst(), columns, List.of(first));
@@ -59,7 +59,7 @@ public final class AmbiguousModelCheck {
         : undecided(results, choices);
   }
 
-  /** Returns the result, or unknown if it rests on a guess made by every choice. */
+  /** Downgrades the result to unknown if the inferred models ignore results or lack evidence. */
   private static Result unknownIfGuessed(
       Result result, Columns columns, List<ChosenChecker> choices) {
     AssumedModel model = result.choice().model();

@@ -75,10 +75,7 @@ public record CheckerChoice(
     return choices;
   }
 
-  /**
-   * Returns the models that fit the history, narrowed to those that accept the initial value, if
-   * any do.
-   */
+  /** Returns the models that fit the history. If some accept the initial value, drops the rest. */
   public List<AssumedModel> inferredModels(Columns columns) throws UncheckableHistoryException {
     List<Model<?>> fitting = ModelInference.of(columns);
     if (fitting.isEmpty()) {

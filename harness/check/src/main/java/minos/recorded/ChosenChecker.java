@@ -57,7 +57,7 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
         checker, new AssumedModel(name, model.initial(), model.source()), property);
   }
 
-  boolean hasUserModel() {
+  boolean hasCustomModel() {
     return checker instanceof Linearizability linear && !Models.isBuiltIn(linear.model());
   }
 }

@@ -12,8 +12,8 @@ import minos.recorded.infer.IgnoredResults;
 import minos.recorded.infer.UnusedInput;
 
 /**
- * A history that Minos did not record, with the rules for its verdict: a pass needs enough
- * successes, and must not depend on a guess or a skipped line.
+ * An externally recorded history. It passes only if enough operations succeeded and the verdict
+ * depends on neither a guessed model nor a skipped line.
  *
  * @param omissions the events that are missing because lines were skipped
  */
@@ -44,7 +44,7 @@ public record RecordedHistory(Columns columns, MissingEventCounts omissions) {
     AmbiguousModelCheck.Result result = AmbiguousModelCheck.check(runner, columns, choices);
     boolean isAggregate = result.choice().model().source() == AssumedModel.Source.WORKLOAD;
     Verdict verdict = HistoryTrustCheck.checkSuccessRate(result.verdict(), SuccessRate.of(columns));
-    if (!result.choice().hasUserModel()) {
+    if (!result.choice().hasCustomModel()) {
       verdict = HistoryTrustCheck.checkTransactionSteps(verdict, new TransactionSteps(columns));
     }
     verdict =
@@ -55,7 +55,7 @@ public record RecordedHistory(Columns columns, MissingEventCounts omissions) {
   /** Returns warnings about input that the check did not use. */
   public List<String> warnings(List<ChosenChecker> choices, AmbiguousModelCheck.Result result) {
     List<String> warnings = new ArrayList<>(SuccessRate.of(columns).noSuccessReasons().toList());
-    if (result.choice().hasUserModel()) {
+    if (result.choice().hasCustomModel()) {
       return warnings;
     }
     String model = result.choice().model().name();

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the known word that a mistyped one is closest to. */
+/** Suggests the closest known word for a typo. */
 public final class ClosestMatch {
   /** The maximum number of known words in a message. */
   private static final int LISTED_MAX = 30;

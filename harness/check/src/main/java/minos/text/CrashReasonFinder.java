@@ -13,7 +13,7 @@ public final class CrashReasonFinder {
   private static final int TAIL_LINES = 3;
   private static final int LINE_CHARS_MAX = 300;
 
-  /** A server that prints more than this after a stack trace has survived that error. */
+  /** If more lines than this follow a stack trace, the server survived that error. */
   private static final int LINES_AFTER_CRASH_MAX = 30;
 
   /** Matches lines with letters or digits, not single brackets or arrows. */
@@ -26,8 +26,8 @@ public final class CrashReasonFinder {
           .asPredicate();
 
   /**
-   * The crash reports of language runtimes, with the reason in group 1. All repetitions are
-   * bounded, since each one uses the matcher's stack.
+   * The crash reports of language runtimes, with the reason in group 1. Repetitions are bounded to
+   * avoid a stack overflow in the matcher.
    */
   private static final List<Pattern> CRASH_PATTERNS =
       List.of(
@@ -53,7 +53,7 @@ public final class CrashReasonFinder {
               "(?m)^(thread '.*' (?:\\(\\d+\\) )?panicked at .*(?:\\n(?!stack backtrace|note:"
                   + " ).+)?)(?:\\nstack backtrace:|\\n"
                   + " +.*){0,300}"),
-          // Node: the line below the marked source, also if it has no stack
+          // Node: the line below the caret, even without a stack trace
           Pattern.compile("(?m)^ *\\^+\\n+(.+)(?:\\n.*){0,60}?\\nNode\\.js v.*"),
           // Python: the first of chained exceptions
           Pattern.compile(
@@ -84,7 +84,7 @@ public final class CrashReasonFinder {
   /**
    * A crash in the output.
    *
-   * @param reason not shortened for display, since a fingerprint would then depend on the length of
+   * @param reason the full reason; truncating it would make fingerprints depend on the length of
    *     paths and numbers
    * @param report the crash report, including its stack trace
    * @param rest the output after the report
@@ -92,8 +92,8 @@ public final class CrashReasonFinder {
   public record Crash(String reason, String report, String rest) {}
 
   /**
-   * Returns the reason for a crash in the output. Without a crash, returns the first earlier error
-   * line and the last lines, joined by {@code |}; empty if there is no output.
+   * Returns the reason for a crash in the output. Falls back to the last lines, joined by {@code
+   * |}. If they show no error, prepends the first error line. Empty if there is no output.
    */
   public static String reasonIn(String output) {
     return lastCrash(output)

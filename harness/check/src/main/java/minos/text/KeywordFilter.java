@@ -49,8 +49,8 @@ public final class KeywordFilter implements Predicate<String> {
   }
 
   /**
-   * Returns a filter that accepts every line that a pattern could match. It accepts all lines if
-   * some pattern requires no literal.
+   * Returns a filter that accepts every line that a pattern could match. If any pattern has no
+   * required literal, it accepts all lines.
    */
   public static Predicate<String> prefilterFor(List<Pattern> patterns) {
     List<String> words = patterns.stream().flatMap(it -> keywords(it).stream()).toList();

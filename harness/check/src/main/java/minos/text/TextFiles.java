@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads the text files that users write, as editors and shells save them. */
+/** Reads user-written text files in UTF-8 or UTF-16. */
 public final class TextFiles {
   private TextFiles() {}
 

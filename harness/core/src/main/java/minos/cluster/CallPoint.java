@@ -40,7 +40,7 @@ public record CallPoint(
     }
   }
 
-  /** When the fault waits for its call. */
+  /** When the fault is armed, waiting for its system call. */
   public enum Timing {
     /** Immediately, for a few seconds; later faults are delayed. */
     NOW(""),
@@ -55,7 +55,7 @@ public record CallPoint(
       this.prefix = prefix;
     }
 
-    private static Timing withPrefix(String prefix) {
+    private static Timing fromPrefix(String prefix) {
       return Stream.of(values()).filter(it -> it.prefix.equals(prefix)).findFirst().orElseThrow();
     }
   }
@@ -70,7 +70,7 @@ public record CallPoint(
                 parts.group(2).equals("after"),
                 Long.parseLong(parts.group(4)),
                 Action.valueOf(parts.group(5).toUpperCase(Locale.ROOT).replace(' ', '_')),
-                Timing.withPrefix(parts.group(1))));
+                Timing.fromPrefix(parts.group(1))));
   }
 
   /** Formats {@code before 'rename *.snap after fsync'; hold 40 ms; kill}. */

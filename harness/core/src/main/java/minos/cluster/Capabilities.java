@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Groups of capabilities, with which a world declares what it supports. A world lacks a capability
- * outside these groups unless it lists that capability explicitly.
+ * Groups of capabilities that a world can declare as supported. A world must list any other
+ * capability explicitly.
  */
 public final class Capabilities {
   /** Capabilities that need only the operating system; see {@link Capability#needsHelp}. */

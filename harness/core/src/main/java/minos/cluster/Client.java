@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Client extends AutoCloseable {
   /**
-   * The invocation field that names the node that the client should switch to; all invocations
-   * contain it if {@link SystemUnderTest#clientsSwitchNodes()}. Clients that cannot choose their
-   * node ignore it.
+   * The invocation field naming the client's next node. Always present if {@link
+   * SystemUnderTest#clientsSwitchNodes()}. Clients that cannot choose their node ignore it.
    */
   String CONTINUE_AT = "continue-at";
 
@@ -48,10 +47,10 @@ public interface Client extends AutoCloseable {
   void close();
 
   /**
-   * The index of the node that an operation tells its client to switch to.
+   * The index of the node named in {@link #CONTINUE_AT}.
    *
    * @param nodes names of the nodes
-   * @param current the index to return if the operation names none of these nodes
+   * @param current the default, if the operation names none of these nodes
    */
   static int position(Op invocation, List<String> nodes, int current) {
     Object wanted = invocation.extra().get(CONTINUE_AT);

@@ -41,9 +41,9 @@ public interface Cluster
   }
 
   /**
-   * Waits until a condition holds, in the time of the cluster.
+   * Waits until a condition holds, on the cluster's clock.
    *
-   * @return false if the time limit was reached first
+   * @return false on timeout
    */
   default boolean await(Duration limit, BooleanSupplier condition) {
     return Polling.until(limit, condition::getAsBoolean);
@@ -82,7 +82,7 @@ public interface Cluster
   }
 
   /**
-   * Describes the first call that a simulated node's code made from another thread; such a run
+   * Describes the first call by a simulated node from outside the simulation thread; such a run
    * proves nothing.
    */
   default Optional<String> foreignCall() {
@@ -125,7 +125,7 @@ public interface Cluster
     return Optional.empty();
   }
 
-  /** Copies the logs of all nodes, also of those that are down, to {@code folder/<node>/...}. */
+  /** Copies the logs of all nodes, running or not, to {@code folder/<node>/...}. */
   void collectLogs(Path folder) throws IOException;
 
   /** Describes how to inspect and remove a cluster left running. */

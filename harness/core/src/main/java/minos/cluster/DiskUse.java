@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a server has written to the folders under disk faults, and what the latest power loss did to
- * them.
+ * A server's writes to the folders subject to disk faults, and the effects of the latest power
+ * loss.
  *
  * @param folders the folder names, for messages
  * @param written bytes changed in these folders since the clients started
  * @param lost how many of these bytes the power loss discarded; empty if not counted
  * @param torn unsynced bytes that survived at the ends of files
  * @param unsynced files that lost bytes, if known
- * @param undone files whose creation, renaming or removal the power loss undid
+ * @param undone files whose creation, rename or removal was rolled back
  * @param blindness describes data that was preserved because Minos could not tell whether it was
  *     synced
  * @param isOnlyPosix whether the resulting state is allowed by POSIX, but impossible on ext4 and

@@ -18,7 +18,7 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
   /** The pseudo node name for all Minos clients. */
   public static final String CLIENTS = "clients";
 
-  /** How long a flapping partition is active, and how long it is then healed. */
+  /** The length of each on and off phase of a flapping partition. */
   public static final long FLAP_NANOS = 500_000_000;
 
   public static final Grudge NONE = new Grudge(Map.of());

@@ -9,9 +9,9 @@ import java.util.random.RandomGenerator;
 import minos.time.Durations;
 
 /**
- * The latency of messages between nodes, without faults, in a network that Minos provides.
+ * The fault-free message latency between nodes, in a network that Minos provides.
  *
- * @param mishaps the exceptions: individual messages that are lost, duplicated or delayed
+ * @param mishaps individual messages that are lost, duplicated or delayed anyway
  */
 public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
   /** The latency of a fast local network; it is too short to matter. */

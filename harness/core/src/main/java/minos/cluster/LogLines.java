@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  *
  * @param triggers lines that should trigger faults
  * @param forbidden lines that fail a run
- * @param required lines that must appear, or else the run has not tested what it should
+ * @param required lines that must appear to prove that the run tested the intended behavior
  */
 public record LogLines(List<Pattern> triggers, List<Pattern> forbidden, List<Pattern> required) {
   /** The checker name in the verdict on log lines. */

@@ -24,10 +24,7 @@ public interface Members {
     return false;
   }
 
-  /**
-   * The nodes that should be members: the nodes of one role, and the spares that have joined that
-   * role.
-   */
+  /** The expected members: the nodes of one role, plus any spares that joined it. */
   default List<String> expected(List<String> nodes) {
     return nodes;
   }

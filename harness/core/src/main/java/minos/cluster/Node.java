@@ -59,7 +59,7 @@ public interface Node {
     throw unsupported("have its files corrupted");
   }
 
-  /** Whether a file of that kind exists; also while the process is running. */
+  /** Whether a file of this kind exists. Works even while the process is running. */
   default boolean hasFile(StoredFiles.Kind kind) throws FaultNotInjected {
     return !files().list(kind).isEmpty();
   }
@@ -89,8 +89,8 @@ public interface Node {
   }
 
   /**
-   * What the server wrote to its faulty disk, and what it lost if it is down after a power loss.
-   * Empty for in-process disk faults, which always cover the server's data.
+   * The server's writes to its faulty disk, plus its losses if it is down after a power loss. Empty
+   * for in-process disk faults, which always cover the server's data.
    */
   default Optional<DiskUse> diskUse() throws FaultNotInjected {
     return Optional.empty();

@@ -8,7 +8,7 @@ public interface NodeVersions {
   /** All versions, in the order of the upgrades. */
   List<String> names();
 
-  /** The version that a node runs; if it is down, the version that it will start with. */
+  /** The version that a node is running, or will run after its next start. */
   String of(String node);
 
   /** The version of each node: {@code n1=old, n2=new}. */

@@ -65,7 +65,7 @@ public record Roles(List<NodeRole> all) {
   }
 
   /**
-   * The role whose leader a run tracks; if possible a role that faults target and clients talk to.
+   * The role whose leader a run tracks. Prefers a role that is a fault target and serves clients.
    */
   public NodeRole main() {
     return all.stream()

@@ -52,8 +52,8 @@ public interface Saboteur {
   /**
    * The active faults inside the node, and their effects since the process started.
    *
-   * @param disk what a kill leaves on disk: {@code real} all writes, {@code volatile} only fsynced
-   *     ones, {@code torn} those and a random part of the others
+   * @param disk which writes survive a kill: all ({@code real}), only synced writes ({@code
+   *     volatile}), or synced and some random unsynced writes ({@code torn})
    * @param armed label of the pending crash point, or empty
    * @param slowed number of delayed fsyncs
    * @param failed number of failed disk operations

@@ -25,8 +25,8 @@ public final class Secrets {
   private static final int SUBSTRING_LENGTH_MIN = 8;
 
   /**
-   * Messages quote only the beginning of a long answer; a secret that is cut off there is
-   * recognized if this many characters remain.
+   * Messages truncate long answers. A truncated secret is still masked if this many characters
+   * remain.
    */
   private static final int PREFIX_LENGTH_MIN = 5;
 

@@ -14,7 +14,7 @@ public interface StartProgress {
    */
   void at(String step, String share);
 
-  /** Receives a line that must stay visible, unlike a step, which the next step may overwrite. */
+  /** Reports a line that stays visible; a step may be overwritten by the next step. */
   default void notice(String what) {
     at(what, "");
   }

@@ -110,8 +110,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * The default of {@code --faults}; empty for the same default as other systems. For systems that
-   * need not tolerate the usual faults.
+   * The default {@code --faults} of a system that need not tolerate the usual faults; empty for the
+   * global default.
    */
   default Optional<String> faults() {
     return Optional.empty();
@@ -125,7 +125,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
     return Map.of();
   }
 
-  /** The default of {@code --workload}; empty for the same default as other systems. */
+  /** The default {@code --workload}; empty for the global default. */
   default Optional<String> workload() {
     return Optional.empty();
   }
@@ -148,8 +148,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * The checks that replace a workload's checks because the store promises less, in the syntax of
-   * {@code --checks}; usually none.
+   * Replacement checks for a workload, in {@code --checks} syntax, if the store has weaker
+   * guarantees; usually empty.
    */
   default Optional<String> promisedChecks(String workload) {
     return Optional.empty();
@@ -179,10 +179,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   /** A description for lists and help, in one sentence. */
   String summary();
 
-  /**
-   * The name of the store in reports; the name of the user's program, if the user provides and
-   * names one.
-   */
+  /** The store's name in reports. A user-provided program may supply its own name. */
   default String storeName() {
     return name();
   }

@@ -61,7 +61,7 @@ public enum World {
     return properties.contains(Property.IMAGES);
   }
 
-  /** Whether faults outlive the Minos process, so that a run has to heal them however it ends. */
+  /** Whether faults outlive the Minos process, so that even an aborted run must heal them. */
   public boolean outlivesMinos() {
     return properties.contains(Property.OUTLIVES_MINOS);
   }

@@ -94,7 +94,7 @@ final class CheckPhase {
     Coverage coverage =
         loadResult
             .coverage()
-            .with(
+            .withNotTested(
                 NotTested.sorted(
                     Stream.concat(
                         assertions.notTested(), loadResult.coverage().notTested().stream())));

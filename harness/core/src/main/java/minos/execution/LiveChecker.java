@@ -18,9 +18,9 @@ import minos.log.MinosLog;
 import minos.time.Polling;
 
 /**
- * Checks the history of a run during the run. In virtual time it checks synchronously, so that a
- * seed always gives the same result at the same operation; in real time it has its own thread, so
- * that clients never wait for it.
+ * Checks the history while the run is in progress. In virtual time it checks synchronously, which
+ * keeps the result deterministic. In real time it has its own thread, so that clients never wait
+ * for it.
  */
 final class LiveChecker implements Consumer<Op>, AutoCloseable {
   private static final MinosLog LOG = MinosLog.of(LiveChecker.class);

@@ -99,7 +99,7 @@ final class LoadPhase {
     }
   }
 
-  /** Finds out which ballast the store accepts, unless an earlier run has done so. */
+  /** Probes which ballast the store accepts, or reuses an earlier run's result. */
   BallastProbe.Result probeBallast(Cluster cluster, Time time) {
     BallastLimits requested =
         request.system() instanceof DescribedStore store
@@ -114,7 +114,7 @@ final class LoadPhase {
     }
     BallastProbe.Result probed =
         BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopRequested);
-    // A store that accepted no write may just have been slow to start.
+    // Do not cache a probe without a successful write: the store may just have started slowly.
     if (probed.limits().valueBytes().isPresent() && !stopRequested) {
       memory.addBallastLimits(setup, probed.limits());
     }
@@ -168,7 +168,7 @@ final class LoadPhase {
               .withLoadDuration(result.phases().getFirst().endNanos()),
           withStopReason(outcome, liveChecker),
           result.faults().stream().map(masker::mask).toList(),
-          result.operations().coverage().with(notTested),
+          result.operations().coverage().withNotTested(notTested),
           liveChecker);
     } catch (UnexpectedReplyException e) {
       liveChecker.ifPresent(LiveChecker::close);
@@ -292,6 +292,6 @@ final class LoadPhase {
     Instant startTime = WallClock.now().minusNanos(activeRunner.nanos());
     return request.test().isSimulated()
         ? info
-        : info.with(RunInfo.LOAD_START_KEY, startTime.toString());
+        : info.withEntry(RunInfo.LOAD_START_KEY, startTime.toString());
   }
 }

@@ -147,7 +147,7 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
         .anyMatch(fault -> mayCausePanicAt(fault, line.nanos()));
   }
 
-  /** A single failed call excuses nothing after the restart that heals it. */
+  /** A failed system call excuses a panic only until the restart that heals it. */
   private static boolean mayCausePanicAt(FaultRecord record, long nanos) {
     Fault fault = record.fault();
     if (fault.type() == BuiltInFaultType.ERROR_AT_CALL) {

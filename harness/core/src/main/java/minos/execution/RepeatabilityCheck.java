@@ -23,7 +23,7 @@ record RepeatabilityCheck(RunnableTest run) {
       "This seed cannot be replayed or shrunk; take timers, clocks and random numbers only from"
           + " SimProgramEnvironment.";
 
-  /** The doubt raised when the store's code has called the simulation from another thread. */
+  /** The doubt to report if the store called the simulation from another thread. */
   static List<Doubt> foreignThreadDoubts(String foreignCall) {
     return Doubt.of(
         RunCheck.REPEATABILITY,
@@ -81,8 +81,8 @@ record RepeatabilityCheck(RunnableTest run) {
                 .orElse("the JDK"));
   }
 
-  private static List<RunDifference.Step> collectSteps(List<Op> history) {
-    return history.stream().map(RunDifference.Step::of).toList();
+  private static List<RunDifference.Step> collectSteps(List<Op> ops) {
+    return ops.stream().map(RunDifference.Step::of).toList();
   }
 
   private List<RunDifference.Step> collectSteps() {
@@ -101,7 +101,7 @@ record RepeatabilityCheck(RunnableTest run) {
     try {
       SimulatedRun.perform(run, history, traceListener);
     } catch (ClusterFailed | RuntimeException e) {
-      // The history ends here; if the other run's history continues, the two differ.
+      // This cuts the history short, which the comparison detects if the other run continues.
     }
   }
 }

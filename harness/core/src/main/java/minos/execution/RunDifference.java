@@ -73,8 +73,8 @@ record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered)
   }
 
   /**
-   * The sorted words of this step and all later steps at the same instant. Words are compared
-   * because a set in a message may be reordered, too.
+   * The sorted words of all remaining steps at this instant. Sorting words also catches a reordered
+   * set inside a message.
    */
   private static List<String> sortedWordsAt(List<Step> steps, int from) {
     long nanos = stepAt(steps, from).nanos;

@@ -34,8 +34,8 @@ import minos.time.Time;
 import minos.time.WallClock;
 
 /**
- * Executes one test: creates its folder, runs it and checks the history. Whatever fails, the
- * cluster is removed, and the history is kept and checked as far as it goes.
+ * Executes one test: creates its folder, runs it and checks the history. Even after a failure,
+ * removes the cluster, and keeps and checks the partial history.
  */
 public final class RunExecution {
 
@@ -95,7 +95,8 @@ public final class RunExecution {
         LoadPhase.Result loadResult = runLoadPhase(folder, info, sink);
         masker.maskLogs(folder.nodesFolder());
         FinishedRun finished = checkPhase.checkAndStore(folder, loadResult);
-        // Even after a failure: the suite fails anyway, and later runs should try other faults.
+        // Count faults as tested even if the run failed: the suite fails anyway, and later runs
+        // should try other faults.
         memory.addTested(finished.faults());
         memory.addOutcome(finished.faults(), !finished.outcome().findings().isEmpty());
         if (finished.outcome().findings().isEmpty() && Files.exists(folder.dataFolder())) {
@@ -116,8 +117,8 @@ public final class RunExecution {
   }
 
   /**
-   * Ends the load soon, or as soon as it begins; the history so far is checked. During the check,
-   * ends the check. Thread-safe.
+   * Stops the current or upcoming load; the partial history is still checked. If the check is
+   * already running, cancels it. Thread-safe.
    */
   public void stop() {
     loadPhase.stop();
@@ -183,7 +184,7 @@ public final class RunExecution {
       }
       cluster.remarks().forEach(listener::notice);
       cluster.removeOwnData().ifPresent(listener::notice);
-      // If the history could not be written, the disk is full for all other files, too.
+      // A failed history write means a full disk, so other writes would fail too.
       sink.throwIfFailed();
       loadResult.info().writeTo(folder);
       collectLogs(cluster, folder);
@@ -289,10 +290,7 @@ public final class RunExecution {
     }
   }
 
-  /**
-   * Always copies the data, since the checks that decide whether it is needed run after the cluster
-   * is removed.
-   */
+  /** Always copies the data: the cluster is removed before the checks show whether it is needed. */
   private Outcome runPostMortem(Cluster cluster, RunFolder folder, Outcome outcome)
       throws FileAccessException {
     PostMortem postMortem = new PostMortem(folder, masker);

@@ -25,7 +25,7 @@ final class SanitizerReports {
   private final Map<Signature, Finding> completeFindings = new LinkedHashMap<>();
   private final List<NodeLogs.Line> reportLines = new ArrayList<>();
 
-  /** A kill may truncate a report, which then looks like the report of another bug. */
+  /** A report truncated by a kill. Kept apart, since it would look like a different bug. */
   private Optional<Finding> truncatedFinding = Optional.empty();
 
   static List<Finding> findIn(NodeLogs logs) throws FileAccessException {

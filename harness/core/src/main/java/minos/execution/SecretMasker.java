@@ -113,10 +113,7 @@ record SecretMasker(Secrets secrets) {
     }
   }
 
-  /**
-   * Masks the counterexample of a finding whose operations were not already masked as part of the
-   * history.
-   */
+  /** Masks a counterexample whose operations are not in the (already masked) history. */
   Finding maskCounterexample(Finding finding) {
     return finding.with(
         finding.signature(),
@@ -124,15 +121,18 @@ record SecretMasker(Secrets secrets) {
   }
 
   private Counterexample masked(Counterexample counterexample) {
-    if (!(counterexample.certificate() instanceof Certificate.Told told)) {
+    if (!(counterexample.certificate() instanceof Certificate.Told explained)) {
       return counterexample;
     }
     UnaryOperator<Operation> maskOperation =
         it -> new Operation(it.invocation(), it.completion().map(this::maskWithValue));
-    List<Operation> maskedOps = told.operations().stream().map(maskOperation).toList();
+    List<Operation> maskedOps = explained.operations().stream().map(maskOperation).toList();
     Certificate proof =
         new Certificate.Told(
-            told.rule(), maskedOps, told.evidence().mapStrings(secrets::mask), told.isTitled());
+            explained.rule(),
+            maskedOps,
+            explained.evidence().mapStrings(secrets::mask),
+            explained.isTitled());
     return new Counterexample(
         maskOperation.apply(counterexample.refused()),
         counterexample.possible(),

@@ -24,8 +24,7 @@ public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
   }
 
   /**
-   * Moves a run that was stopped at its violation to the user's results, as if it had been there
-   * from the start.
+   * Moves a run that stopped at its violation to the user's results, and updates its stored paths.
    *
    * @param shrinkNote describes how the run was shrunk; see {@link RunInfo#shrunk(String)}
    */

@@ -25,8 +25,8 @@ import minos.fault.target.AutomaticTargetNodes;
 import minos.fault.target.FaultTarget;
 
 /**
- * The types of faults that Minos can inject into any system that supports them. Seeds depend on
- * their order, so a new one comes last.
+ * The fault types that Minos can inject into any system that supports them. Add new types at the
+ * end: seeds depend on the order.
  */
 public enum BuiltInFaultType implements FaultType {
   PARTITION(
@@ -283,8 +283,8 @@ public enum BuiltInFaultType implements FaultType {
   }
 
   /**
-   * Whether the fault reverts a file to an older copy, which a store cannot notice unless it keeps
-   * a record elsewhere.
+   * Whether the fault reverts a file to an older copy. A store can detect this only with a record
+   * kept elsewhere.
    */
   public boolean revertsFile() {
     return this == DISK_REVERT_LOG || this == DISK_REVERT_SNAPSHOT;

@@ -1,6 +1,6 @@
 package minos.fault;
 
-/** What a round of the dense schedule does with a type of fault. */
+/** How the dense schedule uses a fault type in its rounds. */
 public enum DenseUse {
   /** Cuts nodes off from their peers for a while. */
   SEPARATE,

@@ -207,7 +207,7 @@ public sealed interface Fault {
       return traits.contains(trait);
     }
 
-    /** The name of the family in the form that users write. */
+    /** The family's name, as users write it. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -322,7 +322,7 @@ public sealed interface Fault {
     return type().requiredCapability();
   }
 
-  /** The name of the fault in the form that users write: {@code partition-halves}. */
+  /** The fault's name, as users write it: {@code partition-halves}. */
   default String label() {
     return type().label() + "-" + variant();
   }

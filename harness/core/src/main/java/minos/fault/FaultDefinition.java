@@ -36,7 +36,7 @@ public final class FaultDefinition {
   Optional<Trouble> packetFault = Optional.empty();
   ToLongFunction<Seed> packetFaultAmount =
       seed -> packetFault.map(it -> seed.between(it.least(), it.most())).orElseThrow();
-  Optional<Manner> manner = Optional.empty();
+  Optional<Manner> dropMode = Optional.empty();
   boolean losesData;
   boolean isSurvivable;
   boolean isSelectedWithFamily = true;
@@ -62,7 +62,7 @@ public final class FaultDefinition {
   /** A partition between nodes. */
   static FaultDefinition partition(Manner manner, Capability requiredCapability, String summary) {
     FaultDefinition partition = define(Family.PARTITION, requiredCapability, summary);
-    partition.manner = Optional.of(manner);
+    partition.dropMode = Optional.of(manner);
     return partition.denseUse(DenseUse.SEPARATE).provokes(BugClass.PARTITIONS);
   }
 
@@ -85,11 +85,11 @@ public final class FaultDefinition {
         .withChange(seed -> new NodeChange.Crash(point));
   }
 
-  static FaultDefinition atCall(CallPoint.Action then, String summary) {
+  static FaultDefinition atCall(CallPoint.Action callAction, String summary) {
     FaultDefinition atCall = define(Family.CRASH, Capability.SYSTEM_CALLS, summary);
     atCall.operation = Optional.empty(); // the label distinguishes the types
     return atCall
-        .withChange(seed -> NodeChanges.atCall(then, seed))
+        .withChange(seed -> NodeChanges.atCall(callAction, seed))
         .survivable()
         .denseUse(DenseUse.AT_CALL)
         .provokes(BugClass.NARROW_WINDOWS);
@@ -130,8 +130,8 @@ public final class FaultDefinition {
     return this;
   }
 
-  FaultDefinition withAction(NodeAction onProcess) {
-    action = onProcess;
+  FaultDefinition withAction(NodeAction nodeAction) {
+    action = nodeAction;
     return this;
   }
 

@@ -3,9 +3,9 @@ package minos.fault;
 import java.util.Optional;
 
 /**
- * Why an injected fault may not have tested the store.
+ * Whether an injected fault really tested the store, and if not, why.
  *
- * @param missedLeader whether the fault's target depended on the leader, but it hit random nodes
+ * @param missedLeader whether a fault aimed at the leader or a follower hit random nodes instead
  * @param ineffectiveReason why the fault could do no harm; empty if it was effective
  * @param unobservedReason why clients could not have seen its effect; empty if they could
  */

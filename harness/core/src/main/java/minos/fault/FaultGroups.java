@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Groups the types of faults that reveal the same bugs. Most families are a group, and so is each
- * custom fault. The names are part of fingerprints, so they must never change.
+ * Groups the fault types that reveal the same bugs. Most families form one group; each custom fault
+ * has its own. Group names are part of fingerprints, so they must never change.
  */
 public final class FaultGroups {
   public static final String KILL = BuiltInFaultType.KILL.label();
@@ -49,7 +49,7 @@ public final class FaultGroups {
     return faults.map(fault -> of(fault.type())).distinct().sorted().toList();
   }
 
-  /** Returns a group, and the weaker group whose bugs it also reveals, if any. */
+  /** Returns a group plus any weaker group that it subsumes: power loss subsumes kill. */
   public static List<String> selfAndWeaker(String group) {
     // To its peers, a paused node looks like a partitioned node.
     if (group.equals(Fault.Family.PAUSE.label())) {

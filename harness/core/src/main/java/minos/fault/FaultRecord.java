@@ -58,14 +58,14 @@ public record FaultRecord(
   }
 
   /**
-   * How the store served clients during a fault, and whether it had to.
+   * The store's availability during a fault.
    *
    * @param operations client operations that overlapped the fault; 0 until the fault is healed
    * @param ok client operations that succeeded during the fault; 0 until it is healed
-   * @param leavesMajority whether the store had already served clients, and the fault left a
-   *     majority undisturbed
-   * @param afterTakeover client operations that began after the takeover time, and early enough to
-   *     end during the fault; 0 until the run ends, and not stored
+   * @param leavesMajority whether the store had to stay available: it had served clients, and a
+   *     majority was undisturbed
+   * @param afterTakeover client operations that began after the failover time and had time to
+   *     finish during the fault; 0 until the run ends, and not stored
    */
   public record Service(long operations, long ok, boolean leavesMajority, long afterTakeover) {
     public static final Service NONE = new Service(0, 0, false);
@@ -164,10 +164,7 @@ public record FaultRecord(
     return appliedNanos() != null && FaultValue.Nodes.EMPTY.equals(value);
   }
 
-  /**
-   * The nodes that the fault hit, even if it failed on others; empty if none, or if they are
-   * unknown.
-   */
+  /** The nodes that the fault hit, even if injection partly failed; empty if none or unknown. */
   public Set<String> nodes() {
     return value == null ? Set.of() : value.nodes();
   }

@@ -4,11 +4,11 @@ import java.util.List;
 import minos.untested.NotTested.Importance;
 
 /**
- * Types of faults that provoke the same bugs, as users think of them. A run has tested a topic if
- * one of its types was effective and observed.
+ * A user-facing category of fault types that provoke the same bugs. A run has tested a topic if one
+ * of its types was effective and observed.
  *
  * @param types the fault types, the most typical first
- * @param remedy what a described store usually needs to support these faults
+ * @param remedy how a user can usually enable these faults
  */
 public record FaultTopic(String name, Importance importance, String remedy, List<FaultType> types) {
 

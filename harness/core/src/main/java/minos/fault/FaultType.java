@@ -28,7 +28,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().family;
   }
 
-  /** The name of the type in the form that users write: {@code kill}. */
+  /** The type's name, as users write it: {@code kill}. */
   String label();
 
   /** The capability that a system needs for this type. */
@@ -102,13 +102,13 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /** How partitions of this type treat packets. */
-  default Manner manner() {
-    return definition().manner.orElse(Manner.DROP);
+  default Manner dropMode() {
+    return definition().dropMode.orElse(Manner.DROP);
   }
 
   /** Whether this is a partition between nodes, rather than between nodes and clients. */
   default boolean isNodePartition() {
-    return definition().manner.isPresent();
+    return definition().dropMode.isPresent();
   }
 
   /** Whether nodes lose data that they have acknowledged; never allowed for a majority. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import minos.cluster.CallPoint;
 import minos.cluster.Grudge;
 
-/** The targets of a fault, and its strength. It is untyped only in the history and faults.json. */
+/** The targets and strength of a fault. The history and faults.json store an untyped form. */
 public sealed interface FaultValue {
 
   /** All affected nodes. */
@@ -95,7 +95,7 @@ public sealed interface FaultValue {
     }
   }
 
-  /** What the faults of all other families do to each node. */
+  /** The change to each node, for all remaining fault families. */
   record Changes(Map<String, NodeChange> byNode) implements FaultValue {
     @Override
     public Set<String> nodes() {

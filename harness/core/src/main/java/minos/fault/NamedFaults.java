@@ -94,7 +94,7 @@ public record NamedFaults(String name, List<Fault> faults) {
    * Parses the value of {@code --faults}.
    *
    * @param list see {@link #names(String)}
-   * @param support faults without effect, or not available, are refused
+   * @param support used to reject faults that are unavailable or would have no effect
    * @throws IllegalArgumentException with one clear line for the user
    */
   public static List<NamedFaults> parse(String list, FaultSupport support) {
@@ -196,13 +196,13 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   /** Whether the name asks for the leader or a follower, as {@code kill-leader} does. */
   public boolean targetDependsOnLeader() {
-    return faults.getFirst().needsLeader() && namesTarget();
+    return faults.getFirst().needsLeader() && specifiesTarget();
   }
 
   /**
    * Whether the name says which nodes are hit, as {@code kill-one} and {@code kill-one@storage} do.
    */
-  public boolean namesTarget() {
+  public boolean specifiesTarget() {
     return faults.getFirst().label().equals(name)
         || faults.getFirst().withoutRole().label().equals(name);
   }
@@ -213,8 +213,8 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   /**
-   * Whether this name selects the fault, even if the user or the schedule chose its nodes. A name
-   * that targets the leader does not cover explicitly chosen nodes, since these may be followers.
+   * Whether this name selects the fault, however its nodes were chosen. Exception: {@code
+   * kill-leader} does not cover {@code kill-n1}, since n1 may be a follower.
    */
   public boolean covers(Fault fault) {
     return faults.contains(fault.unresolved())
@@ -226,8 +226,8 @@ public record NamedFaults(String name, List<Fault> faults) {
                 .anyMatch(selected -> selected.type().equals(fault.type())));
   }
 
-  private static boolean targetsLeader(FaultTarget scope) {
-    return scope == AutomaticTargetNodes.LEADER || scope == NamedPartitionShape.LEADER;
+  private static boolean targetsLeader(FaultTarget target) {
+    return target == AutomaticTargetNodes.LEADER || target == NamedPartitionShape.LEADER;
   }
 
   private static NamedFaults resolveName(String name, FaultSupport support) {
@@ -254,7 +254,9 @@ public record NamedFaults(String name, List<Fault> faults) {
     return new NamedFaults(name, supported);
   }
 
-  /** The fault of that name, or else all faults of that type or family that can be drawn. */
+  /**
+   * The exactly matching fault or, failing that, all drawable faults of the named type or family.
+   */
   private static List<Fault> selectedBy(String name, FaultSupport support) {
     Optional<Fault> exactMatch =
         support.types().stream().flatMap(type -> type.findByLabel(name).stream()).findFirst();

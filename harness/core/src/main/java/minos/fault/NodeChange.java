@@ -6,7 +6,7 @@ import minos.cluster.CallPoint;
 import minos.cluster.ClockSetting;
 import minos.cluster.CrashPoint;
 
-/** What a fault does to one node, exactly enough to repeat it. */
+/** What a fault does to one node, in enough detail to replay it. */
 public sealed interface NodeChange {
   /** The string for the history and faults.json, which {@link NodeChangeParser} reads. */
   String label();

@@ -42,18 +42,18 @@ final class NodeChanges {
   }
 
   /** Half of the crashes do not hold the thread first; hold times are log-uniform. */
-  static NodeChange atCall(CallPoint.Action then, Seed seed) {
-    boolean isStall = then == CallPoint.Action.GO_ON;
-    boolean holds = isStall || (then.kills() && seed.child("holds").flip());
+  static NodeChange atCall(CallPoint.Action action, Seed seed) {
+    boolean isStall = action == CallPoint.Action.GO_ON;
+    boolean holds = isStall || (action.kills() && seed.child("holds").flip());
     long millis =
         holds ? Math.round(Math.pow(isStall ? 3_000 : 200, seed.child("hold").uniform())) : 0;
     return new NodeChange.AtCall(
         new CallPoint(
             CallPoint.ANY_KIND_PREFIX + seed.state(),
-            then.kills() && seed.child("after").flip(),
+            action.kills() && seed.child("after").flip(),
             millis,
-            then,
-            then.kills() && seed.child("start").below(5) == 0
+            action,
+            action.kills() && seed.child("start").below(5) == 0
                 ? CallPoint.Timing.AFTER_RESTART
                 : CallPoint.Timing.NOW));
   }

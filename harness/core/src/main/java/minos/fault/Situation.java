@@ -3,8 +3,8 @@ package minos.fault;
 import java.util.Locale;
 
 /**
- * A cluster state that takes several faults in the right order. Runs count these states, and aim
- * for the rarest.
+ * A cluster state reached only by several faults in the right order. Runs count these states, and
+ * aim for the rarest.
  */
 public enum Situation {
   LED_AFTER_DIFF("a leader that had caught up from the log"),

@@ -105,7 +105,7 @@ public final class Generators {
             };
   }
 
-  /** Starts a generator when this time has passed since its first call. */
+  /** Starts a generator this long after its first call. */
   public static Generator delay(long nanos, Generator generator) {
     return context -> {
       long startNanos = context.nanos() + nanos;

@@ -31,8 +31,8 @@ public record ConfidenceInterval(double low, double high) {
   }
 
   /**
-   * The smallest n with {@code (1 - low)^n <= significance}: how many consecutive misses rule out
-   * the whole interval. {@link Long#MAX_VALUE} if it begins at 0.
+   * How many consecutive misses rule out the whole interval: the smallest n with {@code (1 - low)^n
+   * <= significance}. {@link Long#MAX_VALUE} if {@code low} is 0.
    */
   public long missesToRuleOut(double significance) {
     return low == 0 ? Long.MAX_VALUE : (long) Math.ceil(Math.log(significance) / Math.log(1 - low));

@@ -47,10 +47,10 @@ public final class Hunt {
    *
    * @param flaws ids, or {@link #NO_FLAW}
    * @param conditions at least one
-   * @param catches how often a flaw must be caught, at least once by the history if clients can see
-   *     the flaw; {@link #NO_FLAW} is hunted for an equal share of the time
+   * @param catches the catches required per flaw. A client-visible flaw needs at least one from the
+   *     history check. {@link #NO_FLAW} gets an equal share of the time instead
    * @param runs maximum number of trials of each flaw
-   * @param budget real time for all flaws; a trial that is not over by then does not count
+   * @param budget wall-clock limit for all flaws; unfinished trials do not count
    * @param detectors the detectors to use
    */
   public record Settings(

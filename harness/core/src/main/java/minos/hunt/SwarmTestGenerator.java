@@ -37,8 +37,8 @@ final class SwarmTestGenerator {
   private static final int DEPOSING_FAULTS_MAX = 3;
 
   /**
-   * Half of the tests last 1/this as long: most bugs show early, so three short runs find more than
-   * one long run.
+   * Shortens half of the tests: most bugs show early, so three short runs find more than one long
+   * run.
    */
   private static final int SHORT_TEST_DIVISOR = 3;
 
@@ -83,10 +83,9 @@ final class SwarmTestGenerator {
       List.of("partition-leader", "pause-leader", "kill-leader");
 
   /**
-   * Sequences that published bugs need and that random choice rarely gives: a vote forgotten
-   * between two elections; a minority of the voters demoted while the leader is partitioned, or
-   * just before the cluster is split; a leadership transfer while the leader's packets are delayed;
-   * a lease that a slow clock extends.
+   * Sequences behind published bugs, rarely drawn at random. In order: a vote forgotten between
+   * elections; voters demoted under a partitioned leader; voters demoted just before a split; a
+   * leadership transfer with delayed packets; a lease extended by a slow clock.
    */
   private static final List<List<String>> BUG_SEQUENCES =
       List.of(
@@ -209,8 +208,8 @@ final class SwarmTestGenerator {
   }
 
   /**
-   * Chooses one or two single-node faults, followed by a fault that deposes the leader while they
-   * are active; half of the tests begin with an election.
+   * Chooses one or two single-node faults, then a fault that deposes the leader while they are
+   * active. Half of the tests first force an election.
    */
   private static List<String> drawSequence(Seed seed, FaultSupport support) {
     Fault deposingFault = Fault.byLabel(seed.child("end").pick(DEPOSING_FAULTS)).orElseThrow();

@@ -19,10 +19,10 @@ import minos.run.WorkloadSettings;
 /**
  * Generates random tests for bugs that clients see only around a change of the leader.
  *
- * @param pattern the settings that are not random, the seed, and the duration
- * @param choosesServers whether clients of the workload can read from all servers
+ * @param template the settings that are not random, the seed, and the duration
+ * @param canReadFromAll whether clients of the workload can read from all servers
  */
-record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capability, String> lacks) {
+record TargetedTestGenerator(Test template, boolean canReadFromAll, Map<Capability, String> lacks) {
   private static final int READS_PER_NODE = 3;
 
   /** The number of sequences that can be scheduled within half a minute. */
@@ -80,11 +80,11 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
   /**
    * Draws a few of the known fault sequences, which then repeat.
    *
-   * <p>Most tests use the default settings for network, disks and nodes. What happens between the
-   * faults of a sequence takes milliseconds, and a slow network would mask it.
+   * <p>Most tests use the default network, disk and node settings. The races in these sequences
+   * last milliseconds, and a slow network would mask them.
    */
   Test knownSequences() {
-    Seed seed = new Seed(pattern.seed()).child("sequences");
+    Seed seed = new Seed(template.seed()).child("sequences");
     int nodes = seed.child("nodes").pick(List.of(3, 3, 5, 5, 4));
     List<List<NamedFaults>> possible = supportedGroups(KnownSequences.names().stream(), nodes);
     return baseTest(seed, nodes, seed.child("unusual").below(SWARM_ONE_IN) == 0)
@@ -99,11 +99,11 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
   }
 
   /**
-   * Draws a partition, mostly with a kill or a power loss, often with a membership change, and
-   * sometimes with other faults, each with its own start and end.
+   * Draws a partition and usually a kill or power loss. May add a membership change and other
+   * faults. Each fault has its own start and end.
    */
   Test staggered() {
-    Seed seed = new Seed(pattern.seed()).child("staggered");
+    Seed seed = new Seed(template.seed()).child("staggered");
     int nodes = seed.child("nodes").pick(CLUSTER_SIZES);
     return baseTest(seed, nodes, true)
         .with(
@@ -120,18 +120,18 @@ record TargetedTestGenerator(Test pattern, boolean choosesServers, Map<Capabilit
    */
   private Test baseTest(Seed seed, int nodes, boolean swarm) {
     WorkloadSettings defaults =
-        choosesServers && seed.child("any server").flip()
+        canReadFromAll && seed.child("any server").flip()
             ? WorkloadSettings.NONE.readingFromAll().withReadsPerNode(READS_PER_NODE)
             : WorkloadSettings.NONE;
     ClientPlan clients =
         new ClientPlan(
-            pattern.clients().workload(),
+            template.clients().workload(),
             seed.child("concurrency").pick(List.of(5, 10, 20)),
             seed.child("rate").pick(List.of(50, 100, 200)),
             seed.child("keys").pick(List.of(1, 3, 5)));
-    return pattern
-        .with(pattern.deployment().withNodes(nodes).inSwarm(swarm))
-        .with(clients.with(defaults.and(pattern.clients().settings())));
+    return template
+        .with(template.deployment().withNodes(nodes).inSwarm(swarm))
+        .with(clients.with(defaults.and(template.clients().settings())));
   }
 
   private static List<String> drawFaults(Seed seed, int nodes) {

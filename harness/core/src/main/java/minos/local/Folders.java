@@ -61,7 +61,7 @@ public final class Folders {
         .resolve("minos");
   }
 
-  /** The files and folders in a folder, sorted by name. */
+  /** The entries of a folder, sorted by name. */
   public static List<Path> children(Path folder) throws IOException {
     try (Stream<Path> children = Files.list(folder)) {
       return children.sorted().toList();

@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Finds unused ports, below the range of ephemeral ports. Clusters of one process share a counter,
- * since a server opens its port only some time after it was found free.
+ * Finds unused ports below the ephemeral range. All clusters in this JVM share a counter, since an
+ * assigned port looks free until its server binds it.
  */
 public final class FreePorts {
   private static final int FIRST_PORT = 10_000;

@@ -30,9 +30,9 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
     MachineIdentity identity =
         new MachineIdentity(
             read("/proc/sys/kernel/hostname").orElse("localhost"),
-            // If the boot id is unknown, no other process is ever attributed to this machine.
+            // Without a boot id, use a random id, so that no other process counts as local.
             bootId.orElseGet(() -> String.valueOf(UniqueNumber.next())),
-            processNamespace(),
+            readPidNamespace(),
             Folders.userCache(System.getenv()).resolve("boots"));
     bootId.ifPresent(any -> identity.recordBoot());
     return identity;
@@ -54,7 +54,7 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
         .map(result -> result.output().strip());
   }
 
-  private static String processNamespace() {
+  private static String readPidNamespace() {
     try {
       return Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString().replaceAll("\\D", "");
     } catch (IOException e) {
@@ -62,7 +62,10 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
     }
   }
 
-  /** A name that two processes share only if each can see whether the other is alive. */
+  /**
+   * Identifies the host, boot and PID namespace. Processes with the same name see each other's
+   * PIDs.
+   */
   String name() {
     return String.join("_", host, bootId, pidNamespace);
   }
@@ -72,7 +75,7 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
     try {
       Files.write(Files.createDirectories(bootsFolder).resolve(host + "_" + bootId), new byte[0]);
     } catch (IOException e) {
-      // Leftovers of runs in this boot are then not removed after a reboot.
+      // Best effort: leftovers from this boot will not be cleaned up after a reboot.
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param machine see {@link MachineIdentity#name}
  */
 public record OwnerProcess(long pid, long startTime, String machine) {
-  private static final int START_FIELD = 22;
+  private static final int START_TIME_FIELD = 22;
 
   /** Returns this process. */
   public static OwnerProcess self() {
@@ -52,7 +52,7 @@ public record OwnerProcess(long pid, long startTime, String machine) {
       String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
       // The second field, the command in parentheses, may itself hold spaces and parentheses.
       String[] afterCommand = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-      return Optional.of(Long.parseLong(afterCommand[START_FIELD - 3]));
+      return Optional.of(Long.parseLong(afterCommand[START_TIME_FIELD - 3]));
     } catch (IOException e) {
       return ProcessHandle.of(pid)
           .filter(ProcessHandle::isAlive)

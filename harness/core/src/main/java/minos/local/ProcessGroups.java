@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts each program in its own process group. A terminal sends Ctrl-C to Minos's whole group,
- * which would kill servers, clients and models that a stopping run still needs. A watchdog kills
- * the groups however Minos exits.
+ * Starts each program in its own process group. Otherwise Ctrl-C would also kill the servers,
+ * clients and models that a stopping run still needs. A watchdog kills the groups when Minos exits,
+ * even if it crashes.
  */
 public final class ProcessGroups {
   /**

@@ -64,7 +64,7 @@ public final class ScriptInterpreter {
           SHEBANG.matcher(new String(bytes.readNBytes(FIRST_LINE_BYTES), StandardCharsets.UTF_8));
       return line.lookingAt() ? Optional.of(line.group(1)) : Optional.empty();
     } catch (IOException e) {
-      return Optional.empty(); // No better message than the program's start error.
+      return Optional.empty(); // Fall back to the original start error.
     }
   }
 }

@@ -12,8 +12,8 @@ public record Doubt(RunCheck check, Rank rank, Reason reason) {
     CAUSE,
     INDEPENDENT,
     /**
-     * Something was not scheduled or had no effect; any {@link #CAUSE}, crash or hang explains
-     * that.
+     * A test step was skipped or had no effect, possibly because of a {@link #CAUSE}, crash or
+     * hang.
      */
     CONSEQUENCE,
     /** The doubt may explain other doubts, but not a violation. */

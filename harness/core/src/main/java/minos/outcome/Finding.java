@@ -115,8 +115,8 @@ public record Finding(
   }
 
   /**
-   * Whether another finding is the same bug: compares signatures if this signature is specific,
-   * otherwise checks.
+   * Whether another finding is the same bug. Compares signatures, or just the checks if this
+   * signature is generic.
    */
   public boolean matches(Finding other) {
     return hasSpecificSignature() ? signature.equals(other.signature) : check == other.check;

@@ -184,10 +184,7 @@ public record Outcome(
         historyVerdict, findings, doubts.stream().filter(unwanted.negate()).toList(), checks);
   }
 
-  /**
-   * Drops the doubts that an early end causes, for a run that was deliberately stopped at its
-   * finding.
-   */
+  /** Drops the doubts caused by deliberately stopping a run at its finding. */
   public Outcome withoutEarlyStopDoubts() {
     return withoutDoubts(doubt -> doubt.check().needsWholeRun());
   }

@@ -20,8 +20,10 @@ public final class Symptoms {
   private static final String LOST_WRITE = "lost write";
   private static final String STALE_READ = "stale read";
 
-  /** The anomalies of a read that misses a write; they differ by the key's previous value. */
-  private static final Set<String> MISSED_WRITE_RULES =
+  /**
+   * The anomalies reported when a read misses a write; the key's previous value determines which.
+   */
+  private static final Set<String> STALE_READ_RULES =
       Set.of(LOST_WRITE, STALE_READ, "reads that exclude each other", "a read that goes back");
 
   /**
@@ -49,7 +51,7 @@ public final class Symptoms {
 
   /** See {@link Finding#symptomClass}. */
   static Signature classOf(Signature symptom) {
-    return MISSED_WRITE_RULES.contains(symptom.reason())
+    return STALE_READ_RULES.contains(symptom.reason())
             || MISSING_WRITE_SYMPTOMS.contains(symptom.reason())
         ? new Signature("missing write", List.of())
         : symptom;
@@ -92,12 +94,12 @@ public final class Symptoms {
   }
 
   /**
-   * Names the symptom: a lost write if reads miss the write until the end, a stale read if a later
-   * read returns it. Empty if a newer write makes the two indistinguishable.
+   * Names the symptom. A missed write is a stale read if a later read returns it, and a lost write
+   * if none does. Empty if a newer write hides the difference.
    */
   private static Optional<String> symptom(
       Counterexample counterexample, List<Operation> operations) {
-    if (!MISSED_WRITE_RULES.contains(counterexample.certificate().rule())) {
+    if (!STALE_READ_RULES.contains(counterexample.certificate().rule())) {
       return Optional.of(counterexample.certificate().rule());
     }
     Op wrongRead =

@@ -119,7 +119,7 @@ final class FaultScriptJson {
     }
   }
 
-  /** The keys that neither have an effect nor were written by a run. */
+  /** The ignored keys, not counting the result keys that a run writes. */
   static List<String> ignoredKeys(JsonNode array) {
     return array
         .valueStream()

@@ -43,8 +43,8 @@ final class OutcomeJson {
   }
 
   /**
-   * Reads an outcome with the first finding of each check, except for the history check; empty if
-   * the cluster did not start.
+   * Reads an outcome, keeping the first finding of each non-history check; empty if the cluster did
+   * not start.
    */
   static Optional<Outcome> read(Verdict verdict, JsonNode root) {
     return verdict.parts().stream()
@@ -63,7 +63,7 @@ final class OutcomeJson {
         Finding finding = Finding.of(check, part.validity() == Validity.INVALID, part.reasons());
         outcome = outcome.withFindings(List.of(withStoredSignature(finding, root)));
       } else if (part.validity() == Validity.UNKNOWN) {
-        // Reasons that the run's verdict does not list were only consequences.
+        // Skip reasons missing from the run's verdict: they were mere consequences.
         List<String> reportedReasons =
             part.reasons().stream().filter(run.reasons()::contains).toList();
         outcome =

@@ -31,9 +31,8 @@ import minos.run.Test;
 import minos.text.MinosCommandName;
 
 /**
- * Builds the command that repeats a run, which all reports show. Defaults are left out, so that it
- * is short enough to type; {@code run.json} holds every option in full, since another version of
- * Minos may have other defaults.
+ * Builds the command that reports show for repeating a run. Omits defaults, to keep it short.
+ * {@code run.json} stores every option, since defaults may change between Minos versions.
  */
 public final class RepeatCommandBuilder {
   /** The options that identify a test in reports; shown even at their defaults. */
@@ -54,7 +53,7 @@ public final class RepeatCommandBuilder {
         : of(test, failFast, limits);
   }
 
-  /** Whether options cannot describe a test, so that only {@code minos replay} repeats it. */
+  /** Whether a test cannot be expressed as options, and so needs {@code minos replay}. */
   public static boolean needsReplay(Test test) {
     boolean losesMessages =
         test.deployment().latency().filter(latency -> !latency.mishaps().isEmpty()).isPresent();

@@ -192,7 +192,7 @@ public record RunFolder(Path path) {
   }
 
   /**
-   * Deletes everything but the summary: for valid simulated runs, whose seed reproduces the rest.
+   * Deletes all but the summary files. For valid simulated runs, which their seed can reproduce.
    */
   public void deleteAllButSummary() throws FileAccessException {
     try {

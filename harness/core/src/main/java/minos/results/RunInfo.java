@@ -46,7 +46,7 @@ public record RunInfo(
   private static final String CHECK_BYTES = "checkBytes";
   private static final String KNOWN_BUG = "knownBug";
 
-  /** A run notices its deadline only at its next task, at most this much later. */
+  /** A run may overshoot its deadline by this much, since only its next task notices it. */
   private static final Duration LOAD_DURATION_TOLERANCE = Duration.ofMillis(100);
 
   public RunInfo withCluster(Map<String, String> description) {
@@ -54,7 +54,7 @@ public record RunInfo(
   }
 
   /** A copy with one more entry in the description of the cluster. */
-  public RunInfo with(String name, String value) {
+  public RunInfo withEntry(String name, String value) {
     Map<String, String> description = new TreeMap<>(clusterInfo);
     description.put(name, value);
     return withCluster(description);
@@ -74,7 +74,9 @@ public record RunInfo(
         test.deployment().program().stream()
             .anyMatch(argument ->
                 argument.substring(argument.lastIndexOf('/') + 1).startsWith(name + "."));
-    return isFileName || name.equals(test.deployment().system()) ? this : with(STORE_NAME, name);
+    return isFileName || name.equals(test.deployment().system())
+        ? this
+        : withEntry(STORE_NAME, name);
   }
 
   /** The name of the user's store, from its description; empty if there is none. */
@@ -101,7 +103,7 @@ public record RunInfo(
   public RunInfo withLoadDuration(long nanos) {
     boolean isLonger =
         Duration.ofNanos(nanos).minus(test.time()).compareTo(LOAD_DURATION_TOLERANCE) > 0;
-    return isLonger ? with(LOAD_NANOS, Long.toString(nanos)) : this;
+    return isLonger ? withEntry(LOAD_NANOS, Long.toString(nanos)) : this;
   }
 
   /** The test with the actual duration of its load; later operations are final reads. */
@@ -121,7 +123,7 @@ public record RunInfo(
   }
 
   private RunInfo withLongEntry(String name, OptionalLong number) {
-    return number.isEmpty() ? this : with(name, Long.toString(number.getAsLong()));
+    return number.isEmpty() ? this : withEntry(name, Long.toString(number.getAsLong()));
   }
 
   /**
@@ -130,7 +132,7 @@ public record RunInfo(
    * @param shrinkNote names the original run, and says how often this run failed when repeated
    */
   public RunInfo shrunk(String shrinkNote) {
-    return with(SHRUNK, shrinkNote);
+    return withEntry(SHRUNK, shrinkNote);
   }
 
   /** The note on how this run was shrunk; empty if it was not. */
@@ -143,10 +145,7 @@ public record RunInfo(
     return longEntry(MESSAGES);
   }
 
-  /**
-   * How often the planted flaw was reached, so that a node behaved differently from a correct one;
-   * empty if there is no flaw, or if that is unknown.
-   */
+  /** How often the planted flaw changed a node's behavior; empty if unknown or there is no flaw. */
   public OptionalLong flawDeviations() {
     return longEntry(FLAW_DEVIATIONS);
   }

@@ -114,9 +114,9 @@ public record Scenario(
   }
 
   /**
-   * The scenario's options, with its fault types instead of its script. The given options override
-   * them, except for script, nodes, workload and a shorter time: these would change the test, and
-   * suites and JUnit pass defaults for them.
+   * Merges the given options over the scenario's options, which list fault types instead of the
+   * script. Ignores a given script, node count, workload or shorter time: they would change the
+   * test, and suites and JUnit pass defaults for them.
    */
   public RunDescription options(RunDescription given) {
     boolean isShorter =
@@ -144,10 +144,7 @@ public record Scenario(
         : options.without(RunOptions.FAULT_SCHEDULE, RunOptions.FAULT_INTERVAL);
   }
 
-  /**
-   * Completes a test that was built from {@link #options} with everything that options cannot
-   * express.
-   */
+  /** Adds the parts that options cannot express to a test built from {@link #options}. */
   public Test completeTest(Test fromOptions) {
     Deployment deployment = fromOptions.deployment();
     return fromOptions

@@ -109,7 +109,7 @@ final class TestJson {
   private static <T> void put(RunOption<T> option, Test test, ObjectNode fields) {
     String field = fieldName(option);
     option
-        .valueInTest()
+        .valueGetter()
         .apply(test)
         .ifPresent(value -> {
           switch (value) {

@@ -141,8 +141,8 @@ public final class VerdictJson {
   }
 
   /**
-   * Reads the outcome of the run itself (faults proven, progress, recovery), which a later check of
-   * the history cannot know.
+   * Reads the run's own outcome (fault evidence, progress, recovery), which rechecking the history
+   * cannot reproduce.
    *
    * @return empty without a verdict.json: the run was aborted
    */
@@ -162,7 +162,7 @@ public final class VerdictJson {
     return readVerdict(folder).map(Verdict::reasons).orElse(List.of());
   }
 
-  /** When the operations of {@link Depth.Ballast#contradiction} ended. */
+  /** The end times of the first wrong ballast read and of the write that it missed. */
   public static List<Long> wrongBallastNanos(RunFolder folder) throws FileAccessException {
     return folder
         .readJson(StoredJsonFormat.VERDICT, root -> root.at("/tested/ballast").findValues("nanos"))

@@ -4,12 +4,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The ballast that a store accepts.
+ * A store's limits for ballast (background writes outside the history).
  *
  * @param valueBytes size of the largest value; 0 for integers only, empty for no ballast at all
- * @param reason why the ballast is limited; empty if the store accepts all that the test asks for
- * @param suspectsCorruption whether the store acknowledged a value of that size, and then returned
- *     something else
+ * @param reason why the limits are lower than requested; empty if they are not
+ * @param suspectsCorruption whether an acknowledged value of that size was read back differently
  */
 public record BallastLimits(
     OptionalInt valueBytes,

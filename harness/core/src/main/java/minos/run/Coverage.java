@@ -23,7 +23,7 @@ public record Coverage(
     ReadBack readBack,
     Depth depth,
     List<NotTested> notTested) {
-  /** With fewer acknowledged changes, most dense faults have nothing to lose. */
+  /** Below this many acknowledged writes, most dense faults have no data to destroy. */
   public static final int ENOUGH_CHANGES = 100;
 
   public static final Coverage NONE =
@@ -36,13 +36,11 @@ public record Coverage(
           List.of());
 
   /**
-   * Numbers of objects that were read after the last healing.
+   * Counts of the objects read after all faults were healed.
    *
-   * @param changed objects with a change that was not refused; a workload without keys has one
-   *     object
-   * @param anywhere changed objects that were read from at least one node
-   * @param byNode changed objects that were read from each node; empty if clients choose their
-   *     nodes themselves
+   * @param changed objects that may have been written; a workload without keys has one object
+   * @param anywhere changed objects read from at least one node
+   * @param byNode changed objects read, per node; empty if clients choose their own nodes
    */
   public record ReadBack(long changed, long anywhere, Map<String, Long> byNode) {}
 
@@ -75,7 +73,7 @@ public record Coverage(
     return new Coverage(nodes, total, leaderChanges, readBack, depth, List.of());
   }
 
-  public Coverage with(List<NotTested> entries) {
+  public Coverage withNotTested(List<NotTested> entries) {
     return new Coverage(nodes, total, leaderChanges, readBack, depth, entries);
   }
 }

@@ -11,9 +11,9 @@ import minos.fault.Situation;
  * The results of the checks outside the history.
  *
  * @param maintenance counts of snapshots, compactions and similar events
- * @param situations how often each was reached; no entry if never
+ * @param situations how often each situation occurred; no entry if never
  * @param agreeing the nodes with identical state after healing
- * @param verdicts the invalid or unknown ballast and replica verdicts
+ * @param verdicts the ballast and replica verdicts that did not pass
  */
 public record Depth(
     Ballast ballast,

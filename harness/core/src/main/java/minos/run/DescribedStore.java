@@ -9,7 +9,7 @@ public interface DescribedStore {
   /** Whether the description has keys specific to this fault family, such as {@code files}. */
   boolean hasKeysFor(Fault.Family family);
 
-  /** The ballast that a test asks for, as far as the description allows it. */
+  /** The ballast that a test requests, capped by the store description. */
   BallastLimits ballastLimits(Test test);
 
   /** The parts of the description that a test does not use. */

@@ -59,8 +59,8 @@ public record FaultPlan(
   }
 
   /**
-   * The types of faults that this run may leave out, since Minos chose them and an earlier run has
-   * tested them.
+   * The fault types that an earlier run has tested, so this run may skip them; none if the user
+   * chose the faults.
    */
   public Set<FaultType> skippableTypes() {
     return needsEachKind ? Set.of() : memory.testedTypes();

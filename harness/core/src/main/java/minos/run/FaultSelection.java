@@ -10,16 +10,16 @@ import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.FaultTiming;
 
 /**
- * The faults that the user selected, and what has to be true after they are healed. The selection
- * is stored with a run, and can be loaded without the store. Which faults a name selects depends on
- * the cluster: see {@link FaultPlan}.
+ * The faults that the user selected, and the requirements for recovery. The selection is stored
+ * with a run, and can be loaded without the store. {@link FaultPlan} resolves the names for a
+ * cluster.
  *
  * @param names as in {@code --faults}; empty for no faults
  * @param script exact faults with times and targets; empty for random faults from {@code names}
  * @param timing the timing of random faults
- * @param recoveryLimit the time in which the store has to serve clients again once all faults are
- *     healed; empty if that was not promised
- * @param checksNodes whether node failures that clients may not notice make the run invalid
+ * @param recoveryLimit how soon after healing the store must serve clients again; empty if not
+ *     promised
+ * @param checksNodes whether node failures make the run invalid, even if clients do not notice them
  */
 public record FaultSelection(
     List<String> names,
@@ -33,7 +33,7 @@ public record FaultSelection(
     this(names, script, timing, Optional.empty(), false);
   }
 
-  /** The selection that options describe, without what a script or the system adds. */
+  /** Builds the selection from options alone, without a script or system defaults. */
   public static FaultSelection from(RunDescription options) {
     return new FaultSelection(
         NamedFaults.names(options.get(RunOptions.FAULTS)),

@@ -25,10 +25,7 @@ public final class GeneratorQueue {
    */
   private static final int STEPS_PER_TASK_MAX = 64;
 
-  /**
-   * The shortest real-time wait that is worth waking the loop for; operations that become due
-   * within it start together.
-   */
+  /** The minimum sleep in real time; operations due within one tick start together. */
   private static final long TICK_NANOS = 1_000_000;
 
   private final ClientPool clients;

@@ -10,11 +10,11 @@ import minos.generate.Generator;
 import minos.generate.Seed;
 
 /**
- * Makes clients switch nodes before some reads, even during a fault: what a client saw at one node
- * must hold at the next. After a write, other clients read from different nodes, and at the end
- * every object is read at each node.
+ * Makes clients switch nodes before some reads, even during a fault, to test that nodes are
+ * consistent. After a write, other clients read from different nodes. At the end, every object is
+ * read at each node.
  *
- * <p>Clients switch only before reads, since an unanswered read does not make the state uncertain.
+ * <p>Clients switch only before reads, since a timed-out read does not make the state uncertain.
  *
  * @param reads mean number of reads per node before switching
  * @param nodes the node names

@@ -7,8 +7,8 @@ import minos.generate.Generators;
 import minos.history.Op;
 
 /**
- * The operations of an earlier run, to be replayed exactly: each with its time and its client. The
- * process of each invocation is the number of its client, from 0.
+ * The operations of an earlier run, to be replayed with the same times and clients. An invocation's
+ * process is its zero-based client index.
  *
  * @param load the operations of the load phase, ordered by time; an operation waits if its client
  *     is busy

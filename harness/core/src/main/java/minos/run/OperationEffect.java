@@ -48,8 +48,8 @@ public record OperationEffect(boolean reads, boolean changes) {
   }
 
   /**
-   * The keys that an operation reads (if {@code read}) or changes (otherwise). A workload without
-   * keys has one object.
+   * The keys that an operation reads or, if {@code read} is false, writes. A keyless operation uses
+   * {@link #NO_KEY}.
    */
   public static List<Object> accessedKeys(Op op, boolean read) {
     if (!op.f().equals("txn") || op.value() instanceof Map) {

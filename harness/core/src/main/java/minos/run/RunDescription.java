@@ -30,7 +30,7 @@ public final class RunDescription {
   public static RunDescription of(Test test) {
     Map<String, Object> values = new HashMap<>();
     for (RunOption<?> option : RunOptions.all()) {
-      option.valueInTest().apply(test).ifPresent(value -> values.put(option.name(), value));
+      option.valueGetter().apply(test).ifPresent(value -> values.put(option.name(), value));
     }
     return new RunDescription(values);
   }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param name the name without leading dashes, as in a suite
  * @param placeholder the placeholder for the value in the help
  * @param defaultValue the default, unless the system overrides it
- * @param valueInTest extracts the option's value from a test; returns empty if the option is not
+ * @param valueGetter extracts the option's value from a test; returns empty if the option is not
  *     part of the test
  * @param rangeCheck returns the requirement that a value violates, if any
  */
@@ -22,7 +22,7 @@ public record RunOption<T>(
     String placeholder,
     String help,
     Optional<T> defaultValue,
-    Function<Test, Optional<T>> valueInTest,
+    Function<Test, Optional<T>> valueGetter,
     Function<T, Optional<String>> rangeCheck) {
 
   static <T> RunOption<T> of(String name, OptionType<T> type, String placeholder) {
@@ -39,19 +39,19 @@ public record RunOption<T>(
   /** A copy with this help, with {@code {default}} replaced by the default value. */
   public RunOption<T> help(String text) {
     String filled = text.replace("{default}", defaultValue.map(this::print).orElse(""));
-    return new RunOption<>(name, type, placeholder, filled, defaultValue, valueInTest, rangeCheck);
+    return new RunOption<>(name, type, placeholder, filled, defaultValue, valueGetter, rangeCheck);
   }
 
   RunOption<T> byDefault(T value) {
     return new RunOption<>(
-        name, type, placeholder, help, Optional.of(value), valueInTest, rangeCheck);
+        name, type, placeholder, help, Optional.of(value), valueGetter, rangeCheck);
   }
 
-  RunOption<T> storedIn(Function<Test, T> getter) {
-    return optionallyStoredIn(getter.andThen(Optional::of));
+  RunOption<T> withGetter(Function<Test, T> getter) {
+    return withOptionalGetter(getter.andThen(Optional::of));
   }
 
-  RunOption<T> optionallyStoredIn(Function<Test, Optional<T>> getter) {
+  RunOption<T> withOptionalGetter(Function<Test, Optional<T>> getter) {
     return new RunOption<>(name, type, placeholder, help, defaultValue, getter, rangeCheck);
   }
 
@@ -66,7 +66,7 @@ public record RunOption<T>(
             rangeCheck
                 .apply(value)
                 .or(() -> constraint.test(value) ? Optional.empty() : Optional.of(requirement));
-    return new RunOption<>(name, type, placeholder, help, defaultValue, valueInTest, combined);
+    return new RunOption<>(name, type, placeholder, help, defaultValue, valueGetter, combined);
   }
 
   /**

@@ -26,7 +26,7 @@ public final class RunOptions {
   public static final RunOption<World> IN =
       add(
           RunOption.of("in", OptionType.WORLD, "WORLD")
-              .storedIn(test -> test.deployment().world())
+              .withGetter(test -> test.deployment().world())
               .help(
                   "Where the nodes run: docker, sim, process (on this machine), ssh, kubernetes, or"
                       + " attach (default: docker if available, else sim)."));
@@ -35,7 +35,7 @@ public final class RunOptions {
       add(
           RunOption.of("hosts", OptionType.list(OptionType.Form.COMMA_SEPARATED), "HOST")
               .byDefault(List.of())
-              .storedIn(test -> test.deployment().hosts())
+              .withGetter(test -> test.deployment().hosts())
               .help(
                   "Machines for the nodes, as ssh names them; implies --in ssh. HOST=10.0.0.1 gives"
                       + " the address at which the others reach one."));
@@ -44,14 +44,14 @@ public final class RunOptions {
       add(
           RunOption.of("system", OptionType.STRING, "NAME")
               .byDefault("raft-kv")
-              .storedIn(test -> test.deployment().system())
+              .withGetter(test -> test.deployment().system())
               .help("System under test (default: {default}; see: minos list)."));
 
   public static final RunOption<String> WORKLOAD =
       add(
           RunOption.of("workload", OptionType.STRING, "NAME")
               .byDefault("register")
-              .storedIn(test -> test.clients().workload())
+              .withGetter(test -> test.clients().workload())
               .help(
                   "What clients do (default: {default}, or one that the system supports; see: minos"
                       + " list)."));
@@ -60,7 +60,7 @@ public final class RunOptions {
       add(
           RunOption.of("nodes", OptionType.NODE_COUNTS, "N")
               .byDefault(Map.of("", 5))
-              .storedIn(test -> nodeCounts(test.deployment()))
+              .withGetter(test -> nodeCounts(test.deployment()))
               .help(
                   "Number of nodes (default: {default}, or 1 if the servers have no peers). With"
                       + " roles, of the one that clients talk to, or of any: storage=5."));
@@ -69,13 +69,13 @@ public final class RunOptions {
       add(
           RunOption.of("var", OptionType.PAIRS, "NAME=VALUE")
               .byDefault(Map.of())
-              .storedIn(test -> new TreeMap<>(test.deployment().variables()))
+              .withGetter(test -> new TreeMap<>(test.deployment().variables()))
               .help("Value of a variable of the store description (default: its first one)."));
 
   public static final RunOption<Duration> RECOVERY =
       add(
           duration("recovery", "30s")
-              .optionallyStoredIn(test -> test.faults().recoveryLimit())
+              .withOptionalGetter(test -> test.faults().recoveryLimit())
               .help(
                   "Fail (exit code 1) unless clients are served again within this time after the"
                       + " load has ended and all faults were healed (default: exit code 2 after"
@@ -84,7 +84,7 @@ public final class RunOptions {
   public static final RunOption<Path> FAULT_SCRIPT =
       add(
           RunOption.of("fault-script", OptionType.FILE, "FILE")
-              .optionallyStoredIn(
+              .withOptionalGetter(
                   test -> test.faults().script().map(script -> Path.of(script.source())))
               .help(
                   "Inject the faults in an earlier run's faults.json at the same times, instead of"
@@ -94,7 +94,7 @@ public final class RunOptions {
       add(
           RunOption.of("fault-schedule", OptionType.SCHEDULE, "NAME")
               .byDefault(SchedulePattern.TURNS)
-              .storedIn(test -> test.faults().timing().pattern())
+              .withGetter(test -> test.faults().timing().pattern())
               .help(
                   "Schedule of the faults: turns (one at a time), dense (short and overlapping) or"
                       + " known-sequences; more: minos list schedules (default: {default}; unless"
@@ -104,14 +104,14 @@ public final class RunOptions {
   public static final RunOption<Duration> FAULT_INTERVAL =
       add(
           duration("fault-interval", "10s")
-              .optionallyStoredIn(test -> test.faults().timing().interval())
+              .withOptionalGetter(test -> test.faults().timing().interval())
               .help("Average time from one fault to the next (default: 8s, less in short runs)."));
 
   public static final RunOption<String> FAULTS =
       add(
           RunOption.of("faults", OptionType.STRING, "LIST|available|all|none")
               .byDefault("partition,kill,pause")
-              .storedIn(test -> test.faults().label())
+              .withGetter(test -> test.faults().label())
               .help(
                   "Faults to inject (default: {default}; also power-loss-all for raft-kv;"
                       + " available for a described store); available,-kill leaves a group out."));
@@ -120,7 +120,7 @@ public final class RunOptions {
       add(
           duration("time", "30s")
               .byDefault(Duration.ofSeconds(30))
-              .storedIn(Test::time)
+              .withGetter(Test::time)
               .help(
                   "How long clients send operations: 500ms, 30s, 5m, 1h; simulated time with --in"
                       + " sim (default: {default}, or longer if --fault-script needs it)."));
@@ -130,7 +130,7 @@ public final class RunOptions {
           count("concurrency")
               .mustBe(count -> count <= CONCURRENCY_MAX, "at most " + CONCURRENCY_MAX)
               .byDefault(10)
-              .storedIn(test -> test.clients().concurrency())
+              .withGetter(test -> test.clients().concurrency())
               .help(
                   "Number of concurrent clients (default: {default}; 30 under dense faults, unless"
                       + " clients are programs)."));
@@ -142,7 +142,7 @@ public final class RunOptions {
                   rate -> rate >= 0 && Double.isFinite(rate),
                   "a number of operations per second, or 0 for as many as possible")
               .byDefault(100.0)
-              .storedIn(test -> test.clients().rate())
+              .withGetter(test -> test.clients().rate())
               .help(
                   "Operations per second, over all clients; 0 for as many as possible (default:"
                       + " {default}). Under dense faults a limit, below which the rate follows the"
@@ -152,7 +152,7 @@ public final class RunOptions {
       add(
           count("keys")
               .byDefault(5)
-              .storedIn(test -> test.clients().keyCount())
+              .withGetter(test -> test.clients().keyCount())
               .help(
                   "Number of objects (default: {default}; under dense faults 2, each replaced after"
                       + " a few changes)."));
@@ -161,7 +161,7 @@ public final class RunOptions {
       add(
           RunOption.of("set", OptionType.PAIRS, "NAME=VALUE")
               .byDefault(Map.of())
-              .storedIn(test ->
+              .withGetter(test ->
                   new TreeMap<>(RunChecker.withoutChecks(test.clients().settings()).values()))
               .help(
                   "Setting of a workload, such as max-txn-length=2 or availability=total (all"
@@ -170,7 +170,7 @@ public final class RunOptions {
   public static final RunOption<String> CHECKS =
       add(
           RunOption.of("checks", OptionType.STRING, "NAME,...")
-              .storedIn(test -> RunChecker.toOption(test.clients().settings()))
+              .withGetter(test -> RunChecker.toOption(test.clients().settings()))
               .help(
                   "Aggregate checks to run instead of the workload's checker, for a store that"
                       + " promises less, such as at-least-once (see: minos list)."));
@@ -178,14 +178,14 @@ public final class RunOptions {
   public static final RunOption<Long> SEED =
       add(
           RunOption.of("seed", OptionType.SEED, "N")
-              .storedIn(Test::seed)
+              .withGetter(Test::seed)
               .help("Random seed (default: new each run)."));
 
   public static final RunOption<PartSeeds> PART_SEED =
       add(
           RunOption.of("part-seed", OptionType.PART_SEEDS, "PART=N")
               .byDefault(PartSeeds.NONE)
-              .storedIn(Test::partSeeds)
+              .withGetter(Test::partSeeds)
               .help(
                   "Random seed of only one part of the run, to repeat the others: faults,"
                       + " operations, or network (with --in sim)."));
@@ -194,21 +194,21 @@ public final class RunOptions {
       add(
           RunOption.of("flaw", OptionType.list(OptionType.Form.REPEATED), "ID")
               .byDefault(List.of())
-              .storedIn(test -> test.deployment().flaws())
+              .withGetter(test -> test.deployment().flaws())
               .help("Plant a known bug in every node, to see Minos find it (see: minos list)."));
 
   public static final RunOption<String> IMAGE =
       add(
           RunOption.of("image", OptionType.STRING, "IMAGE")
               .byDefault("")
-              .storedIn(test -> test.deployment().image())
+              .withGetter(test -> test.deployment().image())
               .help("Container image to use instead of the system's own."));
 
   public static final RunOption<String> PROGRAM =
       add(
           RunOption.of("program", OptionType.STRING, "COMMAND")
               .byDefault("")
-              .storedIn(test -> ShellText.quoteAll(test.deployment().program()))
+              .withGetter(test -> ShellText.quoteAll(test.deployment().program()))
               .help(
                   "Command that starts a node of your own store: --program './kv --debug'; or the"
                       + " YAML file that describes the store, which implies --system exec."));
@@ -216,7 +216,7 @@ public final class RunOptions {
   public static final RunOption<Latency> LATENCY =
       add(
           RunOption.of("latency", OptionType.LATENCY, "100ms")
-              .optionallyStoredIn(test -> test.deployment().latency())
+              .withOptionalGetter(test -> test.deployment().latency())
               .help(
                   "Message latency between nodes, such as 100ms, uniform:100ms or"
                       + " exponential:100ms; with --in process only (default: as in a fast local"
@@ -225,7 +225,7 @@ public final class RunOptions {
   public static final RunOption<Boolean> SWARM =
       add(
           flag("swarm")
-              .storedIn(test -> test.deployment().swarm())
+              .withGetter(test -> test.deployment().swarm())
               .help(
                   "Also draw the settings of network, disks and servers from the seed, with --in"
                       + " sim only."));
@@ -233,7 +233,7 @@ public final class RunOptions {
   public static final RunOption<Boolean> CHECK_NODES =
       add(
           flag("check-nodes")
-              .optionallyStoredIn(
+              .withOptionalGetter(
                   test -> Optional.of(true).filter(on -> test.faults().checksNodes()))
               .help(
                   "Also fail if a node ends by itself; with --in sim also if the nodes violate an"

@@ -36,8 +36,7 @@ public record RunPlan(
    * What is tested outside the history.
    *
    * @param clients number of clients that write ballast concurrently
-   * @param forbidsStaleReads whether a stale read of ballast is a violation at once, rather than
-   *     only if it persists
+   * @param forbidsStaleReads whether even a temporarily stale ballast read is a violation
    * @param awaitsConvergence whether the final reads wait until the nodes agree
    */
   public record BackgroundPlan(
@@ -51,7 +50,7 @@ public record RunPlan(
         new BackgroundPlan(BallastLimits.OFF, 0, false, false, StateRequest.NONE, new Seed(0));
   }
 
-  /** A copy with the store's ballast limits, and the memory shared with its other runs. */
+  /** A copy with the store's ballast limits and the state shared across its runs. */
   public RunPlan with(BallastLimits ballast, StoreMemory memory) {
     return new RunPlan(
         operations,
@@ -102,8 +101,7 @@ public record RunPlan(
    * The settings of a load that adapts to the store's speed.
    *
    * @param rateMax operations per second; 0 for no limit
-   * @param rereads whether objects are retired after a few changes, so that it is worth reading
-   *     them again
+   * @param rereads whether to reread old objects; true if objects are retired after a few writes
    */
   public record AdaptiveLoad(double rateMax, boolean rereads, Seed seed) {}
 
@@ -186,8 +184,8 @@ public record RunPlan(
     Generator reads =
         test.clients()
             .ops()
-            // A real run that was stopped at its violation has no final reads, but its replay needs
-            // them if it passes.
+            // A real run stopped at its violation recorded no final reads; a passing replay needs
+            // the workload's.
             .filter(script -> test.isSimulated() || !script.finalOps().isEmpty())
             .map(OpScript::finalReads)
             .orElseGet(() -> {

@@ -48,7 +48,8 @@ public record RunResult(
    * What the {@link minos.cluster.Cluster} reports about its servers at the end.
    *
    * @param exits nodes that died without an injected fault
-   * @param reportLeaders whether the store reports its leaders, so that faults must not miss them
+   * @param reportLeaders whether the store reports its leader; if so, faults aimed at the leader
+   *     must hit it
    */
   public record Servers(
       List<ServerExit> exits,

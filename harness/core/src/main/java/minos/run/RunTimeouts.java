@@ -16,7 +16,7 @@ import java.util.List;
 public record RunTimeouts(
     Duration opTimeout, Duration faultCall, Duration recovery, boolean promisesRecovery) {
 
-  /** Unless the user sets a limit, recovery may take at least this many takeover times. */
+  /** The default recovery limit is at least this multiple of the failover time. */
   private static final int RECOVERY_TAKEOVERS = 3;
 
   public static final RunTimeouts DEFAULT =

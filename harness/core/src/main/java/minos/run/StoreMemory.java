@@ -19,7 +19,10 @@ import minos.generate.Seed;
  * on what is still untested. Thread-safe.
  */
 public final class StoreMemory {
-  /** The hit count added for a system call after which a server did not restart. */
+  /**
+   * Penalty hits for a system call after which a server did not restart, so that later runs avoid
+   * it.
+   */
   private static final int FATAL_CALL_HITS = 30;
 
   private final Map<String, Integer> callHits = new ConcurrentHashMap<>();
@@ -54,8 +57,8 @@ public final class StoreMemory {
   }
 
   /**
-   * Makes later runs avoid the fault types of failed runs, and the system calls after which a
-   * server did not restart; one bug would end most runs, and hide all others.
+   * Makes later runs avoid the fault types of failed runs, and system calls after which a server
+   * did not restart. Otherwise one bug would end most runs and hide all others.
    */
   public void addOutcome(List<FaultRecord> faults, boolean hasFindings) {
     suspects.addRun(

@@ -10,9 +10,9 @@ import minos.fault.FaultType;
 import minos.generate.Seed;
 
 /**
- * Counts how often the runs with each fault type have failed, so that later runs can leave out the
- * likely trigger. Otherwise one easy bug, such as a lost snapshot after a purge, ends most runs of
- * a first night. Thread-safe.
+ * Counts failed runs per fault type, so that later runs can skip the likely trigger. Otherwise one
+ * easy bug, such as a snapshot lost after a purge, would end most runs of the first nightly suite.
+ * Thread-safe.
  */
 final class SuspectFaults {
   private final Map<FaultType, Integer> runs = new HashMap<>();
@@ -26,8 +26,8 @@ final class SuspectFaults {
   }
 
   /**
-   * Draws the types that a run leaves out. After two failures in three runs, a type is drawn with
-   * probability 2/4, so it is never ruled out.
+   * Draws the types to skip, each with probability {@code failures / (runs + 1)}, so no type is
+   * ruled out.
    */
   synchronized Set<FaultType> draw(Seed seed) {
     return runs.keySet().stream()

@@ -30,8 +30,7 @@ public record Test(
   }
 
   /**
-   * The test that options describe, without what files or the system add: the program's command
-   * line, roles, a fault script.
+   * Builds a test from options alone, without the program's command line, roles or fault script.
    *
    * @param options must contain a world, a seed, and a single node count
    */

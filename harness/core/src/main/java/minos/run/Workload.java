@@ -33,8 +33,8 @@ public interface Workload {
   Generator finalGenerator(Options options);
 
   /**
-   * Returns what to try after a final read that did not succeed: the same read, unless its first
-   * attempt may have made a retry impossible.
+   * Returns the retry for a failed final read. The default repeats the read; override if a failed
+   * attempt can make that impossible.
    */
   default Invocation nextAttempt(Invocation finalRead) {
     return finalRead;

@@ -14,18 +14,13 @@ import java.util.TreeMap;
 public record WorkloadSettings(Map<String, String> values) {
   public static final WorkloadSettings NONE = new WorkloadSettings(Map.of());
 
-  /**
-   * The name of the setting for the fraction of operations that must succeed; every workload
-   * accepts it.
-   */
+  /** Setting: the fraction of operations that must succeed. Every workload accepts it. */
   public static final String AVAILABILITY = "availability";
 
-  /**
-   * The name of the setting for the servers that answer reads, for stores that let clients choose.
-   */
+  /** Setting: which servers answer reads, for stores that let clients choose. */
   public static final String READ_FROM = "read-from";
 
-  /** The name of the setting for how many reads a client sends before it switches nodes. */
+  /** Setting: how many reads a client sends before it switches nodes. */
   public static final String READS_PER_NODE = "reads-per-node";
 
   /**
@@ -33,21 +28,19 @@ public record WorkloadSettings(Map<String, String> values) {
    */
   public static final String USUAL_READS_PER_NODE = "usual-reads-per-node";
 
-  /** The name of the setting for the number of clients that share a connection. */
+  /** Setting: the number of clients that share a connection. */
   public static final String PIPELINE = "pipeline";
 
-  /** The name of the setting for how much higher the rate is around faults. */
+  /** Setting: the rate multiplier around faults. */
   public static final String SURGE = "surge";
 
-  /**
-   * The name of the setting for how many changes an object gets before a new object replaces it.
-   */
+  /** Setting: how many writes an object gets before a new object replaces it. */
   public static final String CHANGES_PER_KEY = "changes-per-key";
 
-  /** The name of the setting for the size of the largest ballast value, or {@code off}. */
+  /** Setting: the size of the largest ballast value, or {@code off}. */
   public static final String BALLAST = "ballast";
 
-  /** The name of the setting for the consistency that a store promises for reads. */
+  /** Setting: the read consistency that the store promises. */
   public static final String READS = "reads";
 
   /** The values of {@link #READS}, the default first. */

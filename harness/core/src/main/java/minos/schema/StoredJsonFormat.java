@@ -9,9 +9,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 /**
  * The kinds of JSON files that Minos stores, with their schema versions.
  *
- * <p>New fields do not need a new version; existing fields keep their meaning. JSON Lines files
- * ({@code history.jsonl}, {@code results.jsonl} and so on) share the version of the {@code
- * run.json} or {@code suite.json} beside them, which is raised when any of these formats changes.
+ * <p>New fields do not need a new version; existing fields keep their meaning. JSON Lines files,
+ * such as {@code history.jsonl} and {@code results.jsonl}, have no version of their own. If their
+ * format changes, raise the version of the adjacent {@code run.json} or {@code suite.json}.
  */
 public enum StoredJsonFormat {
   RUN("run.json", 1),

@@ -6,9 +6,9 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
- * Minimizes a list with which a test fails (ddmin): removes halves, then smaller parts, until no
- * single element can be removed (A. Zeller, R. Hildebrandt: Simplifying and isolating
- * failure-inducing input, 2002).
+ * Minimizes a failing input list with ddmin: removes halves, then smaller parts, until no single
+ * element can be removed (A. Zeller, R. Hildebrandt: Simplifying and isolating failure-inducing
+ * input, 2002).
  */
 final class DeltaDebugging {
   private DeltaDebugging() {}

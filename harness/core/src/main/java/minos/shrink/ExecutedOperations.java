@@ -19,12 +19,12 @@ final class ExecutedOperations {
   private final List<Executed> all = new ArrayList<>();
 
   /**
-   * An operation as it was executed.
+   * An executed operation.
    *
    * @param client the number of its client
    * @param node the index of the node that received it
    * @param isFinal whether it was a read after all faults were healed
-   * @param inContradiction whether it is part of the contradiction
+   * @param inContradiction whether it is among the operations that prove the violation
    */
   record Executed(
       Operation operation, int client, int node, boolean isFinal, boolean inContradiction) {
@@ -67,10 +67,7 @@ final class ExecutedOperations {
     }
   }
 
-  /**
-   * The node that received an operation: the node named in the answer, or else the client's initial
-   * node.
-   */
+  /** Returns the node named in the operation's response; defaults to the client's initial node. */
   private int targetNode(Operation operation) {
     String nodeName =
         operation.completion().map(op -> String.valueOf(op.extra().get(NODE))).orElse("");
@@ -87,21 +84,21 @@ final class ExecutedOperations {
   }
 
   /**
-   * Returns a schedule with only these operations, at their original start times. They go to their
-   * original nodes unless that needs more clients.
+   * Returns a schedule with only the given operations, at their original start times. Each goes to
+   * its original node, unless that would require extra clients.
    */
   RunSchedule scheduleOf(List<Executed> subset) {
-    boolean namesNodes =
+    boolean hasExplicitNodes =
         subset.stream()
             .allMatch(executed ->
                 executed.operation().invocation().extra().containsKey(Client.CONTINUE_AT));
     RunSchedule byNode = scheduleOf(subset, renumberByNode());
-    return namesNodes || byNode.clientCount() > schedule.clientCount()
+    return hasExplicitNodes || byNode.clientCount() > schedule.clientCount()
         ? scheduleOf(subset, Executed::client)
         : byNode;
   }
 
-  private RunSchedule scheduleOf(List<Executed> subset, ToIntFunction<Executed> client) {
+  private RunSchedule scheduleOf(List<Executed> subset, ToIntFunction<Executed> clientOf) {
     List<Op> ops = new ArrayList<>();
     List<Op> finalReads = new ArrayList<>();
     for (Executed executed : subset) {
@@ -110,7 +107,8 @@ final class ExecutedOperations {
         finalReads.add(RunSchedule.reschedule(invocation, 0, 0));
       } else {
         ops.add(
-            RunSchedule.reschedule(invocation, executed.startNanos(), client.applyAsInt(executed)));
+            RunSchedule.reschedule(
+                invocation, executed.startNanos(), clientOf.applyAsInt(executed)));
       }
     }
     return schedule
@@ -120,8 +118,8 @@ final class ExecutedOperations {
   }
 
   /**
-   * Self-routing client i starts at node i mod n. So with three nodes, the clients that used n2 are
-   * renumbered 1, 4, 7 and so on.
+   * Renumbers clients so that each starts at the node it used, since client i starts at node i mod
+   * n. With three nodes, the clients of n2 become 1, 4, 7 and so on.
    */
   private ToIntFunction<Executed> renumberByNode() {
     Map<List<Integer>, Integer> numbers = new HashMap<>();

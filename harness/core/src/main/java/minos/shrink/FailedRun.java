@@ -11,12 +11,11 @@ import minos.history.Operation;
 /**
  * A failed run of the user's programs.
  *
- * @param schedule the schedule that it executed
  * @param contradiction the operations that contradict each other; empty if only the nodes failed
- * @param otherFindingNanos the times of findings outside the history, such as wrong ballast or a
- *     crash
+ * @param otherFindingNanos the times of findings outside the history, such as a crash or corrupt
+ *     background data
  * @param messageFaults messages between nodes that were lost, duplicated or late
- * @param recording the run's files, for the code that executes runs
+ * @param recording the run's files; opaque to the shrinker
  */
 public record FailedRun<R>(
     RunSchedule schedule,
@@ -32,8 +31,8 @@ public record FailedRun<R>(
   }
 
   /**
-   * Returns a copy without fixed operations. It shrinks only to scenarios, in which the workload
-   * generates the operations.
+   * Returns a copy as a scenario: the faults are fixed, but the workload generates new operations
+   * in each run.
    */
   public FailedRun<R> asScenario() {
     return new FailedRun<>(
@@ -45,7 +44,7 @@ public record FailedRun<R>(
         recording);
   }
 
-  /** A copy whose schedule has the operations that the workload has generated. */
+  /** Returns a copy that replays the recorded operations instead of generating new ones. */
   FailedRun<R> withRecordedOperations() {
     RunSchedule fixed =
         schedule.withFixedOps(RecordedSchedules.invocations(history, schedule.clientCount()));
@@ -55,7 +54,10 @@ public record FailedRun<R>(
             fixed, history, contradiction, otherFindingNanos, messageFaults, recording);
   }
 
-  /** When each operation of the contradiction ended. */
+  /**
+   * The end times of the contradiction's operations or, if there are none, the times of the other
+   * findings.
+   */
   LongStream contradictionNanos() {
     return contradiction.isEmpty()
         ? otherFindingNanos.stream().mapToLong(Long::longValue)
@@ -66,7 +68,7 @@ public record FailedRun<R>(
    * When the run failed: at the contradiction, at a fault that could not be healed, or at the end
    * of the run.
    */
-  long failedNanos() {
+  long failedAtNanos() {
     long fallbackNanos =
         schedule.faults().stream()
             .filter(fault -> fault.endNanos().isEmpty())

@@ -23,15 +23,13 @@ import minos.run.Test;
 import minos.run.Workload;
 
 /**
- * Runs the reduced schedules that shrinking tries, and checks whether they fail in the same way as
- * the recorded run.
+ * Checks whether a reduced schedule fails in the same way as the recorded run.
  *
- * @param baseTest the run's test, which supplies all settings that are not in a schedule
+ * @param baseTest supplies all settings that a schedule lacks
  * @param detector the detector that must report the failure
  * @param targetFinding the finding to reproduce; empty if the recorded run failed without a clear
  *     finding
- * @param otherFailures collects the smallest schedule for each other finding, by the finding's
- *     title
+ * @param otherFailures collects the smallest schedule for each other finding, keyed by title
  * @param shouldAbort whether to abandon a run, which then counts as passing
  */
 public record FailureReproducer(
@@ -46,7 +44,7 @@ public record FailureReproducer(
   /**
    * A schedule that fails, and how it fails.
    *
-   * @param title names what was detected in the recorded run
+   * @param title the title of the recorded run's failure
    */
   public record Reproduction(RunSchedule schedule, FailureReproducer reproducer, String title) {}
 
@@ -54,7 +52,7 @@ public record FailureReproducer(
   public record OtherFailure(RunSchedule schedule, BugDetector detector) {}
 
   /**
-   * Repeats a recorded run by its schedule.
+   * Replays a recorded run.
    *
    * @param shouldAbort whether to abandon the run; checked after each simulated second
    * @return empty if the run does not fail, or was abandoned
@@ -67,7 +65,7 @@ public record FailureReproducer(
       SystemUnderTest system,
       BooleanSupplier shouldAbort) {
     RunSchedule withRetries = RecordedSchedules.of(test, history, faults, true);
-    // Liveness comes last: its check kills nodes, which the other detectors must not depend on.
+    // Check liveness last: it kills nodes, which could affect the other detectors.
     Set<BugDetector> safetyDetectors = EnumSet.complementOf(EnumSet.of(BugDetector.LIVENESS));
     Map<BugDetector, Trial.Detection> safetyDetections =
         runDetectors(withRetries, test, workload, system, safetyDetectors, shouldAbort);

@@ -10,13 +10,13 @@ import minos.fault.DenseUse;
 import minos.fault.schedule.FaultScript;
 
 /**
- * Creates scenarios from the faults of a failed run that were nearest to its contradiction. Healed
- * faults count like active ones: the damage from a restart may appear only much later.
+ * Builds smaller schedules from the faults closest in time to a run's failure. Healed faults are
+ * included, since the damage from a restart may appear much later.
  */
 final class NearestFaults {
   private static final List<Integer> FAULT_COUNTS = List.of(2, 4, 8, 16, Integer.MAX_VALUE);
 
-  /** Clients need this long to make changes before the first fault, and to notice the last one. */
+  /** Time for clients to write before the first fault, and to notice the last fault. */
   private static final long MARGIN_NANOS = 500_000_000;
 
   /** Enough for an election in most stores; longer gaps between faults are shortened to this. */
@@ -25,11 +25,11 @@ final class NearestFaults {
   private NearestFaults() {}
 
   /**
-   * Returns the scenarios, smallest first. Each lists its nearest faults first, so that they are
-   * removed last.
+   * Returns the schedules, smallest first. Each lists the nearest faults first, so shrinking
+   * removes them last.
    */
   static List<Reduction> of(FailedRun<?> run, Duration loadDuration) {
-    long end = run.failedNanos();
+    long end = run.failedAtNanos();
     List<FaultScript.Entry> ranked =
         run.schedule().faults().stream()
             .filter(fault -> fault.startNanos() <= end)
@@ -56,7 +56,10 @@ final class NearestFaults {
         .toList();
   }
 
-  /** Slow packets and wrong clocks are active half of the time, and are less often the cause. */
+  /**
+   * Ranks slow packets and clock skew lower: they are active half the time, but cause fewer
+   * failures.
+   */
   private static long distancePenalty(FaultScript.Entry fault) {
     return fault.fault().type().denseUse() == DenseUse.BACKGROUND ? MARGIN_NANOS : 0;
   }

@@ -15,12 +15,6 @@ final class NodeRemoval {
   private final List<String> originalNodes;
   private final List<String> remainingNodes;
 
-  /**
-   * Creates a removal.
-   *
-   * @param nodes the names of all original nodes
-   * @param removedNodes the names of the nodes to remove
-   */
   NodeRemoval(List<String> nodes, List<String> removedNodes) {
     this.originalNodes = nodes;
     this.remainingNodes =
@@ -36,13 +30,11 @@ final class NodeRemoval {
             .withFinalReads(redirected(schedule.finalReads()));
     return schedule
         .messageFaults()
-        .map(mishaps -> reduced.withMessageFaults(remainingMessageFaults(mishaps)))
+        .map(messageFaults -> reduced.withMessageFaults(remainingMessageFaults(messageFaults)))
         .orElse(reduced);
   }
 
-  /**
-   * Operations follow their node to its new name; operations for a removed node may go to any node.
-   */
+  /** Updates the target node of each operation. If that node was removed, any node will do. */
   private List<Op> redirected(List<Op> ops) {
     return ops.stream().map(this::redirected).toList();
   }
@@ -58,14 +50,14 @@ final class NodeRemoval {
         .op(op.index(), op.time(), op.process());
   }
 
-  /** The faults that still have a target. */
+  /** Renames the targets of the faults, and drops faults with no target left. */
   List<FaultScript.Entry> applyTo(List<FaultScript.Entry> faults) {
     return faults.stream().flatMap(fault -> fault.renamed(this::newName).stream()).toList();
   }
 
   /** Returns the lost and delayed messages between the remaining nodes. */
-  List<Mishap> remainingMessageFaults(List<Mishap> mishaps) {
-    return mishaps.stream()
+  List<Mishap> remainingMessageFaults(List<Mishap> messageFaults) {
+    return messageFaults.stream()
         .filter(mishap ->
             remainingNodes.contains(mishap.source()) && remainingNodes.contains(mishap.target()))
         .map(mishap ->
@@ -79,9 +71,9 @@ final class NodeRemoval {
 
   /** The new name of a node; empty if it is removed. Clients keep their names. */
   private Optional<String> newName(String name) {
-    int number = remainingNodes.indexOf(name);
-    return number >= 0
-        ? Optional.of(originalNodes.get(number))
+    int index = remainingNodes.indexOf(name);
+    return index >= 0
+        ? Optional.of(originalNodes.get(index))
         : originalNodes.contains(name) ? Optional.empty() : Optional.of(name);
   }
 }

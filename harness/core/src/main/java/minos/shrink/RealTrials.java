@@ -14,21 +14,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Trials with the user's programs. Their timing varies, so failures are probabilistic: a smaller
- * schedule counts only if it fails twice, and a scenario's duration depends on the measured failure
- * rate.
+ * Tries schedules against the user's real programs, where failures depend on timing. A smaller
+ * schedule must therefore fail twice. The duration of a generated load depends on the measured mean
+ * time to failure (MTTF).
  */
 public final class RealTrials<R> implements Trials {
-  /** How often the smallest run is repeated, to show how often it fails. */
+  /** The number of repeats that measure the failure rate of the smallest run. */
   private static final int REPEATS = 10;
 
-  /**
-   * A trial's load lasts this * MTTF, so an equally flaky scenario fails within it with probability
-   * 92 %.
-   */
+  /** A trial's load lasts 2.5 * MTTF, which gives a 92% chance of hitting the failure. */
   private static final double TRIAL_MTTF_FACTOR = 2.5;
 
-  /** The same multiple for the final scenario, for a probability of 99 %. */
+  /** The final scenario's load lasts 5 * MTTF, for a 99% chance. */
   private static final double RESULT_MTTF_FACTOR = 5;
 
   private static final Duration LOAD_MIN = Duration.ofSeconds(8);
@@ -41,8 +38,8 @@ public final class RealTrials<R> implements Trials {
   private final CandidateBatches<R> runs;
   private FailedRun<R> smallest;
 
-  /** The schedules that have passed, without their seeds and loads. */
-  private final Set<RunSchedule> passed = new HashSet<>();
+  /** The schedules that passed, with seed and load duration set to zero. */
+  private final Set<RunSchedule> passedSchedules = new HashSet<>();
 
   /** The smallest run's mean time to failure under load. */
   private long meanNanosToFailure;
@@ -60,7 +57,7 @@ public final class RealTrials<R> implements Trials {
         String description, RunSchedule schedule, ScheduleExecution.Ending<?> ending) {}
 
     /** Called about once a second if no run ends. */
-    default void onWaiting(int active) {}
+    default void onWaiting(int activeRuns) {}
   }
 
   /** The smallest run that has failed, and how many of its repeats failed too. */
@@ -69,11 +66,11 @@ public final class RealTrials<R> implements Trials {
   /**
    * Creates the trials for a recorded failure.
    *
-   * @param keepsOperations whether the recorded operations are replayed and shrunk. If not, and
-   *     there are faults, the workload generates new operations: a client that follows the leader
-   *     would replay them at the wrong nodes
+   * @param keepsOperations whether to replay and shrink the recorded operations. If false, a run
+   *     with faults generates new operations, because the recorded ones would miss a different
+   *     leader
    * @param parallelism the maximum number of concurrent runs
-   * @param runs creates a run of a schedule, which another thread executes
+   * @param runs creates a run of a schedule, to be executed on another thread
    */
   public RealTrials(
       FailedRun<R> recorded,
@@ -123,10 +120,10 @@ public final class RealTrials<R> implements Trials {
     List<Reduction> untried =
         candidates.stream()
             .map(this::withTrialTiming)
-            .filter(it -> !passed.contains(normalize(it.schedule())))
+            .filter(it -> !passedSchedules.contains(normalize(it.schedule())))
             .toList();
-    // Retry fixed operations, which meet each fault only once per run, and the few initial
-    // candidates.
+    // Try the few initial candidates twice. Do the same for fixed operations, since their runs
+    // inject each fault only once.
     Iterator<Reduction> attempts =
         Stream.concat(
                 untried.stream(),
@@ -137,7 +134,7 @@ public final class RealTrials<R> implements Trials {
             .iterator();
     while (attempts.hasNext() && !isTimeUp()) {
       List<CandidateBatches.Failed<R>> failed =
-          new ArrayList<>(runs.run(attempts, 1, reserveNanos()).failed());
+          new ArrayList<>(runs.run(attempts, 1, reservedNanos()).failed());
       failed.sort(
           Comparator.comparingInt(failure -> normalized.indexOf(normalize(failure.candidate()))));
       for (CandidateBatches.Failed<R> failure : failed) {
@@ -152,7 +149,7 @@ public final class RealTrials<R> implements Trials {
       // longer run.
       meanNanosToFailure = loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX).toNanos();
     } else {
-      passed.addAll(normalized);
+      passedSchedules.addAll(normalized);
     }
     return Optional.empty();
   }
@@ -191,7 +188,7 @@ public final class RealTrials<R> implements Trials {
     CandidateBatches.Batch<R> batch =
         smallest.equals(recorded)
             ? new CandidateBatches.Batch<>(List.of(), 0, 0)
-            : repeat(failure.schedule(), 2, 1, reserveNanos());
+            : repeat(failure.schedule(), 2, 1, reservedNanos());
     if (batch.failed().isEmpty() && !smallest.equals(recorded)) {
       return false;
     }
@@ -200,8 +197,8 @@ public final class RealTrials<R> implements Trials {
         failure.schedule().generatedLoad().map(Duration::toNanos).orElse(0L)
             * (batch.finished() - batch.failed().size());
     meanNanosToFailure =
-        (failure.failedNanos()
-                + batch.failed().stream().mapToLong(it -> it.run().failedNanos()).sum()
+        (failure.failedAtNanos()
+                + batch.failed().stream().mapToLong(it -> it.run().failedAtNanos()).sum()
                 + passedNanos)
             / (1 + batch.failed().size());
     return true;
@@ -224,15 +221,17 @@ public final class RealTrials<R> implements Trials {
   }
 
   /**
-   * Tries the smallest scenario with other fault groups, and returns the groups with which it also
-   * fails.
+   * Tries the smallest scenario with other fault groups, and returns the groups that also trigger
+   * the failure.
    */
   public List<String> findOtherTriggers() {
     return smallest.equals(recorded)
         ? List.of()
         : WeakerFaults.lagVariants(smallest.schedule()).stream()
             .filter(other ->
-                !repeat(withTrialTiming(other).schedule(), 2, 1, reserveNanos()).failed().isEmpty())
+                !repeat(withTrialTiming(other).schedule(), 2, 1, reservedNanos())
+                    .failed()
+                    .isEmpty())
             .map(Reduction::description)
             .toList();
   }
@@ -243,7 +242,7 @@ public final class RealTrials<R> implements Trials {
       return new Result<>(recorded, 0, 0);
     }
     RunSchedule smallestSchedule = smallest.schedule();
-    // A run ends at its failure, so a longer load costs nothing until the bug is fixed.
+    // A failing run stops early, so a longer load only slows down passing runs.
     RunSchedule finalSchedule =
         smallestSchedule.generatedLoad().isEmpty()
             ? smallestSchedule
@@ -258,27 +257,27 @@ public final class RealTrials<R> implements Trials {
             ? smallest
             : batch.failed().stream()
                 .map(CandidateBatches.Failed::run)
-                .min(Comparator.comparingLong(FailedRun::failedNanos))
+                .min(Comparator.comparingLong(FailedRun::failedAtNanos))
                 .orElse(smallest);
     // Passing runs take longest, so runs that the deadline cut off count as passed.
     return new Result<>(reportedRun, batch.started(), batch.failed().size());
   }
 
   /** The time to reserve for the last repeats; at most a third of the whole time. */
-  private long reserveNanos() {
+  private long reservedNanos() {
     return smallest.equals(recorded)
         ? 0
         : Math.min(deadline.budgetNanos() / 3, REPEATS * runs.failedRunNanos());
   }
 
   @Override
-  public boolean areCheap() {
+  public boolean areRunsCheap() {
     return false;
   }
 
   @Override
   public boolean isTimeUp() {
-    return deadline.remainingNanos() <= reserveNanos();
+    return deadline.remainingNanos() <= reservedNanos();
   }
 
   @Override

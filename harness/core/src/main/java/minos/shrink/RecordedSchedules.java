@@ -17,10 +17,10 @@ public final class RecordedSchedules {
   /**
    * Returns the schedule of a recorded run.
    *
-   * @param faults the faults with their chosen targets; each ends when its healing was requested in
-   *     the history
-   * @param retriesFinalReads whether final reads are retried until they succeed, as in the run;
-   *     otherwise each attempt becomes an ordinary operation
+   * @param faults the faults with their chosen targets; their end times are taken from the heal
+   *     requests in the history
+   * @param retriesFinalReads whether to retry final reads until they succeed; if false, each
+   *     recorded attempt becomes an ordinary operation
    */
   public static RunSchedule of(
       Test test, History history, List<FaultScript.Entry> faults, boolean retriesFinalReads) {
@@ -83,11 +83,11 @@ public final class RecordedSchedules {
    */
   private static FaultScript.Entry endingAtHealRequest(FaultScript.Entry fault, History history) {
     String healName = fault.fault().family().healOperation();
-    List<Op> healings =
+    List<Op> healOps =
         history.ops().stream().filter(op -> op.isByNemesis() && op.f().equals(healName)).toList();
-    for (int resultIndex = 1; resultIndex < healings.size(); resultIndex += 2) {
-      if (isEndOf(fault, healings.get(resultIndex))) {
-        long requestNanos = Math.max(fault.startNanos(), healings.get(resultIndex - 1).time());
+    for (int resultIndex = 1; resultIndex < healOps.size(); resultIndex += 2) {
+      if (isEndOf(fault, healOps.get(resultIndex))) {
+        long requestNanos = Math.max(fault.startNanos(), healOps.get(resultIndex - 1).time());
         return fault.withTimes(fault.startNanos(), OptionalLong.of(requestNanos));
       }
     }

@@ -16,13 +16,13 @@ import minos.history.Op;
 import minos.shrink.ExecutedOperations.Executed;
 
 /**
- * Creates smaller schedules from a failed run: first only the contradiction, then more and more of
- * its context. Creating them needs no runs, and the operations that the history points to are
- * usually enough to fail again.
+ * Builds smaller schedules around a failed run's contradiction: the operations that prove the
+ * violation. The first schedule has only these operations, which usually suffice. Later schedules
+ * add context. Building them takes no runs.
  */
 final class ReductionsToContradiction {
   private static final int SMALL_SCHEDULE_OPS = 10;
-  private static final long PAUSE_MAX_NANOS = 1_000_000_000;
+  private static final long GAP_MAX_NANOS = 1_000_000_000;
 
   /** Slack before the first operation, beyond the store's recorded startup time. */
   private static final long LEAD_NANOS = 100_000_000;
@@ -35,7 +35,6 @@ final class ReductionsToContradiction {
   private final List<FaultScript.Entry> faults;
   private final long firstSuccessNanos;
 
-  /** The keys of the contradiction. */
   private final Set<Object> contradictionKeys = new HashSet<>();
 
   private ReductionsToContradiction(FailedRun<?> run) {
@@ -50,7 +49,7 @@ final class ReductionsToContradiction {
             .filter(fault ->
                 fault.startNanos() <= endNanos
                     && fault.endNanos().orElse(Long.MAX_VALUE) >= firstStart)
-            .map(fault -> RunSchedule.endingBy(endNanos, fault))
+            .map(fault -> RunSchedule.clearEndIfAfter(endNanos, fault))
             .toList();
     startNanos =
         Math.min(
@@ -80,8 +79,7 @@ final class ReductionsToContradiction {
     List<Reduction> reductions = new ArrayList<>();
     RunSchedule minimal = contradictionPlus(operation -> false);
     reductions.add(
-        new Reduction(
-            "the contradiction, with short pauses", minimal.withPausesUpTo(PAUSE_MAX_NANOS)));
+        new Reduction("the contradiction, with short pauses", minimal.withGapsUpTo(GAP_MAX_NANOS)));
     reductions.add(new Reduction("the contradiction", minimal));
     reductions.add(
         new Reduction(
@@ -109,38 +107,40 @@ final class ReductionsToContradiction {
   }
 
   /**
-   * Returns a schedule that repeats the contradiction's operations after the last healing until
-   * they succeed, since the store may recover more slowly this time.
+   * Turns the contradiction's operations after the last heal into final reads. Final reads are
+   * retried, in case the store recovers more slowly this time.
    */
   private Optional<RunSchedule> afterHealing() {
     long lastStart = contradiction.stream().mapToLong(Executed::startNanos).max().orElse(0);
-    OptionalLong healed =
+    OptionalLong lastHealNanos =
         faults.stream()
             .flatMapToLong(fault -> fault.endNanos().stream())
             .filter(end -> end <= lastStart)
             .max();
-    if (healed.isEmpty() || contradiction.stream().anyMatch(Executed::isFinal)) {
+    if (lastHealNanos.isEmpty() || contradiction.stream().anyMatch(Executed::isFinal)) {
       return Optional.empty();
     }
     List<Executed> operations =
         contradiction.stream()
             .map(operation ->
-                operation.startNanos() >= healed.getAsLong() ? operation.asFinalRead() : operation)
+                operation.startNanos() >= lastHealNanos.getAsLong()
+                    ? operation.asFinalRead()
+                    : operation)
             .toList();
     List<FaultScript.Entry> unhealed =
         faults.stream()
             .map(it ->
-                it.endNanos().equals(healed)
+                it.endNanos().equals(lastHealNanos)
                     ? it.withTimes(it.startNanos(), OptionalLong.empty())
                     : it)
             .toList();
     RunSchedule reduced = executed.scheduleOf(operations).withFaults(unhealed);
-    return Optional.of(trimLeadTime(reduced).withPausesUpTo(PAUSE_MAX_NANOS));
+    return Optional.of(trimLeadTime(reduced).withGapsUpTo(GAP_MAX_NANOS));
   }
 
   /**
-   * Returns a schedule in which overlapping operations start at the same time. A race needs them to
-   * meet within milliseconds, which replaying the recorded times seldom achieves.
+   * Returns a schedule in which overlapping operations start together. A race needs millisecond
+   * precision, which a plain replay seldom achieves.
    */
   private RunSchedule withAlignedStarts() {
     Map<Long, Long> alignedStarts = new HashMap<>();
@@ -193,8 +193,8 @@ final class ReductionsToContradiction {
   }
 
   /**
-   * Adds to the contradiction, for each of its keys, the next transaction that reads it, since only
-   * later reads show the order of transactions.
+   * Adds the next transaction that reads each key of the contradiction. Only later reads reveal the
+   * order of transactions.
    */
   private RunSchedule withNextReads() {
     Set<Object> unreadKeys = new HashSet<>(contradictionKeys);
@@ -227,8 +227,8 @@ final class ReductionsToContradiction {
   }
 
   /**
-   * Returns a schedule with the contradiction, and with the matching operations and the faults of
-   * the same period.
+   * Returns a schedule with the contradiction, plus the faults and {@code alsoKeep} operations in
+   * its time span.
    */
   private RunSchedule contradictionPlus(Predicate<Executed> alsoKeep) {
     return contradictionPlus(alsoKeep, endNanos);

@@ -32,17 +32,15 @@ import minos.run.Test;
 /**
  * The inputs of a run that shrinking can reduce: operations, faults, lost messages and the seed.
  *
- * @param ops invocations, ordered by time; the process is the client's number
+ * @param ops invocations, ordered by time; {@code process} holds the client number
  * @param finalReads reads after all faults are healed
- * @param faults ordered by start time; in a scenario, the likeliest cause first
- * @param nodeCount number of nodes
- * @param firstNode number in the name of the first node
- * @param clientCount number of clients
+ * @param faults ordered by start time; with a generated load, the likeliest cause first
+ * @param firstNode the first node's number, such as 1 for n1
  * @param seed random seed for everything else
- * @param messageFaults messages that are lost, duplicated or late, if Minos simulates the network
- *     and all others arrive once and in order; empty if the network is random
- * @param generatedLoad how long the workload generates operations in place of {@code ops}, while
- *     the faults repeat
+ * @param messageFaults the messages that the simulated network loses, duplicates or delays. All
+ *     other messages arrive once and in order. Absent if the network is random
+ * @param generatedLoad if present, the workload generates operations for this long, replacing
+ *     {@code ops}, and the faults repeat
  */
 public record RunSchedule(
     List<Op> ops,
@@ -54,7 +52,7 @@ public record RunSchedule(
     long seed,
     Optional<List<Mishap>> messageFaults,
     Optional<Duration> generatedLoad) {
-  /** Time for pending operations to end, after everything else. */
+  /** Time for pending operations to finish after the last event. */
   private static final long DRAIN_NANOS = 5_000_000_000L;
 
   /** Orders by the number of operations, then faults, message faults, nodes and clients. */
@@ -82,7 +80,7 @@ public record RunSchedule(
   /** Creates a test that executes this schedule, with all other settings from the given test. */
   public Test toTest(Test baseTest) {
     ClientPlan baseClients = baseTest.clients();
-    ClientPlan generating =
+    ClientPlan clientPlan =
         new ClientPlan(
                 baseClients.workload(), clientCount, baseClients.rate(), baseClients.keyCount())
             .withIsolation(baseClients.isolation())
@@ -99,8 +97,8 @@ public record RunSchedule(
                         .or(() -> baseLatency)))
         .with(
             generatedLoad.isPresent()
-                ? generating
-                : generating.withOps(new OpScript(ops, finalReads)))
+                ? clientPlan
+                : clientPlan.withOps(new OpScript(ops, finalReads)))
         .with(baseTest.faults().withScript(script(generatedLoad.isPresent())))
         .withTime(generatedLoad.orElse(Duration.ofMillis((endNanos() + DRAIN_NANOS) / 1_000_000)))
         .withSeed(seed)
@@ -196,8 +194,8 @@ public record RunSchedule(
   }
 
   /**
-   * Whether a run of this schedule can distinguish the finding from others: without a final read of
-   * its key, a stale read looks like a lost write.
+   * Whether this schedule can identify the finding. Without a final read of the key, a stale read
+   * looks like a lost write.
    */
   public boolean canDistinguish(Finding finding) {
     return generatedLoad.isPresent()
@@ -232,7 +230,7 @@ public record RunSchedule(
         generatedLoad);
   }
 
-  RunSchedule withSeed(long other) {
+  RunSchedule withSeed(long newSeed) {
     return new RunSchedule(
         ops,
         finalReads,
@@ -240,7 +238,7 @@ public record RunSchedule(
         nodeCount,
         firstNode,
         clientCount,
-        other,
+        newSeed,
         messageFaults,
         generatedLoad);
   }
@@ -277,17 +275,17 @@ public record RunSchedule(
         : this;
   }
 
-  RunSchedule withClients(int number) {
+  RunSchedule withClients(int count) {
     return new RunSchedule(
-        ops, finalReads, faults, nodeCount, firstNode, number, seed, messageFaults, generatedLoad);
+        ops, finalReads, faults, nodeCount, firstNode, count, seed, messageFaults, generatedLoad);
   }
 
-  RunSchedule withNodes(int remaining, List<FaultScript.Entry> faultsLeft) {
+  RunSchedule withNodes(int count, List<FaultScript.Entry> faultsLeft) {
     return new RunSchedule(
         ops,
         finalReads,
         faultsLeft,
-        remaining,
+        count,
         firstNode,
         clientCount,
         seed,
@@ -307,12 +305,12 @@ public record RunSchedule(
         .withFaults(
             faults.stream()
                 .filter(fault -> fault.startNanos() <= nanos)
-                .map(fault -> endingBy(nanos, fault))
+                .map(fault -> clearEndIfAfter(nanos, fault))
                 .toList());
   }
 
-  /** A fault that outlasts this time is healed at the end of the run. */
-  static FaultScript.Entry endingBy(long nanos, FaultScript.Entry fault) {
+  /** If the fault outlasts the given time, clears its end so that it heals when the run ends. */
+  static FaultScript.Entry clearEndIfAfter(long nanos, FaultScript.Entry fault) {
     return fault.endNanos().orElse(Long.MAX_VALUE) <= nanos
         ? fault
         : fault.withTimes(fault.startNanos(), OptionalLong.empty());
@@ -328,30 +326,30 @@ public record RunSchedule(
     return finalReads.isEmpty() && generatedLoad.isEmpty() ? truncatedAt(last) : this;
   }
 
-  /** A copy in which everything after a moment happens earlier. */
+  /** A copy with all events after the given time shifted earlier. */
   RunSchedule movedEarlier(long after, long shiftNanos) {
     return mapTimes(time -> time > after ? time - shiftNanos : time);
   }
 
-  /** Caps all pauses at the given length, except for the time before the first event. */
-  RunSchedule withPausesUpTo(long pauseMaxNanos) {
+  /** Caps the gaps between events. The time before the first event is unchanged. */
+  RunSchedule withGapsUpTo(long gapMaxNanos) {
     NavigableMap<Long, Long> shiftByTime = new TreeMap<>();
     long removed = 0;
     long previous = sortedEventTimes().stream().findFirst().orElse(0L);
     for (long moment : sortedEventTimes()) {
-      removed += Math.max(0, moment - previous - pauseMaxNanos);
+      removed += Math.max(0, moment - previous - gapMaxNanos);
       shiftByTime.put(moment, removed);
       previous = moment;
     }
     return mapTimes(time -> time - Objects.requireNonNull(shiftByTime.get(time)));
   }
 
-  RunSchedule mapTimes(LongUnaryOperator time) {
+  RunSchedule mapTimes(LongUnaryOperator mapper) {
     return withOps(
             ops.stream()
-                .map(op -> reschedule(op, time.applyAsLong(op.time()), op.process()))
+                .map(op -> reschedule(op, mapper.applyAsLong(op.time()), op.process()))
                 .toList())
-        .withFaults(faults.stream().map(fault -> fault.mapTimes(time)).toList());
+        .withFaults(faults.stream().map(fault -> fault.mapTimes(mapper)).toList());
   }
 
   /** A copy in which one client also performs the operations of another; removes idle clients. */

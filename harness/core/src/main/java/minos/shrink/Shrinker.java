@@ -14,9 +14,11 @@ import minos.fault.Fault;
 import minos.fault.schedule.FaultScript;
 
 /**
- * Reduces a schedule as long as it still fails: first to the likely causes, then to fewer faults,
- * operations, nodes and clients, and less time. Every change also changes random choices, so in the
- * simulation candidates are tried with several seeds: one at first, more when nothing else helps.
+ * Reduces a schedule as long as it still fails. It starts with the likely causes, then cuts faults,
+ * operations, nodes, clients and time.
+ *
+ * <p>Any change also alters the run's random choices. So a simulated candidate gets one seed at
+ * first, and more seeds once shrinking stalls.
  */
 public final class Shrinker {
   private static final int SEEDS_GROWTH_FACTOR = 4;
@@ -27,13 +29,13 @@ public final class Shrinker {
   /** A large reduction is worth more tries. */
   private static final int LARGE_REDUCTION_SEEDS = 6;
 
-  /** Shorter pauses are kept: shrinking them would not clarify the result. */
+  /** Shorter gaps are kept: shrinking them would not clarify the result. */
   private static final long GAP_MIN_NANOS = 50_000_000;
 
   private static final long REAL_GAP_MIN_NANOS = 1_000_000_000;
   private static final int NODES_MIN = 1;
 
-  /** The maximum number of candidates that a low-gain step tries with real runs. */
+  /** Limits the candidates per minor step, such as merging clients, in real runs. */
   private static final int REAL_CANDIDATES_MAX = 3;
 
   private final Trials trials;
@@ -77,8 +79,8 @@ public final class Shrinker {
   }
 
   /**
-   * Disables replacing kills with pauses. In a suite, a pause could trigger a known bug, which
-   * would be confused with the new bug.
+   * Never replaces kills with pauses. In a suite, a pause could trigger a known bug and mask the
+   * new bug.
    */
   public Shrinker withoutNewPauses() {
     triesPauses = false;
@@ -87,10 +89,10 @@ public final class Shrinker {
 
   /** Returns the smallest schedule that was found. */
   public RunSchedule run() {
-    if (!trials.areCheap() && !hasMinimalGroups) {
+    if (!trials.areRunsCheap() && !hasMinimalGroups) {
       reduceFaultGroups();
     }
-    for (; seedCount <= (trials.areCheap() ? SEEDS_MAX : 1); seedCount *= SEEDS_GROWTH_FACTOR) {
+    for (; seedCount <= (trials.areRunsCheap() ? SEEDS_MAX : 1); seedCount *= SEEDS_GROWTH_FACTOR) {
       RunSchedule before;
       do {
         before = current;
@@ -100,10 +102,7 @@ public final class Shrinker {
     return current;
   }
 
-  /**
-   * Whether there was time to confirm that the schedule does not fail with fewer or weaker fault
-   * groups.
-   */
+  /** Whether minimizing the fault groups finished before the deadline. */
   public boolean hasMinimalGroups() {
     return hasMinimalGroups || current.faults().isEmpty();
   }
@@ -113,14 +112,14 @@ public final class Shrinker {
    * kind of bug.
    */
   public void reduceFaultGroups() {
-    // A whole real run is too long to be repeated with every small change.
+    // Start with the likely causes: a full real run is too slow to repeat for each change.
     boolean hasFailed = false;
     while (!hasFailed && !trials.isTimeUp()) {
       hasFailed = tryReductions(trials.likelyCauses(), seedCount).isPresent();
     }
-    boolean isSmaller = true;
-    while (isSmaller) {
-      isSmaller = tryReductions(WeakerFaults.groupReductions(current), seedCount).isPresent();
+    boolean madeProgress = true;
+    while (madeProgress) {
+      madeProgress = tryReductions(WeakerFaults.groupReductions(current), seedCount).isPresent();
     }
     hasMinimalGroups = !trials.isTimeUp();
   }
@@ -131,7 +130,7 @@ public final class Shrinker {
   }
 
   private void runPasses() {
-    if (trials.areCheap()) {
+    if (trials.areRunsCheap()) {
       truncateEnd();
       reduceToOneKey();
       reduce("final reads", current.finalReads(), RunSchedule::withFinalReads);
@@ -156,7 +155,7 @@ public final class Shrinker {
       trySchedules("clients", List.of(current.withoutIdleClients()));
     }
     reduceRepeatedly("clients", Shrinker::withFewerClients);
-    reduceRepeatedly("pauses", this::withShorterPauses);
+    reduceRepeatedly("pauses", this::withShorterGaps);
   }
 
   /** Removes as many elements of one of the schedule's lists as possible. */
@@ -170,10 +169,10 @@ public final class Shrinker {
                 parts.stream().map(part -> replaceList.apply(current, part)).toList()));
   }
 
-  /** A scenario that fails ends much sooner, so small and large removals are tried concurrently. */
+  /** Tries small and large removals concurrently, since a failing run finishes much sooner. */
   private void reduceScenarioFaults() {
-    boolean isSmaller = true;
-    while (isSmaller && !current.faults().isEmpty()) {
+    boolean madeProgress = true;
+    while (madeProgress && !current.faults().isEmpty()) {
       List<FaultScript.Entry> all = current.faults();
       List<RunSchedule> candidates =
           IntStream.of(2, 4, all.size())
@@ -182,17 +181,17 @@ public final class Shrinker {
               .distinct()
               .map(current::withFaults)
               .toList();
-      isSmaller = trySchedules("faults", candidates).isPresent();
+      madeProgress = trySchedules("faults", candidates).isPresent();
     }
   }
 
-  /** Applies small reductions for as long as one of them still fails. */
+  /** Applies small reductions until no candidate fails. */
   private void reduceRepeatedly(
       String description, Function<RunSchedule, Stream<RunSchedule>> steps) {
-    long candidatesMax = trials.areCheap() ? Long.MAX_VALUE : REAL_CANDIDATES_MAX;
-    boolean isSmaller = true;
-    while (isSmaller) {
-      isSmaller =
+    long candidatesMax = trials.areRunsCheap() ? Long.MAX_VALUE : REAL_CANDIDATES_MAX;
+    boolean madeProgress = true;
+    while (madeProgress) {
+      madeProgress =
           trySchedules(description, steps.apply(current).limit(candidatesMax).toList()).isPresent();
     }
   }
@@ -208,18 +207,18 @@ public final class Shrinker {
   }
 
   /**
-   * Targets the leader instead of a named node, which tells the reader more and does not depend on
-   * who wins an election.
+   * Targets the leader instead of a named node. The result is more informative, and works whoever
+   * wins the election.
    */
   private void retargetAtLeader() {
-    for (int number = 0; number < current.faults().size(); number++) {
-      FaultScript.Entry entry = current.faults().get(number);
+    for (int index = 0; index < current.faults().size(); index++) {
+      FaultScript.Entry entry = current.faults().get(index);
       Optional<Fault> leaderVariant = entry.fault().type().findVariant("leader");
       if (entry.fault() instanceof Fault.Resolved
           && entry.leader().isEmpty()
           && leaderVariant.isPresent()) {
         List<FaultScript.Entry> changed = new ArrayList<>(current.faults());
-        changed.set(number, entry.with(leaderVariant.get()));
+        changed.set(index, entry.with(leaderVariant.get()));
         trySchedules("leader targets", List.of(current.withFaults(changed)));
       }
     }
@@ -262,7 +261,7 @@ public final class Shrinker {
           .forEach(other -> removals.add(List.of(node, other)));
     }
     names.forEach(node -> removals.add(List.of(node)));
-    return (trials.areCheap() ? removals : likelyRemovals(removals))
+    return (trials.areRunsCheap() ? removals : likelyRemovals(removals))
         .stream().map(removed -> new NodeRemoval(names, removed).applyTo(schedule));
   }
 
@@ -288,11 +287,11 @@ public final class Shrinker {
                 .map(other -> schedule.mergingClients(client, other)));
   }
 
-  /** Shortens pauses, the longest first, to a tenth or else to half. */
-  private Stream<RunSchedule> withShorterPauses(RunSchedule schedule) {
+  /** Shortens the gaps between events, longest first. Tries a tenth of each gap, then half. */
+  private Stream<RunSchedule> withShorterGaps(RunSchedule schedule) {
     List<Long> moments = new ArrayList<>(schedule.sortedEventTimes());
     moments.addFirst(0L);
-    long gapMin = trials.areCheap() ? GAP_MIN_NANOS : REAL_GAP_MIN_NANOS;
+    long gapMin = trials.areRunsCheap() ? GAP_MIN_NANOS : REAL_GAP_MIN_NANOS;
     return IntStream.range(0, moments.size() - 1)
         .filter(i -> moments.get(i + 1) - moments.get(i) > gapMin)
         .boxed()
@@ -300,10 +299,10 @@ public final class Shrinker {
         .flatMap(i -> shortenGap(schedule, moments.get(i), moments.get(i + 1)));
   }
 
-  private static Stream<RunSchedule> shortenGap(RunSchedule schedule, long begin, long end) {
-    long gap = end - begin;
+  private static Stream<RunSchedule> shortenGap(RunSchedule schedule, long start, long end) {
+    long gap = end - start;
     return Stream.of(
-        schedule.movedEarlier(begin, gap - gap / 10), schedule.movedEarlier(begin, gap / 2));
+        schedule.movedEarlier(start, gap - gap / 10), schedule.movedEarlier(start, gap / 2));
   }
 
   private OptionalInt trySchedules(String description, List<RunSchedule> candidates) {

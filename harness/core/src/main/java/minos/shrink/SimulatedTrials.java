@@ -57,7 +57,7 @@ public final class SimulatedTrials implements Trials {
   }
 
   @Override
-  public boolean areCheap() {
+  public boolean areRunsCheap() {
     return true;
   }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out which schedules fail as the recorded run did: in the simulation, or with real programs.
+ * Tests which schedules reproduce the recorded failure, in the simulation or with real programs.
  */
 public interface Trials {
   /**
@@ -29,7 +29,7 @@ public interface Trials {
    * Whether a run takes only milliseconds, so that small gains and thousands of candidates are
    * worth a try.
    */
-  boolean areCheap();
+  boolean areRunsCheap();
 
   boolean isTimeUp();
 

@@ -111,8 +111,9 @@ public final class WeakerFaults {
   }
 
   /**
-   * If a scenario only makes nodes lag, returns a variant for each other, not yet implied cause of
-   * lag, labelled with its fault group. Partitions, pauses and kills can all expose stale state.
+   * Swaps the fault that makes nodes lag: partitions, pauses and kills can all expose stale state.
+   * Applies only if the schedule uses just one of these groups. Skips stronger groups, and labels
+   * each variant with its group.
    */
   static List<Reduction> lagVariants(RunSchedule schedule) {
     List<FaultType> others =
@@ -145,8 +146,10 @@ public final class WeakerFaults {
   }
 
   private static List<FaultScript.Entry> select(
-      List<FaultScript.Entry> faults, Predicate<String> group) {
-    return faults.stream().filter(it -> group.test(FaultGroups.of(it.fault().type()))).toList();
+      List<FaultScript.Entry> faults, Predicate<String> groupFilter) {
+    return faults.stream()
+        .filter(it -> groupFilter.test(FaultGroups.of(it.fault().type())))
+        .toList();
   }
 
   /** Returns a variant of the schedule for each replacement that changes it. */

@@ -9,8 +9,8 @@ public sealed interface Attempt<T> {
   record Failed<T>(Exception cause) implements Attempt<T> {}
 
   /**
-   * Does the work and returns its value or exception. Errors are wrapped and returned, too, because
-   * the event loop would wait forever for work without a result.
+   * Runs the work and returns its value or exception. Also catches {@link Error}, or the event loop
+   * would wait forever for the result.
    */
   static <T> Attempt<T> at(Callable<T> work) {
     try {

@@ -3,7 +3,7 @@ package minos.time;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 
-/** Measures the CPU time of work, whatever else runs on the machine. */
+/** Measures CPU time, which is independent of other load on the machine. */
 public final class CpuTime {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 

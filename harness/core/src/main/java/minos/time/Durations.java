@@ -72,7 +72,7 @@ public final class Durations {
     if (nanos < 1_000) {
       return nanos + " ns";
     }
-    if (nanos < 999_500) { // from here on it would be rounded to 1000 µs
+    if (nanos < 999_500) { // larger values would round to 1000 µs
       return threeDigits(nanos, 1_000) + " µs";
     }
     if (nanos < 999_500_000) {

@@ -30,8 +30,8 @@ public final class Polling {
   }
 
   /**
-   * Like {@link #until(Duration, Condition)}, but backs off to two polls per second: for conditions
-   * that send a request, which would flood the log of a slowly starting server.
+   * Like {@link #until(Duration, Condition)}, but backs off to two polls per second. Use it if each
+   * poll sends a request, to avoid flooding a starting server's log.
    */
   public static <E extends Exception> boolean untilAnswered(Duration limit, Condition<E> condition)
       throws E {

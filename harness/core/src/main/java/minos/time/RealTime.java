@@ -16,7 +16,7 @@ public final class RealTime implements Time {
   /** Guarded by the lock. */
   private final TimerQueue timers = new TimerQueue();
 
-  /** Guarded by the lock: whether the loop must be woken for a new first task. */
+  /** Whether the loop is waiting, so an earlier task must wake it. Guarded by the lock. */
   private boolean asleep;
 
   @Override
@@ -28,7 +28,7 @@ public final class RealTime implements Time {
   public Timer after(long delayNanos, Runnable task) {
     lock.lock();
     try {
-      // Read the clock under the lock, or two tasks without delay could change their order.
+      // Read the clock under the lock, or two zero-delay tasks could be reordered.
       TimerQueue.Entry entry = timers.add(nanos(), delayNanos, task);
       if (asleep && timers.first() == entry) {
         asleep = false;
@@ -89,7 +89,7 @@ public final class RealTime implements Time {
     }
   }
 
-  /** {@link System#nanoTime}, whose origin the whole process shares. */
+  /** Returns {@link System#nanoTime}, which is comparable across the whole process. */
   public static long systemNanos() {
     return System.nanoTime();
   }

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tasks ordered by due time and then by insertion. Not thread-safe.
  *
- * <p>Most timers of a run are timeouts that are cancelled long before they are due. They are
- * removed once they are the majority; otherwise a busy run would hold seconds of dead timers.
+ * <p>Most timers are timeouts that are cancelled long before they are due. The queue purges
+ * cancelled timers once they exceed half its size, so they do not pile up in a busy run.
  */
 final class TimerQueue {
   private static final int SWEEP_THRESHOLD = 1024;
 
   private final PriorityQueue<Entry> queue = new PriorityQueue<>();
-  private long nextOrder;
+  private long nextSequence;
   private int cancelled;
 
   /**
@@ -25,7 +25,7 @@ final class TimerQueue {
   Entry add(long now, long delayNanos, Runnable task) {
     long delay = Math.max(0, delayNanos);
     long dueNanos = delay > Long.MAX_VALUE - now ? Long.MAX_VALUE : now + delay;
-    Entry entry = new Entry(dueNanos, nextOrder++, task);
+    Entry entry = new Entry(dueNanos, nextSequence++, task);
     queue.add(entry);
     return entry;
   }
@@ -66,20 +66,20 @@ final class TimerQueue {
   static final class Entry implements Comparable<Entry> {
     final long dueNanos;
     final Runnable task;
-    private final long order;
+    private final long sequence;
     private boolean cancelled;
     private boolean removed;
 
-    private Entry(long dueNanos, long order, Runnable task) {
+    private Entry(long dueNanos, long sequence, Runnable task) {
       this.dueNanos = dueNanos;
-      this.order = order;
+      this.sequence = sequence;
       this.task = task;
     }
 
     @Override
     public int compareTo(Entry other) {
       return dueNanos == other.dueNanos
-          ? Long.compare(order, other.order)
+          ? Long.compare(sequence, other.sequence)
           : Long.compare(dueNanos, other.dueNanos);
     }
   }

@@ -24,7 +24,7 @@ public record NotTested(
 
   /** How much the omission weakens a passing verdict, the most important first. */
   public enum Importance {
-    /** The user described the item, or a pass is meaningless without it: the verdict is unknown. */
+    /** The verdict is unknown: the user configured the item, or a pass means nothing without it. */
     REQUIRED,
     /** Many bugs appear only if the item is tested. */
     HIGH,
@@ -54,7 +54,7 @@ public record NotTested(
     return importance == Importance.REQUIRED;
   }
 
-  /** A copy that makes the run unknown. */
+  /** A copy that makes the verdict unknown. */
   public NotTested asRequired() {
     return new NotTested(kind, Importance.REQUIRED, subject, reason, remedy);
   }

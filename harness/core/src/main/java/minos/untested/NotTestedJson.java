@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 
-/** Reads and writes the field {@code notTested} of the files of runs and suites. */
+/** Reads and writes the {@code notTested} field in run and suite files. */
 public final class NotTestedJson {
   private static final String FIELD = "notTested";
 

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Formats what was not tested as text. */
+/** Formats {@link NotTested} entries for reports. */
 public final class NotTestedText {
   private static final int LINES_MAX = 9;
   private static final int TOP_CAUSES = 3;
@@ -41,7 +41,7 @@ public final class NotTestedText {
   /**
    * A line for each of the top three causes, plus a count of the other entries.
    *
-   * @param entries the most important first
+   * @param entries sorted by importance
    * @param file the file that lists the rest
    */
   public static List<String> topCauses(List<NotTested> entries, String file) {

@@ -87,7 +87,7 @@ public final class CheckCommand implements Callable<Integer> {
   private boolean explain;
 
   @Mixin private HistoryFieldsOption fields = new HistoryFieldsOption();
-  @Mixin private FollowOption follow = new FollowOption();
+  @Mixin private FollowOption followOption = new FollowOption();
 
   @Mixin private WitnessOption witness = new WitnessOption();
 
@@ -112,8 +112,8 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /**
-   * Creates the command if the arguments are only files, optionally followed by a model program;
-   * empty if they need picocli.
+   * Fast path that avoids picocli. Handles {@code FILE... [--model-program COMMAND]}, and returns
+   * empty for other arguments.
    */
   public static Optional<CheckCommand> withoutParser(
       Console console, InstalledExtensions extensions, List<String> args) {
@@ -141,11 +141,11 @@ public final class CheckCommand implements Callable<Integer> {
     options.validate();
     boolean usesDefaultFields = fields.names().customNames().isEmpty();
     List<CheckInput> inputs = inputs();
-    if (follow.isSet()) {
+    if (followOption.isSet()) {
       if (!usesDefaultFields) {
         throw new BadArguments("--follow reads the usual fields only; drop --fields");
       }
-      return follow(inputs);
+      return checkStream(inputs);
     }
     boolean usesKnossos = options.usesKnossos();
     if (witness.isSet() && (usesKnossos || inputs.size() != 1)) {
@@ -165,7 +165,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private int follow(List<CheckInput> inputs) throws BadArguments, FileAccessException {
+  private int checkStream(List<CheckInput> inputs) throws BadArguments, FileAccessException {
     if (!inputs.equals(List.of(new CheckInput.StandardInput()))
         || lenient
         || explain
@@ -175,10 +175,10 @@ public final class CheckCommand implements Callable<Integer> {
           "--follow reads standard input only: name - as the only FILE, and drop --lenient,"
               + " --explain, --witness and --html");
     }
-    CheckOptions.StreamModel streamModel = options.checkerForStream();
+    CheckOptions.StreamModel streamModel = options.streamModel();
     try {
       FollowOption.Outcome outcome =
-          follow.follow(System.in, streamModel.model(), options.limits());
+          followOption.checkStream(System.in, streamModel.modelName(), options.limits());
       CheckResultPrinter printer = printer(true);
       printer.warn(outcome.warnings());
       return printer.print(
@@ -199,12 +199,12 @@ public final class CheckCommand implements Callable<Integer> {
     return new CheckResultPrinter(console, json, explain, htmlFile, isSingleHistory);
   }
 
-  private int check(List<CheckInput> inputs, HistoryChecker checkers) throws BadArguments {
+  private int check(List<CheckInput> inputs, HistoryChecker checker) throws BadArguments {
     HistoryLoader loader =
         new HistoryLoader(
-            lenient, fields.names().forCustomModel(checkers.options().hasCustomModel()));
+            lenient, fields.names().forCustomModel(checker.options().hasCustomModel()));
     CheckResultPrinter printer = printer(inputs.size() == 1);
-    InputCheck inputCheck = new InputCheck(extensions, results, loader, checkers, witness, printer);
+    InputCheck inputCheck = new InputCheck(extensions, results, loader, checker, witness, printer);
     List<Integer> codes = new ArrayList<>();
     boolean checkersDisagree = false;
     for (CheckInput input : inputs) {

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param json whether to print JSON instead of text
  * @param explain whether to explain violations step by step
- * @param htmlFile the HTML file for the contradiction and the operations; null for none
- * @param isSingleHistory whether there is only one history, so that details are printed
+ * @param htmlFile where to write the HTML report; null for none
+ * @param isSingleHistory whether there is only one history; only then are details printed
  */
 record CheckResultPrinter(
     Console console,
@@ -77,7 +77,7 @@ record CheckResultPrinter(
               : "");
     }
     if (htmlFile != null && columns.isPresent()) {
-      String html = HistoryReport.of(summary, columns.get()).page();
+      String html = HistoryReport.of(summary, columns.get()).toHtml();
       FileAccessException.writeUserFileOrThrow(htmlFile, file -> Files.writeString(file, html));
       console.complain(htmlFile + ": page for a browser");
     }
@@ -116,9 +116,7 @@ record CheckResultPrinter(
     return ExitCode.FAILED;
   }
 
-  /**
-   * Whether the output has more than the verdict line, so that explanations are worth computing.
-   */
+  /** Whether more than the verdict line is printed. If not, explanations need not be computed. */
   boolean showsDetails() {
     return isSingleHistory || json;
   }

@@ -41,7 +41,7 @@ final class FollowOption {
   }
 
   /** Checks the stream until the first violation, or to its end. */
-  Outcome follow(InputStream in, Model<?> model, Limits limits)
+  Outcome checkStream(InputStream in, Model<?> model, Limits limits)
       throws IOException, MalformedHistoryException {
     RealTime clock = new RealTime();
     long startNanos = clock.nanos();
@@ -62,7 +62,7 @@ final class FollowOption {
     Verdict verdict =
         firstViolation
             .map(violation -> Verdicts.invalid("linearizable", violation.reason()))
-            .orElseGet(checker::close);
+            .orElseGet(checker::finish);
     SuccessRate successes = new SuccessRate(counts(typeCounts), firstErrors);
     Counts total = successes.total();
     return new Outcome(
@@ -82,9 +82,7 @@ final class FollowOption {
     }
   }
 
-  /**
-   * Counts the operations by name; those that neither succeeded nor failed count as indeterminate.
-   */
+  /** Counts outcomes per operation name. Anything but ok or fail counts as indeterminate. */
   private static Map<String, Counts> counts(Map<String, Map<Op.Type, Long>> typeCounts) {
     Map<String, Counts> counts = new TreeMap<>();
     typeCounts.forEach((f, types) -> {

@@ -36,12 +36,12 @@ import minos.run.RunChecker;
 import minos.run.TimedCheck;
 import minos.run.Workload;
 
-/** Checks one input of {@code minos check}, a recorded history or a run, and prints the verdict. */
+/** Checks one input of {@code minos check} (a history or a run) and prints the verdict. */
 record InputCheck(
     InstalledExtensions extensions,
     ResultsOption results,
     HistoryLoader loader,
-    HistoryChecker checkers,
+    HistoryChecker historyChecker,
     WitnessOption witness,
     CheckResultPrinter printer) {
 
@@ -72,19 +72,20 @@ record InputCheck(
     Columns columns = loaded.columns();
     RecordedHistory history = new RecordedHistory(columns, loaded.omissions());
     requireValues(name, history);
-    UnusedInput.unusedFieldsWarning(columns, loader.names())
+    UnusedInput.unusedFieldsWarning(columns, loader.fieldNames())
         .ifPresent(warning -> warn(name, Stream.of(warning)));
     JepsenTest jepsenTest =
         input instanceof CheckInput.HistoryFile recorded
             ? JepsenTest.readNextTo(recorded.file())
             : JepsenTest.NONE;
-    List<ChosenChecker> choices = checkers.options().checkersForHistory(name, columns, jepsenTest);
+    List<ChosenChecker> choices =
+        historyChecker.options().checkersForHistory(name, columns, jepsenTest);
     if (!printer.showsDetails()) {
       choices = choices.stream().map(ChosenChecker::brief).toList();
     }
-    HistoryChecker.Checks checks = new HistoryChecker.Checks(checkers, name, columns);
+    HistoryChecker.Checks checks = new HistoryChecker.Checks(historyChecker, name, columns);
     AmbiguousModelCheck.Result decision =
-        history.check(choices, checkers.options().needsCompletions(), checks);
+        history.check(choices, historyChecker.options().needsCompletions(), checks);
     if (decision.isDecided()) {
       writeWitness(columns, decision.choice().checker(), checks.firstVerdict());
     } else if (witness.isSet()) {
@@ -104,7 +105,7 @@ record InputCheck(
 
   private void requireValues(String name, RecordedHistory history) throws BadArguments {
     try {
-      if (!checkers.options().hasCustomModel()) {
+      if (!historyChecker.options().hasCustomModel()) {
         history.requireValues();
       }
     } catch (UncheckableHistoryException e) {
@@ -116,7 +117,7 @@ record InputCheck(
   private CheckResult withHints(
       CheckResult result, ChosenChecker choice, Columns columns, JepsenTest test) {
     return printer.showsDetails()
-        ? new ViolationHints(columns, choice, test, checkers.options().limits()).addTo(result)
+        ? new ViolationHints(columns, choice, test, historyChecker.options().limits()).addTo(result)
         : result;
   }
 
@@ -131,11 +132,11 @@ record InputCheck(
     Workload workload = extensions.workload(info.test());
     Checker runChecker = RunChecker.of(workload, info.test().workloadOptions());
     boolean isCustomModel =
-        checkers.options().overridesRun()
-            ? checkers.options().hasCustomModel()
+        historyChecker.options().overridesRun()
+            ? historyChecker.options().hasCustomModel()
             : RunChecker.hasCustomModel(runChecker);
     LoadedHistory loaded =
-        new HistoryLoader(loader.lenient(), loader.names().forCustomModel(isCustomModel))
+        new HistoryLoader(loader.lenient(), loader.fieldNames().forCustomModel(isCustomModel))
             .load(folder.historyFile());
     Columns columns = loaded.columns();
     printer.warn(loaded.warnings());
@@ -146,16 +147,16 @@ record InputCheck(
             new AssumedModel(workload.name(), null, AssumedModel.Source.RUN),
             Headline.property(runChecker.name()));
     CheckResult checkResult;
-    if (checkers.options().overridesRun() || checkers.options().usesKnossos()) {
-      HistoryChecker.Checks checks = new HistoryChecker.Checks(checkers, name, columns);
+    if (historyChecker.options().overridesRun() || historyChecker.options().usesKnossos()) {
+      HistoryChecker.Checks checks = new HistoryChecker.Checks(historyChecker, name, columns);
       AmbiguousModelCheck.Result decision =
           AmbiguousModelCheck.check(
-              checks, columns, checkers.options().checkersForRun(name, columns, runChecker));
+              checks, columns, historyChecker.options().checkersForRun(name, columns, runChecker));
       choice = decision.choice();
       checkResult =
           withHints(checks.resultWith(decision.verdict()), choice, columns, JepsenTest.NONE);
     } else {
-      checkResult = checkers.checkWithMinos(columns, choice.checker());
+      checkResult = historyChecker.checkWithMinos(columns, choice.checker());
     }
     writeWitness(columns, choice.checker(), checkResult.verdict());
     Outcome runOutcome =
@@ -168,7 +169,7 @@ record InputCheck(
         checkResult
             .mapVerdict(verdict ->
                 HistoryTrustCheck.checkSkippedLines(
-                    loaded.omissions(), verdict, checkers.options().needsCompletions()))
+                    loaded.omissions(), verdict, historyChecker.options().needsCompletions()))
             .mapVerdict(verdict -> runOutcome.withHistory(verdict, List.of()).verdict());
     return printer.print(
         name,
@@ -183,7 +184,7 @@ record InputCheck(
       throws BadArguments, FileAccessException {
     if (witness.isSet()) {
       witness
-          .write(columns, checker, verdict, new TimedCheck(checkers.options().limits()))
+          .write(columns, checker, verdict, new TimedCheck(historyChecker.options().limits()))
           .forEach(printer.console()::complain);
     }
   }

@@ -10,10 +10,11 @@ import minos.model.KeyValue;
 import minos.model.Model;
 
 /**
- * Checks operations as they arrive, with the same result as a check of the whole history. Only the
- * whole history shows whether keys initially hold the empty string (see {@link
- * minos.recorded.infer.ModelInference#startsWithEmptyString}), so a key-value stream is checked
- * under both assumptions until that is known.
+ * Checks operations as they arrive, with the same result as a check of the whole history.
+ *
+ * <p>Keys may start as nil or as the empty string (see {@link
+ * minos.recorded.infer.ModelInference#startsWithEmptyString}). So a key-value stream is checked
+ * under both assumptions until the history settles the question.
  */
 final class StreamChecker {
   private static final Set<String> READS = Set.of("get", "read");
@@ -57,7 +58,7 @@ final class StreamChecker {
   }
 
   /** Ends the stream and returns the verdict. */
-  Verdict close() {
+  Verdict finish() {
     return emptyStringMonitor.filter(any -> hasReadEmptyString).orElse(mainMonitor).close();
   }
 }

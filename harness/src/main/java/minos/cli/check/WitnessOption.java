@@ -48,8 +48,8 @@ final class WitnessOption {
               .formatted(checker.name()));
     }
     List<String> messages = new ArrayList<>();
-    long operations = 0;
-    int objects = 0;
+    long operationCount = 0;
+    int objectCount = 0;
     try (WitnessWriter out = new WitnessWriter(Objects.requireNonNull(file), columns)) {
       for (int object = 0; object < columns.keys(); object++) {
         Validity validity = verdict.parts().get(object).validity();
@@ -59,20 +59,20 @@ final class WitnessOption {
                 : Optional.empty();
         if (witness.isPresent()) {
           out.add(witness.get());
-          operations += witness.get().order().length;
-          objects++;
+          operationCount += witness.get().order().length;
+          objectCount++;
         } else {
           Object key = columns.keyAt(object);
           messages.add((key == null ? "" : "key " + key + ": ") + whyNoOrder(validity));
         }
       }
     }
-    if (objects == 0 && columns.keys() > 0) {
+    if (objectCount == 0 && columns.keys() > 0) {
       return messages;
     }
     messages.addFirst(
         "%s: order of %,d operations on %,d of %,d objects, verified by replay"
-            .formatted(file, operations, objects, columns.keys()));
+            .formatted(file, operationCount, objectCount, columns.keys()));
     return messages;
   }
 

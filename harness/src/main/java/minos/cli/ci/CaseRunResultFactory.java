@@ -41,11 +41,11 @@ public final class CaseRunResultFactory {
   /**
    * Returns the result of a run that reached a verdict.
    *
-   * @param results the folder that the run's folder is relative to
+   * @param resultsFolder the base folder for the run's relative path
    * @param wallNanos real time from start to verdict
    */
   public static CaseRunResult of(
-      FinishedRun finished, String store, RunReport report, Path results, long wallNanos) {
+      FinishedRun finished, String store, RunReport report, Path resultsFolder, long wallNanos) {
     Validity validity = finished.outcome().validity();
     Optional<StoreFailure> failure = finished.outcome().failure();
     return new CaseRunResult(
@@ -56,7 +56,7 @@ public final class CaseRunResultFactory {
         },
         reasons(report, failure),
         Optional.of(finished.info().repeatCommand(report.folder())),
-        Optional.of(relativePath(results, finished.folder().path())),
+        Optional.of(relativePath(resultsFolder, finished.folder().path())),
         validity == Validity.INVALID
                 || failure.filter(it -> isStoreToBlame(it, finished)).isPresent()
             ? Optional.of(finding(finished, store, report, failure))
@@ -85,8 +85,8 @@ public final class CaseRunResultFactory {
         || !finished.outcome().hasDoubtFrom(RunCheck.OVERLOAD);
   }
 
-  static String relativePath(Path results, Path folder) {
-    return results
+  static String relativePath(Path resultsFolder, Path folder) {
+    return resultsFolder
         .toAbsolutePath()
         .normalize()
         .relativize(folder.toAbsolutePath().normalize())
@@ -95,8 +95,8 @@ public final class CaseRunResultFactory {
   }
 
   /**
-   * The verdict's reasons, plus a note on any undetected flaw. The first reason starts with the
-   * kind of failure, since CI shows no other.
+   * The verdict's reasons, plus a note on any undetected flaw. CI shows only the first reason, so
+   * it is prefixed with the kind of failure.
    */
   private static List<String> reasons(RunReport report, Optional<StoreFailure> failure) {
     List<String> reasons = new ArrayList<>(report.reasons());
@@ -160,14 +160,14 @@ public final class CaseRunResultFactory {
         occurrences.putIfAbsent(
             symptom,
             new Occurrence(
-                symptom, finding.sentence(), faultGroups(finished.faults(), seenNanos(finding))));
+                symptom, finding.sentence(), faultGroups(finished.faults(), seenAtNanos(finding))));
       }
     }
     return List.copyOf(occurrences.values());
   }
 
   /** When the finding appeared; later faults cannot have caused it. */
-  private static long seenNanos(Finding finding) {
+  private static long seenAtNanos(Finding finding) {
     return finding
         .evidence()
         .counterexample()
@@ -187,9 +187,9 @@ public final class CaseRunResultFactory {
             .map(FaultRecord::fault));
   }
 
-  private static CaseRunResult.Faults faultCounts(List<FaultRecord> records) {
+  private static CaseRunResult.FaultCounts faultCounts(List<FaultRecord> records) {
     List<FaultRecord> hits = records.stream().filter(fault -> !fault.hitNoNode()).toList();
-    return new CaseRunResult.Faults(
+    return new CaseRunResult.FaultCounts(
         hits.size(),
         hits.stream().filter(FaultRecord::proven).count(),
         hits.stream().filter(FaultRecord::healed).count());
@@ -231,7 +231,7 @@ public final class CaseRunResultFactory {
     if (finished.outcome().validity() != Validity.VALID || !finished.info().test().isSimulated()) {
       return RunReportWriter.write(finished);
     }
-    RunReport report = RunReportWriter.writeFigures(finished);
+    RunReport report = RunReportWriter.writeStatistics(finished);
     finished.folder().deleteAllButSummary();
     return report;
   }

@@ -12,15 +12,15 @@ import minos.suite.report.JUnitXml;
  * stale verdict remains.
  *
  * @param junitXml the value of {@code --junit-xml}
- * @param report the value of {@code --report}
+ * @param reportFolder the value of {@code --report}
  */
-public record CiErrorReport(Optional<Path> junitXml, Optional<Path> report) {
+public record CiErrorReport(Optional<Path> junitXml, Optional<Path> reportFolder) {
   private static final List<String> COMMANDS = List.of("run", "suite", "self-test", "merge");
 
   /**
-   * Finds the names of the report files in a command line that is invalid.
+   * Extracts the report paths from a command line that may not parse.
    *
-   * @param arguments the whole command line, beginning with the command
+   * @param arguments the whole command line, starting with the command
    */
   public static CiErrorReport of(List<String> arguments) {
     return arguments.isEmpty() || !COMMANDS.contains(arguments.getFirst())
@@ -31,10 +31,10 @@ public record CiErrorReport(Optional<Path> junitXml, Optional<Path> report) {
 
   /** Writes this error as a single test case, which CI systems show as failed. */
   public void write(String message) throws FileAccessException {
-    if (report.isPresent()) {
-      new CiReportFolder(report.get()).clear();
+    if (reportFolder.isPresent()) {
+      new CiReportFolder(reportFolder.get()).clear();
       CiReportOptions.write(
-          report.get().resolve(CiReportFolder.JUNIT_XML), JUnitXml.error(message));
+          reportFolder.get().resolve(CiReportFolder.JUNIT_XML), JUnitXml.error(message));
     }
     if (junitXml.isPresent()) {
       CiReportOptions.write(junitXml.get(), JUnitXml.error(message));

@@ -97,7 +97,7 @@ public record CiReportFolder(Path path) {
     if (!Files.isDirectory(from)) {
       return;
     }
-    // Skip the data folder: CI publishes the copy, and a core dump contains the tokens from its
+    // Skip the data folder: CI publishes the copy, and a core dump could leak secrets from the
     // server's environment.
     Path data = new RunFolder(from).dataFolder();
     try (Stream<Path> files = Files.walk(from)) {

@@ -33,7 +33,7 @@ public final class CiReportOptions {
       description =
           "Write a folder for CI to keep: index.html, junit.xml, summary.md, suite.json, and the"
               + " runs that failed.")
-  private @Nullable Path report;
+  private @Nullable Path reportFolder;
 
   @Option(
       names = "--markdown",
@@ -49,7 +49,11 @@ public final class CiReportOptions {
   private @Nullable Path json;
 
   public boolean isRequested() {
-    return junitXml != null || report != null || markdown != null || json != null || isGitHub();
+    return junitXml != null
+        || reportFolder != null
+        || markdown != null
+        || json != null
+        || isGitHub();
   }
 
   /**
@@ -57,7 +61,7 @@ public final class CiReportOptions {
    * killed.
    */
   public void replaceOldReports() throws FileAccessException {
-    new CiErrorReport(Optional.ofNullable(junitXml), Optional.ofNullable(this.report))
+    new CiErrorReport(Optional.ofNullable(junitXml), Optional.ofNullable(this.reportFolder))
         .write("Minos was stopped before it reached a verdict: killed, or out of time.");
     for (Path file : Stream.of(markdown, json).filter(Objects::nonNull).toList()) {
       FileAccessException.writeUserFileOrThrow(file, Files::deleteIfExists);
@@ -70,8 +74,8 @@ public final class CiReportOptions {
    * @param results the folder of the runs
    */
   public void write(SuiteReport report, Path results, Console console) throws FileAccessException {
-    if (this.report != null) {
-      new CiReportFolder(this.report).write(report, results);
+    if (this.reportFolder != null) {
+      new CiReportFolder(this.reportFolder).write(report, results);
     }
     write(junitXml, JUnitXml.of(report));
     write(markdown, MarkdownSummary.of(report));
@@ -93,7 +97,7 @@ public final class CiReportOptions {
     return StandaloneProcess.isStandalone() && "true".equals(System.getenv("GITHUB_ACTIONS"));
   }
 
-  /** Writes a report to a file, if one is named, and creates its folder. */
+  /** Writes the file, creating parent folders. Does nothing if the file is null. */
   static void write(@Nullable Path file, String content, OpenOption... options)
       throws FileAccessException {
     if (file == null) {

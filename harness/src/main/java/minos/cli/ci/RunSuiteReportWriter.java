@@ -42,14 +42,14 @@ public final class RunSuiteReportWriter {
     this.store = store;
   }
 
-  public void add(RunInfo info, CaseRunResult attempt) {
-    add(info.test(), info.failFast(), info.limits(), attempt);
+  public void add(RunInfo info, CaseRunResult result) {
+    add(info.test(), info.failFast(), info.limits(), result);
   }
 
-  public void add(Test test, boolean failFast, Limits limits, CaseRunResult attempt) {
+  public void add(Test test, boolean failFast, Limits limits, CaseRunResult result) {
     SuiteCase suiteCase = asCase(RepeatCommandBuilder.options(test, failFast, limits));
     LocalDate today = LocalDate.ofInstant(started, ZoneOffset.UTC);
-    cases.add(CaseReport.of(suiteCase.withStoreName(store), List.of(attempt), List.of(), today));
+    cases.add(CaseReport.of(suiteCase.withStoreName(store), List.of(result), List.of(), today));
   }
 
   /**

@@ -57,7 +57,7 @@ public final class CleanCommand implements Callable<Integer> {
   private @Nullable Duration maxAge;
 
   @Option(names = "--keep", paramLabel = "N", description = "Keep at most N runs.")
-  private @Nullable Integer keep;
+  private @Nullable Integer maxRuns;
 
   @Option(names = "--max-size", paramLabel = "5g", description = "Keep at most this many bytes.")
   private @Nullable MemorySize maxSize;
@@ -97,13 +97,14 @@ public final class CleanCommand implements Callable<Integer> {
   }
 
   private Limits limits(Instant now) throws BadArguments {
-    if (maxAge == null && keep == null && maxSize == null) {
+    if (maxAge == null && maxRuns == null && maxSize == null) {
       throw new BadArguments("clean needs a limit: --older-than 30d, --keep 200 or --max-size 5g");
     }
-    BadArguments.unless(keep == null || keep >= 0, "--keep " + keep + ": must be at least 0");
+    BadArguments.unless(
+        maxRuns == null || maxRuns >= 0, "--keep " + maxRuns + ": must be at least 0");
     return new Limits(
         maxAge == null ? "" : now.minus(maxAge).toString(),
-        keep == null ? Long.MAX_VALUE : keep,
+        maxRuns == null ? Long.MAX_VALUE : maxRuns,
         maxSize == null ? Long.MAX_VALUE : maxSize.bytes());
   }
 }

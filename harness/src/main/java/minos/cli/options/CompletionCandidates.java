@@ -42,13 +42,13 @@ public interface CompletionCandidates extends Iterable<String> {
   }
 
   private static Stream<SystemUnderTest> systems() {
-    return InstalledExtensions.installed().systems().stream();
+    return InstalledExtensions.fromClassPath().systems().stream();
   }
 
   final class Workloads implements CompletionCandidates {
     @Override
     public Stream<String> names() {
-      return InstalledExtensions.installed().workloads().stream()
+      return InstalledExtensions.fromClassPath().workloads().stream()
           .map(Workload::name)
           .distinct()
           .sorted();

@@ -7,12 +7,11 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /**
- * The results folder if the user names none: the standard folder, or a per-user temporary folder if
- * the standard one is not writable.
+ * Chooses the default results folder.
  *
- * @param standard {@code results} in the current folder, or the folder that the launcher sets
- * @param temporary the fallback; the same for all commands of a user, so that they find each
- *     other's runs
+ * @param standard {@code ./results}, unless the launcher sets another folder
+ * @param temporary the fallback if {@code standard} is not writable. It is fixed per user, so later
+ *     commands find the runs
  */
 record DefaultResultsFolder(Path standard, Path temporary) {
 

@@ -57,7 +57,7 @@ public final class FaultOptions {
       selection =
           selection.withScript(Optional.of(readScript(options.get(FAULT_SCRIPT), system, nodes)));
     }
-    requirePossible(
+    requireSupported(
         selection,
         FaultSupport.of(system, nodes, missingCapabilities),
         sourceOption(options, requestedFaults, scheduleFaults));
@@ -77,9 +77,9 @@ public final class FaultOptions {
   }
 
   /**
-   * The faults that a schedule picks itself; usually none.
+   * The faults that the schedule itself dictates; usually none.
    *
-   * @param userChoseFaults whether the user chose faults, which such a schedule refuses
+   * @param userChoseFaults whether {@code --faults} was given, which conflicts with such a schedule
    */
   public static List<String> faultsOfSchedule(FaultTiming timing, boolean userChoseFaults)
       throws BadArguments {
@@ -96,7 +96,7 @@ public final class FaultOptions {
    *
    * @param source the option that selected the faults, as a prefix for the error message
    */
-  public static void requirePossible(FaultSelection selection, FaultSupport support, String source)
+  public static void requireSupported(FaultSelection selection, FaultSupport support, String source)
       throws BadArguments {
     SchedulePattern schedule = selection.timing().pattern();
     Optional<String> conflict =
@@ -118,8 +118,9 @@ public final class FaultOptions {
 
   private static FaultScript readScript(Path file, SystemUnderTest system, int nodes)
       throws BadArguments {
-    int first = system.firstNode();
-    List<String> names = Deployment.nodeNames(first, nodes + 1 - first); // see FirstNodeNumber
+    int firstNode = system.firstNode();
+    List<String> names =
+        Deployment.nodeNames(firstNode, nodes + 1 - firstNode); // see FirstNodeNumber
     try {
       return FaultsJson.read(file, names);
     } catch (FileAccessException e) {

@@ -16,10 +16,10 @@ public final class FirstNodeNumber {
   private FirstNodeNumber() {}
 
   /**
-   * Returns the first node's number: the system's default, or 1 (as in earlier versions of Minos)
-   * if only that numbering has all nodes that the faults name.
+   * Returns the first node's number, normally the system's default. Falls back to 1, as in earlier
+   * Minos versions, if the node names in the faults require it.
    *
-   * @throws BadArguments if a fault names a node that neither numbering has
+   * @throws BadArguments if those names fit neither numbering
    */
   public static int choose(SystemUnderTest system, int nodes, FaultSelection faults)
       throws BadArguments {

@@ -6,10 +6,7 @@ import minos.history.format.FieldNames;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * The option {@code --fields}: maps the field names in a history of another program to those of
- * Minos.
- */
+/** The option {@code --fields}: maps another tool's history fields to Minos's field names. */
 public final class HistoryFieldsOption {
   @Option(
       names = "--fields",

@@ -11,8 +11,8 @@ import minos.run.RunOptions;
 /** Checks the value of {@code --hosts}. */
 public final class HostsOption {
   /**
-   * An ssh destination, which must not look like an option, optionally followed by an address:
-   * {@code admin@db1=10.0.0.1}.
+   * An ssh destination with an optional address: {@code admin@db1=10.0.0.1}. It must not start with
+   * a dash.
    */
   private static final Pattern HOST = Pattern.compile("\\w[\\w.@-]*(=\\d{1,3}(\\.\\d{1,3}){3})?");
 

@@ -32,7 +32,6 @@ public final class KnossosOptions {
       description = "Heap size of the JVM that runs Knossos (default: ${DEFAULT-VALUE}).")
   private MemorySize heap = new MemorySize(2L << 30);
 
-  /** Starts Knossos. */
   public Knossos start() throws BadArguments {
     Knossos knossos = new Knossos(classPath(System.getenv()), heap.bytes());
     try {
@@ -56,8 +55,8 @@ public final class KnossosOptions {
   }
 
   /**
-   * Returns the class path from the user, else from the build, else from the {@link
-   * KnossosInstaller}.
+   * Returns the class path, preferring the user's, then the build's, then {@link
+   * KnossosInstaller}'s.
    */
   String classPath(Map<String, String> environment) throws BadArguments {
     String chosen =

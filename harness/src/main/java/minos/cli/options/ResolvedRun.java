@@ -40,8 +40,8 @@ import minos.run.Workload;
 import minos.run.WorkloadSettings;
 
 /**
- * The description of a run with its system and workload, and with their defaults applied. It has
- * passed all validation that does not depend on the world.
+ * A run's options with the system and workload looked up and their defaults applied. Everything is
+ * validated, except for checks that depend on where the nodes run.
  */
 public record ResolvedRun(
     RunDescription options,
@@ -65,14 +65,14 @@ public record ResolvedRun(
   /**
    * Resolves the options for a system that is already loaded.
    *
-   * @param baseSystem the system that the options name, with the user's program
+   * @param baseSystem the selected system, configured with the user's program
    */
   public static ResolvedRun of(
       RunDescription userOptions, SystemUnderTest baseSystem, InstalledExtensions extensions)
       throws BadArguments {
     Optional<Scenario> scenario = FaultOptions.scenario(userOptions);
     RunDescription options =
-        SystemDefaults.withOptionsOf(
+        SystemDefaults.withDefaultsOf(
             baseSystem,
             scenario
                 .map(it -> it.options(userOptions).withDefault(FAIL_FAST, true))
@@ -83,14 +83,14 @@ public record ResolvedRun(
     Workload workload = extensions.workload(workloadName, system);
     ResolvedRun run =
         new ResolvedRun(
-            SystemDefaults.withLoadFor(
+            SystemDefaults.withLoadDefaults(
                 system, workload, options.with(SYSTEM, system.name()).with(WORKLOAD, workloadName)),
             system,
             workload,
             SystemDefaults.nodeCount(system, options),
             scenario);
-    run.requireNodes();
-    run.requireSupport();
+    run.validateNodeCount();
+    run.validateOptions();
     FaultSelection unused = FaultOptions.selection(options, system, run.nodes(), Map.of());
     InstalledExtensions.requireFlaws(options.get(FLAW), system);
     SettingsValidator.validate(
@@ -104,11 +104,11 @@ public record ResolvedRun(
   }
 
   static void requireInRange(RunDescription options) throws BadArguments {
-    Optional<String> mistake = options.rangeError();
-    BadArguments.unless(mistake.isEmpty(), mistake.orElse(""));
+    Optional<String> rangeError = options.rangeError();
+    BadArguments.unless(rangeError.isEmpty(), rangeError.orElse(""));
   }
 
-  private void requireNodes() throws BadArguments {
+  private void validateNodeCount() throws BadArguments {
     ArgumentChecks.requirePositive("--nodes", nodes);
     BadArguments.unless(nodes <= NODES_MAX, "--nodes " + nodes + ": must be at most " + NODES_MAX);
     BadArguments.unless(
@@ -121,7 +121,7 @@ public record ResolvedRun(
         "--nodes %d: the program defines only %d; drop --nodes".formatted(nodes, definedNodes));
   }
 
-  private void requireSupport() throws BadArguments {
+  private void validateOptions() throws BadArguments {
     boolean isSimulated = options.world().filter(World::hasVirtualTime).isPresent();
     BadArguments.unless(
         !isSimulated || options.get(IMAGE).isEmpty(),
@@ -132,11 +132,11 @@ public record ResolvedRun(
     BadArguments.unless(
         options.world().filter(World::isRemote).isEmpty() || !options.get(KEEP),
         "--keep works only with --in docker; drop it");
-    Optional<String> supported = system.refuses(workload.name());
+    Optional<String> supportedWorkloads = system.refuses(workload.name());
     BadArguments.unless(
-        supported.isEmpty(),
+        supportedWorkloads.isEmpty(),
         "--workload %s: %s supports only %s"
-            .formatted(workload.name(), system.name(), supported.orElse("")));
+            .formatted(workload.name(), system.name(), supportedWorkloads.orElse("")));
     BadArguments.unless(
         system.needsProgram() || options.get(PROGRAM).isEmpty(),
         "--program does not apply to %s; use --system exec, maelstrom or cs3700 for a program of your own"

@@ -24,8 +24,8 @@ public final class ResultsOption {
   }
 
   /**
-   * Prepares the folder for new runs: falls back to a temporary folder, with a message, if the user
-   * chose none and the default is not writable.
+   * Prepares the folder for new runs. If the default folder is not writable, warns and uses a
+   * temporary folder.
    */
   public void prepare(Console console) throws FileAccessException {
     if (explicitFolder().isPresent()) {

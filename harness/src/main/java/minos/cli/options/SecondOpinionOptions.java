@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of commands that run tests and may check their histories with Knossos, too. */
+/** Options for double-checking a run's history with Knossos. */
 public final class SecondOpinionOptions {
   private static final String NAME = "--checker";
 
-  /** Arbitrary options, since they do not affect which kind of checker a workload has. */
+  /** Any values work: they do not affect the type of a workload's checker. */
   private static final Workload.Options DUMMY_OPTIONS = new Workload.Options(1, 1, 1);
 
   @Option(
@@ -54,14 +54,16 @@ public final class SecondOpinionOptions {
   /**
    * Starts Knossos.
    *
-   * @return null if only Minos checks
-   * @throws BadArguments if Knossos is missing, with one line that says how to get it
+   * @return null if Knossos was not requested
+   * @throws BadArguments with an installation hint, if Knossos is missing
    */
   public @Nullable Knossos startKnossos() throws BadArguments {
     return isRequested() ? knossos.start() : null;
   }
 
-  /** The same options for another process; empty if only Minos checks this workload. */
+  /**
+   * These options as arguments for a child process; empty if Knossos will not check the workload.
+   */
   public List<String> argumentsFor(Workload workload) throws BadArguments {
     if (!isRequested() || !appliesTo(workload)) {
       return List.of();

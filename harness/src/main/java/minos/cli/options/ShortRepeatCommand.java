@@ -57,9 +57,9 @@ public record ShortRepeatCommand(InstalledExtensions extensions) {
     Map<String, String> options =
         RepeatCommandBuilder.neededOptions(test, info.failFast(), info.limits());
     for (List<RunOption<?>> candidate : OPTION_GROUPS) {
-      Map<String, String> fewer = without(options, candidate);
-      if (fewer.size() < options.size() && resolvesTo(test, fewer, system)) {
-        options = fewer;
+      Map<String, String> reduced = without(options, candidate);
+      if (reduced.size() < options.size() && resolvesTo(test, reduced, system)) {
+        options = reduced;
       }
     }
     if (isAlwaysDefault(system, test.deployment().world())) {

@@ -31,7 +31,7 @@ import minos.run.WorkloadSettings;
 
 /** Fills in the defaults of the system under test for options that the user omitted. */
 final class SystemDefaults {
-  /** Under dense faults, most clients hang at nodes that have just been cut off. */
+  /** High, because the dense fault schedule leaves most clients blocked on isolated nodes. */
   private static final int DENSE_CONCURRENCY = 30;
 
   private static final double DENSE_RATE = 150;
@@ -43,12 +43,12 @@ final class SystemDefaults {
   /**
    * Adds the {@link SystemUnderTest#defaultOptions} that do not conflict with the user's choices.
    */
-  static RunDescription withOptionsOf(SystemUnderTest system, RunDescription userOptions)
+  static RunDescription withDefaultsOf(SystemUnderTest system, RunDescription userOptions)
       throws BadArguments {
     Map<String, String> defaultValues = new HashMap<>(system.defaultOptions());
     defaultValues.values().removeIf(String::isEmpty);
     RunDescription defaults = ResolvedRun.parse(defaultValues);
-    // An interval alone selects the default schedule, not a schedule that reacts to the store.
+    // With --fault-interval, use the standard schedule instead of the system's adaptive one.
     boolean intervalOverridesSchedule =
         userOptions.has(FAULT_INTERVAL)
             && (defaults.faultTiming().isDense()
@@ -59,7 +59,7 @@ final class SystemDefaults {
         || userOptions.has(FAULT_SCHEDULE)) {
       defaults = defaults.without(FAULTS, FAULT_SCRIPT, FAULT_SCHEDULE, FAULT_INTERVAL);
     }
-    // The dense schedule replaces the load and latency tuned for a known bug.
+    // Under the dense schedule, drop the defaults that were tuned for a known bug.
     if (userOptions.faultTiming().isDense()) {
       defaults = defaults.without(LATENCY, RATE, KEYS);
     }
@@ -92,8 +92,8 @@ final class SystemDefaults {
         .orElse(system.hasPeers() ? options.find(HOSTS).map(List::size).orElse(count) : 1);
   }
 
-  /** Adds the checks that the system promises, and the load that dense faults need. */
-  static RunDescription withLoadFor(
+  /** Adds checks for the system's guarantees, and the load defaults of the dense schedule. */
+  static RunDescription withLoadDefaults(
       SystemUnderTest system, Workload workload, RunDescription userOptions) {
     Map<String, String> settings = new HashMap<>();
     system

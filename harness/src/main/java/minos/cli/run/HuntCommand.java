@@ -124,7 +124,7 @@ public final class HuntCommand implements Callable<Integer> {
       names = "--json",
       paramLabel = "FILE",
       description = "Write the results to this file, as JSON.")
-  private @Nullable Path json;
+  private @Nullable Path jsonFile;
 
   @Option(
       names = "--compare",
@@ -227,18 +227,18 @@ public final class HuntCommand implements Callable<Integer> {
   }
 
   private void writeJson(List<FlawResult> rows) throws FileAccessException {
-    if (json != null) {
+    if (jsonFile != null) {
       String text = HuntResultJson.toJson(rows) + "\n";
-      FileAccessException.writeUserFileOrThrow(json, file -> Files.writeString(file, text));
+      FileAccessException.writeUserFileOrThrow(jsonFile, file -> Files.writeString(file, text));
     }
   }
 
   private static int exitCode(List<FlawResult> rows) {
     boolean hasFalseAlarm = rows.stream().anyMatch(row -> row.isControl() && row.caught() > 0);
-    boolean hasMissed = rows.stream().anyMatch(row -> !row.isControl() && row.caught() == 0);
+    boolean hasMissedFlaw = rows.stream().anyMatch(row -> !row.isControl() && row.caught() == 0);
     boolean hasUntested = rows.stream().anyMatch(row -> row.trials() == row.unknownTrials());
     return hasFalseAlarm
         ? ExitCode.INVALID
-        : hasMissed || hasUntested ? ExitCode.UNKNOWN : ExitCode.VALID;
+        : hasMissedFlaw || hasUntested ? ExitCode.UNKNOWN : ExitCode.VALID;
   }
 }

@@ -90,8 +90,8 @@ final class HuntOptions {
   }
 
   /**
-   * Returns the chosen flaws. The default is every flaw that the detectors can catch, plus the
-   * store without a flaw, which reveals false alarms.
+   * Returns the chosen flaws. Defaults to all detectable flaws, plus a flawless control to reveal
+   * false alarms.
    */
   List<String> flaws(SystemUnderTest system) throws BadArguments {
     boolean clientsOnly = detectors().equals(EnumSet.of(BugDetector.HISTORY));
@@ -115,7 +115,7 @@ final class HuntOptions {
         .toList();
   }
 
-  /** Whether only a unit test can show a flaw; it is hunted only on request. */
+  /** Whether only a unit test can expose the flaw. Such flaws are hunted only on request. */
   private static boolean isUnitTestOnly(PlantableFlaws system, String flaw) {
     return system.sights().getOrDefault(flaw, Set.of()).contains(PlantableFlaws.SCENE);
   }
@@ -136,7 +136,7 @@ final class HuntOptions {
         FaultSelection selection =
             new FaultSelection(
                 NamedFaults.names(faultList), Optional.empty(), options.faultTiming());
-        FaultOptions.requirePossible(selection, support, "--faults " + faultList);
+        FaultOptions.requireSupported(selection, support, "--faults " + faultList);
         int unused = FirstNodeNumber.choose(system, support.nodeCount(), selection);
       }
       workloadsByName

@@ -48,7 +48,7 @@ final class HuntPrinter {
   /**
    * Creates a printer for one hunt.
    *
-   * @param baseTest the settings from which the hunt draws its runs
+   * @param baseTest the template for the hunt's runs
    */
   HuntPrinter(
       Console console,
@@ -61,7 +61,7 @@ final class HuntPrinter {
     this.commonOptions = commonOptions(baseTest);
   }
 
-  void printHeader(List<String> flawIds, int conditions, Duration budget) {
+  void printHeader(List<String> flawIds, int conditionCount, Duration budget) {
     long flawCount = flawIds.stream().filter(flaw -> !flaw.equals(Hunt.NO_FLAW)).count();
     List<String> subjects = new ArrayList<>();
     if (flawCount > 0) {
@@ -74,7 +74,7 @@ final class HuntPrinter {
         "testing %s, with %s, for at most %s"
             .formatted(
                 String.join(" and ", subjects),
-                conditions == 1 ? "one workload" : conditions + " workloads and faults",
+                conditionCount == 1 ? "one workload" : conditionCount + " workloads and faults",
                 Durations.label(budget)));
     if (!lacksPlantableFlaws()) {
       console.say(
@@ -89,7 +89,7 @@ final class HuntPrinter {
     }
   }
 
-  /** Without flaws to plant, there is nothing to compare in a table. */
+  /** If true, the table of flaws is omitted. */
   private boolean lacksPlantableFlaws() {
     return system.flaws().isEmpty();
   }
@@ -108,7 +108,7 @@ final class HuntPrinter {
     return TABLE.line(
         row.flaw(),
         row.caught() + "/" + row.trials(),
-        percent(row.caught(), row.trials()),
+        formatCatchRate(row.caught(), row.trials()),
         row.reached().isPresent() ? row.reached().getAsLong() + "/" + row.trials() : "",
         detectorLabels(row),
         row.median()
@@ -122,7 +122,10 @@ final class HuntPrinter {
         row.firstExample().map(this::reproOptions).orElse(""));
   }
 
-  /** Lists the detectors that caught the flaw, ordered by how often each caught it first. */
+  /**
+   * Lists the detectors that caught the flaw. The detector that was most often earliest comes
+   * first.
+   */
   private static String detectorLabels(FlawResult row) {
     return row.byDetector().keySet().stream()
         .sorted(
@@ -171,7 +174,7 @@ final class HuntPrinter {
   private void printComparison(FlawResult row, HuntResultJson.Earlier before) {
     ConfidenceInterval now = row.catchProbability();
     ConfidenceInterval earlier = ConfidenceInterval.of(before.caught(), before.trials());
-    String suffix = " than before: " + percent(before.caught(), before.trials());
+    String suffix = " than before: " + formatCatchRate(before.caught(), before.trials());
     if (now.low() > earlier.high()) {
       console.say("       caught more often" + suffix);
     } else if (now.high() < earlier.low()) {
@@ -262,10 +265,7 @@ final class HuntPrinter {
     groups.forEach((visibility, rows) -> console.say(summary(visibility, rows)));
   }
 
-  /**
-   * Summarizes the flaws that one kind of observer can see, such as clients; a flaw may be visible
-   * to several kinds.
-   */
+  /** Summarizes the flaws visible to one kind of observer, such as clients. Groups may overlap. */
   private static String summary(String visibility, List<FlawResult> rows) {
     List<FlawResult.Cost> medians = rows.stream().flatMap(row -> row.median().stream()).toList();
     int middle = rows.size() / 2;
@@ -284,15 +284,15 @@ final class HuntPrinter {
                 Durations.readable(valueAtRank(middle, medians, FlawResult.Cost::processorNanos)));
   }
 
-  /** The value at this position in ascending order; flaws that were not caught come last. */
+  /** Returns the nth smallest cost. Uncaught flaws rank after all others. */
   private static long valueAtRank(
       int position, List<FlawResult.Cost> medians, ToLongFunction<FlawResult.Cost> measure) {
     return medians.stream().mapToLong(measure).sorted().toArray()[position];
   }
 
   /**
-   * Shows how to reproduce an example: with {@code run} if the history shows the flaw, else with
-   * {@code hunt}, which has the other detectors.
+   * Prints how to reproduce an example. Uses {@code run} if the history shows the flaw; other
+   * detectors need {@code hunt}.
    */
   private void printExample(String flaw, FlawResult.Example example) {
     String subject = flaw.equals(Hunt.NO_FLAW) ? "a violation was" : flaw + " was first";
@@ -316,7 +316,7 @@ final class HuntPrinter {
   }
 
   /** Formats a catch rate with its confidence interval: {@code 60 % (23-88 %)}. */
-  private static String percent(long caught, long trials) {
+  private static String formatCatchRate(long caught, long trials) {
     ConfidenceInterval interval = ConfidenceInterval.of(caught, trials);
     return String.format(
         Locale.ROOT,

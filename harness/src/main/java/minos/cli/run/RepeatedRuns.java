@@ -19,8 +19,8 @@ import minos.suite.CaseRunResult;
 import minos.time.RealTime;
 
 /**
- * Repeats a test with consecutive seeds. Simulated runs can run in parallel; the runs and the order
- * of their results do not depend on the number of threads.
+ * Repeats a test with consecutive seeds. Simulated runs may execute in parallel, which affects
+ * neither their results nor the reporting order.
  */
 public final class RepeatedRuns {
 
@@ -78,13 +78,13 @@ public final class RepeatedRuns {
     runs.runAll(tests, threads, this::runOne, receiver);
   }
 
-  /** Starts no further run, and stops the clients of active runs. Thread-safe. */
+  /** Stops the clients of active runs, and skips the remaining runs. Thread-safe. */
   void stop() {
     runs.stop();
   }
 
   /** Removes all clusters at once, before the program ends. Thread-safe. */
-  void abandon() {
+  void abort() {
     runs.removeClusters();
   }
 

@@ -21,8 +21,8 @@ final class RepeatedRunsPrinter {
 
   private final List<Validity> verdicts = new ArrayList<>();
 
-  /** The number of runs that report whether the planted flaw was reached. */
-  private int runsWithFlaw;
+  /** The number of runs that tracked whether the planted flaw took effect. */
+  private int runsTrackingFlaw;
 
   private int runsReachingFlaw;
 
@@ -42,7 +42,7 @@ final class RepeatedRunsPrinter {
         .info()
         .flawDeviations()
         .ifPresent(deviations -> {
-          runsWithFlaw++;
+          runsTrackingFlaw++;
           runsReachingFlaw += deviations > 0 ? 1 : 0;
         });
 
@@ -85,16 +85,14 @@ final class RepeatedRunsPrinter {
             Durations.readable(nanos),
             formatRate(done * NANOS_PER_MINUTE / Math.max(1, nanos)),
             threads));
-    if (runsWithFlaw > 0) {
+    if (runsTrackingFlaw > 0) {
       console.say(
           "the planted flaw was reached in %d of %d runs"
-              .formatted(runsReachingFlaw, runsWithFlaw));
+              .formatted(runsReachingFlaw, runsTrackingFlaw));
     }
   }
 
-  /**
-   * Formats a rate, with one decimal if it is less than 10, since runs in containers take minutes.
-   */
+  /** Shows one decimal for rates below 10, since runs in containers take minutes. */
   private static String formatRate(double rate) {
     return String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%,.0f", rate);
   }

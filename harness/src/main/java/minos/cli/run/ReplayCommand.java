@@ -249,15 +249,15 @@ public final class ReplayCommand implements Callable<Integer> {
             || isScripted
             || (!targetWorld.relaysMessages() && !Files.exists(folder.faultsFile()))
         ? test
-        : asRecorded(RecordedRun.read(folder));
+        : withRecordedFaults(RecordedRun.read(folder));
   }
 
   /**
-   * Creates a test with the recorded faults. Clients that follow a leader generate new operations,
-   * since another node may lead now. Other clients replay their operations, since new ones would
-   * depend on timing.
+   * Creates a test with the recorded faults. Clients that follow the leader generate new
+   * operations, since the leader may differ. Other clients replay the recorded operations, since
+   * generation depends on timing.
    */
-  private Test asRecorded(RecordedRun run) throws BadArguments {
+  private Test withRecordedFaults(RecordedRun run) throws BadArguments {
     Test test = run.testWithoutUnusedBallast();
     SystemUnderTest system = extensions.system(test.deployment());
     RunSchedule schedule = RecordedFailure.schedule(run, system);
@@ -314,7 +314,8 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns false if the same Minos version simulated a history that differs from the recorded one.
+   * Compares the histories of two simulated runs. Returns false if they differ under the same Minos
+   * version.
    */
   private boolean compareHistories(RunFolder before, RunFolder after, Test test)
       throws FileAccessException {
@@ -326,7 +327,7 @@ public final class ReplayCommand implements Callable<Integer> {
       console.say(before.path() + " has no history, so the new one was not compared");
       return true;
     }
-    Optional<String> difference = difference(before.historyFile(), after.historyFile());
+    Optional<String> difference = firstDifference(before.historyFile(), after.historyFile());
     boolean sameMinos = recordedInfo.versions().minos().equals(SoftwareVersions.current().minos());
     console.say(
         difference.orElse("history.jsonl is byte-identical")
@@ -339,7 +340,7 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /** The first line in which two histories differ. */
-  private static Optional<String> difference(Path oldFile, Path newFile)
+  private static Optional<String> firstDifference(Path oldFile, Path newFile)
       throws FileAccessException {
     try {
       long mismatchOffset = Files.mismatch(oldFile, newFile);

@@ -99,7 +99,7 @@ public final class RunCommand implements Callable<Integer> {
           "Number of runs, with consecutive seeds (default: ${DEFAULT-VALUE}). Simulated runs use"
               + " all cores, and valid ones keep only run.json, verdict.json, faults.json and"
               + " figures.json: their seed reproduces the rest.")
-  private int runs = 1;
+  private int runCount = 1;
 
   @Option(
       names = "--verbose",
@@ -118,9 +118,9 @@ public final class RunCommand implements Callable<Integer> {
   /**
    * Creates the command with preset options.
    *
-   * @param preset the options that apply unless the command line overrides them
-   * @param isRepeatable false if the command line cannot name the store, such as a store defined in
-   *     a test
+   * @param preset defaults that the command line can override
+   * @param isRepeatable whether a command line can repeat the run; false for a store defined in
+   *     test code
    * @param onReport receives the folder of each run that has a report
    */
   public RunCommand(
@@ -141,9 +141,9 @@ public final class RunCommand implements Callable<Integer> {
     ResolvedRun run = ResolvedRun.of(runOptions.values().withDefaults(preset), extensions);
     applyCommandDefaults(run.system());
     secondOpinion.validate(run.workload());
-    ArgumentChecks.requirePositive("--runs", runs);
+    ArgumentChecks.requirePositive("--runs", runCount);
     search.validate(console);
-    if (runs > 1 && run.options().get(RunOptions.KEEP)) {
+    if (runCount > 1 && run.options().get(RunOptions.KEEP)) {
       throw new BadArguments(
           "--keep cannot be used with --runs: only one cluster can be left running; drop one of"
               + " them");
@@ -174,9 +174,7 @@ public final class RunCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Runs in the simulation instead if the cluster cannot be started and the user named no world.
-   */
+  /** Falls back to the simulation if the cluster fails to start and {@code --in} was not given. */
   private int execute(ResolvedRun run, WorldChoice choice, Optional<Knossos> knossos)
       throws BadArguments, FileAccessException, ClusterFailed {
     long seed = run.options().find(RunOptions.SEED).orElseGet(RunCommand::freshSeed);
@@ -197,7 +195,7 @@ public final class RunCommand implements Callable<Integer> {
   private int execute(RunRequest request, WorldChoice choice)
       throws FileAccessException, ClusterFailed {
     printHeader(request.test(), request.system().storeName(), choice);
-    return runs == 1 ? executeOne(request) : executeMany(request);
+    return runCount == 1 ? executeOne(request) : executeMany(request);
   }
 
   private static boolean needsContainers(RunDescription options) {
@@ -224,7 +222,7 @@ public final class RunCommand implements Callable<Integer> {
     try {
       finished = new ConsoleTestRun(console, this::repeatCommand, verbose).execute(request);
     } catch (ClusterFailed e) {
-      // This report lets a suite that started this process skip the case.
+      // Tell the parent suite process, if any, to skip this case.
       if (reports.isRequested() && FaultUnavailableException.isCauseOf(e)) {
         long wallNanos = clock.nanos() - startNanos;
         reportWriter.add(
@@ -284,7 +282,7 @@ public final class RunCommand implements Callable<Integer> {
                 test.clients().workload(),
                 describeFaults(test.faults()),
                 Durations.label(test.time()),
-                test.seed() + (runs == 1 ? "" : " to " + (test.seed() + runs - 1))));
+                test.seed() + (runCount == 1 ? "" : " to " + (test.seed() + runCount - 1))));
     test.faults().script().stream()
         .flatMap(script -> script.inOrder().stream())
         .flatMap(entry -> entry.leader().stream())
@@ -308,12 +306,12 @@ public final class RunCommand implements Callable<Integer> {
     RunSuiteReportWriter reportWriter = new RunSuiteReportWriter(firstRequest.system().storeName());
     boolean simulated = firstRequest.test().isSimulated();
     int cores = Runtime.getRuntime().availableProcessors();
-    int threads = simulated ? Math.min(runs, cores) : 1;
+    int threads = simulated ? Math.min(runCount, cores) : 1;
     StatusLine status = new StatusLine(console, clock::nanos);
     status.setPlannedTime(firstRequest.test());
     RunListener listener = simulated ? status.warningsOnly() : status;
-    RepeatedRuns batch = new RepeatedRuns(firstRequest, runs, threads, listener);
-    ConsoleTestRun.handleCtrlC(status, "no further run starts", batch::stop, batch::abandon);
+    RepeatedRuns batch = new RepeatedRuns(firstRequest, runCount, threads, listener);
+    ConsoleTestRun.handleCtrlC(status, "no further run starts", batch::stop, batch::abort);
     String checker = firstRequest.run().checker().name();
     RepeatedRunsPrinter printer = new RepeatedRunsPrinter(console, Headline.property(checker));
     long startNanos = clock.nanos();
@@ -325,11 +323,11 @@ public final class RunCommand implements Callable<Integer> {
       reportWriter.add(result.info(), result.caseResult());
     });
     long wallNanos = clock.nanos() - startNanos;
-    printer.printSummary(runs, wallNanos, threads);
+    printer.printSummary(runCount, wallNanos, threads);
     if (reports.isRequested()) {
       reports.write(
-          reportWriter.report(runs, Duration.ofNanos(wallNanos)), results.folder(), console);
+          reportWriter.report(runCount, Duration.ofNanos(wallNanos)), results.folder(), console);
     }
-    return ExitCode.of(printer.worstValidity(runs));
+    return ExitCode.of(printer.worstValidity(runCount));
   }
 }

@@ -29,7 +29,8 @@ import minos.untested.NotTested;
 import minos.untested.NotTestedText;
 
 /**
- * Repeats a scenario often enough to decide whether its failure is gone, and explains the result.
+ * Repeats a shrunk scenario often enough to decide whether its bug is fixed, and explains the
+ * result.
  */
 record ScenarioReplay(Console console, Scenario scenario) {
   private static final int RUNS_MIN = 10;
@@ -40,14 +41,14 @@ record ScenarioReplay(Console console, Scenario scenario) {
       throws FileAccessException, ClusterFailed {
     int count = times.orElseGet(this::requiredRuns);
     scenario.description().forEach(line -> console.say("  " + Paint.harmless(line)));
-    // Spare runs: one unknown result in forty must not make git bisect skip a commit.
+    // Extra runs replace unknown results, which would make git bisect skip the commit.
     int spareRuns = times.isEmpty() ? count / 4 : 0;
     RepeatedRuns runs = new RepeatedRuns(firstRequest, count + spareRuns, 1, RunListener.NONE);
     ConsoleTestRun.handleCtrlC(
         new StatusLine(console, new RealTime()::nanos),
         "no further run begins",
         runs::stop,
-        runs::abandon);
+        runs::abort);
     List<Validity> verdicts = new ArrayList<>();
     List<List<Finding>> failures = new ArrayList<>();
     List<List<NotTested>> notTested = new ArrayList<>();
@@ -59,7 +60,7 @@ record ScenarioReplay(Console console, Scenario scenario) {
                   Math.max(count, verdicts.size() + 1),
                   result.report().map(VerdictLine::verdict).orElse("valid"),
                   Durations.readable(result.nanos())));
-      // Print only the first report for each validity.
+      // Print one report per kind of verdict.
       if (!verdicts.contains(result.validity())) {
         result
             .report()
@@ -148,10 +149,10 @@ record ScenarioReplay(Console console, Scenario scenario) {
     if (failed > 0) {
       return counts + ": the failure is still there";
     }
-    String unknown =
+    String unknownNote =
         valid == runs ? "" : "; %d ended as unknown, and prove nothing".formatted(runs - valid);
     return scenario.failedRuns() == 0 || valid == 0
-        ? counts + ": that says nothing about a fix" + unknown
+        ? counts + ": that says nothing about a fix" + unknownNote
         : String.format(
             Locale.ROOT,
             "%s: if the bug were still there, %d runs would pass with a chance of at most %s %%%s",
@@ -161,6 +162,6 @@ record ScenarioReplay(Console console, Scenario scenario) {
                 .round(new MathContext(1, RoundingMode.UP))
                 .max(new BigDecimal("0.01"))
                 .toPlainString(),
-            unknown);
+            unknownNote);
   }
 }

@@ -118,7 +118,7 @@ public final class TraceCommand implements Callable<Integer> {
         new SimulationTracer(recorded.history().ops(), window, progress)
             .recordEvents(test, extensions.workload(test), extensions.system(test.deployment()));
     if (events.isPresent()) {
-      return TraceWriter.trace(recorded, test.nodeNames(), window, events.get());
+      return TraceWriter.buildTrace(recorded, test.nodeNames(), window, events.get());
     }
     status.warning(
         "this version of Minos repeats the run differently, so its messages are unknown; the trace"

@@ -9,18 +9,18 @@ import minos.cluster.World;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a run takes place (containers, simulation or processes), and why there.
+ * Where the nodes run (containers, simulation or processes), and why.
  *
  * @param reason the reason in a few words
- * @param isUserChoice whether the user chose it
+ * @param isUserChoice whether the user chose the world
  */
 record WorldChoice(World world, String reason, boolean isUserChoice) {
   /**
-   * Chooses the world that the user named, otherwise containers if they are available, then the
-   * simulation, then processes.
+   * Chooses the requested world. By default, prefers containers, then the simulation, then
+   * processes.
    *
    * @param requested the world that the user chose, or null
-   * @throws ClusterFailed if no run can take place there, for example for lack of containers
+   * @throws ClusterFailed if the world is unavailable, for example without Docker
    */
   static WorldChoice of(SystemUnderTest system, @Nullable World requested)
       throws BadArguments, ClusterFailed {
@@ -38,7 +38,7 @@ record WorldChoice(World world, String reason, boolean isUserChoice) {
                 + obstacle.get()
                 + simulationHint(system, requested));
       }
-      // The request may be the store's default: versioned stores default to processes.
+      // The value may come from the store, not the user: versioned stores default to processes.
       boolean isSystemDefault = requested.label().equals(system.defaultOptions().get("in"));
       return new WorldChoice(
           requested, isSystemDefault ? requested.summary() : "as requested", true);

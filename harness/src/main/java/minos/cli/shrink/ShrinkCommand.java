@@ -89,13 +89,13 @@ public final class ShrinkCommand implements Callable<Integer> {
     SystemUnderTest system = extensions.system(test.deployment());
     Workload workload = extensions.workload(test);
     return test.isSimulated()
-        ? new SimulatedRunShrink(console, deadline, results).run(recorded, workload, system)
-        : new ProgramRunShrink(console, deadline, results).run(recorded, workload, system);
+        ? new SimulatedRunShrinker(console, deadline, results).run(recorded, workload, system)
+        : new ProgramRunShrinker(console, deadline, results).run(recorded, workload, system);
   }
 
   /**
-   * The run that the user named; the latest failed run if the name is {@code latest} and that run
-   * is valid.
+   * Returns the named run. If that is {@code latest} and it is valid, picks the latest failed run
+   * instead.
    */
   private RunFolder chooseRun() throws FileAccessException {
     RunFolder named = RunFolder.open(results.folder(), run);
@@ -110,8 +110,8 @@ public final class ShrinkCommand implements Callable<Integer> {
   }
 
   /**
-   * Whether a run is certainly valid; in the simulation, the nodes may have broken an invariant
-   * although clients saw nothing.
+   * Whether a run is certainly valid. A simulated run with a valid history may still violate an
+   * invariant.
    */
   private static boolean isValid(RunFolder folder) throws FileAccessException {
     boolean mayViolateInvariant =

@@ -23,7 +23,7 @@ final class ShrinkProgress implements RealTrials.Listener {
   private final Console console;
   private final ShrinkDeadline deadline;
   private final StatusLine status;
-  private long remainingAtPrint = Long.MAX_VALUE;
+  private long nanosLeftAtLastLine = Long.MAX_VALUE;
 
   ShrinkProgress(Console console, ShrinkDeadline deadline) {
     this.console = console;
@@ -60,8 +60,8 @@ final class ShrinkProgress implements RealTrials.Listener {
           case Ending.Aborted<?> aborted -> "no result";
         };
     String note = reduction;
-    if (ending instanceof Ending.Aborted<?>(String why, boolean cutOff)) {
-      if (cutOff) {
+    if (ending instanceof Ending.Aborted<?>(String why, boolean wasCancelled)) {
+      if (wasCancelled) {
         return;
       }
       note = Paint.harmless(why.substring(0, Math.min(why.length(), REASON_LENGTH_MAX)));
@@ -82,7 +82,7 @@ final class ShrinkProgress implements RealTrials.Listener {
                 Durations.readable(Math.max(0, deadline.remainingNanos())));
     if (console.live()) {
       status.at(runs, "");
-    } else if (remainingAtPrint - deadline.remainingNanos() >= SILENCE_MAX_NANOS) {
+    } else if (nanosLeftAtLastLine - deadline.remainingNanos() >= SILENCE_MAX_NANOS) {
       printLine("%8s  %s".formatted(elapsed(), runs));
     }
   }
@@ -106,7 +106,7 @@ final class ShrinkProgress implements RealTrials.Listener {
   void printLine(String line) {
     status.clear();
     console.say(line);
-    remainingAtPrint = deadline.remainingNanos();
+    nanosLeftAtLastLine = deadline.remainingNanos();
   }
 
   String elapsed() {

@@ -12,20 +12,20 @@ import minos.suite.triage.FindingMatcher;
 
 /** The attempts of each case, by the index of the case. */
 final class CaseAttempts {
-  private final SuiteRunner.Rules rules;
+  private final SuiteRunner.Config config;
   private final Map<Integer, List<CaseRunResult>> attempts = new TreeMap<>();
 
-  CaseAttempts(SuiteRunner.Rules rules) {
-    this.rules = rules;
+  CaseAttempts(SuiteRunner.Config config) {
+    this.config = config;
   }
 
   void add(int index, CaseRunResult attempt) {
     attempts.computeIfAbsent(index, none -> new ArrayList<>()).add(attempt);
-    rules.matcher().add(rules.cases().get(index), attempt);
+    config.matcher().add(config.cases().get(index), attempt);
   }
 
   /** The cases with at least one attempt. */
-  Set<Integer> attempted() {
+  Set<Integer> attemptedCases() {
     return attempts.keySet();
   }
 
@@ -35,21 +35,21 @@ final class CaseAttempts {
   }
 
   /**
-   * Whether to run a case again: after an error or an unknown verdict, if it is not simulated and
-   * has retries left; or after it missed its expected bug, which shows only in some runs.
+   * Whether to run a case again. A real run is retried after an error or an unknown verdict, up to
+   * the retry limit. A case that missed its expected bug is also retried, since the bug may be
+   * flaky.
    *
-   * <p>A store failure without a wrong answer, such as a crash, is not retried: the next run may
-   * pass and hide it.
+   * <p>A crash or similar store failure is not retried, since a passing retry would hide it.
    */
   boolean shouldRetry(int index) {
-    SuiteCase testCase = rules.cases().get(index);
+    SuiteCase testCase = config.cases().get(index);
     boolean expectsBug = testCase.expectation() == SuiteCase.Expectation.INVALID;
     CaseRunResult last = attempts(index).getLast();
     if (testCase.replay().isPresent()) {
       return shouldReplayAgain(testCase, attempts(index));
     }
     boolean hasRetryLeft =
-        !testCase.isSimulated() && attempts(index).size() <= rules.suite().retries();
+        !testCase.isSimulated() && attempts(index).size() <= config.suite().retries();
     return switch (last.ending()) {
       case INVALID -> false;
       case VALID -> expectsBug && CaseReport.countValid(attempts(index)) < testCase.attemptLimit();
@@ -63,18 +63,18 @@ final class CaseAttempts {
    * have passed.
    */
   private boolean shouldReplayAgain(SuiteCase testCase, List<CaseRunResult> runs) {
-    FindingMatcher matcher = rules.matcher();
+    FindingMatcher matcher = config.matcher();
     int passed = CaseReport.countValid(runs);
     return !matcher.reproducesFinding(testCase, runs.getLast())
         && runs.getLast().occurrences().stream()
             .allMatch(it -> matcher.quarantineOf(testCase, it).isPresent())
         && passed < testCase.attemptLimit()
-        && runs.size() - passed <= passed + rules.suite().retries();
+        && runs.size() - passed <= passed + config.suite().retries();
   }
 
   /** The case with the seed of its next attempt. */
   SuiteCase nextAttempt(int index) {
-    SuiteCase testCase = rules.cases().get(index);
+    SuiteCase testCase = config.cases().get(index);
     return testCase.forNextAttempt(
         testCase.replay().isPresent()
             ? attempts(index).size()
@@ -83,6 +83,6 @@ final class CaseAttempts {
 
   /** The report of a case after its last attempt. */
   CaseReport report(int index) {
-    return rules.matcher().report(rules.cases().get(index), attempts(index));
+    return config.matcher().report(config.cases().get(index), attempts(index));
   }
 }

@@ -29,8 +29,8 @@ public final class CaseParser {
   }
 
   /**
-   * The options that a suite can set. A suite never keeps its clusters, and decides itself when
-   * runs end.
+   * The options that a suite file can set. The suite itself controls cluster cleanup and early
+   * stopping.
    */
   public static List<String> optionNames() {
     return RunOptions.allBut(RunOptions.KEEP, RunOptions.FAIL_FAST).stream()
@@ -69,7 +69,7 @@ public final class CaseParser {
         : StoreDescription.SuiteSettings.NONE;
   }
 
-  ShortRepeatCommand repeatCommands() {
+  ShortRepeatCommand repeatCommandBuilder() {
     return new ShortRepeatCommand(extensions);
   }
 
@@ -79,9 +79,9 @@ public final class CaseParser {
   }
 
   /**
-   * Parses a case, once for all cases that differ only in their seeds.
+   * Parses a case. Cases that differ only in their seeds share a cached result.
    *
-   * @throws BadArguments with file and line
+   * @throws BadArguments with the file and line of the error
    */
   ResolvedRun parse(SuiteCase testCase) throws BadArguments {
     try {

@@ -43,13 +43,13 @@ final class CasePrerequisiteCheck {
       }
       // Throws if, for example, this kernel does not support a fault.
       Test test = resolved.toTest(world, 0);
-      return testCase.ifAvailable() ? whyNotPromised(test, resolved.system()) : Optional.empty();
+      return testCase.isOptional() ? noGuaranteeReason(test, resolved.system()) : Optional.empty();
     } catch (BadArguments e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 
-  private static Optional<String> whyNotPromised(Test test, SystemUnderTest system) {
+  private static Optional<String> noGuaranteeReason(Test test, SystemUnderTest system) {
     return test.faults().resolve(FaultSupport.of(system, test.deployment())).stream()
         .flatMap(fault -> system.promisesNothingUnder(fault.family().label()).stream())
         .findFirst();

@@ -14,8 +14,7 @@ sealed interface CaseRun permits LocalCaseRun, ProcessCaseRun {
   CaseRunResult execute() throws FileAccessException;
 
   /**
-   * Whether the store has not served a request yet, so that the machine's load does not yet reflect
-   * this run.
+   * Whether the store has yet to serve a request. Until then, CPU samples are not representative.
    */
   default boolean isStarting() {
     return false;

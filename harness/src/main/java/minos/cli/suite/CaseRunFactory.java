@@ -26,7 +26,10 @@ import minos.suite.SuiteCase;
 import minos.suite.finding.FindingMemory;
 import minos.suite.finding.PassedRuns;
 
-/** Creates runs of cases: in this process, unless they need a Docker engine that the user named. */
+/**
+ * Creates the runs of a suite's cases. They run in this process, or in a child process for a
+ * user-specified Docker engine.
+ */
 final class CaseRunFactory {
   private final CaseParser parser;
   private final SecondOpinionOptions secondOpinion;
@@ -42,8 +45,8 @@ final class CaseRunFactory {
   /**
    * Creates the factory for one suite.
    *
-   * @param knossos shared by the cases that run in this process; empty if only Minos checks
-   * @param engines Docker engines, each for one run at a time; empty for the default engine
+   * @param knossos shared by the cases that run in this process; empty if unused
+   * @param engines Docker engines, each serving one run at a time; empty for the default engine
    */
   CaseRunFactory(
       CaseParser parser,
@@ -63,8 +66,8 @@ final class CaseRunFactory {
   }
 
   /**
-   * Why the case cannot run here. User-named Docker engines are not probed, since each run reports
-   * their failures.
+   * Why the case cannot run here. Skips user-specified Docker engines, since the run itself reports
+   * their errors.
    */
   Optional<String> whyUnavailable(SuiteCase testCase) {
     return hasNamedEngines && testCase.option(SuiteCase.WORLD).equals(World.DOCKER.label())
@@ -73,7 +76,7 @@ final class CaseRunFactory {
   }
 
   /** Whether another cluster of the case's store can run on this machine at the same time. */
-  boolean runsSideBySide(SuiteCase testCase) throws BadArguments {
+  boolean canRunInParallel(SuiteCase testCase) throws BadArguments {
     ResolvedRun resolved = parser.parse(testCase);
     return resolved.system().runsSideBySide(resolved.options().get(RunOptions.IN));
   }
@@ -82,7 +85,9 @@ final class CaseRunFactory {
       throws FileAccessException, BadArguments {
     if (testCase.isSimulated() || !hasNamedEngines) {
       return new LocalCaseRun(
-          request(testCase, earlierAttempts), memoryOf(testCase.store()), parser.repeatCommands());
+          request(testCase, earlierAttempts),
+          memoryOf(testCase.store()),
+          parser.repeatCommandBuilder());
     }
     String engine = freeEngines.removeFirst();
     enginesInUse.put(index, engine);
@@ -114,7 +119,10 @@ final class CaseRunFactory {
         : request;
   }
 
-  /** Loads how often earlier nights reached each situation, so that runs target the rarest. */
+  /**
+   * Loads the coverage counts of earlier nightly runs, so that new runs target the rarest
+   * situations.
+   */
   void loadCoverage(FindingMemory memory) {
     for (PassedRuns night : memory.passedRuns()) {
       for (Situation situation : Situation.values()) {
@@ -137,8 +145,8 @@ final class CaseRunFactory {
   }
 
   /**
-   * Excludes from a case one fault group of each finding's trigger, provided that other faults
-   * remain. The case's seed picks the group, so that each group is still tested without the others.
+   * Avoids known bugs by excluding one fault group from each bug's trigger, as long as some faults
+   * remain. The seed picks the group, so other seeds still test it.
    */
   SuiteCase withoutTriggers(List<List<String>> triggers, SuiteCase testCase) {
     if (testCase.option(SuiteCase.FAULTS).isEmpty()

@@ -11,13 +11,13 @@ import minos.suite.SuiteCase;
 import minos.suite.SuitePlan;
 
 /**
- * The commit under test. It gives a merge gate different seeds for each change, but the same seeds
- * for all shards and reruns.
+ * The commit under test. Pre-merge CI derives its seeds from the hash, so they differ per change
+ * but match across shards and reruns.
  */
 record CurrentCommit(String hash) {
   /**
-   * The variables in which GitHub, GitLab, Buildkite, CircleCI, Azure and Jenkins pass the commit;
-   * their jobs may lack git.
+   * The commit variables of GitHub, GitLab, Buildkite, CircleCI, Azure and Jenkins, where git may
+   * be missing.
    */
   private static final List<String> CI_VARIABLES =
       List.of(
@@ -33,8 +33,8 @@ record CurrentCommit(String hash) {
   private static final int DIGITS_SHOWN = 8;
 
   /**
-   * Returns the commit hash of the repository that contains the plan's program, or of the working
-   * folder if there is no program file.
+   * Returns the current commit of the program's repository. Without a program file, uses the
+   * working folder.
    */
   static Optional<String> hashFor(SuitePlan plan) {
     File program = new File(plan.cases().getFirst().option(SuiteCase.PROGRAM));
@@ -55,7 +55,10 @@ record CurrentCommit(String hash) {
     return Optional.of(text).filter(it -> it.matches("\\p{XDigit}{40,64}")).map(CurrentCommit::new);
   }
 
-  /** The night number that selects the seeds; see {@link minos.suite.Suite#forNight}. */
+  /**
+   * Derives the {@code --night} number, which selects the seeds; see {@link
+   * minos.suite.Suite#forNight}.
+   */
   long night() {
     return Long.parseLong(hash.substring(0, NIGHT_HEX_DIGITS), 16);
   }

@@ -23,11 +23,10 @@ import minos.suite.report.IssueText;
 import minos.suite.triage.Triage;
 
 /**
- * Reads and writes the findings that a suite remembers; docs/reference/findings.md describes the
- * files.
+ * Persists a suite's findings between nightly runs ("nights"); see docs/reference/findings.md.
  *
- * <p>Each file is replaced atomically, and {@code finding.json} last. If the job is killed
- * meanwhile, each finding is in its state from either before or after the night.
+ * <p>Each file is replaced atomically, {@code finding.json} last. So a killed job leaves each
+ * finding in either its old or its new state.
  *
  * @param isExplicit whether the user named the folder with {@code --findings}
  */
@@ -77,8 +76,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
   }
 
   /**
-   * Records a night, unless the report covers only a shard, and returns the report with its
-   * findings.
+   * Returns the report with its findings added. Also saves them, unless the report is from a shard.
    */
   SuiteReport recordNight(SuiteReport report) throws BadArguments, FileAccessException {
     FindingMemory before = read();
@@ -103,7 +101,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
 
   private void write(TrackedFinding original) throws FileAccessException {
     Occurrence example = original.example();
-    TrackedFinding finding = original.with(example.withReason(withoutFolders(example.reason())));
+    TrackedFinding finding = original.with(example.withReason(stripFolders(example.reason())));
     RunFolder folder = new RunFolder(path.resolve(finding.fingerprint()));
     FileAccessException.writeUserFileOrThrow(folder.path(), Files::createDirectories);
     if (example.scenario().isPresent()) {
@@ -142,7 +140,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
    * Turns {@code /home/ci/src/log.c:7} into {@code log.c:7}, but keeps a key such as {@code
    * /users/7}.
    */
-  private static String withoutFolders(String text) {
+  private static String stripFolders(String text) {
     return ABSOLUTE_FOLDER
         .matcher(text)
         .replaceAll(match -> Files.isDirectory(Path.of(match.group(1))) ? "" : match.group());

@@ -82,12 +82,12 @@ final class KubernetesJobOptions {
    * @param localFolder an empty local folder that receives the results
    */
   List<Path> submit(
-      String file, SuitePlan plan, ParseResult commandLine, Path localFolder, Console console)
+      String suiteFile, SuitePlan plan, ParseResult commandLine, Path localFolder, Console console)
       throws BadArguments, ClusterFailed, IOException {
     SubmittedJob.Request request =
         new SubmittedJob.Request(
-            jobYaml(file, plan, commandLine),
-            inputFiles(file, plan),
+            jobYaml(suiteFile, plan, commandLine),
+            inputFiles(suiteFile, plan),
             plan.cases().stream()
                 .anyMatch(
                     testCase -> testCase.option(SuiteCase.WORLD).equals(World.KUBERNETES.label())));
@@ -99,7 +99,8 @@ final class KubernetesJobOptions {
   }
 
   /**
-   * The files that the cases name, plus each store description's folder, where its commands run.
+   * The files that the cases refer to. Includes each store description's folder, since its commands
+   * run there.
    */
   private static List<Path> inputFiles(String suite, SuitePlan plan)
       throws BadArguments, IOException {
@@ -126,7 +127,7 @@ final class KubernetesJobOptions {
    *
    * @param commandLine the parsed command line
    */
-  String jobYaml(String file, SuitePlan plan, ParseResult commandLine) throws BadArguments {
+  String jobYaml(String suiteFile, SuitePlan plan, ParseResult commandLine) throws BadArguments {
     if (emit != null && !JOB_FORMAT.equals(emit)) {
       throw new BadArguments(EMIT + " " + emit + ": unknown format; use " + JOB_FORMAT);
     }
@@ -137,7 +138,7 @@ final class KubernetesJobOptions {
     }
     // A replacement pod resumes the shard.
     List<String> arguments =
-        new ArrayList<>(List.of("minos", "suite", file, "--shard", "auto", RESUME));
+        new ArrayList<>(List.of("minos", "suite", suiteFile, "--shard", "auto", RESUME));
     for (OptionSpec option : commandLine.matchedOptions()) {
       arguments.addAll(podArguments(option));
     }

@@ -56,7 +56,7 @@ final class LocalCaseRun implements CaseRun {
       RunReport report = CaseRunResultFactory.writeReport(finished);
       CaseRunResult result =
           CaseRunResultFactory.of(finished, store, report, results, clock.nanos() - startNanos);
-      // Only the commands of failed cases are printed.
+      // Shorten the repeat command only for failed cases; the others never print it.
       return result.ending() == CaseRunResult.Ending.VALID
           ? result
           : result.withCommand(repeatCommands.of(finished));

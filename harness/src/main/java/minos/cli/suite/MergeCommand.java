@@ -52,7 +52,7 @@ public final class MergeCommand implements Callable<Integer> {
       description =
           "Folder that a shard wrote with --results or --report; if it holds several suites, the"
               + " newest counts.")
-  private List<Path> shards = List.of();
+  private List<Path> shardFolders = List.of();
 
   @Mixin private FindingsOption findings = new FindingsOption();
 
@@ -66,12 +66,12 @@ public final class MergeCommand implements Callable<Integer> {
 
   MergeCommand(
       Console console,
-      List<Path> shards,
+      List<Path> shardFolders,
       CiReportOptions reports,
       ResultsOption results,
       FindingsOption findings) {
     this(console);
-    this.shards = shards;
+    this.shardFolders = shardFolders;
     this.reports = reports;
     this.results = results;
     this.findings = findings;
@@ -81,7 +81,7 @@ public final class MergeCommand implements Callable<Integer> {
   public Integer call() throws BadArguments, FileAccessException {
     reports.replaceOldReports();
     List<SuiteReport> shardReports = new ArrayList<>();
-    for (Path shard : shards) {
+    for (Path shard : shardFolders) {
       CiReportFolder report = new CiReportFolder(shard);
       shardReports.add(
           (report.exists() ? new SuiteFolder(new RunFolder(shard)) : newestSuite(shard)).read());
@@ -91,8 +91,8 @@ public final class MergeCommand implements Callable<Integer> {
     SuiteReport withFindings =
         findings.folder(results.folder(), merged.request().suite()).recordNight(merged);
     for (int i = 0; i < shardReports.size(); i++) {
-      CiReportFolder report = new CiReportFolder(shards.get(i));
-      copyRuns(report.exists() ? report.failedRuns() : shards.get(i), shardReports.get(i));
+      CiReportFolder report = new CiReportFolder(shardFolders.get(i));
+      copyRuns(report.exists() ? report.failedRuns() : shardFolders.get(i), shardReports.get(i));
     }
     return SuiteFolder.create(results.folder(), merged.request().suite(), merged.started())
         .finish(withFindings, reports, results.folder(), console);

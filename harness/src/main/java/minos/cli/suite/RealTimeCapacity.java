@@ -17,11 +17,11 @@ final class RealTimeCapacity {
   /** The CPU utilization below which one more cluster can start. */
   private static final double CPU_LOAD_MAX = 0.7;
 
-  private static final long SAMPLE_NANOS = 900_000_000;
+  private static final long SAMPLE_INTERVAL_NANOS = 900_000_000;
 
   /**
-   * A store that needs this many samples to start, such as a JVM, also needs much CPU after each
-   * kill, which a sample between two faults does not show.
+   * A start that lasts this many samples is slow. Such a store, often a JVM, also burns CPU on each
+   * restart, which samples between faults miss.
    */
   private static final int SLOW_START_SAMPLES = 5;
 
@@ -30,7 +30,7 @@ final class RealTimeCapacity {
   private final LongSupplier clock;
   private long sampledAt;
   private boolean wasSteady;
-  private int samplesOfCurrentStart;
+  private int startupSamples;
   private boolean hasStartedQuickly;
 
   /**
@@ -56,19 +56,19 @@ final class RealTimeCapacity {
    * Returns whether another case can start now; may sample the CPU load.
    *
    * @param running the number of running cases
-   * @param isSteady whether all their stores have started
-   * @param canShare whether the running cases and the next one can all run side by side
+   * @param isSteady whether the stores of all running cases have started
+   * @param canShare whether the running cases and the new case can share a machine
    */
   boolean tryAdmit(int running, boolean isSteady, boolean canShare) {
     if (fixedLimit.isPresent() || running == 0) {
       return running < fixedLimit.orElse(1);
     }
 
-    if (clock.getAsLong() - sampledAt < SAMPLE_NANOS) {
+    if (clock.getAsLong() - sampledAt < SAMPLE_INTERVAL_NANOS) {
       return false;
     }
     double load = cpuLoad.getAsDouble();
-    timeStart(isSteady);
+    trackStartupTime(isSteady);
     // A sample is meaningless if a cluster was starting during it.
     boolean hasCapacity =
         canShare
@@ -80,16 +80,16 @@ final class RealTimeCapacity {
     sampledAt = clock.getAsLong();
     wasSteady = isSteady && !hasCapacity;
     if (hasCapacity) {
-      samplesOfCurrentStart = 0;
+      startupSamples = 0;
     }
     return hasCapacity;
   }
 
-  private void timeStart(boolean isOver) {
-    if (isOver) {
-      hasStartedQuickly |= samplesOfCurrentStart < SLOW_START_SAMPLES;
+  private void trackStartupTime(boolean hasStarted) {
+    if (hasStarted) {
+      hasStartedQuickly |= startupSamples < SLOW_START_SAMPLES;
     } else {
-      samplesOfCurrentStart++;
+      startupSamples++;
     }
   }
 

@@ -47,8 +47,8 @@ record ReplayCases(
           RunOptions.SYSTEM, RunOptions.PROGRAM, RunOptions.IN, RunOptions.IMAGE, RunOptions.HOSTS);
 
   /**
-   * Returns the replay cases: open findings first, then by fewest replays in the finding's latest
-   * night.
+   * Returns the replay cases, open findings first. Ties go to the finding with the fewest replays
+   * in its latest nightly run.
    */
   List<SuiteCase> of(FindingMemory memory, Optional<SuiteShard> shard)
       throws BadArguments, FileAccessException {
@@ -79,9 +79,9 @@ record ReplayCases(
       return List.of();
     }
     List<SuiteCase> cases = new ArrayList<>();
-    cases.add(asCase(finding, scenario, templateCase, false).withAttempts(replayCount(finding)));
-    // Also try plain kills: a store that loses all data on restart fails a missing-fsync scenario,
-    // too.
+    cases.add(
+        asCase(finding, scenario, templateCase, false).withAttemptLimit(replayCount(finding)));
+    // Also try plain kills, to tell a missing fsync from a store that loses all data on restart.
     FaultSelection faults = scenario.test().faults();
     Scenario weaker =
         scenario.with(
@@ -104,7 +104,10 @@ record ReplayCases(
     return cases;
   }
 
-  /** A quarantine by case name would not match the replay, which would then fail the suite. */
+  /**
+   * Such findings are not replayed: the replay's name would escape the quarantine and fail the
+   * suite.
+   */
   private boolean isQuarantinedByCase(TrackedFinding finding) {
     return quarantine.stream().anyMatch(finding::hasCaseQuarantine);
   }
@@ -162,8 +165,8 @@ record ReplayCases(
   }
 
   /**
-   * Returns the failed run's variables, overridden by any value that all current cases share, as
-   * with {@code --var}.
+   * Returns the failed run's variables. A value shared by all current cases, such as one from
+   * {@code --var}, takes precedence.
    */
   private Map<String, String> variables(
       TrackedFinding finding, Deployment recorded, SuiteCase templateCase) throws BadArguments {
@@ -174,7 +177,7 @@ record ReplayCases(
         .forEach(testCase -> common.entrySet().retainAll(testCase.variables().entrySet()));
     Map<String, String> values = new TreeMap<>(recorded.variables());
     values.keySet().retainAll(parser.system(templateCase).variables().keySet());
-    // Replace a value that the store no longer offers: dropping it counts as a fix.
+    // Replace values that the store no longer offers. Removing a buggy option counts as a fix.
     varied.forEach((name, offered) ->
         values.computeIfPresent(
             name, (any, value) -> offered.contains(value) ? value : offered.getFirst()));

@@ -11,14 +11,12 @@ import minos.report.Paint;
 
 /** Formats the reasons why a suite skipped cases, with one line for each cause. */
 final class SkipLines {
-  /** An option, its value, and why the store cannot use it. */
+  /** Matches {@code --option value: reason}. */
   private static final Pattern REFUSED_OPTION =
       Pattern.compile("(--[\\w-]+ )(\\S+)(: .*)", Pattern.DOTALL);
 
-  /**
-   * A reason, split around the option's value; without such a value, all of it is in {@code start}.
-   */
-  private record Cause(String start, String end) {}
+  /** The text before and after the option's value. Without a value, the suffix is empty. */
+  private record Cause(String prefix, String suffix) {}
 
   private SkipLines() {}
 
@@ -39,6 +37,6 @@ final class SkipLines {
   private static String line(Cause cause, List<String> values) {
     String distinctValues = String.join(", ", new LinkedHashSet<>(values));
     return Paint.harmless(
-        "skipped " + values.size() + ": " + cause.start() + distinctValues + cause.end());
+        "skipped " + values.size() + ": " + cause.prefix() + distinctValues + cause.suffix());
   }
 }

@@ -64,7 +64,7 @@ final class StoreOverrideOptions {
             : userOptions;
     if (!isOtherSystem) {
       return new StoreOverride(
-          inOrder(userOptions),
+          toOrderedMap(userOptions),
           Stream.of(World.values()).map(World::label).toList(),
           Optional.empty());
     }
@@ -80,7 +80,7 @@ final class StoreOverrideOptions {
           "%s does not run in %s; drop --in"
               .formatted(system.name(), unsupportedWorld.get().label()));
     }
-    Map<String, String> options = inOrder(userOptions);
+    Map<String, String> options = toOrderedMap(userOptions);
     system.workload().ifPresent(workload -> options.putIfAbsent(SuiteCase.WORKLOAD, workload));
     List<String> worlds =
         WORLDS_BY_PREFERENCE.stream().filter(system.worlds()::contains).map(World::label).toList();
@@ -105,7 +105,7 @@ final class StoreOverrideOptions {
   }
 
   /** Returns the options in a fixed order, since case names depend on that order. */
-  private static Map<String, String> inOrder(RunDescription userOptions) {
+  private static Map<String, String> toOrderedMap(RunDescription userOptions) {
     Map<String, String> values = new LinkedHashMap<>();
     OPTIONS.forEach(option ->
         userOptions.findString(option).ifPresent(text -> values.put(option.name(), text)));

@@ -87,7 +87,7 @@ public final class SuiteCommand implements Callable<Integer> {
   @Option(
       names = "--list",
       description = "Run nothing; print the command of each case, one per line.")
-  private boolean list;
+  private boolean listOnly;
 
   @Option(
       names = "--budget",
@@ -184,8 +184,8 @@ public final class SuiteCommand implements Callable<Integer> {
     }
     Optional<SuiteShard> selectedShard = shard();
     SuitePlan plan = selectedShard.map(loaded.plan()::of).orElse(loaded.plan());
-    if (list) {
-      list(plan, parser);
+    if (listOnly) {
+      listCases(plan, parser);
       return ExitCode.VALID;
     }
     loaded.seedsNote().ifPresent(console::say);
@@ -211,7 +211,7 @@ public final class SuiteCommand implements Callable<Integer> {
     }
   }
 
-  private void list(SuitePlan plan, CaseParser parser) throws BadArguments {
+  private void listCases(SuitePlan plan, CaseParser parser) throws BadArguments {
     CasePrerequisiteCheck prerequisites = new CasePrerequisiteCheck(parser);
     List<String> skipReasons = new ArrayList<>();
     for (SuiteCase testCase : plan.cases()) {
@@ -267,7 +267,7 @@ public final class SuiteCommand implements Callable<Integer> {
                 results.folder(), request, commit, Optional.ofNullable(budget))
             : Optional.empty();
     FindingsFolder findingsFolder = findings.folder(results.folder(), plan.suite());
-    FindingMemory memory = findingsFolder.read();
+    FindingMemory pastFindings = findingsFolder.read();
     Instant now = WallClock.now();
     SuiteFolder folder =
         resumedFolder.isPresent()
@@ -279,7 +279,7 @@ public final class SuiteCommand implements Callable<Integer> {
     } else if (findingsFolder.isExplicit()) {
       cases.addAll(
           new ReplayCases(loaded.plan(), loaded.quarantine(), parser, folder)
-              .of(memory, request.shard()));
+              .of(pastFindings, request.shard()));
     }
     SuiteReport initialReport =
         (resumedFolder.isPresent()
@@ -293,21 +293,21 @@ public final class SuiteCommand implements Callable<Integer> {
     CaseRunFactory runFactory =
         new CaseRunFactory(
             parser, secondOpinion, Optional.ofNullable(knossos), results.folder(), folder, engines);
-    runFactory.loadCoverage(memory);
+    runFactory.loadCoverage(pastFindings);
     return folder.withLock(() -> {
       List<AttemptJson.Line> attempts = folder.readAttempts();
       printHeader(initialReport, attempts, resumedFolder);
       folder.writeInitial(initialReport);
-      SuiteRunner.Rules rules =
-          rules(loaded.suite(), initialReport, findingsFolder.isExplicit(), memory);
+      SuiteRunner.Config runnerConfig =
+          runnerConfig(loaded.suite(), initialReport, findingsFolder.isExplicit(), pastFindings);
       SuitePrinter printer = new SuitePrinter(console);
-      SuiteRunner runner = new SuiteRunner(rules, runFactory, folder, printer);
+      SuiteRunner runner = new SuiteRunner(runnerConfig, runFactory, folder, printer);
       runner.resume(attempts);
       SuiteExecution execution =
           new SuiteExecution(
-              rules,
+              runnerConfig,
               runner,
-              new SuiteShrinker(rules, parser, results.folder(), printer),
+              new SuiteShrinker(runnerConfig, parser, results.folder(), printer),
               findingsFolder);
       InterruptHandlers.installForSeries(console, execution::interrupt, runner::abandon);
       return folder.finish(
@@ -335,17 +335,17 @@ public final class SuiteCommand implements Callable<Integer> {
         FindingSummary.NONE);
   }
 
-  private SuiteRunner.Rules rules(
-      Suite suite, SuiteReport initialReport, boolean shrinks, FindingMemory memory) {
-    return new SuiteRunner.Rules(
+  private SuiteRunner.Config runnerConfig(
+      Suite suite, SuiteReport initialReport, boolean shouldShrink, FindingMemory pastFindings) {
+    return new SuiteRunner.Config(
         suite,
         initialReport.cases().stream().map(CaseReport::testCase).toList(),
         initialReport.request().budget(),
         parallel == null ? Runtime.getRuntime().availableProcessors() : parallel,
         RealTimeCapacity.ofThisMachine(realTimeLimit()),
         failFast,
-        shrinks,
-        new FindingMatcher(memory, initialReport));
+        shouldShrink,
+        new FindingMatcher(pastFindings, initialReport));
   }
 
   private OptionalInt realTimeLimit() {

@@ -11,20 +11,24 @@ import minos.suite.SuiteReport;
 import minos.suite.report.BaselineComparison;
 
 /**
- * One night of a suite: replays and cases, then shrinking, then the comparison with earlier nights.
+ * One execution of a suite: runs the replays and cases, shrinks failures, and compares the findings
+ * with earlier executions.
  */
 record SuiteExecution(
-    SuiteRunner.Rules rules, SuiteRunner runner, SuiteShrinker shrinker, FindingsFolder findings) {
+    SuiteRunner.Config config,
+    SuiteRunner runner,
+    SuiteShrinker shrinker,
+    FindingsFolder findings) {
 
   /**
-   * Runs the night, and returns its final report.
+   * Runs the suite, and returns its final report.
    *
    * @param initial the report before any case has run
    */
   SuiteReport run(SuiteReport initial, Optional<SuiteReport> baseline)
       throws BadArguments, FileAccessException {
     List<CaseReport> cases = runner.run();
-    if (rules.shouldShrink()) {
+    if (config.shouldShrink()) {
       cases = shrinker.shrink(cases, runner::elapsed);
     }
     SuiteReport report =
@@ -35,9 +39,9 @@ record SuiteExecution(
         .filter(entry -> entry.isExpired(report.night().date()))
         .map(Quarantine::expirySentence)
         .forEach(problems::add);
-    problems.addAll(report.shortfall());
+    problems.addAll(report.notRunProblems());
     baseline.ifPresent(it ->
-        problems.addAll(BaselineComparison.regressions(report, it, rules.suite().tolerance())));
+        problems.addAll(BaselineComparison.regressions(report, it, config.suite().tolerance())));
     return report.withResults(report.wallTime(), report.complete(), problems, report.cases());
   }
 

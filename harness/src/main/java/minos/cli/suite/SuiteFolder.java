@@ -41,7 +41,7 @@ record SuiteFolder(RunFolder folder) {
   /**
    * The newest suite with the same cases, shard and commit, if it is unfinished.
    *
-   * @param budget the new budget; a suite that ran out of its budget can continue with a larger one
+   * @param budget the new budget; if larger, a suite that ran out of time counts as unfinished
    */
   static Optional<SuiteFolder> findUnfinished(
       Path results, SuiteReport.Request request, Optional<String> commit, Optional<Duration> budget)
@@ -131,17 +131,16 @@ record SuiteFolder(RunFolder folder) {
   }
 
   /** An action that runs with the folder locked, and returns an exit code. */
-  interface Work {
+  interface LockedAction {
     int execute() throws BadArguments, FileAccessException;
   }
 
   /**
-   * Runs the action under the folder's lock: two processes that resume the same suite would run
-   * every case twice.
+   * Runs the action under the folder's lock, so that two processes cannot resume the same suite.
    *
    * @throws FileAccessException if another process holds the lock
    */
-  int withLock(Work work) throws BadArguments, FileAccessException {
+  int withLock(LockedAction work) throws BadArguments, FileAccessException {
     Path file = path().resolve("lock");
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -164,9 +163,7 @@ record SuiteFolder(RunFolder folder) {
     }
   }
 
-  /**
-   * Reads the attempts so far, in the order in which they ended; removes an incomplete last line.
-   */
+  /** Reads the attempts in completion order. Removes an incomplete last line from the file. */
   List<AttemptJson.Line> readAttempts() throws FileAccessException {
     List<AttemptJson.Line> lines = new ArrayList<>();
     StringBuilder completeLines = new StringBuilder();
@@ -184,7 +181,7 @@ record SuiteFolder(RunFolder folder) {
     return lines;
   }
 
-  /** The log file for a run in a process of its own. */
+  /** The log file for a run in a child process. */
   Path logFile(int index, int attempt) throws FileAccessException {
     Path logs = path().resolve("logs");
     FileAccessException.writeOrThrow(logs, Files::createDirectories);

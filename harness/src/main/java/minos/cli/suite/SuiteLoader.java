@@ -25,7 +25,7 @@ import minos.yaml.MalformedYamlException;
 
 /** Loads and validates a suite, from a file or by the name of a bundled suite. */
 final class SuiteLoader {
-  /** More than any date such as 20270131, and small enough for seeds to fit into a long. */
+  /** Large enough for a date such as 20270131, and small enough that seeds fit in a long. */
   private static final long NIGHT_MAX = 999_999_999;
 
   private SuiteLoader() {}
@@ -48,10 +48,10 @@ final class SuiteLoader {
    * Loads a suite and plans its cases.
    *
    * @param fileOrName a file, or a name such as {@code smoke} for the bundled {@code smoke.yaml}
-   * @param requestedNight the night that determines the seeds of the matrices; empty to let the
+   * @param requestedNight the {@code --night} number, which selects the seeds; empty to let the
    *     file decide
-   * @param override the store to test instead of the one in the file
-   * @throws BadArguments with file, line, mistake and advice
+   * @param override replaces the store that the file names
+   * @throws BadArguments with the error's file and line, and a suggested fix
    */
   static LoadedSuite load(
       String fileOrName,
@@ -72,7 +72,7 @@ final class SuiteLoader {
     try {
       Suite suite = reader.read(source.file(), source.text());
       SuitePlan plan = SuitePlan.of(suite);
-      requireRunnable(plan, suite.mustRun().share() < 1, override, caseParser);
+      requireRunnable(plan, suite.mustRun().minFraction() < 1, override, caseParser);
       rejectUnmatchedPatterns(
           source.file(),
           suite,
@@ -97,9 +97,9 @@ final class SuiteLoader {
   }
 
   /**
-   * Rejects invalid cases, except those that are invalid only for the overriding store.
+   * Rejects invalid cases. Tolerates errors caused only by the store override.
    *
-   * @param expectsSkips whether the file is meant for stores that lack some of its workloads
+   * @param expectsSkips whether stores may lack some of the suite's workloads
    */
   private static void requireRunnable(
       SuitePlan plan, boolean expectsSkips, StoreOverride override, CaseParser caseParser)

@@ -58,7 +58,7 @@ final class SuitePrinter {
     console.say("%-11s %s: %s".formatted("again", name(testCase), Paint.harmless(failed.reason())));
   }
 
-  /** Outside a terminal, prints only if more cases have ended silently. */
+  /** Outside a terminal, prints only if some cases have ended without a line of their own. */
   void printProgress(List<CaseReport> done, int cases, Duration elapsed) {
     long ranCount = done.stream().filter(each -> !each.status().isSkipped()).count();
     boolean hasChanged = ranCount > printedCount;

@@ -19,8 +19,8 @@ import minos.suite.CaseRunResult;
 import minos.suite.CaseStatus;
 import minos.suite.DurationForecast;
 import minos.suite.LongerRuns;
-import minos.suite.NightBudget;
 import minos.suite.Suite;
+import minos.suite.SuiteBudget;
 import minos.suite.SuiteCase;
 import minos.suite.finding.Symptom;
 import minos.suite.report.AttemptJson;
@@ -30,18 +30,18 @@ import minos.time.RealTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the cases of a suite in order, several at a time. Never mixes simulated runs with runs in
- * real time, whose timing they would disturb.
+ * Runs the cases of a suite in order, several at a time. Simulations never overlap real-time runs,
+ * since they would disturb the timing.
  */
 final class SuiteRunner {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final String FAIL_FAST_REASON = "an earlier case failed (--fail-fast)";
 
-  /** How long after the budget expires the runner stops clients, stops checks, and aborts runs. */
+  /** Delays after the budget expires, for three steps: stop clients, stop checks, abort runs. */
   private static final List<Duration> GRACE_PERIODS =
       List.of(Duration.ZERO, Duration.ofSeconds(45), Duration.ofSeconds(75));
 
-  private final Rules rules;
+  private final Config config;
   private final CaseRunFactory runFactory;
   private final SuitePrinter printer;
   private final SuiteFolder folder;
@@ -63,15 +63,15 @@ final class SuiteRunner {
   private volatile boolean interrupted;
 
   /**
-   * The cases of a suite and the limits for running them.
+   * The cases of a suite and the limits for running them. Replays run first, then must-run cases.
    *
-   * @param suite the suite as in its file; replays run first, then the cases that must run
+   * @param suite the parsed suite file
    * @param budget overrides the budget in the file
    * @param parallel the number of concurrent simulated runs
    * @param capacity limits the number of concurrent real-time runs
-   * @param shouldShrink whether time must be reserved for shrinking
+   * @param shouldShrink whether to reserve time for shrinking
    */
-  record Rules(
+  record Config(
       Suite suite,
       List<SuiteCase> cases,
       Optional<Duration> budget,
@@ -83,23 +83,24 @@ final class SuiteRunner {
 
   /**
    * @param effectiveCase the case with this run's seed, faults and duration
-   * @param replaced the indexes of the cases that this longer run replaces; see {@link LongerRuns}
+   * @param replaced the indexes of the cases merged into this run; see {@link LongerRuns}
    */
   private record ActiveRun(
       int index, SuiteCase effectiveCase, CaseRun run, List<Integer> replaced) {}
 
-  SuiteRunner(Rules rules, CaseRunFactory runFactory, SuiteFolder folder, SuitePrinter printer) {
-    this.rules = rules;
+  SuiteRunner(Config config, CaseRunFactory runFactory, SuiteFolder folder, SuitePrinter printer) {
+    this.config = config;
     this.runFactory = runFactory;
     this.folder = folder;
     this.printer = printer;
-    this.caseAttempts = new CaseAttempts(rules);
-    this.longerRuns = new LongerRuns(rules.suite().mustRun(), forecast);
-    IntStream.range(0, rules.cases().size())
+    this.caseAttempts = new CaseAttempts(config);
+    this.longerRuns = new LongerRuns(config.suite().mustRun(), forecast);
+    IntStream.range(0, config.cases().size())
         .boxed()
         .sorted(
             Comparator.comparing((Integer index) -> !isReplay(index))
-                .thenComparing(index -> !rules.suite().mustRun().matches(rules.cases().get(index))))
+                .thenComparing(
+                    index -> !config.suite().mustRun().matches(config.cases().get(index))))
         .forEach(pending::add);
   }
 
@@ -109,7 +110,7 @@ final class SuiteRunner {
       caseAttempts.add(line.index(), line.attempt());
       elapsedBeforeResume = line.elapsed();
     }
-    for (int index : caseAttempts.attempted()) {
+    for (int index : caseAttempts.attemptedCases()) {
       if (!caseAttempts.shouldRetry(index)) {
         pending.remove(Integer.valueOf(index));
         finish(index, caseAttempts.report(index));
@@ -118,7 +119,7 @@ final class SuiteRunner {
   }
 
   /**
-   * Runs until no case is left that may still start.
+   * Runs cases until no more can start.
    *
    * @return a report of each case, in order
    */
@@ -138,7 +139,7 @@ final class SuiteRunner {
         Thread.currentThread().interrupt();
         interrupt();
       }
-      printer.printProgress(List.copyOf(reports.values()), rules.cases().size(), elapsed());
+      printer.printProgress(List.copyOf(reports.values()), config.cases().size(), elapsed());
       enforceBudget();
     }
     for (int index : pending) {
@@ -177,7 +178,7 @@ final class SuiteRunner {
     Iterator<Integer> iterator = pending.iterator();
     while (iterator.hasNext() && stopReason == null && !shouldFailFast()) {
       int index = iterator.next();
-      SuiteCase testCase = rules.cases().get(index);
+      SuiteCase testCase = config.cases().get(index);
       if (isBeingReplaced(index)) {
         continue;
       }
@@ -195,7 +196,7 @@ final class SuiteRunner {
   }
 
   private CaseReport reportUnavailable(SuiteCase testCase, String obstacle) {
-    return testCase.ifAvailable()
+    return testCase.isOptional()
         ? CaseReport.unavailable(testCase, obstacle)
         : new CaseReport(
             testCase,
@@ -208,20 +209,20 @@ final class SuiteRunner {
     boolean simulated = testCase.isSimulated();
     boolean isSameTimeMode =
         pool.activeJobs().stream()
-            .allMatch(other -> rules.cases().get(other.index()).isSimulated() == simulated);
+            .allMatch(other -> config.cases().get(other.index()).isSimulated() == simulated);
     if (!isSameTimeMode || simulated) {
-      return isSameTimeMode && pool.activeJobs().size() < rules.parallel();
+      return isSameTimeMode && pool.activeJobs().size() < config.parallel();
     }
-    boolean canShare = runFactory.runsSideBySide(testCase);
+    boolean canShare = runFactory.canRunInParallel(testCase);
     for (ActiveRun other : pool.activeJobs()) {
-      canShare &= runFactory.runsSideBySide(rules.cases().get(other.index()));
+      canShare &= runFactory.canRunInParallel(config.cases().get(other.index()));
     }
     boolean isSteady = pool.activeJobs().stream().noneMatch(other -> other.run().isStarting());
-    return rules.capacity().tryAdmit(pool.activeJobs().size(), isSteady, canShare);
+    return config.capacity().tryAdmit(pool.activeJobs().size(), isSteady, canShare);
   }
 
   private boolean fitsBudget(SuiteCase testCase) {
-    NightBudget budget = new NightBudget(rules.budget());
+    SuiteBudget budget = new SuiteBudget(config.budget());
     Duration end = elapsed().plus(longerRuns.timeNeeded(testCase));
     return testCase.replay().isPresent()
         ? budget.allowsReplay(elapsed(), end)
@@ -229,15 +230,15 @@ final class SuiteRunner {
   }
 
   private boolean isReplay(int index) {
-    return rules.cases().get(index).replay().isPresent();
+    return config.cases().get(index).replay().isPresent();
   }
 
-  /** Shrinking a quarantined finding must not take time from cases that have to run. */
+  /** Quarantined findings get shrinking time only if most cases are optional. */
   private void reserveTimeToShrink(SuiteCase testCase, CaseRunResult attempt) {
-    boolean hasSpareTime = rules.suite().mustRun().share() < 0.5;
+    boolean hasSpareTime = config.suite().mustRun().minFraction() < 0.5;
     FindingMatcher.occurrences(testCase, attempt).stream()
-        .filter(it -> rules.shouldShrink() && rules.matcher().needsShrinking(testCase, it))
-        .filter(it -> hasSpareTime || rules.matcher().quarantineOf(testCase, it).isEmpty())
+        .filter(it -> config.shouldShrink() && config.matcher().needsShrinking(testCase, it))
+        .filter(it -> hasSpareTime || config.matcher().quarantineOf(testCase, it).isEmpty())
         .forEach(it -> toShrink.add(it.symptom()));
   }
 
@@ -250,14 +251,14 @@ final class SuiteRunner {
 
   private List<Integer> casesToReplace(int index) {
 
-    SuiteCase testCase = rules.cases().get(index);
+    SuiteCase testCase = config.cases().get(index);
     int count = longerRuns.casesToReplace(testCase);
     while (count > 0 && !fitsBudget(LongerRuns.extended(testCase, count))) {
       count--;
     }
     return pending.stream()
         .filter(other -> caseAttempts.attempts(other).isEmpty() && !isBeingReplaced(other))
-        .filter(other -> longerRuns.canReplace(testCase, rules.cases().get(other)))
+        .filter(other -> longerRuns.canReplace(testCase, config.cases().get(other)))
         .limit(count)
         .toList();
   }
@@ -271,17 +272,19 @@ final class SuiteRunner {
     passed
         .replaced()
         .forEach(index ->
-            finish(index, CaseReport.unavailable(rules.cases().get(index), LongerRuns.REPLACED)));
+            finish(
+                index,
+                CaseReport.unavailable(config.cases().get(index), LongerRuns.REPLACED_REASON)));
   }
 
   private SuiteCase withoutKnownTriggers(int index) {
     SuiteCase next = caseAttempts.nextAttempt(index);
-    return runFactory.withoutTriggers(rules.matcher().quarantinedTriggers(next.store()), next);
+    return runFactory.withoutTriggers(config.matcher().quarantinedTriggers(next.store()), next);
   }
 
   /**
-   * Whether a run hit a quarantined bug whose trigger was unknown when the run started, so that a
-   * retry can avoid the bug.
+   * Whether the run hit a quarantined bug whose trigger has since become known. A retry can then
+   * avoid that trigger.
    */
   private boolean canNowAvoidBug(ActiveRun ended) {
     return caseAttempts.report(ended.index()).status() == CaseStatus.QUARANTINED
@@ -298,7 +301,7 @@ final class SuiteRunner {
       stop("the results could not be written");
     }
     CaseRunResult attempt = result.orThrow(FileAccessException.class);
-    SuiteCase testCase = rules.cases().get(index);
+    SuiteCase testCase = config.cases().get(index);
     if (stopReason != null && attempt.ending() != CaseRunResult.Ending.INVALID) {
       finish(
           index,
@@ -328,7 +331,7 @@ final class SuiteRunner {
     } else if (!caseAttempts.shouldRetry(index)) {
       finish(index, caseAttempts.report(index));
     } else if (isReplay(index)) {
-      // Scenarios run round-robin, since the time for replays may not suffice for all.
+      // Replay round-robin, since time may run out before all scenarios finish.
       pending.add((int) pending.stream().takeWhile(this::isReplay).count(), index);
     } else {
       printer.printRetry(ended.effectiveCase(), attempt);
@@ -353,14 +356,14 @@ final class SuiteRunner {
     if (why == null) {
       why = shouldFailFast() ? FAIL_FAST_REASON : "too little of the budget was left";
     }
-    return CaseReport.notRun(rules.cases().get(index), why);
+    return CaseReport.notRun(config.cases().get(index), why);
   }
 
   /** Ends runs that exceed the budget: stops their clients, then their checks, then aborts them. */
   private void enforceBudget() {
-    if (rules.budget().isEmpty()
+    if (config.budget().isEmpty()
         || graceIndex == GRACE_PERIODS.size()
-        || elapsed().compareTo(rules.budget().get().plus(GRACE_PERIODS.get(graceIndex))) < 0) {
+        || elapsed().compareTo(config.budget().get().plus(GRACE_PERIODS.get(graceIndex))) < 0) {
       return;
     }
     graceIndex++;
@@ -373,7 +376,7 @@ final class SuiteRunner {
 
   /** Whether a failure stops the suite because of {@code --fail-fast}. */
   private boolean shouldFailFast() {
-    return rules.failFast()
+    return config.failFast()
         && reports.values().stream()
             .anyMatch(report ->
                 report.status() == CaseStatus.VIOLATION || report.status() == CaseStatus.MISSED);

@@ -21,7 +21,7 @@ import minos.scenario.OccurrenceShrinker;
 import minos.shrink.ShrinkDeadline;
 import minos.suite.CaseReport;
 import minos.suite.CaseRunResult;
-import minos.suite.NightBudget;
+import minos.suite.SuiteBudget;
 import minos.suite.SuiteCase;
 import minos.suite.finding.Occurrence;
 import minos.suite.triage.FindingMatcher;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** After the cases of a suite, shrinks one failed run for each finding that needs it. */
 final class SuiteShrinker {
-  private final SuiteRunner.Rules rules;
+  private final SuiteRunner.Config config;
   private final CaseParser parser;
   private final Path results;
   private final SuitePrinter printer;
@@ -48,12 +48,12 @@ final class SuiteShrinker {
     }
   }
 
-  SuiteShrinker(SuiteRunner.Rules rules, CaseParser parser, Path results, SuitePrinter printer) {
-    this.rules = rules;
+  SuiteShrinker(SuiteRunner.Config config, CaseParser parser, Path results, SuitePrinter printer) {
+    this.config = config;
     this.parser = parser;
     this.results = results;
     this.printer = printer;
-    this.isStopped = rules.failFast();
+    this.isStopped = config.failFast();
   }
 
   /** Shrinks the findings, and returns the case reports with the resulting scenarios. */
@@ -71,12 +71,12 @@ final class SuiteShrinker {
                 next,
                 isStopped
                     ? Duration.ZERO
-                    : new NightBudget(rules.budget()).shrinkTime(elapsed.get(), symptomCount));
+                    : new SuiteBudget(config.budget()).shrinkTime(elapsed.get(), symptomCount));
         CaseReport report = cases.get(next.index());
         cases.set(next.index(), report.withFinding(next.attempt(), it -> it.with(shrunk)));
-        rules.matcher().add(shrunk);
+        config.matcher().add(shrunk);
       } catch (FileAccessException e) {
-        // Only warn: the verdict and the report matter more than a scenario.
+        // Only warn: a failed shrink must not cost the verdict and the report.
         printer.warnNotShrunk(String.valueOf(e.getMessage()));
       }
       // The newly found trigger may explain other failures.
@@ -86,7 +86,7 @@ final class SuiteShrinker {
   }
 
   private boolean isExplained(Candidate candidate) {
-    return !rules.matcher().needsShrinking(candidate.report().testCase(), candidate.occurrence());
+    return !config.matcher().needsShrinking(candidate.report().testCase(), candidate.occurrence());
   }
 
   /** Starts no further run, and keeps the results so far. Thread-safe. */
@@ -110,7 +110,7 @@ final class SuiteShrinker {
     all.removeIf(this::isExplained);
     all.sort(
         Comparator.comparing((Candidate it) ->
-                rules.matcher().quarantineOf(it.report().testCase(), it.occurrence()).isPresent())
+                config.matcher().quarantineOf(it.report().testCase(), it.occurrence()).isPresent())
             .thenComparingInt(it -> it.occurrence().possibleCauses().size())
             .thenComparing(it -> it.run().times().wallTime()));
     return all;
@@ -130,17 +130,17 @@ final class SuiteShrinker {
     Occurrence shrunk =
         new OccurrenceShrinker(recorded, run.workload(), run.system(), runDeadline)
             .shrink(candidate.occurrence());
-    // A failure under the trigger of another finding was probably that other finding.
+    // Drop triggers of known findings: those failures were probably the known bug.
     return shrunk
-        .withoutOtherTriggers(group -> rules.matcher().isKnownTrigger(shrunk.symptom(), group))
-        .with(shrunk.scenario().map(it -> portable(it, testCase, run.system().secrets())));
+        .withoutOtherTriggers(group -> config.matcher().isKnownTrigger(shrunk.symptom(), group))
+        .with(shrunk.scenario().map(it -> makePortable(it, testCase, run.system().secrets())));
   }
 
   /**
-   * Returns the scenario without absolute paths, and without the defaults of variables, which a fix
-   * may change.
+   * Removes absolute paths and default variable values from the scenario. A fix may change the
+   * defaults.
    */
-  private static Scenario portable(Scenario scenario, SuiteCase testCase, Secrets secrets) {
+  private static Scenario makePortable(Scenario scenario, SuiteCase testCase, Secrets secrets) {
     Deployment deployment = scenario.test().deployment();
     Map<String, String> variables = new TreeMap<>(testCase.variables());
     variables

@@ -31,9 +31,9 @@ record SuiteSource(String file, String text, SuiteParser.FileReader includeReade
     }
     Path folder = Path.of(System.getProperty("minos.suites", "workloads/suites"));
     if (fileOrName.matches("[A-Za-z0-9_-]+")) {
-      Path shipped = folder.resolve(fileOrName + EXTENSION);
-      if (Files.isRegularFile(shipped)) {
-        return onDisk(shipped);
+      Path bundledFile = folder.resolve(fileOrName + EXTENSION);
+      if (Files.isRegularFile(bundledFile)) {
+        return onDisk(bundledFile);
       }
       Optional<String> bundledText = bundledText(fileOrName + EXTENSION);
       if (bundledText.isPresent()) {

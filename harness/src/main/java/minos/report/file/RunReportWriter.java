@@ -53,15 +53,15 @@ public final class RunReportWriter {
   }
 
   /** Writes only {@code figures.json}, for runs that can be reproduced from their seed. */
-  public static RunReport writeFigures(FinishedRun finished) throws FileAccessException {
+  public static RunReport writeStatistics(FinishedRun finished) throws FileAccessException {
     RunReport report = RunReport.of(finished);
     finished.folder().write(StatisticsJson.FILE, StatisticsJson.of(report));
     return report;
   }
 
   /**
-   * Formats the operations of the contradiction as a separate history, which {@code minos check}
-   * finds invalid for the same reason.
+   * Formats the contradiction as a standalone history. {@code minos check} finds the same violation
+   * in it.
    */
   public static String jsonLines(Contradiction contradiction, List<OperationSpan> all) {
     List<Operation> core = contradiction.core().stream().map(OperationSpan::operation).toList();

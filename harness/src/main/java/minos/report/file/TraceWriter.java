@@ -41,7 +41,7 @@ public final class TraceWriter {
 
   private TraceWriter() {}
 
-  /** Reads the trace of a run from its files; includes messages only if Minos transported them. */
+  /** Reads the trace of a run from its files. Includes only messages that passed through Minos. */
   public static RunTrace readRecorded(RecordedRun run, TraceWindow window)
       throws FileAccessException {
     RunFolder folder = run.folder();
@@ -64,11 +64,11 @@ public final class TraceWriter {
         throw new FileAccessException(log + ": " + e.getMessage());
       }
     }
-    return trace(run, nodes, window, events);
+    return buildTrace(run, nodes, window, events);
   }
 
   /** Joins the events of a window with the operations and faults of a run. */
-  public static RunTrace trace(
+  public static RunTrace buildTrace(
       RecordedRun run, List<String> nodes, TraceWindow window, List<Traced> events)
       throws FileAccessException {
     return new RunTrace(
@@ -76,8 +76,8 @@ public final class TraceWriter {
   }
 
   /**
-   * Selects the part of a run to trace: the time around the contradiction, unless the user chose an
-   * end.
+   * Selects the part of a run to trace. Without {@code to}, it is the time around the
+   * contradiction.
    */
   public static TraceWindow window(RecordedRun run, long from, OptionalLong to)
       throws FileAccessException {
@@ -107,10 +107,11 @@ public final class TraceWriter {
     } catch (IOException e) {
       throw FileAccessException.writing(ndjsonFile, e);
     }
-    List<OperationSpan> core = readCounterexample(folder);
-    Set<Long> refused = new HashSet<>(VerdictJson.rejectedOpIndices(folder));
-    refused.retainAll(core.stream().map(OperationSpan::index).toList()); // not of other objects
-    TraceFocus focus = new TraceFocus(reasons(folder), core, refused, from, to);
+    List<OperationSpan> counterexample = readCounterexample(folder);
+    Set<Long> illegalIndices = new HashSet<>(VerdictJson.rejectedOpIndices(folder));
+    illegalIndices.retainAll(
+        counterexample.stream().map(OperationSpan::index).toList()); // ignore other objects
+    TraceFocus focus = new TraceFocus(reasons(folder), counterexample, illegalIndices, from, to);
     List<NodeLogs.Line> all = logs(run).linesBetween(from, to);
     List<NodeLogs.Line> shown = NodeActivity.nearestLines(all, anchorTimes(trace, focus));
     folder.write(
@@ -136,16 +137,18 @@ public final class TraceWriter {
   }
 
   /**
-   * The times near which log lines are shown: the contradiction and the faults just before it;
-   * without a contradiction, the window's start and the next faults.
+   * The times around which to show log lines: the contradiction and the preceding faults. Without a
+   * contradiction, uses the window's start and the following faults.
    */
   private static List<Long> anchorTimes(RunTrace trace, TraceFocus focus) {
     long last =
         Math.clamp(
-            focus.core().isEmpty() ? focus.to() : focus.focusNanos(), focus.from(), focus.to());
+            focus.contradiction().isEmpty() ? focus.to() : focus.focusNanos(),
+            focus.from(),
+            focus.to());
     List<Long> anchorTimes =
-        NodeActivity.anchorTimes(trace.faults(), focus.core(), focus.from(), last);
-    return focus.core().isEmpty()
+        NodeActivity.anchorTimes(trace.faults(), focus.contradiction(), focus.from(), last);
+    return focus.contradiction().isEmpty()
         ? Stream.concat(
                 Stream.of(focus.from()), anchorTimes.stream().filter(it -> it < last).sorted())
             .limit(ANCHOR_TIMES_MAX)

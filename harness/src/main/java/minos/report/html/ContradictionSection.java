@@ -24,21 +24,20 @@ final class ContradictionSection {
   /**
    * Writes the section.
    *
-   * @param file the file beside the page that contains the whole contradiction; empty if there is
-   *     none
+   * @param file a sibling file with the full contradiction, if any
    */
   static void write(
       MarkupWriter markup, Timeline timeline, Contradiction contradiction, Optional<String> file) {
     markup.textTag("h2", "The smallest contradiction" + HtmlReport.keySuffix(contradiction.key()));
-    SequencedMap<Long, String> order = contradiction.details().order().get();
-    writeTable(markup, contradiction, order, file);
+    SequencedMap<Long, String> statesInOrder = contradiction.details().order().get();
+    writeTable(markup, contradiction, statesInOrder, file);
     writeFaults(markup, timeline, contradiction);
     new ContradictionChart(
             timeline.spansOf(contradiction.key()),
             contradiction.excerpt(ROWS_MAX).stream()
                 .map(OperationSpan::index)
                 .collect(Collectors.toSet()),
-            order,
+            statesInOrder,
             contradiction.illegalIndex(),
             timeline.faultPeriods())
         .draw(markup);
@@ -46,11 +45,11 @@ final class ContradictionSection {
     Reasons.unwrap(contradiction.details().explanation().get())
         .forEach(sentence -> markup.textTag("li", timeline.formatWithTimes(sentence)));
     markup.close();
-    writeExchanges(markup, contradiction);
+    writeRawRequests(markup, contradiction);
     file.ifPresent(name -> markup.open("p").textTag("a", name, "href", "./" + name).close());
   }
 
-  private static void writeExchanges(MarkupWriter markup, Contradiction contradiction) {
+  private static void writeRawRequests(MarkupWriter markup, Contradiction contradiction) {
     List<OperationSpan> recorded =
         contradiction.excerpt(ROWS_MAX).stream()
             .filter(span -> !span.exchange().isEmpty())
@@ -79,14 +78,17 @@ final class ContradictionSection {
   private static void writeTable(
       MarkupWriter markup,
       Contradiction contradiction,
-      SequencedMap<Long, String> order,
+      SequencedMap<Long, String> statesInOrder,
       Optional<String> file) {
     markup.open("div", "class", "scroll").open("table", "class", "core");
     List<String> headings =
         List.of("order", "from", "to", "process", "node", "operation", "result", "state after");
     Html.headings(
-        markup, (order.isEmpty() ? headings.subList(1, headings.size() - 1) : headings).stream());
-    contradiction.excerpt(ROWS_MAX).forEach(span -> writeRow(markup, contradiction, span, order));
+        markup,
+        (statesInOrder.isEmpty() ? headings.subList(1, headings.size() - 1) : headings).stream());
+    contradiction
+        .excerpt(ROWS_MAX)
+        .forEach(span -> writeRow(markup, contradiction, span, statesInOrder));
     markup.close().close();
     if (contradiction.core().size() > ROWS_MAX) {
       Html.note(
@@ -102,24 +104,25 @@ final class ContradictionSection {
       MarkupWriter markup,
       Contradiction contradiction,
       OperationSpan span,
-      SequencedMap<Long, String> order) {
-    boolean fitsNoOrder = contradiction.illegalIndex() == span.index();
-    int step = List.copyOf(order.keySet()).indexOf(span.index()) + 1;
-    markup.open("tr", "class", fitsNoOrder ? "refused" : "agreed");
-    if (!order.isEmpty()) {
-      markup.textTag("td", step == 0 ? fitsNoOrder ? "✗" : "" : step, "class", "number");
+      SequencedMap<Long, String> statesInOrder) {
+    boolean isIllegal = contradiction.illegalIndex() == span.index();
+    int step = List.copyOf(statesInOrder.keySet()).indexOf(span.index()) + 1;
+    markup.open("tr", "class", isIllegal ? "refused" : "agreed");
+    if (!statesInOrder.isEmpty()) {
+      markup.textTag("td", step == 0 ? isIllegal ? "✗" : "" : step, "class", "number");
     }
     markup.textTag("td", seconds(span.from()), "class", "number");
     String end = span.to() == Long.MAX_VALUE ? "open" : seconds(span.to());
-    // Narrow screens show a row as a sentence, with these words before the values.
+    // On narrow screens, a row becomes a sentence, with data-before as each value's prefix.
     markup.textTag("td", end, "class", "number", "data-before", "to");
     markup.textTag("td", span.process(), "class", "number", "data-before", "process");
     markup.textTag("td", span.node(), "data-before", "node");
     markup.textTag("td", span.callText(), "class", "call");
     markup.textTag(
-        "td", span.resultText() + (fitsNoOrder ? "  ← fits no order" : ""), "data-before", "→");
-    if (!order.isEmpty()) {
-      markup.textTag("td", order.getOrDefault(span.index(), ""), "data-before", "state after:");
+        "td", span.resultText() + (isIllegal ? "  ← fits no order" : ""), "data-before", "→");
+    if (!statesInOrder.isEmpty()) {
+      markup.textTag(
+          "td", statesInOrder.getOrDefault(span.index(), ""), "data-before", "state after:");
     }
     markup.close();
   }

@@ -23,7 +23,7 @@ import minos.report.terminal.VerdictLine;
  * The content of the HTML page for a recorded history.
  *
  * @param reasons the reasons for the verdict, in whole sentences
- * @param notes notes on where the page departs from the recorded history
+ * @param notes caveats, such as omitted operations or synthetic times
  */
 public record HistoryReport(
     Summary summary, List<String> reasons, List<String> notes, Timeline timeline) {
@@ -56,7 +56,7 @@ public record HistoryReport(
   }
 
   /** The page: the verdict, the contradiction, and all operations. */
-  public String page() {
+  public String toHtml() {
     Validity validity = summary.verdict().validity();
     String verdict = VerdictLine.verdict(validity, summary.property());
     MarkupWriter markup = Html.openPage(verdict + " · " + summary.name(), PageScript.REPORT, "");
@@ -67,7 +67,7 @@ public record HistoryReport(
         .text(" · " + summary.name())
         .close();
     reasons.forEach(reason -> markup.textTag("p", reason));
-    markup.textTag("p", summary.checkDetails(), "class", "quiet");
+    markup.textTag("p", summary.describeCheck(), "class", "quiet");
     notes.forEach(note -> markup.textTag("p", note, "class", "quiet"));
     markup.close();
 

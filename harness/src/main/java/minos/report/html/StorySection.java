@@ -13,7 +13,7 @@ import minos.report.run.Story;
 import minos.results.logs.NodeLogs;
 
 /**
- * Shows what led to the failure, with a column for each node: its state, and what it logged then.
+ * Shows the events that led to the failure. Each node has a column with its state and log lines.
  */
 final class StorySection {
   private static final int EVENTS_MAX = 40;

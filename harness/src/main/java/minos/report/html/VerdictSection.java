@@ -98,21 +98,23 @@ final class VerdictSection {
 
   /** Names the anomaly and links to earlier runs that had it. */
   private static void writeAnomaly(
-      MarkupWriter markup, String rule, EarlierOccurrences occurrences) {
-    List<RunSummary> matchingRuns = occurrences.matching();
+      MarkupWriter markup, String anomaly, EarlierOccurrences occurrences) {
+    List<RunSummary> matchingRuns = occurrences.matchingRuns();
     if (matchingRuns.isEmpty()) {
       String notFoundNote =
-          switch (occurrences.examined()) {
+          switch (occurrences.searchedCount()) {
             case 0 -> "";
             case 1 -> " Not found in the one earlier run of this test.";
             default ->
-                " Not found in the " + occurrences.examined() + " earlier runs of this test.";
+                " Not found in the " + occurrences.searchedCount() + " earlier runs of this test.";
           };
-      markup.textTag("p", "Anomaly: " + rule + "." + notFoundNote);
+      markup.textTag("p", "Anomaly: " + anomaly + "." + notFoundNote);
       return;
     }
-    markup.open("p").text("Anomaly: " + rule + ", also found in " + matchingRuns.size() + " of ");
-    markup.text(occurrences.examined() + " earlier runs of this test, first ");
+    markup
+        .open("p")
+        .text("Anomaly: " + anomaly + ", also found in " + matchingRuns.size() + " of ");
+    markup.text(occurrences.searchedCount() + " earlier runs of this test, first ");
     markup.text(formatTime(Instant.parse(matchingRuns.getLast().started())) + ": ");
     for (RunSummary run : matchingRuns.subList(0, Math.min(matchingRuns.size(), LINKED_RUNS_MAX))) {
       markup
@@ -130,7 +132,7 @@ final class VerdictSection {
   /** The commands for the next steps, keyed by purpose. */
   private static Map<String, String> commands(RunReport run) {
     Map<String, String> commands = new LinkedHashMap<>();
-    // The other commands hold paths as typed, relative to where Minos was started.
+    // Paths in the other commands are relative to the folder where Minos was started.
     String workingFolder = ShellText.quote(Path.of("").toAbsolutePath().toString());
     String folder = ShellText.quote(run.folder());
     commands.put("start in", "cd " + workingFolder);

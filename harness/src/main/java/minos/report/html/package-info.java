@@ -1,7 +1,6 @@
 /**
- * Writes {@code report.html}, the page for a checked history, and their sections. Each page is a
- * single file that works offline and is readable without JavaScript. Read {@link
- * minos.report.html.HtmlReport} first.
+ * Writes the HTML reports of runs and of checked histories. Each page is a single file that works
+ * offline and is readable without JavaScript. Read {@link minos.report.html.HtmlReport} first.
  */
 @NullMarked
 package minos.report.html;

@@ -8,10 +8,10 @@ import minos.results.runs.RunSummary;
 /**
  * Earlier runs of the same test that had the same anomaly.
  *
- * @param examined number of earlier runs that were searched
- * @param matching those with the same anomaly and the same flaws, newest first
+ * @param searchedCount the number of runs searched
+ * @param matchingRuns the runs with the same anomaly and planted flaws, newest first
  */
-public record EarlierOccurrences(int examined, List<RunSummary> matching) {
+public record EarlierOccurrences(int searchedCount, List<RunSummary> matchingRuns) {
   public static final EarlierOccurrences NONE = new EarlierOccurrences(0, List.of());
 
   private static final int RUNS_MAX = 200;
@@ -21,14 +21,14 @@ public record EarlierOccurrences(int examined, List<RunSummary> matching) {
     if (run.contradiction().isEmpty()) {
       return NONE;
     }
-    String rule = run.contradiction().get().anomaly();
+    String anomaly = run.contradiction().get().anomaly();
     String flaws = String.join(",", run.test().deployment().flaws());
     List<RunSummary> earlier = RunIndex.runsBefore(run.finished().folder(), RUNS_MAX);
     return new EarlierOccurrences(
         earlier.size(),
         earlier.stream()
             .filter(other ->
-                other.outcome().rule().equals(rule) && other.tested().flaws().equals(flaws))
+                other.outcome().rule().equals(anomaly) && other.tested().flaws().equals(flaws))
             .toList());
   }
 }

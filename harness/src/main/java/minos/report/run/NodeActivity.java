@@ -21,9 +21,9 @@ import minos.trace.TracedNodeEvent;
  * States and log lines of the nodes in a run.
  *
  * @param nodes the states of each node
- * @param log lines of all nodes, ordered by time: around the contradiction, since the store began
- *     to fail, or around the end of the run
- * @param omittedLines number of lines in that period that were left out
+ * @param log all nodes' lines in time order. They cover the contradiction, the store's failure, or
+ *     the end of the run
+ * @param omittedLines the number of lines left out of that period
  */
 public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int omittedLines) {
   static final NodeActivity NONE = new NodeActivity(List.of(), List.of(), 0);
@@ -52,15 +52,15 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
       return new NodeActivity(nodes, List.of(), 0);
     }
     OptionalLong failureNanos = StoreFailureTrace.startNanos(run);
-    long seenNanos = run.contradiction().map(Contradiction::endNanos).orElse(run.end());
+    long detectedNanos = run.contradiction().map(Contradiction::endNanos).orElse(run.end());
     long from = run.contradiction().map(Story::start).orElse(run.end());
     NodeLogs logs = NodeLogs.of(finished.folder(), finished.info(), finished.history());
     List<NodeLogs.Line> lines =
         failureNanos.isPresent()
             ? logs.linesBetween(failureNanos.getAsLong() - MARGIN_NANOS, run.end() + MARGIN_NANOS)
             : logs.linesBetween(
-                Math.max(from - MARGIN_NANOS, seenNanos - LOOKBACK_MAX_NANOS),
-                seenNanos + MARGIN_NANOS);
+                Math.max(from - MARGIN_NANOS, detectedNanos - LOOKBACK_MAX_NANOS),
+                detectedNanos + MARGIN_NANOS);
     List<Long> anchorTimes =
         failureNanos.isPresent()
             ? List.of(failureNanos.getAsLong())
@@ -68,20 +68,20 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
                 finished.faults(),
                 run.contradiction().map(Contradiction::core).orElse(List.of()),
                 from,
-                seenNanos);
+                detectedNanos);
     List<NodeLogs.Line> shown = nearestLines(lines, anchorTimes);
     return new NodeActivity(nodes, shown, lines.size() - shown.size());
   }
 
   /**
-   * The times near which to show log lines: the period's end, the ends of the given operations, and
-   * fault starts and ends.
+   * The times around which to show log lines: {@code to}, operation completions, and fault starts
+   * and ends.
    */
   public static List<Long> anchorTimes(
-      List<FaultRecord> faults, List<OperationSpan> core, long from, long to) {
+      List<FaultRecord> faults, List<OperationSpan> contradiction, long from, long to) {
     return Stream.of(
             Stream.of(to),
-            core.stream().map(OperationSpan::lastKnownTime),
+            contradiction.stream().map(OperationSpan::lastKnownTime),
             faults.stream()
                 .flatMap(fault -> Stream.of(fault.appliedNanos(), fault.healedNanos()))
                 .filter(Objects::nonNull))
@@ -90,7 +90,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
         .toList();
   }
 
-  /** Selects the lines nearest to the given times, about equally many for each time. */
+  /** Selects about the same number of lines around each given time. */
   public static List<NodeLogs.Line> nearestLines(
       List<NodeLogs.Line> lines, List<Long> anchorTimes) {
     int[] lineIndexes =

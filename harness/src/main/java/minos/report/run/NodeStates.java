@@ -27,7 +27,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
   private static final Set<Family> KILLING_FAMILIES =
       Set.of(Family.KILL, Family.WIPE, Family.CRASH);
 
-  /** Faults of these families during which the server may keep running. */
+  /** Exceptions to {@link #KILLING_FAMILIES}: the server may keep running. */
   private static final Set<FaultType> SURVIVABLE_TYPES =
       Set.of(BuiltInFaultType.STALL_AT_CALL, BuiltInFaultType.ERROR_AT_CALL);
 
@@ -65,10 +65,10 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     for (String node : nodes) {
       List<StatePeriod> outages = new ArrayList<>();
       faults.forEach(fault -> outageFrom(node, nodes, fault, end).ifPresent(outages::add));
-      outages.replaceAll(period -> untilServing(node, period, spans));
+      outages.replaceAll(period -> endAtFirstSuccess(node, period, spans));
       List<StatePeriod> periods = new ArrayList<>();
       leadershipPeriods(node, events, end)
-          .forEach(leadership -> periods.add(untilDown(leadership, outages)));
+          .forEach(leadership -> periods.add(endWhenDown(leadership, outages)));
       periods.addAll(outages);
       allStates.add(new NodeStates(node, List.copyOf(periods)));
     }
@@ -83,7 +83,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
             .filter(crash -> crash.node().equals(Optional.of(node)))
             .flatMapToLong(crash -> crash.nanos().stream())
             .mapToObj(nanos ->
-                untilServing(
+                endAtFirstSuccess(
                     node,
                     new StatePeriod(
                         State.DOWN, nanos, Math.max(nanos, end) + 1, node + " has exited"),
@@ -91,7 +91,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
             .toList();
     Stream<StatePeriod> others =
         periods.stream()
-            .map(period -> period.state() == State.LEADS ? untilDown(period, down) : period);
+            .map(period -> period.state() == State.LEADS ? endWhenDown(period, down) : period);
     return new NodeStates(node, Stream.concat(others, down.stream()).toList());
   }
 
@@ -111,10 +111,10 @@ public record NodeStates(String node, List<StatePeriod> periods) {
   }
 
   /**
-   * Ends a period once the node serves a client. A kill or a pause counts as healed only when its
-   * last node is ready, but this node may be up earlier.
+   * Ends an outage when the node first serves a client. The fault's own end may be later, since
+   * healing waits for all nodes.
    */
-  private static StatePeriod untilServing(
+  private static StatePeriod endAtFirstSuccess(
       String node, StatePeriod period, List<OperationSpan> spans) {
     long to =
         period.state() == State.CUT_OFF
@@ -159,11 +159,8 @@ public record NodeStates(String node, List<StatePeriod> periods) {
         .filter(any -> fault.nodes().contains(node));
   }
 
-  /**
-   * Ends the leadership of a node when the node goes down, since a killed node does not report that
-   * it no longer leads.
-   */
-  private static StatePeriod untilDown(StatePeriod leadership, List<StatePeriod> outages) {
+  /** Ends a leadership when the node goes down, since a killed leader logs no step-down. */
+  private static StatePeriod endWhenDown(StatePeriod leadership, List<StatePeriod> outages) {
     long to =
         outages.stream()
             .filter(period -> period.state() == State.DOWN && period.from() >= leadership.from())

@@ -19,18 +19,18 @@ import minos.report.picture.OperationSpan;
 import minos.report.picture.RecordedTimes;
 
 /**
- * Refers to operations by their times, as tables and charts do: {@code process 6 read 3 at 14.213
- * s}. Operations outside the given spans keep their indices.
+ * Formats references to operations by time, to match tables and charts: {@code process 6 read 3 at
+ * 14.213 s}. Unknown operations are cited by index.
  *
- * @param spans the operations, with the times that the report shows
+ * @param spans the operations, with their display times
  */
 public record OperationTimes(List<OperationSpan> spans) {
   /**
-   * Returns the times of the operations that a reason cites; empty if the times are not distinct. A
-   * history from a file may have no times, and in-memory calls take only microseconds.
+   * Returns a formatter for a reason, or empty if times cannot tell its operations apart. That
+   * happens in histories without times, and with microsecond in-memory calls.
    *
    * @param history empty if only the contradiction is available
-   * @param core the operations of the contradiction, with the times that the report shows
+   * @param core the contradiction's operations, with their display times
    */
   public static Optional<OperationTimes> ifDistinct(
       Reason reason, Optional<Columns> history, List<OperationSpan> core) {

@@ -48,7 +48,7 @@ public record RunReport(
   public static final String COUNTEREXAMPLE_FILE = "counterexample.txt";
 
   /**
-   * The context that the results folder provides, apart from the history.
+   * Report data that is read from the results folder.
    *
    * @param files the run's files, relative to its folder
    * @param nodeActivity states and log lines of the nodes
@@ -152,8 +152,8 @@ public record RunReport(
   }
 
   /**
-   * Says whether a planted but undetected flaw was reached; empty if there is no such flaw, or no
-   * record of it.
+   * A note on whether an undetected planted flaw ever took effect; empty if not applicable or
+   * unknown.
    */
   public Optional<String> missedFlawNote() {
     OptionalLong deviations = info().flawDeviations();
@@ -177,7 +177,7 @@ public record RunReport(
         .toList();
   }
 
-  /** How the verdict of Knossos compares, if it checked the history, too. */
+  /** Whether Knossos agrees, as text; empty if it did not run. */
   public Optional<String> secondOpinion() {
     return SecondOpinion.findIn(verdict()).map(opinion -> opinion.comparison().description());
   }
@@ -185,7 +185,7 @@ public record RunReport(
   /** The data for the charts of this run. */
   public Timeline timeline() {
     long lastIndex = spans.isEmpty() ? -1 : spans.getLast().index();
-    // Operations on ballast are not in the history.
+    // Ballast (background) operations are not in the history, so add them.
     List<OperationSpan> drawn =
         contradiction.isPresent() && !outcome().findingsOf(RunCheck.BALLAST).isEmpty()
             ? Stream.concat(

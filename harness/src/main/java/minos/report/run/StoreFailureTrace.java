@@ -13,8 +13,8 @@ import minos.text.MinosCommandName;
 import minos.time.Durations;
 
 /**
- * Points to the relevant server logs if a store failed without a wrong answer. The history does not
- * explain such a failure, but the logs may.
+ * Points to the server logs if a store failed without a consistency violation, as in a crash. The
+ * history cannot explain such a failure, but the logs may.
  */
 public final class StoreFailureTrace {
   private StoreFailureTrace() {}

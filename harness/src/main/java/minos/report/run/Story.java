@@ -15,20 +15,17 @@ import minos.report.picture.Contradiction;
 import minos.report.picture.OperationSpan;
 
 /**
- * What happened to the nodes from the last good state to a failure: faults, including healed ones,
- * elections, and the operations that contradict each other. Empty without a failure.
+ * The events leading up to a failure: faults, heals, elections, and the contradicting operations.
+ * Empty if the run did not fail.
  *
  * @param events the events, ordered by time
- * @param omitted how many events were left out
- * @param powerLossNotes describes the files that power losses changed
+ * @param omittedCount how many events were left out
+ * @param powerLossNotes notes on the files that power losses changed
  */
 public record Story(
-    List<String> nodes, List<Event> events, int omitted, List<String> powerLossNotes) {
-  /**
-   * Damage from a fault may appear this long after the fault was healed, such as after the next
-   * election.
-   */
-  private static final long AFTERMATH_NANOS = 3_000_000_000L;
+    List<String> nodes, List<Event> events, int omittedCount, List<String> powerLossNotes) {
+  /** How long after healing a fault's damage may still appear, for example at the next election. */
+  private static final long DAMAGE_DELAY_NANOS = 3_000_000_000L;
 
   private static final int OPERATIONS_MAX = 6;
 
@@ -41,21 +38,21 @@ public record Story(
   }
 
   /**
-   * One event of the story.
+   * One event.
    *
    * @param states the state of each node just after the event, such as {@code leads, cut off}
    */
   public record Event(long nanos, Kind kind, String description, List<String> states) {}
 
-  /** When the story of a contradiction begins. */
+  /** The time of the earliest event to include for a contradiction. */
   static long start(Contradiction contradiction) {
-    return Math.max(0, contradiction.startNanos() - AFTERMATH_NANOS);
+    return Math.max(0, contradiction.startNanos() - DAMAGE_DELAY_NANOS);
   }
 
   /**
-   * Builds the story of a run.
+   * Collects the events of a run.
    *
-   * @param eventsMax the maximum number of events; those nearest to the operations are kept
+   * @param eventsMax the maximum number of events; keeps the events nearest to the failure
    */
   public static Story of(RunReport run, int eventsMax) {
     return of(run.timeline(), eventsMax);
@@ -67,8 +64,8 @@ public record Story(
       return new Story(List.of(), List.of(), 0, List.of());
     }
     long failureNanos = timeline.failingSince().orElse(0);
-    long start = contradiction.map(Story::start).orElse(failureNanos - AFTERMATH_NANOS);
-    long end = contradiction.map(Contradiction::endNanos).orElse(failureNanos + AFTERMATH_NANOS);
+    long start = contradiction.map(Story::start).orElse(failureNanos - DAMAGE_DELAY_NANOS);
+    long end = contradiction.map(Contradiction::endNanos).orElse(failureNanos + DAMAGE_DELAY_NANOS);
     List<Event> candidates = new ArrayList<>();
     List<String> powerLossNotes = new ArrayList<>();
     Consumer<Event> addIfInRange =
@@ -140,14 +137,15 @@ public record Story(
     return events.stream().anyMatch(event -> event.kind() == Kind.FAULT);
   }
 
-  /** Whether the story has several faults; otherwise the list of active faults suffices. */
+  /** Whether several faults are involved. For a single fault, reports just name it. */
   public boolean hasSeveralFaults() {
     return events.stream().filter(event -> event.kind() == Kind.FAULT).count() > 1;
   }
 
   /** Returns a note on the omitted events; empty if there are none. */
   public Optional<String> omissionNote() {
-    return Optional.of("not shown: %d events that are further from the failure".formatted(omitted))
-        .filter(any -> omitted > 0);
+    return Optional.of(
+            "not shown: %d events that are further from the failure".formatted(omittedCount))
+        .filter(any -> omittedCount > 0);
   }
 }

@@ -14,22 +14,21 @@ import minos.report.picture.OperationSpan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time-based data of a page: the operations of a run or a recorded history, and the known
- * faults and node states.
+ * The operations, faults and node states that a report's charts show.
  *
  * @param spans client operations, ordered by start time
  * @param faultPeriods the faults, ordered by request time
  * @param nodes the states of each node
- * @param clients the number of clients, or 0 if unknown; after an unknown outcome, process p
+ * @param clientCount the number of clients, or 0 if unknown; after an unknown outcome, process p
  *     continues as process p + clients
- * @param failingSince when the store began to fail without a wrong answer
+ * @param failingSince the start of a failure other than a consistency violation, such as a crash
  */
 public record Timeline(
     List<OperationSpan> spans,
     Optional<Contradiction> contradiction,
     List<FaultPeriod> faultPeriods,
     List<NodeStates> nodes,
-    int clients,
+    int clientCount,
     OptionalLong failingSince) {
 
   /** The time at which the last operation or fault ended, in nanoseconds since the run began. */
@@ -44,11 +43,11 @@ public record Timeline(
   }
 
   /**
-   * Lists the faults active during the operation that fits no order, then the faults healed between
-   * {@link Story#start} and that operation.
+   * Lists the faults active during the non-linearizable operation, then the faults healed since
+   * {@link Story#start}.
    */
   public String faultsAround(Contradiction violation) {
-    long refusedStartNanos =
+    long illegalStartNanos =
         violation.core().stream()
             .filter(span -> span.index() == violation.illegalIndex())
             .mapToLong(OperationSpan::from)
@@ -63,7 +62,7 @@ public record Timeline(
             fault.from() > violation.endNanos()
                 ? ", requested at " + seconds(fault.requestedNanos())
                 : "";
-        (fault.to() < refusedStartNanos ? healed : active).add(labelWithTimes(fault) + requestNote);
+        (fault.to() < illegalStartNanos ? healed : active).add(labelWithTimes(fault) + requestNote);
       }
     }
     return (active.isEmpty()

@@ -10,8 +10,8 @@ import minos.report.picture.Contradiction;
 import minos.report.run.NodeStates.StatePeriod;
 
 /**
- * Describes the fault under which a contradiction arose, and the role of the node involved. The
- * same bug usually gives the same description.
+ * Describes which fault accompanied a violation, and the role of the node involved. The same bug
+ * usually gives the same description.
  */
 public final class ViolationCircumstances {
   /**

@@ -19,7 +19,7 @@ public final class Availability {
 
   private final long[] okEnds;
 
-  /** The suffix minimum of the successful operations' end times. */
+  /** {@code earliestEnd[i] = min(okEnds[i..])}. */
   private final long[] earliestEnd;
 
   private final long sliceNanos;
@@ -82,8 +82,8 @@ public final class Availability {
   }
 
   /**
-   * The fraction of 250 ms intervals in which at least one operation succeeded, counting only
-   * intervals with pending operations.
+   * Splits the period into 250 ms slices, and returns (slices with a success) / (slices with a
+   * pending operation).
    *
    * @return empty if no operation was pending
    */

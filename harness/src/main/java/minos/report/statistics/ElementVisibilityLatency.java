@@ -16,9 +16,9 @@ import minos.report.picture.OperationSpan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long an added or broadcast element was missing in some reads, as in Jepsen's {@code
- * set-full}: from the first operation that proves the element exists to the start of the last read
- * that lacks it. Lost and never-read elements do not count.
+ * Measures how long added or broadcast elements take to become visible, as in Jepsen's {@code
+ * set-full}. The latency starts when an element is first acknowledged or read. It ends at the start
+ * of the last read that misses it. Lost and never-read elements are ignored.
  */
 final class ElementVisibilityLatency {
   private static final Set<String> ADDS = Set.of("add", "broadcast");
@@ -45,7 +45,7 @@ final class ElementVisibilityLatency {
         .filter(all -> all.count() > 0);
   }
 
-  /** The lists that a read returned: one, or one for each node. */
+  /** The list that a read returned; a read of all nodes returns one per node. */
   private static List<Collection<?>> returnedLists(OperationSpan read) {
     @Nullable Object value = read.completion() == null ? null : read.completion().value();
     Stream<?> values =

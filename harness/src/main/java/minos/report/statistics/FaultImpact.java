@@ -8,10 +8,10 @@ import minos.time.Durations;
 /**
  * How a fault affected clients, and how long the system took to recover.
  *
- * @param okDuring operations that began and succeeded during the fault
- * @param nanosToFirstOk from the end of the fault to the first success of an operation that began
- *     after it, not counting time under other faults; empty if none succeeded
- * @param availability during the fault, see {@link Availability#fraction}
+ * @param okDuring the number of operations that began and succeeded during the fault
+ * @param nanosToFirstOk the time from healing until a new operation succeeded, excluding time under
+ *     other faults; empty if none did
+ * @param availability the {@link Availability#fraction} during the fault
  */
 public record FaultImpact(long okDuring, OptionalLong nanosToFirstOk, OptionalDouble availability) {
 

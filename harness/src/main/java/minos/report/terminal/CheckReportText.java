@@ -27,12 +27,12 @@ public final class CheckReportText {
   private CheckReportText() {}
 
   /**
-   * The facts that one line of output shows.
+   * The content of a verdict line.
    *
    * @param name the name of the file or folder
-   * @param property the property that a valid history has, such as {@code linearizable}
-   * @param model the model that the history was checked against, and where that choice came from
-   * @param omissions the events in malformed lines, which were ignored
+   * @param property the checked property, such as {@code linearizable}
+   * @param model the model's name, and how it was chosen
+   * @param omissions the ignored events in malformed lines
    */
   public record Summary(
       String name,
@@ -43,7 +43,7 @@ public final class CheckReportText {
       Verdict verdict,
       long nanos) {
     /** Describes how the history was checked, and which parts of it were ignored. */
-    public String checkDetails() {
+    public String describeCheck() {
       long skipped = omissions.lineCount();
       String omitted = omissions.describe();
       return model
@@ -65,15 +65,15 @@ public final class CheckReportText {
         + ": "
         + paint.verdict(validity, VerdictLine.verdict(validity, summary.property()))
         + " · "
-        + summary.checkDetails()
+        + summary.describeCheck()
         + "\n";
   }
 
   /**
    * Formats the reasons for the verdict, and the contradiction if there is one.
    *
-   * @param history the checked history, so that operations can be identified by their times; if
-   *     empty, only the operations of the contradiction have times
+   * @param history supplies the times of cited operations; if empty, only the contradiction has
+   *     times
    * @param explain whether to explain the contradiction step by step
    * @param columns maximum line width
    */

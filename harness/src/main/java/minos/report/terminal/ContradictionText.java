@@ -27,12 +27,12 @@ final class ContradictionText {
   private ContradictionText() {}
 
   /**
-   * Formats a table of the operation that fits no order and its neighbours.
+   * Formats a table of the non-linearizable operation and its neighbours.
    *
-   * @param whereToFindAll tells the reader where to find the omitted operations
+   * @param fullListHint a hint on where to find the omitted operations
    */
   static List<String> brief(
-      Contradiction contradiction, String whereToFindAll, Paint paint, int columns) {
+      Contradiction contradiction, String fullListHint, Paint paint, int columns) {
     List<OperationSpan> shown = contradiction.excerpt(ROWS_MAX);
     List<String> lines = table(contradiction, shown, paint);
     int before = contradiction.core().indexOf(shown.getFirst());
@@ -41,7 +41,7 @@ final class ContradictionText {
       lines.addAll(
           WordWrap.of(
               "not shown: %,d operations before these, %,d after; %s"
-                  .formatted(before, after, whereToFindAll),
+                  .formatted(before, after, fullListHint),
               columns));
     }
     for (OperationSpan span : shown) {
@@ -57,7 +57,7 @@ final class ContradictionText {
   }
 
   /**
-   * The requests and answers of all operations, after an empty line; empty if none was recorded.
+   * Formats the raw requests and responses, preceded by a blank line; empty if none were recorded.
    */
   static List<String> exchanges(Contradiction contradiction) {
     List<String> lines = new ArrayList<>();
@@ -92,8 +92,8 @@ final class ContradictionText {
     lines.add(paint.quiet(INDENT + table.getFirst()));
     for (int i = 0; i < shown.size(); i++) {
       String line = INDENT + table.get(i + 1);
-      boolean fitsNoOrder = contradiction.illegalIndex() == shown.get(i).index();
-      lines.add(fitsNoOrder ? paint.refused(line + "   <- fits no order") : line);
+      boolean isIllegal = contradiction.illegalIndex() == shown.get(i).index();
+      lines.add(isIllegal ? paint.refused(line + "   <- fits no order") : line);
     }
     return lines;
   }

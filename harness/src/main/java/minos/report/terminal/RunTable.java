@@ -25,7 +25,8 @@ public final class RunTable {
   /**
    * Formats a heading and one line per run; empty if there are no runs.
    *
-   * @param columns maximum line width; only the reason is truncated, except for unreadable runs
+   * @param columns the width at which to truncate the reason column; errors of unreadable runs stay
+   *     whole
    */
   public static List<String> of(List<RunSummary> runs, Paint paint, int columns) {
     if (runs.isEmpty()) {

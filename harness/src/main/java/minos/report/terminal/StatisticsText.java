@@ -79,7 +79,7 @@ public final class StatisticsText {
             + CoverageText.leaderChanges(run.finished().coverage()).map(" · "::concat).orElse(""));
   }
 
-  /** Formats the same as {@link #faults}, but for all faults together. */
+  /** Like {@link #faults}, but sums all families into one line. */
   public static String allFaults(RunReport run) {
     return run.faultPeriods().isEmpty()
         ? "No fault was injected."

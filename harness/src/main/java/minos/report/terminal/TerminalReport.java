@@ -26,7 +26,7 @@ import minos.untested.NotTestedText;
 public final class TerminalReport {
 
   private static final String INDENT = "  ";
-  private static final String WHERE_TO_FIND_ALL =
+  private static final String FULL_LIST_HINT =
       "all are in " + RunReport.COUNTEREXAMPLE_FILE + " in the run's folder";
   private static final int POWER_LOSSES_MAX = 3;
   private static final String LABEL_FORMAT = INDENT + "%-7s ";
@@ -59,8 +59,7 @@ public final class TerminalReport {
               lines.add("");
               int width = columns - INDENT.length();
               Stream.concat(
-                      ContradictionText.brief(contradiction, WHERE_TO_FIND_ALL, paint, width)
-                          .stream(),
+                      ContradictionText.brief(contradiction, FULL_LIST_HINT, paint, width).stream(),
                       faults(run, contradiction, width).stream())
                   .forEach(line -> lines.add(INDENT + line));
               lines.add("");
@@ -93,7 +92,7 @@ public final class TerminalReport {
     List<String> lines =
         new ArrayList<>(
             labelled("faults", StatisticsText.faultCounts(run).stream().toList(), columns));
-    // The challenges for Maelstrom set limits on these figures.
+    // Maelstrom's challenges set targets for these numbers.
     if (run.test().deployment().system().equals("maelstrom")) {
       lines.addAll(replication(run, columns));
     }
@@ -107,7 +106,10 @@ public final class TerminalReport {
     return lines;
   }
 
-  /** Suggests shrink after a failure, or store-gate after a described store passed. */
+  /**
+   * Suggests {@code shrink} after a failure, or the {@code store-gate} suite after a user's store
+   * passes.
+   */
   private static Optional<String> nextCommand(RunReport run) {
     String minos = MinosCommandName.get();
     if (!run.outcome().findings().isEmpty() && run.info().shrunk().isEmpty()) {

@@ -39,7 +39,7 @@ public final class VerdictLine {
     return Headline.of(validity, property).text();
   }
 
-  /** The line without its first part, the verdict. */
+  /** The rest of the line, after the verdict. */
   public static String details(RunReport run) {
     Test test = run.test();
     OperationStatistics ops = run.statistics();
@@ -71,15 +71,15 @@ public final class VerdictLine {
   }
 
   /**
-   * Whether the history was too long for the heap, so that its verdict comes from the live check.
+   * Whether the history did not fit in the heap. The verdict then comes from the online checker.
    */
   private static boolean isHistoryTooLong(RunReport run) {
     return run.statistics().ops() == 0 && run.outcome().validity() != Validity.UNKNOWN;
   }
 
   /**
-   * Returns the name of a selected fault as it was injected: {@code kill-one} if {@code
-   * kill-leader} never found a leader.
+   * Returns the name of the fault actually injected: {@code kill-one} if {@code kill-leader} never
+   * found a leader.
    */
   private static String injectedFaultName(String selected, RunReport run) {
     Set<String> injectedKinds =

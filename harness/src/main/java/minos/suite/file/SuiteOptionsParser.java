@@ -16,10 +16,9 @@ import minos.suite.SuiteCase;
 import minos.yaml.YamlFields;
 
 /**
- * Parses the options of cases in a suite, which are the {@code minos run} options without their
- * dashes.
+ * Parses the options of a suite's cases: the {@code minos run} options without dashes.
  *
- * @param names the names of all options, in the order in which cases show them
+ * @param names all option names, in display order
  * @param defaultValues the default values
  */
 record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultValues) {
@@ -96,7 +95,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
                   expectation(section),
                   section.flag(IF_AVAILABLE),
                   section.location())
-              .withAttempts(attempts(section)));
+              .withAttemptLimit(attempts(section)));
     }
     return cases;
   }
@@ -118,11 +117,11 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
       includes.add(ordered(included));
     }
     return new CaseMatrix(
-        values, excludes, includes, base.expectation(), base.ifAvailable(), base.location());
+        values, excludes, includes, base.expectation(), base.isOptional(), base.location());
   }
 
   /**
-   * Parses an exclusion; rejects values that the matrix does not have, since it would exclude
+   * Parses an {@code exclude} entry. Rejects values outside the matrix, which would exclude
    * nothing.
    */
   private Map<String, List<String>> parseExclusion(
@@ -161,7 +160,7 @@ record SuiteOptionsParser(List<String> names, Map<String, List<String>> defaultV
     return ordered(values);
   }
 
-  /** The first value of each option: the default for inclusions. */
+  /** The first value of each option, used as the default in {@code include} entries. */
   private static Map<String, List<String>> firstValues(Map<String, List<String>> values) {
     Map<String, List<String>> firsts = new LinkedHashMap<>();
     values.forEach((option, all) -> firsts.put(option, List.of(all.getFirst())));

@@ -20,15 +20,15 @@ import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 import minos.yaml.YamlParser;
 
-/** Parses a suite file. Does not check the values of options, which {@code minos run} does. */
+/** Parses a suite file. Leaves validating option values to {@code minos run}. */
 public record SuiteParser(Options options, FileReader includeReader) {
-  private static final String ALSO = "also";
+  private static final String INCLUDES_KEY = "also";
   private static final String MUST_RUN = "must-run";
   private static final List<String> KEYS =
       List.of(
           "suite",
           "about",
-          ALSO,
+          INCLUDES_KEY,
           "budget",
           MUST_RUN,
           "retries",
@@ -74,7 +74,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
     Content mainContent = parseContent(root, name);
     List<Content> all =
         Stream.concat(
-                root.strings(ALSO).stream()
+                root.strings(INCLUDES_KEY).stream()
                     .map(includeName -> parseIncluded(root, name, includeName)),
                 Stream.of(mainContent))
             .toList();
@@ -116,14 +116,14 @@ public record SuiteParser(Options options, FileReader includeReader) {
     String file = SuiteOptionsParser.resolve(root.file(), includeName);
     try {
       YamlFields content = parseRoot(file, includeReader.read(file));
-      if (content.has(ALSO)) {
+      if (content.has(INCLUDES_KEY)) {
         throw content.error(
-            ALSO,
+            INCLUDES_KEY,
             "is not allowed in a file that another suite includes; name these files there, too");
       }
       return parseContent(content, suite);
     } catch (IOException e) {
-      throw root.error(ALSO, "names " + includeName + ": " + e.getMessage());
+      throw root.error(INCLUDES_KEY, "names " + includeName + ": " + e.getMessage());
     }
   }
 
@@ -141,7 +141,7 @@ public record SuiteParser(Options options, FileReader includeReader) {
       }
       matrices.add(matrix);
     }
-    return new Content(scenarios, matrices, Quarantine.inSuite(root));
+    return new Content(scenarios, matrices, Quarantine.parseFromSuite(root));
   }
 
   private static Optional<Duration> duration(YamlFields root, String key) {

@@ -3,7 +3,7 @@ package minos.suite.finding;
 import java.util.Locale;
 import minos.hunt.ConfidenceInterval;
 
-/** The number of runs that had a finding, out of a total. */
+/** How many runs failed with a finding, out of how many. */
 public record FailureRate(int failed, int runs) {
   public static final FailureRate NONE = new FailureRate(0, 0);
 
@@ -18,8 +18,8 @@ public record FailureRate(int failed, int runs) {
   }
 
   /**
-   * Returns how many runs in a row must pass to rule the bug out. While the bug exists, such a
-   * streak has at most the given probability.
+   * The number of consecutive passes that rule the bug out: P(streak | bug exists) &le;
+   * errorProbability.
    */
   public long passesToRuleOut(double errorProbability) {
     return ConfidenceInterval.of(failed, runs).missesToRuleOut(errorProbability);

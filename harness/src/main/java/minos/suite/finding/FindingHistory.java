@@ -6,15 +6,18 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** A finding's latest nights, the oldest first, without the nights after it was declared gone. */
+/**
+ * A finding's results in recent nights (suite runs), oldest first. No entries are added while it is
+ * gone.
+ */
 public record FindingHistory(List<Entry> nights) {
   public static final FindingHistory EMPTY = new FindingHistory(List.of());
 
   /**
-   * The results for the finding in one night.
+   * A finding's results in one night.
    *
-   * @param cases the rate among the suite's cases that could have revealed the finding
-   * @param replays the rate among the replays of its scenario
+   * @param cases the failure rate in regular cases that could have triggered it
+   * @param replays the failure rate in replays of its scenario
    */
   public record Entry(Night night, FindingStatus status, FailureRate cases, FailureRate replays) {
     public FailureRate totalRate() {

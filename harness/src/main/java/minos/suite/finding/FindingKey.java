@@ -9,9 +9,8 @@ import minos.outcome.stack.Signature;
 /**
  * The identity of a finding.
  *
- * @param trigger the weakest {@linkplain minos.fault.FaultGroups groups of faults} that reproduce
- *     the finding, sorted; empty if the symptom needs no trigger, or until shrinking has found the
- *     groups
+ * @param trigger the weakest {@linkplain minos.fault.FaultGroups fault groups} that reproduce the
+ *     finding, sorted. Empty before shrinking, or if the symptom alone identifies the bug
  */
 public record FindingKey(Symptom symptom, Optional<List<String>> trigger) {
 
@@ -28,7 +27,7 @@ public record FindingKey(Symptom symptom, Optional<List<String>> trigger) {
         .fingerprint();
   }
 
-  /** A fingerprint that includes the store, for use if another store had the same finding first. */
+  /** A fingerprint that includes the store, to resolve a collision with another store's finding. */
   public String fingerprintWithStore() {
     return new Signature(fingerprint(), List.of(symptom.store())).fingerprint();
   }

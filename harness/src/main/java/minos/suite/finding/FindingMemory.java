@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Everything that is remembered from night to night: the content of {@code --findings}.
+ * The state kept between nights (suite runs) in the {@code --findings} folder.
  *
- * @param passedRuns the valid runs of each store, the oldest night first
+ * @param passedRuns the valid runs of each store, oldest night first
  */
 public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> passedRuns) {
   public static final FindingMemory EMPTY = new FindingMemory(List.of(), List.of());
 
   /**
-   * The accepted risk of blaming too late a commit, at the lower confidence bound of the bug's
+   * The accepted risk of calling a buggy commit good. Assumes the lower confidence bound of the
    * failure rate.
    */
   private static final double BLAME_ERROR_PROBABILITY = 0.1;
@@ -43,9 +43,9 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
   }
 
   /**
-   * The latest commit that was free of a bug. The night before the first occurrence may have missed
-   * the bug. So for a bug that appears in 6 of 30 runs, the search goes back until 24 runs with its
-   * faults have passed.
+   * The latest commit believed to be free of the bug. One clean night may be luck, so this walks
+   * back until enough runs with the bug's faults have passed. Example: a bug that fails 6 of 30
+   * runs needs 24 passes.
    */
   public Optional<String> lastGoodCommit(TrackedFinding finding) {
     Night first = finding.span().first();
@@ -62,7 +62,7 @@ public record FindingMemory(List<TrackedFinding> findings, List<PassedRuns> pass
         }
       }
     }
-    // The nights from which the stored commit was derived may have been dropped by now.
+    // Old nights may have been dropped, so fall back to the stored commit.
     return nights.size() < Night.NIGHTS_KEPT
         ? Optional.empty()
         : finding.span().lastGoodCommit().or(() -> lastGoneNight.flatMap(Night::commit));

@@ -2,7 +2,7 @@ package minos.suite.finding;
 
 import java.util.Locale;
 
-/** The status of a finding after a night. Reports list findings in this order. */
+/** The status of a finding after a suite run. Reports list findings in this order. */
 public enum FindingStatus {
   NEW,
   RETURNED,

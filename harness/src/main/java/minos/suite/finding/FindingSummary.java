@@ -7,13 +7,12 @@ import minos.fault.FaultGroups;
 import minos.quarantine.Quarantine;
 
 /**
- * The part of a suite's report that is about findings.
+ * The findings section of a suite's report.
  *
  * @param quarantine the quarantine entries of the suite and of its stores
  * @param folder the value of {@code --findings}
- * @param findings the findings that are open or were declared gone in this night; status changes
- *     come first
- * @param warnings sentences that do not change the verdict
+ * @param findings the open and newly fixed findings, with status changes first
+ * @param warnings messages that do not affect the verdict
  */
 public record FindingSummary(
     Optional<String> commit,
@@ -23,9 +22,7 @@ public record FindingSummary(
     List<String> warnings) {
   public static final FindingSummary NONE = of(Optional.empty(), List.of());
 
-  /**
-   * Creates the summary of a suite whose failures have not been compared with earlier findings yet.
-   */
+  /** Creates the initial summary, before failures are matched to findings. */
   public static FindingSummary of(Optional<String> commit, List<Quarantine> quarantine) {
     return new FindingSummary(commit, quarantine, Optional.empty(), List.of(), List.of());
   }

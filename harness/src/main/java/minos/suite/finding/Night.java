@@ -21,7 +21,7 @@ public record Night(Instant started, Optional<String> commit) {
     return LocalDate.ofInstant(started, ZoneOffset.UTC);
   }
 
-  /** Adds to a list of nights, and drops the oldest. */
+  /** Appends an element, keeping only the last {@link #NIGHTS_KEPT}. */
   static <T> List<T> append(List<T> earlier, T latest) {
     return Stream.concat(earlier.stream(), Stream.of(latest))
         .skip(Math.max(0, earlier.size() + 1 - NIGHTS_KEPT))

@@ -12,10 +12,9 @@ import minos.results.Scenario;
  * A finding as it occurred in one run.
  *
  * @param reason a sentence, which may quote a server
- * @param faultGroups the groups of the faults before the failure, or of the faults that remain
- *     after shrinking
- * @param isMinimal whether the failure did not occur with fewer or weaker groups
- * @param otherTriggers other fault groups, each of which made the scenario fail during shrinking
+ * @param faultGroups the fault groups injected before the failure; shrinking reduces them
+ * @param isMinimal whether all runs with fewer or weaker groups passed
+ * @param otherTriggers alternative fault groups that each reproduce the failure alone
  */
 public record Occurrence(
     Symptom symptom,
@@ -62,7 +61,9 @@ public record Occurrence(
         symptom, isMinimal && symptom.needsTrigger() ? Optional.of(faultGroups) : Optional.empty());
   }
 
-  /** The fault groups of this occurrence, and the weaker groups that they include. */
+  /**
+   * The fault groups plus the weaker groups they imply; for example, a power loss implies a kill.
+   */
   public List<String> possibleCauses() {
     return faultGroups.stream()
         .flatMap(group -> FaultGroups.selfAndWeaker(group).stream())

@@ -6,7 +6,8 @@ import java.util.TreeMap;
 import minos.fault.FaultGroups;
 
 /**
- * The valid runs of a store in one night, used to find the last good commit of a later bug.
+ * The valid runs of a store in one suite run. Used to find the last good commit when a bug appears
+ * later.
  *
  * @param countsByFaultGroup the number of runs with each fault group
  * @param situations how often the runs reached each {@link minos.fault.Situation}, by its label
@@ -38,7 +39,7 @@ public record PassedRuns(
     return new PassedRuns(night, store, total, countsByFaultGroup, counts);
   }
 
-  /** The number of runs that had the rarest of the given groups; all runs if no group is given. */
+  /** The minimum run count over the given fault groups; the total if there are none. */
   public int countWithFaults(List<String> groups) {
     return groups.stream()
         .mapToInt(group -> countsByFaultGroup.getOrDefault(group, 0))

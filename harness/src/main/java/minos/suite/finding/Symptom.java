@@ -8,8 +8,8 @@ import minos.outcome.stack.Signature;
 /**
  * How a bug manifests in a store, independent of seed and workload.
  *
- * @param needsTrigger whether many bugs look like this, so that only their faults tell them apart;
- *     false for a crash with a stack trace
+ * @param needsTrigger whether the symptom is too generic to identify a bug without its triggering
+ *     faults; false for a crash with a stack trace
  */
 public record Symptom(String store, Finding.Kind kind, Signature signature, boolean needsTrigger) {
 
@@ -24,9 +24,9 @@ public record Symptom(String store, Finding.Kind kind, Signature signature, bool
   }
 
   /**
-   * Like {@code equals}, but allows for unrelated threads that happen to wait during a deadlock: a
-   * hang in {@code a, b} matches a hang in {@code a, b, put}. A single common function is not
-   * enough, since it may belong to such an unrelated thread.
+   * Like {@code equals}, but a hang in {@code a, b} also matches a hang in {@code a, b, put}.
+   * Unrelated threads may happen to be waiting during a deadlock. For the same reason, at least two
+   * functions must match.
    */
   public boolean matches(Symptom other) {
     List<String> frames = signature.frames();

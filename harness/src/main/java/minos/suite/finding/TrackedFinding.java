@@ -6,11 +6,11 @@ import minos.results.Scenario;
 import minos.suite.finding.FindingHistory.Entry;
 
 /**
- * A finding tracked across nights: the content of its folder.
+ * A finding tracked across nights (suite runs), as stored in its folder.
  *
- * @param formerFingerprint the fingerprint of a provisional finding that was merged into this one
+ * @param formerFingerprint the provisional fingerprint that it had before shrinking, if any
  * @param example the occurrence with the best scenario
- * @param quarantine describes the quarantine entry that covered the finding in its latest night
+ * @param quarantine a description of its quarantine entry in the latest night, if any
  */
 public record TrackedFinding(
     String fingerprint,
@@ -21,8 +21,7 @@ public record TrackedFinding(
     Optional<String> quarantine) {
 
   /**
-   * The period in which a bug was present; for a bug that has returned, the period since its
-   * return.
+   * The period in which a bug was present. Restarts if a fixed bug returns.
    *
    * @param lastGoodCommit the last commit known to be free of the bug; empty if too few earlier
    *     runs passed
@@ -45,9 +44,7 @@ public record TrackedFinding(
     return status() != FindingStatus.GONE;
   }
 
-  /**
-   * Whether the entry is a {@code cases} quarantine that covered this finding in its latest night.
-   */
+  /** Whether the entry quarantines cases by name, and covered this finding in its latest night. */
   public boolean hasCaseQuarantine(Quarantine entry) {
     return entry.casePattern().isPresent() && quarantine.equals(Optional.of(entry.description()));
   }

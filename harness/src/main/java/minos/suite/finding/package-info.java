@@ -1,5 +1,5 @@
 /**
- * What suites remember of their findings, as values. Begin with {@link
+ * Value types for the findings that persist between suite runs. Begin with {@link
  * minos.suite.finding.TrackedFinding}.
  */
 @NullMarked

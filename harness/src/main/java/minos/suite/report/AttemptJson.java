@@ -37,7 +37,7 @@ public final class AttemptJson {
    */
   public record Line(int index, Duration elapsed, CaseRunResult attempt) {}
 
-  /** Formats the line, including its line end. */
+  /** Formats the line, including the newline. */
   public static String of(Line line) {
     ObjectNode node = JsonTrees.newObject();
     node.put(CASE, line.index()).put(ELAPSED, line.elapsed().toMillis());
@@ -132,8 +132,8 @@ public final class AttemptJson {
         NotTestedJson.read(node));
   }
 
-  private static CaseRunResult.Faults faults(JsonNode node) {
-    return new CaseRunResult.Faults(
+  private static CaseRunResult.FaultCounts faults(JsonNode node) {
+    return new CaseRunResult.FaultCounts(
         node.path("begun").asLong(), node.path("proven").asLong(), node.path("healed").asLong());
   }
 

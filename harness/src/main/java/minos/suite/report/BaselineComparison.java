@@ -13,8 +13,8 @@ import minos.suite.Suite.Tolerance;
 import minos.suite.SuiteReport;
 
 /**
- * Finds measured values that are worse than in an earlier suite: compares the medians of tests with
- * at least three passed runs in both.
+ * Finds performance regressions against an earlier suite run. Compares medians, for tests with at
+ * least three passed runs on each side.
  */
 public final class BaselineComparison {
   private static final int RUNS_MIN = 3;
@@ -24,7 +24,7 @@ public final class BaselineComparison {
 
   private BaselineComparison() {}
 
-  /** Describes the values that are worse than the tolerance allows, in sentences. */
+  /** Returns a message for each regression beyond the tolerance. */
   public static List<String> regressions(
       SuiteReport current, SuiteReport baseline, Tolerance tolerance) {
     Map<String, List<CaseRunResult>> baselineGroups = passedRunsByGroup(baseline);

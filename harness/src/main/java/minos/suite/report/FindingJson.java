@@ -29,7 +29,7 @@ import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 
 /**
- * Converts findings to and from JSON, for their folder and for {@code suite.json}. The parsing
+ * Converts findings to and from JSON, for the findings folder and {@code suite.json}. The parsing
  * methods throw {@link IllegalArgumentException} or {@link java.time.DateTimeException} on
  * malformed input.
  */

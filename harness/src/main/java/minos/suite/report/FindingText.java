@@ -18,7 +18,7 @@ import minos.suite.finding.FindingSummary;
 import minos.suite.finding.TrackedFinding;
 import minos.text.MinosCommandName;
 
-/** Formats a finding in the same way for all reports. The title may quote a server. */
+/** Formats a finding consistently for all reports. The title may contain raw server output. */
 public record FindingText(TrackedFinding finding) {
   private static final String BARS = "▁▂▃▄▅▆▇█";
   private static final int NIGHTS_SHOWN = 14;
@@ -50,7 +50,7 @@ public record FindingText(TrackedFinding finding) {
   }
 
   /**
-   * Draws a bar for each night's failure rate, the latest night last: {@code ·} if no run failed,
+   * Draws a bar for each night's failure rate, oldest first. Shows {@code ·} if no run failed, and
    * {@code ?} if nothing ran.
    */
   public String sparkline() {
@@ -107,13 +107,19 @@ public record FindingText(TrackedFinding finding) {
     return commit.substring(0, Math.min(COMMIT_DIGITS, commit.length()));
   }
 
-  /** The command that runs its regression test, if it has one. */
-  public Optional<String> replayCommand(String command, String folder) {
+  /** The command that runs the finding's regression test, if any. */
+  public Optional<String> replayCommand(String minosCommand, String folder) {
     String file = String.join("/", folder, finding.fingerprint(), Scenario.FILE);
-    return finding.example().scenario().map(any -> command + " replay " + ShellText.quote(file));
+    return finding
+        .example()
+        .scenario()
+        .map(any -> minosCommand + " replay " + ShellText.quote(file));
   }
 
-  /** Returns lines for the user to copy, by label, if the finding fails the suite. */
+  /**
+   * Returns the replay command and quarantine line to copy, by label. Empty unless the finding
+   * fails the suite.
+   */
   public Map<String, String> nextSteps(SuiteReport report) {
     Map<String, String> steps = new LinkedHashMap<>();
     if (finding.isOpen() && finding.quarantine().isEmpty()) {

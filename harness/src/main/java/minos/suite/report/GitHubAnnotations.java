@@ -6,8 +6,7 @@ import minos.suite.CaseReport;
 import minos.suite.SuiteReport;
 
 /**
- * Creates an annotation for GitHub Actions for each failed case; at most ten, since GitHub shows no
- * more per step.
+ * Creates a GitHub Actions annotation for each failed case, up to GitHub's limit of ten per step.
  */
 public final class GitHubAnnotations {
   private static final int SHOWN_MAX = 10;

@@ -16,8 +16,8 @@ import minos.suite.SuiteReport;
 import minos.suite.finding.TrackedFinding;
 
 /**
- * Writes the report of a suite as an HTML page: findings first, then the failures, each with its
- * reason, the command that repeats it, and a link to the report of its run.
+ * Writes a suite's report as HTML: findings first, then failures. Each failure has its reason, its
+ * repeat command, and a link to its run.
  */
 public final class HtmlSummary {
   private static final int SHOWN_MAX = 200;
@@ -81,7 +81,7 @@ public final class HtmlSummary {
   private void addHeader() {
     page.append(HEAD);
     add("<title>%s: %s</title>\n", report.request().suite(), verdict());
-    add("<h1><span class=\"%s\">%s</span></h1>\n", colour(), verdict());
+    add("<h1><span class=\"%s\">%s</span></h1>\n", cssClass(), verdict());
     add(
         "<p>Suite <b>%s</b>: %s.<br><span class=\"soft\">%s, %s%s, Minos %s</span></p>\n",
         report.request().suite(),
@@ -114,7 +114,7 @@ public final class HtmlSummary {
 
   private void addFinding(TrackedFinding finding) {
     FindingText findingText = new FindingText(finding);
-    String colour =
+    String cssClass =
         switch (finding.status()) {
           case NEW, RETURNED -> "bad";
           case GONE -> "good";
@@ -122,7 +122,7 @@ public final class HtmlSummary {
         };
     add(
         "<section class=\"%s\">\n<h3><span class=\"%s\">%s</span> · %s</h3>\n",
-        colour, colour, finding.status().label(), findingText.title(report));
+        cssClass, cssClass, finding.status().label(), findingText.title(report));
     add(
         "<p><code class=\"nights\" title=\"failure rate by night, the latest last\">%s</code> %s,"
             + " %s <code class=\"soft\">%s</code></p>\n",
@@ -147,7 +147,7 @@ public final class HtmlSummary {
     };
   }
 
-  private String colour() {
+  private String cssClass() {
     return switch (report.verdict()) {
       case VALID -> "good";
       case INVALID, ERROR -> "bad";
@@ -169,13 +169,13 @@ public final class HtmlSummary {
 
   private void addFailure(FailureGroup group) {
     CaseReport caseReport = group.first();
-    String colour =
+    String cssClass =
         caseReport.status() == CaseStatus.VIOLATION || caseReport.status() == CaseStatus.ERROR
             ? "bad"
             : "doubt";
-    add("<section class=\"%s\">\n", colour);
+    add("<section class=\"%s\">\n", cssClass);
     add("<h3>%s: %s</h3>\n", caseReport.testCase().store(), caseReport.testCase().title());
-    add("<p><b class=\"%s\">%s</b></p>\n", colour, explanation(caseReport));
+    add("<p><b class=\"%s\">%s</b></p>\n", cssClass, explanation(caseReport));
     caseReport.allReasons().stream().limit(REASONS_MAX).forEach(why -> add("<p>%s</p>\n", why));
     caseReport
         .finding()
@@ -197,7 +197,7 @@ public final class HtmlSummary {
         report.cases().stream()
             .filter(each -> each.status() == CaseStatus.VIOLATION)
             .filter(each -> !isLogReport(each))
-            .map(HtmlSummary::failure)
+            .map(HtmlSummary::storeFailure)
             .collect(Collectors.toSet());
     if (storeFailures.contains(Optional.<StoreFailure>empty())) {
       return "the store gave wrong answers";
@@ -208,7 +208,7 @@ public final class HtmlSummary {
   }
 
   /** The last attempt's store failure; empty for a consistency violation. */
-  private static Optional<StoreFailure> failure(CaseReport caseReport) {
+  private static Optional<StoreFailure> storeFailure(CaseReport caseReport) {
     return caseReport.finding().flatMap(finding -> StoreFailure.byDisplayName(finding.anomaly()));
   }
 
@@ -222,7 +222,7 @@ public final class HtmlSummary {
   private static String explanation(CaseReport caseReport) {
     boolean mayHaveFinding =
         caseReport.status() == CaseStatus.VIOLATION || caseReport.status() == CaseStatus.UNKNOWN;
-    return failure(caseReport)
+    return storeFailure(caseReport)
         .filter(failure -> mayHaveFinding)
         .map(StoreFailure::sentence)
         .orElseGet(() ->
@@ -255,7 +255,7 @@ public final class HtmlSummary {
   private void addTestTable() {
     add("<h2>All tests</h2>\n<div class=\"scroll\"><table>\n");
     add("<tr><th>store<th>test<th>passed<th>other results<th>faults proven</tr>\n");
-    for (CasesDifferingInSeed row : CasesDifferingInSeed.of(report.cases())) {
+    for (CaseGroupRow row : CaseGroupRow.of(report.cases())) {
       if (row.casesRun() > 0) {
         add(
             "<tr><td>%s<td>%s<td>%s of %s<td>%s<td>%s of %s</tr>\n",
@@ -283,7 +283,7 @@ public final class HtmlSummary {
     add("</ul></details>\n");
   }
 
-  /** Adds HTML with an escaped value in the place of each {@code %s}. */
+  /** Appends HTML, replacing each {@code %s} with an escaped value. */
   private void add(String html, Object... values) {
     page.append(html.formatted(Stream.of(values).map(it -> escaped(it.toString())).toArray()));
   }

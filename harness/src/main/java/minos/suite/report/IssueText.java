@@ -4,8 +4,8 @@ import minos.quarantine.Quarantine;
 import minos.suite.finding.TrackedFinding;
 
 /**
- * Writes the {@code README.md} of a finding, to be used as the text of an issue. Anything that may
- * come from a server goes into a code block, where GitHub creates no links and notifies nobody.
+ * Writes a finding's {@code README.md}, suitable as an issue body. Server output goes into code
+ * blocks, so that it cannot trigger GitHub links or mentions.
  */
 public final class IssueText {
   private IssueText() {}

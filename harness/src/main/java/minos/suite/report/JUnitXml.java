@@ -15,8 +15,9 @@ import minos.suite.CaseStatus;
 import minos.suite.SuiteReport;
 
 /**
- * Writes the report of a suite as JUnit XML: violations and missed flaws are failures; unknown
- * cases and errors are errors; quarantined, unavailable and not run cases are skipped.
+ * Writes a suite's report as JUnit XML. Violations and missed flaws become {@code failure}. Unknown
+ * verdicts and errors become {@code error}. Cases that are quarantined or did not run become {@code
+ * skipped}.
  */
 public final class JUnitXml {
   private static final XMLOutputFactory FACTORY = XMLOutputFactory.newFactory();
@@ -91,7 +92,7 @@ public final class JUnitXml {
     // These problems are written as test cases, since CI systems show nothing else.
     for (int i = 0; i < suiteProblems.size(); i++) {
       openCase(report.request().suite(), "finding " + (i + 1), Duration.ZERO);
-      leaf("failure", "finding", suiteProblems.get(i), "");
+      writeResult("failure", "finding", suiteProblems.get(i), "");
       close(2);
     }
     close(1);
@@ -113,7 +114,7 @@ public final class JUnitXml {
           emptyElement(
               3, "skipped", "message", caseReport.status().label() + ": " + caseReport.reason());
     }
-    writeFacts(CaseReportDetails.of(caseReport));
+    writeProperties(CaseReportDetails.of(caseReport));
     close(2);
   }
 
@@ -126,7 +127,7 @@ public final class JUnitXml {
   private void writeProblem(String element, CaseReport caseReport) throws XMLStreamException {
     String type = caseReport.status().label();
     String details = "\n" + String.join("\n", CaseReportDetails.lines(caseReport)) + "\n";
-    leaf(element, type, caseReport.allReasons().stream().findFirst().orElse(type), details);
+    writeResult(element, type, caseReport.allReasons().stream().findFirst().orElse(type), details);
   }
 
   private void writeFlakyAttempts(CaseReport caseReport) throws XMLStreamException {
@@ -135,18 +136,19 @@ public final class JUnitXml {
     }
     for (CaseRunResult attempt :
         caseReport.attempts().subList(0, caseReport.attempts().size() - 1)) {
-      leaf("flakyError", attempt.ending().label(), attempt.reason(), "");
+      writeResult("flakyError", attempt.ending().label(), attempt.reason(), "");
     }
   }
 
   /**
-   * Writes facts to {@code system-out} in a form that several CI systems parse: strict parsers
-   * reject per-case properties.
+   * Writes properties as {@code [[PROPERTY|name=value]]} lines, which several CI systems parse.
+   * Strict parsers reject per-case property elements.
    */
-  private void writeFacts(Map<String, String> facts) throws XMLStreamException {
+  private void writeProperties(Map<String, String> properties) throws XMLStreamException {
     open(3, "system-out");
-    for (Map.Entry<String, String> fact : facts.entrySet()) {
-      xml.writeCharacters(sanitize("\n[[PROPERTY|" + fact.getKey() + "=" + fact.getValue() + "]]"));
+    for (Map.Entry<String, String> property : properties.entrySet()) {
+      xml.writeCharacters(
+          sanitize("\n[[PROPERTY|" + property.getKey() + "=" + property.getValue() + "]]"));
     }
     close(3);
   }
@@ -155,7 +157,7 @@ public final class JUnitXml {
     xml.writeCharacters("\n" + "  ".repeat(depth));
   }
 
-  private void leaf(String element, String type, String message, String text)
+  private void writeResult(String element, String type, String message, String text)
       throws XMLStreamException {
     open(3, element, "type", type, "message", message);
     xml.writeCharacters(sanitize(text));

@@ -31,7 +31,7 @@ public final class MarkdownSummary {
     return of(report, BYTES_MAX);
   }
 
-  /** Writes the report with another size limit; counts the rows that do not fit. */
+  /** Writes the report with a custom size limit. Rows that do not fit are replaced by a count. */
   static String of(SuiteReport report, int bytesMax) {
     MarkdownSummary summary = new MarkdownSummary(bytesMax);
     summary.addHeader(report);
@@ -136,7 +136,7 @@ public final class MarkdownSummary {
 
   private void addTestTable(SuiteReport report) {
     List<String> rows =
-        CasesDifferingInSeed.of(report.cases()).stream()
+        CaseGroupRow.of(report.cases()).stream()
             .map(row ->
                 "| %s | %s | %d of %d | %s | %s | %s | %s |\n"
                     .formatted(

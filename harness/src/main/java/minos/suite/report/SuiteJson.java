@@ -92,7 +92,7 @@ public final class SuiteJson {
   }
 
   private static void writeFields(ObjectNode node, RequiredCases mustRun) {
-    node.put("share", mustRun.share());
+    node.put("share", mustRun.minFraction());
     mustRun.patterns().forEach(node.putArray("cases")::add);
   }
 
@@ -119,7 +119,7 @@ public final class SuiteJson {
     ObjectNode options = node.putObject("options");
     testCase.options().forEach(options::put);
     node.put("expects", testCase.expectation().name().toLowerCase(Locale.ROOT))
-        .put("ifAvailable", testCase.ifAvailable())
+        .put("ifAvailable", testCase.isOptional())
         .put("command", report.command())
         .put("standing", report.status().label());
     testCase
@@ -145,7 +145,7 @@ public final class SuiteJson {
                     JsonTrees.requiredString(node, "expects").toUpperCase(Locale.ROOT)),
                 node.path("ifAvailable").asBoolean(),
                 JsonTrees.requiredString(node, "where"))
-            .withAttempts(node.path(ATTEMPTS_MAX).asInt(1))
+            .withAttemptLimit(node.path(ATTEMPTS_MAX).asInt(1))
             .withReplay(
                 optionalString(node, "replays")
                     .map(it -> new SuiteCase.Replay(it, node.path("weakened").asBoolean())));

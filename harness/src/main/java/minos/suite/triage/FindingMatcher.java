@@ -25,32 +25,32 @@ import minos.suite.finding.Symptom;
 import minos.suite.finding.TrackedFinding;
 
 /**
- * Decides which finding a failure belongs to, and whether that finding is quarantined. Every run of
- * a night adds information, so the answers are final only after all runs have been added. Not
- * thread-safe.
+ * Matches failures to findings (tracked bugs) and their quarantines. A finding is identified by its
+ * symptom and its trigger, the faults that cause it. Answers may change until all of the suite's
+ * runs are added. Not thread-safe.
  */
 public final class FindingMatcher {
-  /** The maximum size, in fault groups, of a trigger that is guessed from a fingerprint. */
+  /** The maximum number of fault groups in a guessed trigger. */
   private static final int GUESSED_GROUPS_MAX = 3;
 
-  private final FindingMemory memory;
+  private final FindingMemory pastFindings;
   private final List<Quarantine> quarantine;
   private final LocalDate today;
   private final Map<FindingKey, String> fingerprints = new LinkedHashMap<>();
   private final Map<FindingKey, FailureRate> replayRates = new HashMap<>();
   private final Map<FindingKey, Occurrence> shrunkOccurrences = new HashMap<>();
-  private final Set<FindingKey> recognizedFromQuarantine = new LinkedHashSet<>();
+  private final Set<FindingKey> guessedKeys = new LinkedHashSet<>();
 
   /**
    * Creates a matcher and adds the runs that have already ended.
    *
-   * @param report the report of the night so far
+   * @param report the suite's report so far
    */
-  public FindingMatcher(FindingMemory memory, SuiteReport report) {
-    this.memory = memory.without(report.night());
+  public FindingMatcher(FindingMemory pastFindings, SuiteReport report) {
+    this.pastFindings = pastFindings.without(report.night());
     this.quarantine = report.findingSummary().quarantine();
     this.today = report.night().date();
-    memory.findings().forEach(it -> fingerprints.put(it.key(), it.fingerprint()));
+    pastFindings.findings().forEach(it -> fingerprints.put(it.key(), it.fingerprint()));
     report.cases().forEach(each -> each.attempts().forEach(run -> add(each.testCase(), run)));
   }
 
@@ -77,7 +77,7 @@ public final class FindingMatcher {
       shrunkOccurrences.put(occurrence.key(), occurrence);
     }
     if (occurrence.key().isProvisional() && !quarantine.isEmpty()) {
-      recognizeQuarantined(occurrence);
+      guessQuarantinedKey(occurrence);
     }
   }
 
@@ -87,11 +87,11 @@ public final class FindingMatcher {
   }
 
   /**
-   * Makes a quarantine work without the findings folder, as in a CI gate or after a lost cache. It
-   * tries the fingerprint of each possible trigger: a failure after kills and clock jumps, for
-   * example, has only four.
+   * Guesses the trigger by comparing each possible trigger's fingerprint with the quarantine
+   * entries. There are few: kills plus clock jumps give four. This makes quarantines work without
+   * the findings folder, as in pre-merge CI or after a cache miss.
    */
-  private void recognizeQuarantined(Occurrence occurrence) {
+  private void guessQuarantinedKey(Occurrence occurrence) {
     List<List<String>> triggers = new ArrayList<>(List.of(List.of()));
     for (String group : occurrence.possibleCauses()) {
       triggers.addAll(
@@ -103,16 +103,16 @@ public final class FindingMatcher {
     triggers.stream()
         .map(it -> new FindingKey(occurrence.symptom(), Optional.of(it)))
         .filter(key -> quarantineOf(key).isPresent())
-        .forEach(recognizedFromQuarantine::add);
-    recognizedFromQuarantine.forEach(this::register);
+        .forEach(guessedKeys::add);
+    guessedKeys.forEach(this::register);
   }
 
-  /** The finding whose original, unweakened scenario a case replays. */
+  /** The finding that the case replays; empty for a weakened replay. */
   Optional<FindingKey> replayedFinding(SuiteCase testCase) {
     return testCase
         .replay()
         .filter(it -> !it.isWeakened())
-        .flatMap(it -> memory.find(it.fingerprint()))
+        .flatMap(it -> pastFindings.find(it.fingerprint()))
         .map(TrackedFinding::key);
   }
 
@@ -124,15 +124,15 @@ public final class FindingMatcher {
   }
 
   /**
-   * Returns the key of an occurrence's finding. An unshrunk occurrence belongs to an unfixed
-   * finding with the same symptom and a matching trigger.
+   * Returns the key of an occurrence's finding. Before shrinking, picks the likeliest open finding
+   * with the same symptom and a compatible trigger.
    */
   FindingKey keyOf(SuiteCase testCase, Occurrence occurrence) {
     if (!occurrence.symptom().needsTrigger()) {
       return fingerprints.keySet().stream()
           .filter(key -> key.symptom().matches(occurrence.symptom()))
           .min(
-              Comparator.comparing((FindingKey key) -> memory.find(key).isEmpty())
+              Comparator.comparing((FindingKey key) -> pastFindings.find(key).isEmpty())
                   .thenComparingInt(key -> key.symptom().signature().frames().size()))
           .orElse(occurrence.key());
     }
@@ -165,14 +165,14 @@ public final class FindingMatcher {
 
   private List<List<String>> triggers(FindingKey key) {
     return Optional.ofNullable(shrunkOccurrences.get(key))
-        .or(() -> memory.find(key).map(TrackedFinding::example))
+        .or(() -> pastFindings.find(key).map(TrackedFinding::example))
         .map(Occurrence::triggers)
         .orElse(key.trigger().stream().toList());
   }
 
   /**
-   * Whether shrinking tried and failed to reproduce the failure. Such a failure is unlikely to be
-   * the return of a reproducible bug.
+   * Whether shrinking could not reproduce the failure. If so, it is probably not a reproducible bug
+   * coming back.
    */
   private boolean failedToReproduce(Occurrence provisional) {
     FailureRate rate =
@@ -186,11 +186,11 @@ public final class FindingMatcher {
   }
 
   /**
-   * Whether the bug is believed to be present. False if it was gone or has passed enough replays,
-   * unless shrinking has found it again.
+   * Whether the bug is believed to exist: it was just shrunk, or it is open and replays have not
+   * ruled it out.
    */
   private boolean isStillPresent(FindingKey key) {
-    TrackedFinding tracked = memory.find(key).orElse(null);
+    TrackedFinding tracked = pastFindings.find(key).orElse(null);
     if (tracked == null || shrunkOccurrences.containsKey(key)) {
       return true;
     }
@@ -200,13 +200,14 @@ public final class FindingMatcher {
   }
 
   /**
-   * Whether the finding's trigger is unknown or no scenario reproduces it. Each finding is shrunk
-   * at most once a night.
+   * Whether the finding still lacks a trigger or a reproducing scenario. Each finding is shrunk at
+   * most once per suite run.
    */
   public boolean needsShrinking(SuiteCase testCase, Occurrence occurrence) {
     FindingKey key = keyOf(testCase, occurrence);
     boolean hasScenario =
-        isStillPresent(key) && memory.find(key).filter(TrackedFinding::isReproducible).isPresent();
+        isStillPresent(key)
+            && pastFindings.find(key).filter(TrackedFinding::isReproducible).isPresent();
     return occurrence.scenario().isEmpty()
         && !shrunkOccurrences.containsKey(key)
         && !shrunkOccurrences.containsKey(occurrence.key())
@@ -218,11 +219,11 @@ public final class FindingMatcher {
   }
 
   /**
-   * Returns the entry that quarantines a finding. A regression is reported even if its old entry is
-   * still in the file.
+   * Returns the entry that quarantines a finding. Empty for a fixed bug, so that a leftover entry
+   * cannot hide a regression.
    */
   Optional<Quarantine> quarantineOf(FindingKey key) {
-    boolean wasGone = memory.find(key).filter(it -> !it.isOpen()).isPresent();
+    boolean wasGone = pastFindings.find(key).filter(it -> !it.isOpen()).isPresent();
     return quarantine.stream()
         .filter(it ->
             !wasGone && !it.isExpired(today) && it.covers(key.symptom().store(), fingerprint(key)))
@@ -233,10 +234,7 @@ public final class FindingMatcher {
     return quarantineOf(keyOf(testCase, occurrence));
   }
 
-  /**
-   * The occurrence that determines a run's status: the first that is not quarantined, or else the
-   * first.
-   */
+  /** The occurrence that determines a run's status. Prefers the first unquarantined occurrence. */
   Optional<Occurrence> decisiveOccurrence(SuiteCase testCase, CaseRunResult run) {
     return occurrences(testCase, run).stream()
         .min(Comparator.comparing(it -> quarantineOf(testCase, it).isPresent()));
@@ -260,8 +258,7 @@ public final class FindingMatcher {
   }
 
   /**
-   * The triggers that the runs of a store should leave out, so that its quarantined bugs do not
-   * hide other bugs.
+   * The fault combinations to avoid, so that the store's quarantined bugs do not mask other bugs.
    */
   public List<List<String>> quarantinedTriggers(String store) {
     return fingerprints.keySet().stream()
@@ -269,10 +266,10 @@ public final class FindingMatcher {
             key.symptom().store().equals(store)
                 && isStillPresent(key)
                 && quarantineOf(key).isPresent())
-        // Without a scenario, only the cases can show that the bug is still present.
+        // Keep testing a trigger that has no scenario to replay, to notice when it is fixed.
         .filter(key ->
-            recognizedFromQuarantine.contains(key)
-                || memory.find(key).flatMap(it -> it.example().scenario()).isPresent())
+            guessedKeys.contains(key)
+                || pastFindings.find(key).flatMap(it -> it.example().scenario()).isPresent())
         .flatMap(key -> triggers(key).stream())
         .filter(groups -> !groups.isEmpty())
         .toList();

@@ -28,8 +28,8 @@ import minos.suite.finding.TrackedFinding;
 import minos.suite.finding.TrackedFinding.Span;
 
 /**
- * Updates the stored findings with a night's results: new, known, gone or returned. Needs only the
- * report, so merged shards give the same result as a single suite.
+ * Classifies findings after a night (one suite run) as new, known, gone or returned. Uses only the
+ * report, so merged shards give the same result as an unsharded suite.
  */
 public final class Triage {
   private final SuiteReport report;
@@ -38,7 +38,7 @@ public final class Triage {
   private final FindingMatcher matcher;
   private final Map<FindingKey, List<Failure>> failures = new LinkedHashMap<>();
 
-  /** The report with its findings, and the memory after that night. */
+  /** The report with its findings added, and the updated state to store. */
   public record Result(SuiteReport report, FindingMemory memory) {}
 
   private record Failure(SuiteCase testCase, Occurrence occurrence) {}
@@ -134,8 +134,8 @@ public final class Triage {
                 .quarantineOf(key)
                 .or(() -> findCaseQuarantine(matchingFailures))
                 .map(Quarantine::description));
-    // While a bug with a weaker trigger also fails this scenario, a fix of this bug would go
-    // unnoticed.
+    // Keep the old last-seen date if a bug with a weaker trigger could explain this failure. That
+    // bug would hide a fix.
     boolean isMasked =
         failures.keySet().stream()
             .anyMatch(other -> !other.equals(key) && matcher.canCause(other, example));
@@ -161,8 +161,8 @@ public final class Triage {
   }
 
   /**
-   * Returns the shrunk finding that replaces a provisional one. Empty if the provisional finding
-   * has not failed lately: such a rare bug is probably not the bug that was shrunk.
+   * Returns the shrunk finding that replaces an unshrunk, provisional finding. Requires that the
+   * provisional finding failed in its latest night; a rarer bug is probably unrelated.
    */
   private Optional<FindingKey> successorOf(TrackedFinding known) {
     boolean canMerge =
@@ -175,8 +175,8 @@ public final class Triage {
   }
 
   /**
-   * Chooses the example occurrence of a finding. A new scenario replaces the stored one only if it
-   * failed again when it was repeated.
+   * Chooses a finding's example. A new scenario replaces the stored scenario only if it is
+   * reproducible.
    */
   private Occurrence chooseExample(FindingKey key, List<Failure> matchingFailures) {
     Occurrence best =
@@ -242,10 +242,7 @@ public final class Triage {
         .toList();
   }
 
-  /**
-   * Returns the entry that quarantines the case of the first failure; empty unless all the failures
-   * are in quarantined cases.
-   */
+  /** If every failure is in a quarantined case, returns the first case's quarantine entry. */
   private Optional<Quarantine> findCaseQuarantine(List<Failure> matchingFailures) {
     List<Quarantine> entries =
         matchingFailures.stream()
@@ -293,8 +290,8 @@ public final class Triage {
   /** Re-evaluates a failed case, now that all runs of the night are known. */
   private CaseReport reevaluate(CaseReport caseReport, FindingSummary summary) {
     SuiteCase testCase = caseReport.testCase();
-    // A case is retried after a seemingly quarantined failure. If it was not quarantined after all,
-    // sort that attempt last, so that it counts.
+    // The last attempt decides, so move unquarantined failures last. They may have looked
+    // quarantined at the time, and been retried.
     List<CaseRunResult> attempts =
         caseReport.attempts().stream()
             .sorted(Comparator.comparing(run -> hasUnquarantinedFailure(testCase, run)))

@@ -1,5 +1,5 @@
 /**
- * Compares the failures of a night with the findings of earlier nights. Begin with {@link
+ * Matches the failures of a suite run to earlier findings. Begin with {@link
  * minos.suite.triage.Triage}.
  */
 @NullMarked

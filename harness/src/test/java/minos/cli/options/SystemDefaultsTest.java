@@ -39,7 +39,7 @@ class SystemDefaultsTest {
     String[] words = chosen.split(": ", -1);
 
     RunDescription run =
-        SystemDefaults.withOptionsOf(
+        SystemDefaults.withDefaultsOf(
             new Opinionated(), RunDescription.parse(Map.of(words[0], words[1])));
 
     assertEquals(

@@ -48,7 +48,7 @@ class CaseAttemptsTest {
   private static boolean isRetriedAfter(SuiteCase one, CaseRunResult... results) {
     CaseAttempts attempts =
         new CaseAttempts(
-            new SuiteRunner.Rules(
+            new SuiteRunner.Config(
                 ONE_RETRY,
                 List.of(one),
                 Optional.empty(),
@@ -77,7 +77,7 @@ class CaseAttemptsTest {
 
   @Test
   void has_all_attempts_to_find_a_bug_left_after_an_error() {
-    SuiteCase twice = WITH_BUG.withAttempts(2);
+    SuiteCase twice = WITH_BUG.withAttemptLimit(2);
     CaseRunResult error = SampleCases.attempt(Ending.ERROR, "no engine");
     CaseRunResult missed = SampleCases.attempt(Ending.VALID);
 

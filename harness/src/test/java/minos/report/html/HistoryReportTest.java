@@ -55,7 +55,7 @@ class HistoryReportTest {
             0);
 
     HistoryReport report = HistoryReport.of(summary, history, 20);
-    String page = report.page();
+    String page = report.toHtml();
 
     assertEquals(20, report.timeline().spans().size());
     assertTrue(

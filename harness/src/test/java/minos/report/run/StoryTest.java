@@ -47,7 +47,7 @@ class StoryTest {
 
     Story story = story(operations + 1);
 
-    assertEquals(3, story.omitted());
+    assertEquals(3, story.omittedCount());
     assertEquals(Story.Kind.REFUSED_OPERATION, story.events().getLast().kind());
   }
 

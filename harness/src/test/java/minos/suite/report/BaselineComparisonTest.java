@@ -87,7 +87,7 @@ class BaselineComparisonTest {
                 100 - ok,
                 0,
                 OptionalLong.of(micros),
-                CaseRunResult.Faults.NONE,
+                CaseRunResult.FaultCounts.NONE,
                 Map.of("kill", recovery),
                 List.of(),
                 Map.of()),

@@ -19,8 +19,8 @@ import minos.json.JsonTrees;
 import minos.run.Workload;
 
 /**
- * The operations of a generator program. The program runs once for each batch, so it needs no state
- * and any batch can be regenerated.
+ * Fetches operations in batches from a user's generator program. The program runs once per batch,
+ * so it needs no state and any batch can be regenerated.
  */
 final class GeneratedBatches {
   private static final int BATCH_SIZE = 1_000;

@@ -10,14 +10,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process of a model program, which answers each line with one line. The program keeps no
- * state, so it is stopped when idle and restarted on demand. Thread-safe.
+ * Runs a user's model program, which answers each request line with one line. The program is
+ * stateless, so it is stopped when idle and restarted on demand. Thread-safe.
  */
 final class ModelProcess<T> {
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
   private static final long IDLE_SECONDS = 3;
 
-  /** A batch must fit into the pipe, since nobody reads answers while it is written. */
+  /** A batch must fit in the pipe buffer, since answers are read only after it is written. */
   private static final int BATCH_CHARACTERS_MAX = 5_000;
 
   private final UserProgram program;
@@ -56,7 +56,7 @@ final class ModelProcess<T> {
       try {
         answers.addAll(exchange(batch));
       } catch (IllegalArgumentException e) {
-        // Retry without batches: some programs treat whatever one read returns as a single request.
+        // Retry without batching: some programs assume one request per read() call.
         failure = batch.size() == 1 ? e.getMessage() : null;
         supportsBatches = false;
         kill();
@@ -104,8 +104,7 @@ final class ModelProcess<T> {
   }
 
   private void scheduleIdleCheck(RunningUserProgram watched) {
-    // Uses a separate thread, since the timer must not block on a model step that it has to time
-    // out.
+    // Use another thread: the timer thread must stay free to time out a hung model step.
     Future<?> unused =
         RunningUserProgram.TIMERS.schedule(
             () -> Thread.startVirtualThread(() -> finishIfIdle(watched)),
@@ -126,11 +125,11 @@ final class ModelProcess<T> {
   }
 
   /**
-   * Stops the program, and returns the reason if its answers cannot be trusted. Answers carry no
-   * request id, so an extra line shifts all later answers and is detected only at EOF.
+   * Stops the program, and returns an error if its answers cannot be trusted. Answers have no
+   * request id, so a stray line misaligns them, which shows only at EOF.
    */
   synchronized Optional<String> finish() {
-    if (process != null && process.hasMoreLines(ANSWER_TIMEOUT)) {
+    if (process != null && process.hasOutputAfterEof(ANSWER_TIMEOUT)) {
       failure =
           program.title()
               + " wrote more lines than it was asked for; answer each line with exactly one, and"

@@ -17,7 +17,7 @@ import minos.history.Op;
 import minos.history.Operation;
 import minos.history.write.JsonLines;
 
-/** A checker that gives a program the whole history, and reads its verdict. */
+/** A checker that pipes the whole history to a user's program, and reads its verdict. */
 public record ProgramChecker(String name, UserProgram program) implements Checker {
 
   @Override
@@ -90,18 +90,20 @@ public record ProgramChecker(String name, UserProgram program) implements Checke
             .filter(JsonNode::isIntegralNumber)
             .map(JsonNode::longValue)
             .collect(Collectors.toSet());
-    List<Operation> core =
+    List<Operation> involvedOps =
         IntStream.range(0, indices.isEmpty() ? 0 : history.size())
             .mapToObj(history::operation)
             .filter(it ->
                 indices.contains(it.invocation().index())
                     || it.completion().map(Op::index).filter(indices::contains).isPresent())
             .toList();
-    return core.isEmpty()
+    return involvedOps.isEmpty()
         ? Verdict.invalid(name, reason)
         : Verdict.invalid(
             name,
             new Counterexample(
-                core.getLast(), List.of(), new Certificate.Told("violation", core, reason)));
+                involvedOps.getLast(),
+                List.of(),
+                new Certificate.Told("violation", involvedOps, reason)));
   }
 }

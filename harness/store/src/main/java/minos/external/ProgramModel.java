@@ -32,10 +32,7 @@ public final class ProgramModel
   private final Map<String, Next<String>> stepsByRequest = new HashMap<>();
   private final Map<String, Next<String>> stepsByAnswer = new HashMap<>();
 
-  /**
-   * Caches the part of a request that describes the call, since the search asks about each call in
-   * many states.
-   */
+  /** Caches each call's JSON, since the search tries the same call in many states. */
   private final IdentityHashMap<Call, String> jsonByCall = new IdentityHashMap<>();
 
   private long cachedCharacters;

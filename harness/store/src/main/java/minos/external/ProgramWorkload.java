@@ -15,10 +15,7 @@ import minos.run.Workload;
 
 /** A workload whose operations come from a program. */
 public final class ProgramWorkload implements Workload {
-  /**
-   * How many operations are tried on a model before the run, so that most of its mistakes surface
-   * early.
-   */
+  /** The number of operations tried on the model before the run, to catch its bugs early. */
   private static final int DRY_RUN_OPS = 20;
 
   private final String name;

@@ -32,8 +32,8 @@ final class RunningUserProgram implements AutoCloseable {
   private final CompletableFuture<String> stderrTail = new CompletableFuture<>();
 
   /**
-   * Watchdog ticks left before the current exchange times out. A timer per exchange would cost more
-   * than most exchanges.
+   * Watchdog ticks until the current request times out. A timer per request would cost more than
+   * most requests.
    */
   private final AtomicLong ticksLeft = new AtomicLong(Long.MAX_VALUE);
 
@@ -143,7 +143,7 @@ final class RunningUserProgram implements AutoCloseable {
   /** The next line that is not blank; empty at the end of the output. */
   Optional<String> readLine() throws IOException {
     StringBuilder line = new StringBuilder();
-    while (fill()) {
+    while (fillBuffer()) {
       int from = bufferPosition;
       while (bufferPosition < bufferLimit && buffer[bufferPosition] != '\n') {
         bufferPosition++;
@@ -162,7 +162,7 @@ final class RunningUserProgram implements AutoCloseable {
   }
 
   /** Waits until the buffer has a character; false at the end of the output. */
-  private boolean fill() throws IOException {
+  private boolean fillBuffer() throws IOException {
     if (bufferPosition >= bufferLimit) {
       bufferLimit = stdout.read(buffer);
       bufferPosition = 0;
@@ -177,14 +177,14 @@ final class RunningUserProgram implements AutoCloseable {
   /**
    * Closes the program's input, and returns whether any unread output follows before the timeout.
    */
-  boolean hasMoreLines(Duration timeout) {
+  boolean hasOutputAfterEof(Duration timeout) {
     return exchangeWithin(
         timeout,
         "the end of its input",
         it -> {
           try {
             closeStdin();
-            while (fill() && Character.isWhitespace(buffer[bufferPosition])) {
+            while (fillBuffer() && Character.isWhitespace(buffer[bufferPosition])) {
               bufferPosition++;
             }
             return bufferPosition < bufferLimit;

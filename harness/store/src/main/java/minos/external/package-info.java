@@ -1,5 +1,5 @@
 /**
- * Generators, models and checkers that are the user's programs, in any language. They read and
+ * Generators, models and checkers implemented as external programs, in any language. They read and
  * write JSON lines.
  */
 @NullMarked

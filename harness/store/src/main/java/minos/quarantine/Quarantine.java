@@ -30,18 +30,18 @@ public record Quarantine(
   /**
    * The finding with a given fingerprint.
    *
-   * @param store the store whose description contains the entry; empty for an entry in a suite,
-   *     which applies to all stores
+   * @param store the store that the entry applies to; empty in a suite file, where it applies to
+   *     all stores
    */
   public record OneFinding(String fingerprint, Optional<String> store) implements Target {}
 
-  public static List<Quarantine> inSuite(YamlFields root) {
+  public static List<Quarantine> parseFromSuite(YamlFields root) {
     return root.sections(KEY).stream()
         .map(entry -> entry.has(CASES) ? ofCases(entry) : ofFinding(entry, Optional.empty()))
         .toList();
   }
 
-  public static List<Quarantine> inDescription(YamlFields root, String store) {
+  public static List<Quarantine> parseFromStore(YamlFields root, String store) {
     return root.sections(KEY).stream().map(entry -> ofFinding(entry, Optional.of(store))).toList();
   }
 

@@ -18,7 +18,10 @@ import minos.store.world.StoreWorld;
 import minos.time.RealTime;
 import minos.time.Time;
 
-/** A cluster that outlives the run, so the run has to remove its own data. */
+/**
+ * An existing cluster that Minos only connects to. It outlives the run, so the run must remove its
+ * own data.
+ */
 final class AttachedCluster extends ServerCluster {
   private final ClusterPlaceholders placeholders;
   private final RunKeys keys;
@@ -43,15 +46,18 @@ final class AttachedCluster extends ServerCluster {
   }
 
   private String removeByPrefix(BuiltInClientDescription client) {
-    String data = "the data of this run (" + keys.prefix() + "*)";
+    String dataLabel = "the data of this run (" + keys.prefix() + "*)";
     try (StoreDriver driver =
         client.connect(
             placeholders, placeholders.clientFacingServers(), keys.prefix(), new RealTime())) {
       return driver
           .removeAll()
           .map(why ->
-              "cannot remove " + data + ": " + placeholders.store().source().secrets().mask(why))
-          .orElse("removed " + data);
+              "cannot remove "
+                  + dataLabel
+                  + ": "
+                  + placeholders.store().source().secrets().mask(why))
+          .orElse("removed " + dataLabel);
     }
   }
 
@@ -63,7 +69,7 @@ final class AttachedCluster extends ServerCluster {
     if (!placeholders.store().clients().operations().contains("delete")) {
       return leftoverMessage + "; add the operation 'delete' to remove them";
     }
-    Optional<String> obstacle = placeholders.store().whyUnconfined(RunKeys.deleteOp(0));
+    Optional<String> obstacle = placeholders.store().whyUnsafe(RunKeys.deleteOp(0));
     if (obstacle.isPresent()) {
       return leftoverMessage + "; " + obstacle.get();
     }

@@ -25,9 +25,9 @@ final class DescribedClusterStarter {
   private DescribedClusterStarter() {}
 
   /**
-   * Starts a cluster, and falls back to fewer kinds of faults if the world requires that.
+   * Starts a cluster. If that fails, may retry with support for fewer kinds of faults.
    *
-   * @param runsClientPrograms whether the cluster starts the client program of the store
+   * @param runsClientPrograms whether to start the store's client program, too
    * @param addressListener receives the addresses of the servers
    */
   static Cluster start(
@@ -42,8 +42,7 @@ final class DescribedClusterStarter {
     if (store.clients().driver().isPresent()) {
       store.clients().driver().get().requireAvailable();
     }
-    // Announce the keys before the first request, since a killed run cannot report what it has left
-    // behind.
+    // Print the key range up front, so that the user can clean up after a killed run.
     keys.notice().ifPresent(line -> LOG.info("{}", line));
     keys.notice().ifPresent(setup.progress()::notice);
     StoreWorld world = StoreWorld.of(setup.deployment().world());

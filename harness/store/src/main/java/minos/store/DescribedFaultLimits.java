@@ -47,8 +47,8 @@ record DescribedFaultLimits(StoreDescription store) {
     return missing;
   }
 
-  /** Whether any role defines the description keys specific to this fault family. */
-  boolean describes(Fault.Family family) {
+  /** Whether the description configures this fault family for any role. */
+  boolean isConfigured(Fault.Family family) {
     Predicate<Capability> isDescribed =
         capability ->
             store.faultTargetRoles().stream()

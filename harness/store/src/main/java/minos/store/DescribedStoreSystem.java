@@ -29,13 +29,13 @@ import minos.store.description.StoreClients;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
-import minos.store.request.ReaderPositions;
+import minos.store.request.PositionedRequests;
 import minos.store.world.StoreWorld;
 import minos.time.Time;
 import minos.untested.NotTested;
 
 /**
- * The system for any store that a {@link StoreDescription} describes, in any {@link StoreWorld}.
+ * A system under test defined by a {@link StoreDescription}. It can run in any {@link StoreWorld}.
  */
 public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, DescribedStore {
 
@@ -75,7 +75,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public boolean hasKeysFor(Fault.Family family) {
-    return new DescribedFaultLimits(store).describes(family);
+    return new DescribedFaultLimits(store).isConfigured(family);
   }
 
   @Override
@@ -85,9 +85,8 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
     if (!clients.supportsOnRegister("read") || !clients.supportsOnRegister("write")) {
       return BallastLimits.none("the description has no registers");
     }
-    // A watch sees the changes of all keys, and a user-defined workload may give 'write' any
-    // meaning.
-    if ((clients.driver().isEmpty() && workload.equals(ReaderPositions.WATCH_WORKLOAD))
+    // No background writes: a watch would see them, and a custom workload may redefine 'write'.
+    if ((clients.driver().isEmpty() && workload.equals(PositionedRequests.WATCH_WORKLOAD))
         || new StoreWorkloads(store).userDefined(workload).isPresent()) {
       return BallastLimits.none("it could disturb the workload " + workload);
     }
@@ -99,7 +98,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
 
   @Override
   public List<NotTested> untestedParts(Test test) {
-    return new UnusedDescription(store, test.clients().workload()).entries();
+    return new UnusedPartsFinder(store, test.clients().workload()).entries();
   }
 
   @Override

@@ -24,8 +24,8 @@ import minos.store.world.StoreWorld;
 import minos.time.Time;
 
 /**
- * The catalogue entry {@code exec}, with the properties that all described stores share. Given a
- * {@code --program}, it yields a {@link DescribedStoreSystem}.
+ * {@code --system exec}: the base for stores defined by a YAML description. Given a {@code
+ * --program}, it creates a {@link DescribedStoreSystem}.
  */
 public class ExecSystem implements SystemUnderTest {
   @Override
@@ -66,9 +66,7 @@ public class ExecSystem implements SystemUnderTest {
     return true;
   }
 
-  /**
-   * The default faults; includes partitions only if they are available wherever the store may run.
-   */
+  /** The default faults. Includes partitions only if all of the store's worlds support them. */
   @Override
   public Optional<String> faults() {
     boolean canPartition =

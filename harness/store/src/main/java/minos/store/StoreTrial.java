@@ -35,9 +35,9 @@ import minos.time.RealTime;
 import minos.untested.NotTestedText;
 
 /**
- * Tries out a store description: starts servers, performs each operation, and shows the request,
- * the answer, and how Minos interprets the answer. A mistake in the file shows up here within
- * seconds, whereas in a run it would look like a bug in the store.
+ * Smoke-tests a store description for {@code minos try}. Starts the servers, performs each
+ * operation, and shows the request, the answer and its interpretation. This exposes description
+ * errors in seconds; in a run, they would look like store bugs.
  */
 public record StoreTrial(StoreDescription store) {
   /**
@@ -104,9 +104,9 @@ public record StoreTrial(StoreDescription store) {
   }
 
   /**
-   * Where to run the servers: in the given world, or else where {@code minos run} would run them.
+   * Returns the requested world, defaulting to the choice of {@code minos run}.
    *
-   * @throws IllegalArgumentException with the reason if that is not possible
+   * @throws IllegalArgumentException if the store cannot run there
    */
   public World chooseWorld(Optional<World> requested) {
     DescribedStoreSystem system = new DescribedStoreSystem(store);
@@ -128,9 +128,9 @@ public record StoreTrial(StoreDescription store) {
   }
 
   /**
-   * The number of servers to start: as many as a run would start.
+   * The number of servers to start, as in a run.
    *
-   * @throws IllegalArgumentException if the store cannot have as many as asked for
+   * @throws IllegalArgumentException if the store does not support the requested number
    */
   public int nodeCount(RunDescription options) {
     if (store.hasRoles()) {
@@ -190,9 +190,7 @@ public record StoreTrial(StoreDescription store) {
         .customWorkloads()
         .forEach(workload -> workload.checker(new Workload.Options(1, 1, 1))); // dry-runs the model
     NotTestedText.sentences(store.unusedParts()).forEach(line -> listener.at(line, ""));
-    new StoreWorkloads(store)
-        .unconfinedReasons()
-        .forEach(why -> listener.notice("not tried: " + why));
+    new StoreWorkloads(store).unsafeReasons().forEach(why -> listener.notice("not tried: " + why));
     AtomicReference<ClusterPlaceholders> placeholdersRef = new AtomicReference<>();
     RunKeys keys = new RunKeys(store);
     try (Cluster cluster =

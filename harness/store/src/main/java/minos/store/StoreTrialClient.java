@@ -166,12 +166,13 @@ interface StoreTrialClient extends AutoCloseable {
         ClientProgramDescription command, ClusterPlaceholders cluster, ServerLocation server)
         throws ClusterFailed {
       this.server = server;
-      this.location = command.place();
+      this.location = command.location();
       try {
         program = programs.start(NAME, command.command(server.node(), cluster), this);
       } catch (IOException e) {
         programs.close();
-        throw new ClusterFailed(command.place() + ": client does not start: " + e.getMessage(), e);
+        throw new ClusterFailed(
+            command.location() + ": client does not start: " + e.getMessage(), e);
       }
     }
 

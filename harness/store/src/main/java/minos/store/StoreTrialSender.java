@@ -56,8 +56,8 @@ record StoreTrialSender(
   }
 
   /**
-   * Repeats a wrong read. If the result is right a moment later, the store merely lags, and its
-   * description is correct.
+   * Retries a read that returned the wrong value. If it soon succeeds, the store merely lags and
+   * the description is fine.
    */
   private Optional<Step> retryRead(StoreTrialClient client, StoreTrialStep read)
       throws ClusterFailed {
@@ -78,8 +78,8 @@ record StoreTrialSender(
   }
 
   /**
-   * Whether the probe key reaches every node. Servers that have not formed a cluster would each
-   * pass all other steps.
+   * Whether the probe write is visible on every node. No other step detects servers that never
+   * formed a cluster.
    */
   boolean isReplicated(List<String> nodes) throws ClusterFailed {
     for (String node : nodes) {

@@ -33,7 +33,7 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
 
   static final StoreTrialStep PROBE_READ = expectOk("", "read", PROBE_KEY, null, ANY);
 
-  /** A write that can be retried until the cluster serves, on a key that no step uses. */
+  /** Returns a write to {@link #PROBE_KEY}, which can be retried until the cluster is ready. */
   static Optional<StoreTrialStep> probe(List<StoreTrialStep> steps) {
     return steps.stream()
         .filter(step ->
@@ -86,7 +86,7 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
       List<Object> completed = List.of(List.of("w", 7L, 5L), List.of("r", 7L, 5L));
       steps.add(expectOk("register", "txn", 7, requested, completed));
     }
-    // A built-in client needs no trial of its other operations.
+    // Built-in clients skip the remaining operations.
     if (workloads.store().clients().driver().isEmpty() || steps.isEmpty()) {
       workloads.runnableNames().forEach(workload -> addSamples(workloads, workload, steps));
     }
@@ -94,8 +94,8 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
   }
 
   /**
-   * Adds a sample of each operation of a workload, if the workload is user-defined or has an
-   * operation that no step covers yet.
+   * Adds a step for each of the workload's operations. Skips built-in workloads that are already
+   * covered.
    */
   private static void addSamples(
       StoreWorkloads workloads, String workload, List<StoreTrialStep> steps) {
@@ -135,7 +135,7 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
     }
     boolean canDelete =
         workloads.store().clients().operations().contains("delete")
-            && workloads.store().whyUnconfined(RunKeys.deleteOp(1)).isEmpty();
+            && workloads.store().whyUnsafe(RunKeys.deleteOp(1)).isEmpty();
     if (workloads.canRun("key-value") || canDelete) {
       steps.add(expectOk("", "delete", 1, null, null));
       steps.add(absentKeyRead);

@@ -223,8 +223,9 @@ public final class ContainerStore<D> implements SystemUnderTest {
   }
 
   @Override
-  public List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
-    return ContainerCluster.removeLeftovers(broken);
+  public List<String> removeLeftovers(World world, List<BrokenOff> abandonedRuns)
+      throws ClusterFailed {
+    return ContainerCluster.removeLeftovers(abandonedRuns);
   }
 
   @Override

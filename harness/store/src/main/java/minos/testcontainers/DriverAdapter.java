@@ -20,7 +20,7 @@ import minos.time.Time;
 
 /** Opens the clients of a {@link ContainerStore}, and probes its nodes for readiness. */
 final class DriverAdapter implements StoreAdapter {
-  /** The store is unknown, so it may have slow elections. */
+  /** Generous, since an unknown store may have slow elections. */
   private static final Duration FAILOVER_TIME = Duration.ofSeconds(10);
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -52,7 +52,7 @@ final class DriverAdapter implements StoreAdapter {
   }
 
   DriverAdapter(AdoptedContainers cluster, DriverCalls<?> calls, Setup setup, Time time) {
-    // Containers may outlive a run, and the checker expects every object to begin empty.
+    // Use fresh keys: containers may outlive a run, and the checker expects empty objects.
     String prefix = "minos-%x-".formatted(setup.run().hashCode());
     this.servers =
         setup.nodes().stream().map(node -> new DriverSettings.Server(node, node)).toList();

@@ -67,8 +67,8 @@ record DriverCalls<D>(
       Object result = call.call(driver, key, op.value());
       return StoreOperations.mayHaveResult(name) ? toHistoryValue(result) : op.value();
     } catch (IllegalArgumentException | AssertionError | LinkageError e) {
-      // Treat these like any other driver failure; an IllegalArgumentException would be mistaken
-      // for an error in the workload.
+      // Wrap these as driver failures; an IllegalArgumentException would be mistaken for a workload
+      // bug.
       throw new IOException(e);
     }
   }

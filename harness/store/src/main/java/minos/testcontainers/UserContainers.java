@@ -16,7 +16,7 @@ import org.testcontainers.containers.Network;
 import org.testcontainers.lifecycle.Startable;
 import org.testcontainers.lifecycle.Startables;
 
-/** The containers of a user's test. Minos stops only those that it has started. */
+/** The containers of a user's test. Minos stops a container only if Minos started it. */
 sealed interface UserContainers {
   int count();
 
@@ -42,15 +42,15 @@ sealed interface UserContainers {
       Set<GenericContainer<?>> toStart = new LinkedHashSet<>();
       unstarted.forEach(node -> addUnstarted(node, toStart));
       cleanUps.add(() -> stop(List.copyOf(toStart)));
-      // Start all in one call: a server may not be ready before its peers are, and each container's
-      // own start() would create another copy of a shared dependency.
+      // Start all together, since a server may need its peers to become ready. Separate start()
+      // calls would also duplicate shared dependencies.
       Startables.deepStart(unstarted.stream()).join();
       return containers.stream().map(GenericContainer::getContainerId).toList();
     }
 
     /**
-     * Adds the containers that a start would create. Other kinds of dependencies do not report
-     * whether they are running.
+     * Collects unstarted containers, including dependencies. Skips other Startables, whose state is
+     * unknown.
      */
     private static void addUnstarted(Startable startable, Set<GenericContainer<?>> unstarted) {
       if (startable instanceof GenericContainer<?> container
@@ -69,7 +69,7 @@ sealed interface UserContainers {
               .distinct()
               .toList();
       ParallelTasks.forEach(started, RuntimeException.class, GenericContainer::stop);
-      // An engine has addresses for about 30 networks, and a test may create one for each seed.
+      // Docker has address space for about 30 networks, and a test may create one per seed.
       networks.stream().filter(Individual::isUnused).forEach(Network::close);
     }
 

@@ -1,6 +1,6 @@
 /**
- * Tests a cluster that the user has described with Testcontainers, through the Java driver of its
- * store. Begin with {@link minos.testcontainers.ContainerStore}.
+ * Tests a Testcontainers cluster through the store's Java driver. Begin with {@link
+ * minos.testcontainers.ContainerStore}.
  */
 @NullMarked
 package minos.testcontainers;

@@ -1,6 +1,6 @@
 package minos.yaml;
 
-/** A YAML file has a mistake; the message is one line with file, line, mistake and advice. */
+/** Thrown for an invalid YAML file. The message is one line: {@code file:line: problem; advice}. */
 public final class MalformedYamlException extends IllegalArgumentException {
   public MalformedYamlException(String file, int line, String problem) {
     super(file + ":" + line + ": " + problem);

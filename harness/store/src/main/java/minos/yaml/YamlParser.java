@@ -27,10 +27,7 @@ public final class YamlParser {
   /** The overhead per key or value, such as a comma and a space. */
   private static final int SEPARATOR_CHARACTERS = 2;
 
-  /**
-   * Matches a position in the parser's error message; the last match is the position of the mistake
-   * itself.
-   */
+  /** Matches a position in the parser's error message. The last match locates the error. */
   private static final Pattern ERROR_POSITION =
       Pattern.compile("(?m)^ in .*?, line (\\d+), column");
 
@@ -60,7 +57,9 @@ public final class YamlParser {
     return read(file, text, emptyFileHint, false);
   }
 
-  /** Parses another program's file: aliases are allowed, and spaces around a value are kept. */
+  /**
+   * Parses a third-party file, such as a compose file. Allows aliases, and does not trim values.
+   */
   public static YamlNode readWithAliases(String file, String text, String emptyFileHint) {
     return read(file, text, emptyFileHint, true);
   }

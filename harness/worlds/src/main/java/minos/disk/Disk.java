@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.SortedSet;
 
 /**
- * A folder of files for a server's persistent state. All implementations have the same contract: a
- * crash may lose any part of the writes since the last {@link File#fsync}, and any files created,
- * renamed or removed since the last {@link #fsyncFolder}.
+ * A folder of files for a server's persistent state. In every implementation, a crash may lose any
+ * writes since the last {@link File#fsync}. It may also undo any create, rename or delete since the
+ * last {@link #fsyncFolder}.
  */
 public interface Disk {
   /**
@@ -26,9 +26,8 @@ public interface Disk {
   void rename(String from, String to) throws IOException;
 
   /**
-   * Makes the creation, renaming and removal of files durable, in the order in which they happened,
-   * like an fsync of the directory. {@link File#fsync} does not do that. After a failure, do not
-   * try again: the state of the disk is unknown.
+   * Fsyncs the directory, making earlier creates, renames and deletes durable in order. {@link
+   * File#fsync} does not do that. Do not retry after a failure: the state of the disk is unknown.
    */
   void fsyncFolder() throws IOException;
 

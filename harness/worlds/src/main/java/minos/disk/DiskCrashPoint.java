@@ -15,9 +15,9 @@ public enum DiskCrashPoint {
   BEFORE_BALLOT_FORCE,
   /** A term or vote is durable, but no reply was sent yet. */
   AFTER_BALLOT_FORCE,
-  /** A part of the server's own snapshot was written. */
+  /** The server's own snapshot is partly written. */
   IN_SNAPSHOT,
-  /** A part of a leader's snapshot was written. */
+  /** A snapshot from the leader is partly written. */
   IN_INSTALL,
   /** A snapshot is complete, but not renamed to its final name yet. */
   BEFORE_SNAPSHOT_NAMED,

@@ -14,8 +14,8 @@ public enum FileRole {
   OTHER;
 
   /**
-   * The role of a file whose name begins with {@code log}, {@code vote} or {@code snapshot}; a
-   * snapshot ends with {@code .tmp} until it is complete.
+   * Infers the role from the file name's prefix: {@code log}, {@code vote} or {@code snapshot}. An
+   * incomplete snapshot ends with {@code .tmp}.
    */
   public static FileRole byName(String file) {
     if (file.startsWith("snapshot")) {

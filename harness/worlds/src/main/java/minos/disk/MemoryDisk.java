@@ -58,13 +58,13 @@ public final class MemoryDisk implements Disk {
     }
 
     @Override
-    public void write(long position, ByteBuffer added) {
-      int length = added.remaining();
+    public void write(long position, ByteBuffer source) {
+      int length = source.remaining();
       int end = Math.toIntExact(position + length);
       if (end > bytes.length) {
         bytes = Arrays.copyOf(bytes, Math.max(end, 2 * bytes.length));
       }
-      added.get(bytes, (int) position, length);
+      source.get(bytes, (int) position, length);
       size = Math.max(size, end);
     }
 

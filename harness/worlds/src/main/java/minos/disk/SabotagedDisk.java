@@ -32,17 +32,19 @@ public final class SabotagedDisk extends ForwardingDisk {
   private final AtomicLong slowed = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
 
-  /** How many more fsyncs succeed before one fails; negative if none will. */
+  /**
+   * The number of fsyncs that succeed before the injected failure; negative if no failure is armed.
+   */
   private final AtomicLong fsyncsBeforeFailure = new AtomicLong(-1);
 
   /** Files whose fsync was requested but not carried out yet. */
   private final Set<String> requestedFsyncs = ConcurrentHashMap.newKeySet();
 
   /**
-   * The active faults, and counters since the start.
+   * The active faults and cumulative counters.
    *
    * @param disk {@code real}, {@code volatile} or {@code torn}
-   * @param armed the crash point that is waited for, if any
+   * @param armed the armed crash point, or empty
    * @param slowed number of slow fsyncs
    * @param failed number of failed operations
    */
@@ -71,17 +73,17 @@ public final class SabotagedDisk extends ForwardingDisk {
   }
 
   /**
-   * Carries out a command: {@code crash POINT}, {@code slow MILLIS} (delays each fsync), {@code
-   * full} (files cannot grow), {@code fail} (the next fsync fails), {@code none} (ends all faults),
+   * Executes a command: {@code crash POINT}, {@code slow MILLIS} (delays each fsync), {@code full}
+   * (files cannot grow), {@code fail} (the next fsync fails), {@code none} (clears all faults),
    * {@code report}.
    *
    * @return the active faults
-   * @throws IllegalArgumentException with one line if there is no such command
+   * @throws IllegalArgumentException if the command is unknown
    */
   public Report execute(String command) {
-    String[] words = command.strip().toLowerCase(Locale.ROOT).split("\\s+", -1);
-    String argument = words.length == 2 ? words[1] : "";
-    switch (words[0]) {
+    String[] tokens = command.strip().toLowerCase(Locale.ROOT).split("\\s+", -1);
+    String argument = tokens.length == 2 ? tokens[1] : "";
+    switch (tokens[0]) {
       case "crash" -> armed = Optional.of(DiskCrashPoint.fromLabel(argument));
       case "slow" -> fsyncDelayNanos = parseMillis(argument).toNanos();
       case "full" -> setFull(true);
@@ -106,7 +108,7 @@ public final class SabotagedDisk extends ForwardingDisk {
     return fsyncsBeforeFailure.get() == 0;
   }
 
-  /** Limits the total size of the files until the command {@code full} or {@code none}. */
+  /** Limits the total file size. The commands {@code full} and {@code none} reset the limit. */
   void limitTo(long bytes) {
     quota.limitTo(bytes);
   }
@@ -142,10 +144,7 @@ public final class SabotagedDisk extends ForwardingDisk {
         failed.get());
   }
 
-  /**
-   * Records that an fsync of this file was requested, which is carried out later; a crash point
-   * before the fsync takes effect now.
-   */
+  /** Records a deferred fsync of this file. An armed before-fsync crash point fires immediately. */
   void beginFsync(String name) {
     crashIfArmed(DiskCrashPoint.ofFsync(roles.apply(name), true));
     requestedFsyncs.add(name);

@@ -8,20 +8,20 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * A disk in memory whose fsyncs take virtual time. After {@link #beginSlowFsyncs}, an fsync returns
- * at once, but takes effect with {@link #finishFsyncs} or when another one begins. Writes survive a
- * crash of the process, but not a power failure. A failed fsync also discards the data that it
- * should have written, as some file systems do (Rebello et al.: Can applications recover from fsync
- * failures?, ATC 2020).
+ * An in-memory disk whose fsyncs take virtual time. After {@link #beginSlowFsyncs}, an fsync
+ * returns immediately. It takes effect at {@link #finishFsyncs} or at the next fsync. Unsynced
+ * writes survive a process crash, but not a power failure. A failed fsync discards the unsynced
+ * data, as some file systems do (Rebello et al.: Can applications recover from fsync failures?, ATC
+ * 2020).
  */
 public final class SimulatedDisk extends ForwardingDisk {
   private final VolatileDisk cache;
   private final SabotagedDisk sabotagedDisk;
-  private Optional<Work> pendingFsync = Optional.empty();
+  private Optional<DiskAction> pendingFsync = Optional.empty();
   private boolean defersFsyncs;
 
   /** An operation on the disk, such as an fsync. */
-  public interface Work {
+  public interface DiskAction {
     void run() throws IOException;
   }
 
@@ -61,7 +61,7 @@ public final class SimulatedDisk extends ForwardingDisk {
     return sabotagedDisk.execute(command);
   }
 
-  /** The additional time that a fault adds to each fsync. */
+  /** The injected delay per fsync. */
   public long fsyncDelayNanos() {
     return sabotagedDisk.fsyncDelayNanos();
   }
@@ -75,8 +75,8 @@ public final class SimulatedDisk extends ForwardingDisk {
     defersFsyncs = true;
   }
 
-  /** Runs an operation whose fsyncs take effect at once, since their time has already passed. */
-  public void withInstantFsyncs(Work work) throws IOException {
+  /** Runs an operation without deferring its fsyncs. Their virtual time has already elapsed. */
+  public void withInstantFsyncs(DiskAction work) throws IOException {
     boolean wasDeferring = defersFsyncs;
     defersFsyncs = false;
     work.run();
@@ -104,7 +104,7 @@ public final class SimulatedDisk extends ForwardingDisk {
     }
   }
 
-  private void requestFsync(Work fsync) throws IOException {
+  private void requestFsync(DiskAction fsync) throws IOException {
     finishFsyncs(); // fsyncs take effect in the order of the calls
     if (defersFsyncs) {
       pendingFsync = Optional.of(fsync);

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * A simulated disk with a write cache, which loses its content in a power failure. Writes without
- * an fsync stay in this process's memory, so {@code kill -9} has the effect of a power failure;
- * with a real file system it does not, since the kernel keeps the data.
+ * A simulated disk whose write cache is lost in a power failure. Unsynced writes stay in this
+ * process's memory, so {@code kill -9} acts like a power failure. On a real file system, the kernel
+ * would keep them.
  */
 public final class VolatileDisk implements Disk {
   /** The size of a sector, which a drive writes completely or not at all. */
@@ -25,13 +25,10 @@ public final class VolatileDisk implements Disk {
   private final Map<String, VolatileFile> openFiles = new TreeMap<>();
   private final List<VolatileFile> filesInOpenOrder = new ArrayList<>();
 
-  /**
-   * Created, renamed and removed files that are not durable yet, in order, as in a file system's
-   * journal.
-   */
+  /** The unsynced file creations, renames and removals, in order, like a file system journal. */
   private final List<NameChange> unsyncedNameChanges = new ArrayList<>();
 
-  /** Chooses the sectors that are written before an fsync; empty if none are. */
+  /** Picks the sectors that reach the disk before an fsync; empty disables torn writes. */
   private final Optional<SplittableRandom> tearRandom;
 
   /**
@@ -155,9 +152,8 @@ public final class VolatileDisk implements Disk {
 
   /**
    * Simulates a power failure. For each file, {@code random} decides which unsynced writes survive:
-   * none (half of the time), the oldest, the oldest and a part of the next, or random sectors. A
-   * random prefix of the unsynced file creations, renames and removals survives. Files must be
-   * opened again.
+   * none (half of the time), a prefix that may end in a torn write, or random sectors. A random
+   * prefix of the unsynced creations, renames and removals survives. Files must be reopened.
    */
   public synchronized void crash(RandomGenerator random) throws IOException {
     syncNameChanges(

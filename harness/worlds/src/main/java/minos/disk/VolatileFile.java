@@ -12,16 +12,15 @@ import java.util.random.RandomGenerator;
 
 /** A file of a {@link VolatileDisk}: keeps writes in memory until an fsync. */
 final class VolatileFile implements Disk.File {
-  /** The file that holds the fsynced data; empty until the file's name is durable. */
+  /** Holds the fsynced data; empty until the file's directory entry is durable. */
   private Optional<Disk.File> backingFile = Optional.empty();
 
   private final List<Change> unsynced = new ArrayList<>();
 
   /**
-   * How many changes were fsynced before the file's name was durable; they become durable together
-   * with the name.
+   * The number of fsynced changes that still wait for the file's directory entry to become durable.
    */
-  private int changesAwaitingName;
+  private int changesAwaitingDirSync;
 
   private final Optional<SplittableRandom> tearRandom;
   private long size;
@@ -31,7 +30,8 @@ final class VolatileFile implements Disk.File {
   /**
    * Creates a file without a backing file.
    *
-   * @param tearRandom chooses the sectors that are written before an fsync; empty if none are
+   * @param tearRandom picks the sectors that reach the disk before an fsync; empty disables torn
+   *     writes
    */
   VolatileFile(Optional<SplittableRandom> tearRandom) {
     this.tearRandom = tearRandom;
@@ -71,18 +71,15 @@ final class VolatileFile implements Disk.File {
     }
   }
 
-  /**
-   * Called when the name of the file has become durable; fsynced data goes to this file from now
-   * on.
-   */
+  /** Called once the directory entry is durable. From now on, fsynced data goes to {@code file}. */
   void attachBackingFile(Disk.File file) throws IOException {
     backingFile = Optional.of(file);
     if (unsynced.isEmpty()) {
       size = file.size();
     }
-    if (changesAwaitingName > 0) {
-      syncOldest(file, changesAwaitingName);
-      changesAwaitingName = 0;
+    if (changesAwaitingDirSync > 0) {
+      syncOldest(file, changesAwaitingDirSync);
+      changesAwaitingDirSync = 0;
     }
   }
 
@@ -170,7 +167,7 @@ final class VolatileFile implements Disk.File {
     }
     requireUsable();
     if (backingFile.isEmpty()) {
-      changesAwaitingName = unsynced.size();
+      changesAwaitingDirSync = unsynced.size();
       return;
     }
     isUnusable = true; // stays true if a write or the fsync below fails

@@ -44,8 +44,8 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   private final List<String> toolContainers;
 
   /**
-   * Removes the tool containers at exit, since the owner does not know about them and may have no
-   * reaper.
+   * Removes the tool sidecars at exit. The code that created the nodes does not know about them,
+   * and may run no reaper.
    */
   private final Thread shutdownHook = new Thread(this::removeTools, "minos-docker-exit");
 
@@ -68,11 +68,12 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   /**
    * Prepares containers for faults.
    *
-   * @param containers the container ids, in the order of the nodes
-   * @param ownersLabels the labels by which the owner removes leftovers if this process is killed
+   * @param containers the container ids, in node order
+   * @param ownerLabels the labels that the containers' owner uses for cleanup if this process is
+   *     killed
    */
   public static AdoptedContainers adopt(
-      List<String> containers, Map<String, String> ownersLabels, Setup setup, Time time)
+      List<String> containers, Map<String, String> ownerLabels, Setup setup, Time time)
       throws ClusterFailed {
     Engine engine = Engine.connect();
     List<String> toolContainers = new ArrayList<>();
@@ -85,7 +86,7 @@ public final class AdoptedContainers extends HostServers<HostNode> {
             LOG.info("{}", line);
           });
       Map<String, String> labels = new HashMap<>(DockerLabels.of(setup.run()));
-      labels.putAll(ownersLabels);
+      labels.putAll(ownerLabels);
       AddressKeeper addresses = new AddressKeeper(engine, containers, labels);
       Map<String, String> containerIds = new TreeMap<>();
       List<HostNode> nodes = new ArrayList<>();
@@ -118,10 +119,10 @@ public final class AdoptedContainers extends HostServers<HostNode> {
   }
 
   /**
-   * The port at which clients on this machine currently reach a node's port; a published port
-   * changes with each restart.
+   * Maps a node's port to the port that local clients connect to. A published port changes with
+   * each restart.
    *
-   * @throws IllegalStateException if the port has to be published but is not
+   * @throws IllegalStateException if clients need a published port and there is none
    */
   public int port(String node, int port) {
     if (reachability.isDirect()) {

@@ -23,11 +23,11 @@ import minos.time.Time;
 public final class ContainerCluster extends ServerCluster {
   private ContainerCluster(
       Containers containers,
-      Function<Containers, Service> service,
+      Function<Containers, Service> serviceFactory,
       Time time,
       StartProgress progress)
       throws ClusterFailed {
-    super(containers, () -> service.apply(containers), time, progress);
+    super(containers, () -> serviceFactory.apply(containers), time, progress);
   }
 
   /** The parts specific to a system under test: clients, leaders, members. */
@@ -46,20 +46,20 @@ public final class ContainerCluster extends ServerCluster {
    */
   public static Optional<String> unavailable(String image) {
     try (Engine engine = Engine.find()) {
-      Optional<String> obstacle = EngineRequirements.whyUnusable(engine);
-      if (obstacle.isPresent()) {
-        return obstacle;
+      Optional<String> problem = EngineRequirements.whyUnusable(engine);
+      if (problem.isPresent()) {
+        return problem;
       }
       if (Images.id(engine, Images.BASE).isPresent() || Images.id(engine, image).isPresent()) {
         ContainerReachability ignored =
             ContainerReachability.of(engine); // throws if the containers cannot be reached
         return Optional.empty();
       }
-      return ImagePuller.obstacle(engine, Images.BASE)
+      return ImagePuller.whyCannotPull(engine, Images.BASE)
           .map(why ->
               "Docker has no image %s and cannot pull it (%s); %s doctor --fix creates it"
                   .formatted(Images.BASE, why, MinosCommandName.get()));
-    } catch (Engine.NoAnswer e) {
+    } catch (Engine.Unreachable e) {
       return Optional.of(
           e.getMessage() + "; " + MinosCommandName.get() + " doctor --fix installs one");
     } catch (ClusterFailed e) {
@@ -84,11 +84,12 @@ public final class ContainerCluster extends ServerCluster {
   public static Cluster start(
       String imageOverride,
       Image defaultImage,
-      Function<String, ContainerSpec> spec,
-      Function<Containers, Service> service,
+      Function<String, ContainerSpec> specFactory,
+      Function<Containers, Service> serviceFactory,
       Time time)
       throws ClusterFailed {
-    return start(imageOverride, defaultImage, spec, service, time, StartProgress.NONE);
+    return start(
+        imageOverride, defaultImage, specFactory, serviceFactory, time, StartProgress.NONE);
   }
 
   /**
@@ -96,26 +97,26 @@ public final class ContainerCluster extends ServerCluster {
    *
    * @param imageOverride the user's replacement for the default image, or empty
    * @param defaultImage the system's own image
-   * @param spec creates the spec from the image's name
-   * @param service creates the service from the started nodes, which may not be ready yet
+   * @param specFactory creates the spec from the image's name
+   * @param serviceFactory creates the service from the started nodes, which may not be ready yet
    */
   public static Cluster start(
       String imageOverride,
       Image defaultImage,
-      Function<String, ContainerSpec> spec,
-      Function<Containers, Service> service,
+      Function<String, ContainerSpec> specFactory,
+      Function<Containers, Service> serviceFactory,
       Time time,
       StartProgress progress)
       throws ClusterFailed {
     Containers.Preparation preparation =
         engine ->
             ContainerLayout.of(
-                spec.apply(
+                specFactory.apply(
                     imageOverride.isEmpty()
                         ? defaultImage.ensure(engine)
                         : requireImage(engine, imageOverride)));
     return new ContainerCluster(
-        Containers.create(preparation, time).startAll(progress), service, time, progress);
+        Containers.create(preparation, time).startAll(progress), serviceFactory, time, progress);
   }
 
   /** Checks that the image exists, before anything is created. */

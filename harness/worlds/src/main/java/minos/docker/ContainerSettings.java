@@ -6,17 +6,16 @@ import java.util.Map;
 /**
  * Container settings that only a few systems need.
  *
- * @param settableClocks whether the server's clocks can be set without support from its image; the
- *     spec must then give the whole command
- * @param hostNames the container's host name, followed by aliases for the other nodes; empty for
- *     the name of the node
- * @param readOnly the files and folders of the Docker host to mount read-only, by their path in the
- *     container
+ * @param settableClocks whether Minos adds clock fault support that the image lacks; requires the
+ *     full command in the spec
+ * @param hostNames the container's host name, then aliases that other nodes can resolve; empty for
+ *     the node name
+ * @param readOnly read-only mounts: container path to Docker host path
  * @param user the user that runs the server; empty for the image's default
  * @param workingFolder the server's working directory; empty for the image's default
  * @param image the container's image; empty for the cluster's image
- * @param moreData further folders that are treated like the data folder
- * @param watchedCalls whether Minos watches the server's system calls; this also needs the whole
+ * @param moreData additional data folders
+ * @param watchedCalls whether Minos intercepts the server's system calls; also requires the full
  *     command
  */
 public record ContainerSettings(
@@ -59,7 +58,7 @@ public record ContainerSettings(
         settableClocks, hostNames, readOnly, user, workingFolder, image, moreData, true);
   }
 
-  /** A copy with further data folders. */
+  /** A copy with additional data folders. */
   public ContainerSettings withMoreData(List<String> folders) {
     return new ContainerSettings(
         settableClocks, hostNames, readOnly, user, workingFolder, image, folders, watchedCalls);

@@ -72,7 +72,7 @@ public record ContainerSpec(
           ContainerSettings.NONE);
     }
 
-    /** Creates a container whose data files have unknown names. */
+    /** Creates a spec with {@link Layout#UNKNOWN}. */
     public NodeSpec(
         String name,
         List<String> command,
@@ -105,7 +105,7 @@ public record ContainerSpec(
 
   /** Recognizes logs and snapshots by their names in the data folder. */
   public interface Layout {
-    /** The layout of a data folder whose files have unknown names. */
+    /** Recognizes no file as a log or snapshot. */
     Layout UNKNOWN = (kind, name) -> false;
 
     boolean is(StoredFiles.Kind kind, String name);

@@ -153,17 +153,17 @@ public final class Containers extends HostServers<ContainerNode> {
 
   /** Why nodes cannot have their own disks here, in one line; empty if they can. */
   public static Optional<String> diskObstacle() {
-    return VolumeAccessCheck.obstacle().or(LoopDisk::unsupportedReason);
+    return VolumeAccessCheck.whyUnsupported().or(LoopDisk::unsupportedReason);
   }
 
   /**
-   * Why the clocks of a server cannot be changed, in one line; empty if they probably can. Only
-   * starting the cluster shows it for certain.
+   * Why a server's clocks cannot be changed, in one line; empty if no reason is known. The cluster
+   * may still fail to start.
    *
    * @param command the server's command, used if its image has none
    */
   public static Optional<String> clockObstacle(String image, List<String> command) {
-    return ImageProgram.clockObstacle(image, command);
+    return ImageProgram.whyNoClockFaults(image, command);
   }
 
   /** Why clients cannot be partitioned from nodes here, in one line; empty if they can. */
@@ -185,7 +185,7 @@ public final class Containers extends HostServers<ContainerNode> {
   /** Why the limits of running containers cannot be changed, in one line; empty if they can. */
   public static Optional<String> limitObstacle() {
     try (Engine engine = Engine.connect()) {
-      return Cgroup.obstacle(engine);
+      return Cgroup.whyUnsupported(engine);
     } catch (ClusterFailed e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
@@ -231,13 +231,13 @@ public final class Containers extends HostServers<ContainerNode> {
   }
 
   /**
-   * Runs a command in the container of a running node, with the tools of its image.
+   * Runs a command in a running node's container, using the programs of its image.
    *
-   * @return a result for which {@link CommandResult#isProgramMissing} is true if the image lacks
-   *     the program, but false if the node is down
+   * @return the result; {@link CommandResult#isProgramMissing} distinguishes a missing program from
+   *     a stopped node
    */
   public LocalCommand.Result runInside(String node, Duration timeout, String... command) {
-    CommandResult result = node(node).host().runBesideServer(timeout, command);
+    CommandResult result = node(node).host().runInServerEnv(timeout, command);
     return new LocalCommand.Result(result.exitCode(), result.output());
   }
 
@@ -249,7 +249,7 @@ public final class Containers extends HostServers<ContainerNode> {
     replace(new ContainerLayout.Container(next, List.of()));
   }
 
-  /** Replaces the container of a node that is down, and gives the new container its files. */
+  /** Replaces a stopped node's container, and copies the given files into the new container. */
   public void replace(ContainerLayout.Container next) throws FaultNotInjected {
     try {
       objectManager.replace(node(next.spec().name()), next.spec());
@@ -283,8 +283,8 @@ public final class Containers extends HostServers<ContainerNode> {
   }
 
   /**
-   * Writes the output of each node over all its restarts to {@code folder/<node>/container.log},
-   * and copies the files that the spec names. Includes nodes that are down.
+   * Writes each node's output, across restarts, to {@code folder/<node>/container.log}, and copies
+   * the files listed in the spec. Includes stopped nodes.
    */
   @Override
   public void collectLogs(Path folder) throws IOException {

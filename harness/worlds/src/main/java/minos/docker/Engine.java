@@ -25,8 +25,8 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 
 /**
- * A connection to a Docker engine, with the settings and the client of Testcontainers, but without
- * its start-up checks, which pull a helper image.
+ * A connection to a Docker engine. Uses Testcontainers' settings and client, but skips its start-up
+ * checks, which pull a helper image.
  */
 public final class Engine implements AutoCloseable {
   private static final Duration PING_TIMEOUT = Duration.ofSeconds(3);
@@ -56,8 +56,8 @@ public final class Engine implements AutoCloseable {
   }
 
   /** No engine responds, perhaps because none is installed. */
-  static final class NoAnswer extends Exception {
-    private NoAnswer(String where, @Nullable Throwable cause) {
+  static final class Unreachable extends Exception {
+    private Unreachable(String where, @Nullable Throwable cause) {
       super("no Docker engine responds " + where, cause);
     }
   }
@@ -78,13 +78,13 @@ public final class Engine implements AutoCloseable {
   public static Engine connect() throws ClusterFailed {
     try {
       return find();
-    } catch (NoAnswer e) {
+    } catch (Unreachable e) {
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
     }
   }
 
-  /** Like {@link #connect()}, but throws {@link NoAnswer} if no engine responds. */
-  static Engine find() throws ClusterFailed, NoAnswer {
+  /** Like {@link #connect()}, but throws {@link Unreachable} if no engine responds. */
+  static Engine find() throws ClusterFailed, Unreachable {
     Optional<String> missing = new DockerSettings(System.getenv()).missingContext();
     if (missing.isPresent()) {
       throw new ClusterFailed(
@@ -97,7 +97,7 @@ public final class Engine implements AutoCloseable {
     }
   }
 
-  static Engine connect(List<TransportConfig> engines) throws NoAnswer {
+  static Engine connect(List<TransportConfig> engines) throws Unreachable {
     List<String> errors = new ArrayList<>();
     for (TransportConfig engine : engines) {
       URI endpoint = engine.getDockerHost();
@@ -112,11 +112,11 @@ public final class Engine implements AutoCloseable {
         errors.add(endpoint + ": " + e.getMessage());
       }
     }
-    throw new NoAnswer("(" + String.join("; ", errors) + ")", null);
+    throw new Unreachable("(" + String.join("; ", errors) + ")", null);
   }
 
   /** Connects on another thread, since the client has no time limit. */
-  private static Engine connectWithTimeout(Route route, TransportConfig engine) throws NoAnswer {
+  private static Engine connectWithTimeout(Route route, TransportConfig engine) throws Unreachable {
     TransportConfig config =
         TransportConfig.builder()
             .dockerHost(route.socket())
@@ -136,11 +136,11 @@ public final class Engine implements AutoCloseable {
           e instanceof TimeoutException
               ? "no response within " + CONNECT_TIMEOUT.toSeconds() + " s"
               : reason(e);
-      throw new NoAnswer("at " + route.endpoint() + ": " + why, e);
+      throw new Unreachable("at " + route.endpoint() + ": " + why, e);
     }
   }
 
-  /** The error of an engine or its client in one short line. */
+  /** Condenses an engine or client error to one short line. */
   public static String reason(Throwable failure) {
     Throwable root = failure;
     for (Throwable cause = root.getCause(); cause != null; cause = root.getCause()) {
@@ -164,8 +164,8 @@ public final class Engine implements AutoCloseable {
   }
 
   /**
-   * The Docker host if it is another machine, whose containers cannot be reached at their own
-   * addresses; otherwise empty.
+   * The remote Docker host; empty if the engine is local. Remote containers are not reachable at
+   * their own addresses.
    */
   public Optional<String> farHost() {
     return route.host().filter(host -> !isLocalHost(host));

@@ -30,7 +30,7 @@ public final class EngineFaultLimits {
     markUnavailable(unavailable, Containers.limitObstacle(), Capability.CPU, Capability.MEMORY);
     markUnavailable(
         unavailable,
-        VolumeAccessCheck.obstacle(),
+        VolumeAccessCheck.whyUnsupported(),
         Capability.DISK_ROT,
         Capability.WIPE,
         Capability.WIPE_RESTART);

@@ -140,7 +140,7 @@ public final class Images {
     void write(Path folder) throws IOException;
   }
 
-  /** Returns the id of the image if it was built from the same files; see {@link #ensure}. */
+  /** Returns the image's id if its fingerprint is up to date; see {@link #ensure}. */
   public static Optional<String> current(Engine engine, String name, String fingerprint) {
     return inspect(engine, name)
         .filter(image -> fingerprint.equals(fingerprint(image)))
@@ -165,12 +165,12 @@ public final class Images {
   }
 
   /**
-   * Builds an image, unless the engine has one that was built from the same files.
+   * Builds an image, unless it exists with the same fingerprint.
    *
-   * @param fingerprint hash of everything in the image; stored as a label
-   * @param log receives each step; nothing if the image exists
+   * @param fingerprint hash of the image's content; stored as a label
+   * @param log receives each build step
    * @return the image's id
-   * @throws ClusterFailed with one line that says what to do
+   * @throws ClusterFailed with a one-line message that suggests a fix
    */
   public static String ensure(
       Engine engine, String name, String fingerprint, ContextWriter writer, Consumer<String> log)

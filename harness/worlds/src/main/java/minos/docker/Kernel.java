@@ -54,8 +54,8 @@ public record Kernel(String netem, String tbf, String relay) {
   }
 
   /**
-   * Returns the error that the script printed for a feature; empty if there is none, or if the base
-   * image lacks a program, which says nothing about the kernel.
+   * Returns the error that the script printed for a feature, or an empty string. Ignores missing
+   * programs, which say nothing about the kernel.
    */
   private static String error(String output, String feature) {
     Matcher line = Pattern.compile("(?m)^" + feature + " (.*)$").matcher(output);
@@ -63,7 +63,7 @@ public record Kernel(String netem, String tbf, String relay) {
     return error.equals("ok") || error.contains(NO_SUCH_PROGRAM) ? "" : error;
   }
 
-  /** The faults that are not available, each with the reason; empty if that is unknown. */
+  /** The unavailable faults, each with its reason; empty if the probe could not run. */
   public Map<Capability, String> lacks() {
     Map<Capability, String> unavailable = new EnumMap<>(Capability.class);
     if (!netem.isEmpty()) {

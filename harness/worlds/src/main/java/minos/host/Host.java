@@ -15,37 +15,34 @@ public interface Host {
   /** The name of its node: {@code n1}. */
   String name();
 
-  /** The IPv4 address at which other nodes reach it. */
+  /** The IPv4 address at which other nodes reach this host. */
   String address();
 
   /**
-   * The host's IPv4 and IPv6 addresses in all networks, which a partition also cuts; may be empty
-   * if it has only one address.
+   * The host's IPv4 and IPv6 addresses in all networks. A partition blocks all of them. May be
+   * empty if the host has only one address.
    */
   default Set<String> allAddresses() {
     return Set.of();
   }
 
-  /**
-   * The IPv4 addresses at which other nodes can reach this host: its own, and any that NAT maps to
-   * it.
-   */
-  default List<String> destinations() {
+  /** The host's own IPv4 address, plus any NAT addresses through which other nodes reach it. */
+  default List<String> reachableAddresses() {
     return List.of(address());
   }
 
   /** The source address of the packets that this host receives from clients. */
   String clientAddress();
 
-  /** Runs a bash script that may change the network of the server, with iptables, tc and perl. */
+  /** Runs a bash script in the server's network, with iptables, tc and perl available. */
   CommandResult run(String script) throws FaultNotInjected;
 
-  /** Runs a program with the server's files and tools; few tools may be available. */
-  CommandResult runBesideServer(Duration timeout, String... command);
+  /** Runs a program in the server's own environment, which may have few tools. */
+  CommandResult runInServerEnv(Duration timeout, String... command);
 
   /**
-   * Registers an sh script that the host runs, as by {@link #runBesideServer}, if Minos is killed
-   * or cut off. Does nothing if the host has no watchdog.
+   * Registers an sh script for the host's watchdog to run if Minos is killed or disconnected. It
+   * runs like {@link #runInServerEnv}. Does nothing without a watchdog.
    */
   default void addPendingHeal(String script) throws FaultNotInjected {}
 
@@ -55,18 +52,18 @@ public interface Host {
   /** Like {@link #run}, but starts a background program, which does not outlive the host. */
   void launch(List<String> command) throws FaultNotInjected;
 
-  /** Writes a file into an existing folder, also while the server is down. */
+  /** Writes a file into an existing folder, even while the server is down. */
   void writeFile(String folder, String file, String text) throws FaultNotInjected;
 
   /**
-   * The port of the connection by which Minos controls this host, which no fault may cut; empty if
-   * Minos controls it in another way.
+   * The port of Minos's control connection, which faults must never block; empty if there is no
+   * such connection.
    */
   default OptionalInt controlPort() {
     return OptionalInt.empty();
   }
 
-  /** Whether it has the same clock as all other hosts. */
+  /** Whether all hosts share one clock. */
   default boolean sharesClock() {
     return true;
   }

@@ -29,7 +29,7 @@ public class HostNode implements ServerNode {
   private final List<ServerExit> unexpectedExits = new CopyOnWriteArrayList<>();
   private Optional<StartListener> listener = Optional.empty();
   private Optional<Saboteur> saboteur = Optional.empty();
-  private Optional<LoopDiskSaboteur> ownDisk = Optional.empty();
+  private Optional<LoopDiskSaboteur> loopDisk = Optional.empty();
   private Optional<NodeClock> clock = Optional.empty();
   private volatile boolean shouldBeRunning;
   private int startCount;
@@ -45,7 +45,7 @@ public class HostNode implements ServerNode {
    */
   private volatile String diskKind = "";
 
-  /** Brings a host up to date with the faults that began or ended while its server was down. */
+  /** Applies the fault changes that a host missed while its server was down. */
   public interface StartListener {
     void beforeRestart(Host host) throws FaultNotInjected;
 
@@ -67,8 +67,8 @@ public class HostNode implements ServerNode {
   }
 
   /** Sets the listener, before the first start. */
-  public void setStartListener(StartListener next) {
-    listener = Optional.of(next);
+  public void setStartListener(StartListener newListener) {
+    listener = Optional.of(newListener);
   }
 
   /** Enables clock faults. */
@@ -88,8 +88,8 @@ public class HostNode implements ServerNode {
    *     that the server sees
    */
   public void useDisks(Map<String, Path> folders) {
-    ownDisk = Optional.of(new LoopDiskSaboteur(this, folders));
-    use(ownDisk.get());
+    loopDisk = Optional.of(new LoopDiskSaboteur(this, folders));
+    use(loopDisk.get());
   }
 
   @Override
@@ -130,7 +130,7 @@ public class HostNode implements ServerNode {
   }
 
   /** Starts the server at cluster startup; tolerates an immediate exit if exits are allowed. */
-  public void startFirst() throws FaultNotInjected {
+  public void startInitially() throws FaultNotInjected {
     try {
       start();
     } catch (FaultNotInjected e) {
@@ -191,7 +191,7 @@ public class HostNode implements ServerNode {
   }
 
   @Override
-  public void allowToFinish() {
+  public void allowCleanExit() {
     mayExitCleanly = true;
   }
 
@@ -295,7 +295,7 @@ public class HostNode implements ServerNode {
       try {
         start();
       } finally {
-        shouldBeRunning = true; // if that failed, a supervisor tries again
+        shouldBeRunning = true; // so that a failed start is retried
       }
     }
   }
@@ -305,10 +305,10 @@ public class HostNode implements ServerNode {
     mayExit = isAllowed;
   }
 
-  /** Pauses the server before a power loss, if it has its own disk. */
+  /** Pauses the server before a power loss, if it has a loop disk. */
   @Override
   public boolean preparePowerLoss() throws FaultNotInjected {
-    if (ownDisk.isPresent()) {
+    if (loopDisk.isPresent()) {
       pause();
     }
     return false;
@@ -316,10 +316,10 @@ public class HostNode implements ServerNode {
 
   @Override
   public void losePower() throws FaultNotInjected {
-    if (ownDisk.isPresent()) {
+    if (loopDisk.isPresent()) {
       recordUnexpectedExit();
       shouldBeRunning = false; // it may exit as soon as its writes fail
-      ownDisk.get().losePower();
+      loopDisk.get().losePower();
       kill();
       return;
     }
@@ -333,17 +333,17 @@ public class HostNode implements ServerNode {
     kill();
   }
 
-  /** A server that simulates its disk tears its writes itself. */
+  /** Without a loop disk, the server's simulated disk produces the torn writes. */
   @Override
   public void losePowerTearing() throws FaultNotInjected {
-    if (ownDisk.isEmpty()) {
+    if (loopDisk.isEmpty()) {
       losePower();
       return;
     }
-    pause(); // so that its files do not change between being copied and the power loss
-    ownDisk.get().snapshotFiles();
+    pause(); // freeze the files between the snapshot and the power loss
+    loopDisk.get().snapshotFiles();
     losePower();
-    ownDisk.get().tearWrites();
+    loopDisk.get().tearWrites();
   }
 
   /**
@@ -363,11 +363,11 @@ public class HostNode implements ServerNode {
 
   @Override
   public Optional<DiskUse> diskUse() throws FaultNotInjected {
-    return ownDisk.isPresent() ? Optional.of(ownDisk.get().measureDiskUse()) : Optional.empty();
+    return loopDisk.isPresent() ? Optional.of(loopDisk.get().measureDiskUse()) : Optional.empty();
   }
 
-  public Optional<LoopDiskSaboteur> ownDisk() {
-    return ownDisk;
+  public Optional<LoopDiskSaboteur> loopDisk() {
+    return loopDisk;
   }
 
   private void awaitState(String expectedState, Polling.Condition<FaultNotInjected> condition)

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A file that is created for a server before it starts, unless it exists. The server may change it.
+ * A file to create before a server starts, if it is missing. The server may modify it.
  *
  * @param path the path as the server sees it
  */

@@ -6,20 +6,21 @@ import minos.cluster.Node;
 /** A node that is a real server, in any world. */
 public interface ServerNode extends Node {
   /**
-   * Sets whether the node counts as {@link State#LOST} while it is down, so that neither a fault
-   * nor healing starts it.
+   * If true, the stopped node counts as {@link State#LOST}, so faults and healing do not restart
+   * it.
    */
   void keepDown(boolean down);
 
-  /** Allows the server to exit with code 0, as a job does; the node is then {@link State#LOST}. */
-  void allowToFinish();
+  /**
+   * Allows the server to exit with code 0, like a batch job. The node then counts as {@link
+   * State#LOST}.
+   */
+  void allowCleanExit();
 
   /**
-   * Declares which of the server's own exits are not failures, such as an exit after losing its
-   * quorum.
+   * Declares exits that are not failures, such as an exit after quorum loss.
    *
-   * @param pattern is searched for in the description of an exit, which contains the exit code and
-   *     the last output
+   * @param pattern matched against the exit description (exit code and last output)
    */
   void expectExits(Pattern pattern);
 }

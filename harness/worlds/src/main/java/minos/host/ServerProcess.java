@@ -6,8 +6,8 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.Node;
 
 /**
- * The process of a server with its descendants. {@link HostNode} waits for these calls to take
- * effect.
+ * A server's process tree. Methods may return before they take effect; {@link HostNode} does the
+ * waiting.
  */
 public interface ServerProcess {
   /** The signals that faults send. TERM goes only to the main process, which stops its children. */
@@ -33,7 +33,7 @@ public interface ServerProcess {
     return state().isGone();
   }
 
-  /** How it ended: {@code exited with code 1}. */
+  /** Describes the exit: {@code exited with code 1}. */
   String exitDescription();
 
   /** The exit time, by {@link minos.time.RealTime#systemNanos}; empty if unknown. */
@@ -41,7 +41,7 @@ public interface ServerProcess {
     return OptionalLong.empty();
   }
 
-  /** Whether it has ended with the exit code 0. */
+  /** Whether the server exited with code 0. */
   default boolean exitedCleanly() {
     return false;
   }
@@ -52,7 +52,7 @@ public interface ServerProcess {
   /** See {@link Node#followOutput}. */
   void followOutput(Consumer<String> listener);
 
-  /** The end of its output, long enough for the stacks of all threads. */
+  /** The tail of the server's output, long enough to hold a full thread dump. */
   String recentOutput();
 
   /** See {@link Node#lastWords()}. */

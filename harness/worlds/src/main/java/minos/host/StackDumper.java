@@ -15,7 +15,8 @@ import minos.local.LocalProgram;
 import minos.time.Polling;
 
 /**
- * Gets the stacks of a server: from its runtime, which prints them on a signal, or else from gdb.
+ * Dumps a server's thread stacks. Sends a signal if the runtime supports that, and uses gdb
+ * otherwise.
  */
 public final class StackDumper {
   private static final Duration DUMP_TIMEOUT = Duration.ofSeconds(3);
@@ -101,8 +102,8 @@ public final class StackDumper {
   }
 
   /**
-   * Whether the program is written in Go, whose build id is an ELF note with type 4 and the name
-   * Go, near the start of the file.
+   * Whether the executable is a Go binary. Looks for Go's build id (ELF note "Go", type 4) near the
+   * start of the file.
    */
   private static boolean isGo(long pid) {
     try (InputStream program = Files.newInputStream(Path.of("/proc/" + pid + "/exe"))) {

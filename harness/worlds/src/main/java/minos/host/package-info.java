@@ -1,7 +1,7 @@
 /**
- * The seam between faults and worlds with real processes. A world implements {@link
+ * The interface between faults and the worlds that run real processes. A world implements {@link
  * minos.host.Host} and {@link minos.host.ServerProcess}; read these first. {@link
- * minos.host.HostNode} makes a node of them, and the packages below add network, clock and disk
+ * minos.host.HostNode} combines them into a node. The subpackages add network, clock and disk
  * faults.
  */
 @NullMarked

@@ -16,13 +16,13 @@ import minos.local.UniqueNumber;
 import minos.time.Polling;
 
 /**
- * Finds externally deployed pods, and adds an ephemeral container to each. The container has its
- * own processes, so that it can heal faults even if Kubernetes restarts the server.
+ * Finds externally deployed pods, and adds an ephemeral tools container to each. That container
+ * survives server restarts, so it can always heal faults.
  */
 final class AttachedPods implements PodSource {
   private static final String CONTAINER_PREFIX = "minos-";
 
-  /** The container of an earlier run ends within this time, even if the run was killed. */
+  /** An earlier run's tools container exits within this time, even if that run was killed. */
   private static final Duration EARLIER_RUN_TIMEOUT = Duration.ofSeconds(15);
 
   private final Kubectl kubectl;
@@ -30,7 +30,7 @@ final class AttachedPods implements PodSource {
   private final Set<Capability> faults;
   private final String toolsContainer = CONTAINER_PREFIX + UniqueNumber.next();
   private final Set<String> attachedUids = ConcurrentHashMap.newKeySet();
-  private Optional<String> deletionObstacle = Optional.empty();
+  private Optional<String> whyNotDeletable = Optional.empty();
 
   private AttachedPods(Kubectl kubectl, String selector, Set<Capability> faults) {
     this.faults = faults;
@@ -81,7 +81,7 @@ final class AttachedPods implements PodSource {
             "pod " + pod.name() + " uses the network of its machine, which faults must not change");
       }
       if (deletesPods) {
-        pods.deletionObstacle = pods.deletionObstacle.or(pod::deletionObstacle);
+        pods.whyNotDeletable = pods.whyNotDeletable.or(pod::whyNotDeletable);
       }
     }
     if (!Polling.untilAnswered(EARLIER_RUN_TIMEOUT, pods::hasNoOtherRun)) {
@@ -134,7 +134,7 @@ final class AttachedPods implements PodSource {
           "--filename=-");
       attachedUids.add(pod.uid());
     }
-    // Packets to a service leave the pod addressed to its cluster IP.
+    // Packet faults must also match service IPs, since packets leave the pod addressed to them.
     List<JsonNode> services = hasPacketFaults() ? kubectl.list("services", "") : List.of();
     List<PodStatus> allPods = services.isEmpty() ? List.of() : PodStatus.list(kubectl, "");
     return awaitRunning(
@@ -158,8 +158,8 @@ final class AttachedPods implements PodSource {
   }
 
   @Override
-  public Optional<String> deletionObstacle() {
-    return deletionObstacle;
+  public Optional<String> whyNotDeletable() {
+    return whyNotDeletable;
   }
 
   /** Ephemeral containers cannot be removed; they exit with the watchdog. */

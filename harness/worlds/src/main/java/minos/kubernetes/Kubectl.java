@@ -15,8 +15,8 @@ import minos.local.LocalProgram;
 /**
  * Runs the user's kubectl in one namespace.
  *
- * @param context the context at the start of the run, since the user may switch to another; empty
- *     in a pod
+ * @param context pinned at the start of the run, since the user may switch contexts; empty inside a
+ *     pod
  * @param namespace empty for the context's namespace
  */
 public record Kubectl(String context, String namespace) {
@@ -88,7 +88,7 @@ public record Kubectl(String context, String namespace) {
     return JsonTrees.newObject().put("apiVersion", apiVersion).put("kind", kind);
   }
 
-  /** Creates objects in their order. */
+  /** Creates the objects in list order. */
   public String create(List<?> objects, String... options) throws FaultNotInjected {
     return run(
         JsonTrees.toTree(newManifest("v1", "List").putPOJO("items", objects)).toString(),

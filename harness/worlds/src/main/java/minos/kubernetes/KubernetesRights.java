@@ -38,8 +38,8 @@ public record KubernetesRights(Map<String, List<String>> verbs) {
               STREAMING_VERBS));
 
   /**
-   * The permissions to start a job. If its pods run clusters they need {@link #OWN_PODS}, and users
-   * can grant only permissions that they have.
+   * The permissions needed to start a job. Includes {@link #OWN_PODS} if the job runs clusters,
+   * because users can grant only permissions that they hold.
    */
   static KubernetesRights forJob(boolean runsClusters) {
     Map<String, List<String>> verbs =

@@ -13,14 +13,14 @@ import minos.log.MinosLog;
 /** A namespace that Minos makes for one run, and removes afterwards. */
 public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
   /**
-   * Pods are refused until their service account exists, and the default account is created with a
-   * delay.
+   * A dedicated account: Kubernetes creates the default account late, and rejects pods until it
+   * exists.
    */
   public static final String SERVICE_ACCOUNT = "minos";
 
   /**
-   * Set in the pods of a job to the {@code name/id} of the job's namespace; namespaces that these
-   * pods create are deleted with it.
+   * In a job's pods, holds the {@code name/uid} of the job's namespace. Deleting that namespace
+   * also deletes the namespaces that the pods created.
    */
   static final String PARENT_VARIABLE = "MINOS_PARENT_NAMESPACE";
 
@@ -28,7 +28,10 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   private static final String OWNER_ANNOTATION = "minos-owner";
 
-  /** Network faults need the capability NET_ADMIN, which only the level "privileged" allows. */
+  /**
+   * Creates a namespace at the Pod Security level "privileged", because network faults need
+   * NET_ADMIN.
+   */
   public static OwnNamespace create(Kubectl cluster) throws FaultNotInjected {
     String name = "minos-" + UniqueNumber.next();
     ObjectNode namespace = Kubectl.newManifest("v1", "Namespace");

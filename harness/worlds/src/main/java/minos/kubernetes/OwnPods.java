@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import minos.cluster.FaultNotInjected;
 
 /**
- * Creates pods in a namespace of its own.
+ * Creates pods in a dedicated namespace.
  *
- * @param specs the pod specification of each node
- * @param storageClass the default storage class; without it, no volume outlives a pod
+ * @param specs each node's pod spec
+ * @param storageClass the default storage class; if empty, data is lost with its pod
  */
 record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<JsonNode> storageClass)
     implements PodSource {
@@ -72,7 +72,7 @@ record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<Json
   }
 
   @Override
-  public Optional<String> deletionObstacle() {
+  public Optional<String> whyNotDeletable() {
     return storageClass.isPresent()
         ? Optional.empty()
         : Optional.of(

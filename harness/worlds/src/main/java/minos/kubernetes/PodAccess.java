@@ -41,7 +41,7 @@ final class PodAccess implements RemoteAccess {
 
   /** Runs the command in the pod's default container, or else in its first container. */
   @Override
-  public CommandResult runBesideServer(Duration timeout, List<String> command) {
+  public CommandResult runInServerEnv(Duration timeout, List<String> command) {
     CommandResult result =
         kubectl.program("exec", "--quiet", podName, "--").withArguments(command).run(timeout);
     return result.exitCode() == 1 && result.output().contains("executable file not found")

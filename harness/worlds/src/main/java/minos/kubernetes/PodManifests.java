@@ -16,21 +16,18 @@ final class PodManifests {
   static final String TOOLS_CONTAINER = "tools";
 
   /**
-   * A folder on a volume that both containers mount; in an ephemeral container, it is in the
-   * container's own file system.
+   * The run's folder, on a volume shared by the server and tools containers. An ephemeral container
+   * uses its own file system instead.
    */
   static final String RUN_FOLDER = "/minos/run";
 
-  /**
-   * A command prefix that runs a program from the tools image in any image, even without a C
-   * library.
-   */
+  /** A command prefix that lets the tools run in any image, even an image without a C library. */
   private static final List<String> LOADER =
       List.of("/minos/bin/ld.so", "--library-path", "/minos/bin/lib");
 
   private static final String PREPARE_SCRIPT =
       "cp -r %s /minos/bin && cp /usr/bin/setsid /minos/bin && mkdir -m 777 %s && mkfifo -m 666 %2$s/starts && chmod 777 /minos /data/*"
-          .formatted(ServerClocks.FOLDER, RUN_FOLDER);
+          .formatted(ServerClocks.TOOLS_FOLDER, RUN_FOLDER);
 
   /**
    * Keeps the container alive when the server exits; otherwise Kubernetes would decide when the
@@ -44,7 +41,7 @@ final class PodManifests {
           .formatted(RUN_FOLDER, String.join(" ", LOADER));
 
   /** A script that exits when the lease's watchdog exits, or if none starts within five minutes. */
-  private static final String AWAIT_GUARD =
+  private static final String AWAIT_GUARD_SCRIPT =
       "for _ in {1..300}; do [ -e %1$s.lock ] && break; sleep 1; done; sleep 1; flock %1$s.lock sleep 1"
           .formatted(RUN_FOLDER);
 
@@ -135,7 +132,7 @@ final class PodManifests {
    * another user.
    */
   static ObjectNode toolsContainer(String name, String image) {
-    return container(name, image, List.of("bash", "-c", AWAIT_GUARD))
+    return container(name, image, List.of("bash", "-c", AWAIT_GUARD_SCRIPT))
         .putPOJO(
             "securityContext",
             Map.of(

@@ -54,8 +54,8 @@ public final class PodNode extends RemoteNode {
   }
 
   /**
-   * Connects this node to a pod. Clients use a forwarded port, so their source address is the pod's
-   * own.
+   * Connects this node to a pod. Because of port forwarding, clients appear to come from the pod's
+   * own address.
    */
   synchronized void connectToPod(PodSource.ReadyPod pod) throws FaultNotInjected {
     uid = pod.status().uid();
@@ -80,7 +80,7 @@ public final class PodNode extends RemoteNode {
     portForward.closePorts();
   }
 
-  /** Deletes the pod, and waits until no pod has its UID. */
+  /** Deletes the pod and waits until it is gone. */
   @Override
   public synchronized void deletePod() throws FaultNotInjected {
     if (isAttached()) {

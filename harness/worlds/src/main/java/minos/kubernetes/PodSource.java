@@ -25,21 +25,21 @@ interface PodSource extends AutoCloseable {
 
   Kubectl kubectl();
 
-  /**
-   * Provides a pod for each of these nodes, which have no pod now; returns the pods in the same
-   * order.
-   */
+  /** Provides a new pod for each given node, in the same order. */
   List<ReadyPod> providePods(List<String> nodes) throws FaultNotInjected;
 
-  /** Why no pod can be deleted; empty if one can. */
-  Optional<String> deletionObstacle();
+  /** Why pods cannot be deleted safely; empty if they can. */
+  Optional<String> whyNotDeletable();
 
-  /** What the user should know at the start, one line each. */
+  /** Notes to show the user at startup, one line each. */
   default List<String> remarks() {
     return List.of();
   }
 
-  /** Waits until these containers run in these pods, and returns the pods in the same order. */
+  /**
+   * Waits until the given containers are running in each pod. Returns the statuses in the order of
+   * {@code pods}.
+   */
   default List<PodStatus> awaitRunning(
       String selector,
       List<String> pods,

@@ -33,7 +33,7 @@ public record PodStatus(JsonNode json) {
     return json.at("/status/podIP").asText();
   }
 
-  /** Whether it runs, and is not being deleted. */
+  /** Whether the pod is running and not terminating. */
   public boolean isUp() {
     return json.at("/status/phase").asText().equals("Running")
         && !address().isEmpty()
@@ -43,7 +43,7 @@ public record PodStatus(JsonNode json) {
   /**
    * Why deleting this pod would do lasting damage; empty if it would be recreated with its data.
    */
-  Optional<String> deletionObstacle() {
+  Optional<String> whyNotDeletable() {
     // The owner of a static pod is its node, which ignores the deletion.
     if (json.at("/metadata/ownerReferences")
         .valueStream()
@@ -102,9 +102,7 @@ public record PodStatus(JsonNode json) {
         .flatMap(kind -> json.path("status").path(kind).valueStream());
   }
 
-  /**
-   * Why one of the selected containers will never run, and what to do; empty if all may still run.
-   */
+  /** Describes a permanent failure of a selected container, with advice; empty if there is none. */
   public Optional<String> failure(Predicate<String> isSelected) {
     return containers()
         .filter(it -> isSelected.test(it.path("name").asText()))

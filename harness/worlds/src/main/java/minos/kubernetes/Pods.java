@@ -25,7 +25,10 @@ import minos.time.Time;
  * affects only its own pod's network and processes.
  */
 public final class Pods extends RemoteServers<PodNode> {
-  /** Names the image of the tools, for clusters that pull from a registry. */
+  /**
+   * The environment variable that overrides the tools image, for clusters that pull from a
+   * registry.
+   */
   public static final String TOOLS_IMAGE_ENV = "MINOS_TOOLS_IMAGE";
 
   private final Set<PodSource> sources;
@@ -64,7 +67,7 @@ public final class Pods extends RemoteServers<PodNode> {
     this.sources = sources;
     this.localFolder = localFolder;
     sources.forEach(source ->
-        source.deletionObstacle().ifPresent(why -> markUnavailable(why, Capability.POD_DELETION)));
+        source.whyNotDeletable().ifPresent(why -> markUnavailable(why, Capability.POD_DELETION)));
     detectNetem();
   }
 
@@ -166,9 +169,7 @@ public final class Pods extends RemoteServers<PodNode> {
     return nodes.stream().collect(Collectors.toMap(PodNode::name, node -> node.host().address()));
   }
 
-  /**
-   * Writes the names of all pods to each pod's hosts file, which, unlike DNS, takes effect at once.
-   */
+  /** Writes all pod names to each pod's /etc/hosts. Unlike DNS, this takes effect immediately. */
   private void writeHostsFiles(List<PodSpec> specs) throws FaultNotInjected {
     String lines =
         specs.stream()
@@ -190,7 +191,7 @@ public final class Pods extends RemoteServers<PodNode> {
     return node(node).address(port);
   }
 
-  /** Also waits until the ports are forwarded. */
+  /** Also reports ports that are not forwarded yet. */
   @Override
   public List<String> silentPorts(ServerLocation internal, ServerLocation external) {
     List<String> closedPorts = super.silentPorts(internal, external);

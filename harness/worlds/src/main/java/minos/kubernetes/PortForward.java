@@ -17,8 +17,8 @@ import minos.text.BundledText;
 import minos.time.Polling;
 
 /**
- * Forwards fixed local ports to the current pod of a node. The ports are closed while the server is
- * down, so that clients are refused, and know that nothing was sent.
+ * Forwards fixed local ports to a node's current pod. The ports are closed while the server is
+ * down, so clients get "connection refused" and know that nothing was sent.
  */
 final class PortForward implements AutoCloseable {
   private static final int FIRST_PORT_IN_POD = 65_200;

@@ -25,11 +25,14 @@ import minos.time.RealTime;
 import minos.time.Time;
 
 /**
- * Runs a suite as an Indexed Job in a dedicated namespace. Each pod receives the suite's files
- * after it starts, and exits only after its results are fetched, so no shared volume is needed.
+ * Runs a suite as an Indexed Job in a dedicated namespace. Needs no shared volume: Minos uploads
+ * the suite's files to each running pod, and downloads the results before the pod exits.
  */
 public final class SubmittedJob {
-  /** Names the image of Minos, for clusters that pull from a registry. */
+  /**
+   * The environment variable that overrides the Minos image, for clusters that pull from a
+   * registry.
+   */
   public static final String IMAGE_VARIABLE = "MINOS_IMAGE";
 
   static final String CONTAINER = "minos";
@@ -37,7 +40,7 @@ public final class SubmittedJob {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(10);
 
-  /** How long the job may have no running pod. */
+  /** The job fails if no pod runs for this long. */
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
   private static final String END_MARKER = "minos: this shard has ended";
@@ -233,7 +236,10 @@ public final class SubmittedJob {
     kubectl.program("exec", pod.name(), "--", "touch", "/tmp/fetched").run(TRANSFER_TIMEOUT);
   }
 
-  /** Resumes after the last printed line if the connection breaks, as long-lived connections do. */
+  /**
+   * Streams the pod's output. If the connection breaks, reconnects and skips the lines already
+   * printed.
+   */
   private void printOutput(PodStatus pod, String linePrefix) throws FaultNotInjected {
     int printedLines = 0;
     while (PodStatus.list(kubectl, "").stream()

@@ -1,4 +1,4 @@
-/** Pods as hosts, reached by the kubectl of the user. Read {@link minos.kubernetes.Pods} first. */
+/** Pods as hosts, accessed through the user's kubectl. Read {@link minos.kubernetes.Pods} first. */
 @NullMarked
 package minos.kubernetes;
 

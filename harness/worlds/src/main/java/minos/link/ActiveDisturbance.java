@@ -13,12 +13,12 @@ final class ActiveDisturbance {
   private static final double PERMILLE = 1000.0;
   private static final long NANOS_PER_MS = 1_000_000;
 
-  /** A message counts as one packet of the usual size. */
+  /** Each message counts as one MTU-sized packet. */
   private static final long BITS_PER_PACKET = 8L * 1500;
 
   /**
-   * The maximum time that a packet waits for a slow link; a packet that would wait longer is
-   * dropped, as by the kernel in containers.
+   * The maximum queueing delay on a rate-limited link. Beyond it, packets are dropped, as tc does
+   * in containers.
    */
   private static final long WAIT_MAX_NANOS = 400 * NANOS_PER_MS;
 
@@ -63,30 +63,31 @@ final class ActiveDisturbance {
   /**
    * Decides what happens to one packet between two nodes.
    *
-   * @return additional delay of each copy; empty if the packet is lost
+   * @return the extra delay of each delivered copy (two if duplicated, none if lost)
    */
   List<Long> drawDelays(int source, int target, long nanos, RandomGenerator random) {
-    long amount = disturbance.on(nodes.get(source), nodes.get(target));
-    if (amount == 0) {
+    long strength = disturbance.on(nodes.get(source), nodes.get(target));
+    if (strength == 0) {
       return List.of(0L);
     }
     sentPackets[source][target]++;
     List<Long> delays =
         switch (disturbance.trouble()) {
-          case LOSS, HOLD -> drawWithPermille(amount, random) ? List.of() : List.of(0L);
-          case DELAY -> List.of((long) (amount * NANOS_PER_MS * (0.8 + 0.4 * random.nextDouble())));
+          case LOSS, HOLD -> drawWithPermille(strength, random) ? List.of() : List.of(0L);
+          case DELAY ->
+              List.of((long) (strength * NANOS_PER_MS * (0.8 + 0.4 * random.nextDouble())));
           case DUPLICATE ->
-              drawWithPermille(amount, random)
+              drawWithPermille(strength, random)
                   ? List.of(0L, (long) (random.nextDouble() * NANOS_PER_MS))
                   : List.of(0L);
           case REORDER ->
-              drawWithPermille(amount, random)
+              drawWithPermille(strength, random)
                   ? List.of((long) ((10 + 40 * random.nextDouble()) * NANOS_PER_MS))
                   : List.of(0L);
           case CORRUPT -> // The checksum fails, so the sender's TCP retransmits it.
-              List.of(drawWithPermille(amount, random) ? retransmitDelay.draw(random) : 0L);
+              List.of(drawWithPermille(strength, random) ? retransmitDelay.draw(random) : 0L);
           case HALF_OPEN -> isHalfOpen[source][target] ? List.of() : List.of(0L);
-          case RATE -> enqueue(source, target, nanos, amount);
+          case RATE -> enqueue(source, target, nanos, strength);
         };
     affectedPackets[source][target] += delays.equals(List.of(0L)) ? 0 : 1;
     return delays;
@@ -97,8 +98,10 @@ final class ActiveDisturbance {
     boolean hasChosen = false;
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {
-        long amount = disturbance.on(nodes.get(source), nodes.get(target));
-        if (source != target && amount > 0 && (!hasChosen || drawWithPermille(amount, random))) {
+        long strength = disturbance.on(nodes.get(source), nodes.get(target));
+        if (source != target
+            && strength > 0
+            && (!hasChosen || drawWithPermille(strength, random))) {
           isHalfOpen[source][target] = true;
           hasChosen = true;
         }

@@ -4,9 +4,8 @@ import java.math.BigDecimal;
 import java.util.random.RandomGenerator;
 
 /**
- * A random delay, uniform in [min, max] or sometimes in [max, tailMax].
- *
- * @param tail the probability of the longer range, 0 to 1
+ * A random delay: uniform in [max, tailMax] with probability {@code tail}, and otherwise in [min,
+ * max].
  */
 public record DelayDistribution(long minNanos, long maxNanos, double tail, long tailMaxNanos) {
   public DelayDistribution {

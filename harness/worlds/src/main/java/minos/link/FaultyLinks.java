@@ -13,8 +13,8 @@ import minos.cluster.Grudge;
 import minos.cluster.Network;
 
 /**
- * The links of a simulated network, with the active faults on them and the evidence of their
- * effects. A source or target is the index of a node, or {@link PartitionPacketFilter#CLIENTS}. Not
+ * The links of a simulated network. Applies the active faults and collects evidence of their
+ * effects. A source or target is a node index or {@link PartitionPacketFilter#CLIENTS}. Not
  * thread-safe.
  */
 public final class FaultyLinks implements Network {
@@ -67,9 +67,10 @@ public final class FaultyLinks implements Network {
   }
 
   /**
-   * Decides what happens to a packet between two nodes if no partition drops the packet.
+   * Decides what happens to a packet that no partition blocks.
    *
-   * @return additional delay of each copy in nanoseconds; empty if the packet is lost
+   * @return the extra delay, in nanoseconds, of each delivered copy (two if duplicated, none if
+   *     lost)
    */
   public List<Long> drawDelays(int source, int target, RandomGenerator random) {
     return disturbance.isEmpty()

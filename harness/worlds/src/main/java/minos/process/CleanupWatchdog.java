@@ -9,17 +9,17 @@ import java.util.concurrent.TimeUnit;
 import minos.local.LocalProgram;
 
 /**
- * When the run ends or Minos dies, kills the cluster's remaining programs (such as daemonized ones)
- * and removes their folder. The watchdog is a shell that waits for EOF on its pipe from Minos. It
- * finds programs only on Linux.
+ * Kills a cluster's leftover processes (such as daemons) and removes its folder when the run ends
+ * or Minos dies. The watchdog is a shell that waits for EOF on a pipe from Minos. Finding the
+ * processes requires Linux.
  */
 final class CleanupWatchdog implements AutoCloseable {
   private static final String MARKER_VARIABLE = "MINOS_PROGRAMS";
   private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * The shell script that kills the programs and removes their folder when its input ends; it
-   * ignores the signals that Ctrl-C sends to the whole terminal.
+   * Waits for EOF, then kills the programs and removes their folder. Ignores terminal signals such
+   * as Ctrl-C.
    */
   private static final String SCRIPT =
       """

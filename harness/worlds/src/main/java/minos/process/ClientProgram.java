@@ -36,8 +36,8 @@ public final class ClientProgram implements AutoCloseable {
   }
 
   /**
-   * Writes a line to its standard input. Does not block, since a client has only one open request.
-   * If the program has ended, the listener is notified.
+   * Writes a line to the program's stdin. Does not block, since a client has at most one request in
+   * flight. If the program has exited, the listener is notified.
    */
   public void send(String line) {
     try {

@@ -10,8 +10,8 @@ import minos.local.Folders;
 import minos.local.LocalProgram;
 
 /**
- * The client programs of a run, and the folder with their output. They are killed with the cluster,
- * and also if Minos is killed.
+ * A run's client programs and their output folder. The programs are killed when the cluster closes
+ * or Minos dies.
  */
 public final class ClientPrograms implements AutoCloseable {
   private final Path folder;

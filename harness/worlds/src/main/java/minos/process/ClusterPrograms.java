@@ -26,7 +26,7 @@ import minos.time.Time;
 public final class ClusterPrograms implements AutoCloseable {
   private static final Duration EXIT_POLL = Duration.ofMillis(200);
 
-  /** How often the size of the output is read; this is the precision of its arrival times. */
+  /** How often output file sizes are polled. This is the resolution of the log timestamps. */
   private static final Duration OUTPUT_POLL = Duration.ofMillis(5);
 
   private final ProgramOutput outputFiles;
@@ -86,7 +86,7 @@ public final class ClusterPrograms implements AutoCloseable {
     }
     if (!isPolling) {
       isPolling = true;
-      pollExits(); // Also wakes the loop below if a program ends.
+      pollExits(); // Also wakes the wait below when a program exits.
       pollOutput();
     }
     Duration maxTimeout =
@@ -121,8 +121,8 @@ public final class ClusterPrograms implements AutoCloseable {
   }
 
   /**
-   * Copies the output of all programs to the logs of the run, and returns an exception that names
-   * the output file of this node.
+   * Creates an exception that points to the node's output file. First copies all output to the
+   * run's logs.
    */
   public ClusterFailed failure(String node, String why) {
     if (logFolder.isEmpty() || outputFiles.lastOutput(node).isEmpty()) {

@@ -22,9 +22,9 @@ final class CoreDumps {
   private CoreDumps() {}
 
   /**
-   * If the process dumps core, moves the dump to {@code target}; never replaces an earlier dump.
+   * Moves the process's core dump, if any, to {@code target}. Never overwrites an earlier dump.
    *
-   * @return a future for whether this process's dump was saved, completed after the exit
+   * @return a future that completes at exit, with true if a dump was saved
    */
   static CompletableFuture<Boolean> collect(Process process, Path folder, Path target) {
     // A dump would overwrite the user's own file named core.

@@ -22,8 +22,8 @@ final class DiagnosticEnvironment {
     Map<String, String> added =
         new HashMap<>(Map.of("RUST_BACKTRACE", "1", "UBSAN_OPTIONS", "print_stacktrace=1"));
     added.keySet().removeAll(userVariables.keySet());
-    // An Antithesis SDK truncates its file at each start, so servers cannot share a file from the
-    // environment of Minos.
+    // Override any value inherited from Minos. The Antithesis SDK truncates its file at startup, so
+    // servers cannot share it.
     added.put("ANTITHESIS_SDK_LOCAL_OUTPUT", output.newAssertionFile(node).toString());
     added.keySet().removeAll(server.environment().keySet());
     added.put(

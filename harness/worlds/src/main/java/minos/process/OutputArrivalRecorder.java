@@ -72,7 +72,7 @@ final class OutputArrivalRecorder implements AutoCloseable {
       try {
         file.flush();
       } catch (IOException e) {
-        // As above.
+        // Probably a full disk, which the run itself reports.
       }
     }
   }

@@ -12,9 +12,7 @@ import minos.host.Gdb;
 import minos.host.StackDumper;
 import minos.time.Polling;
 
-/**
- * Keeps the crashes of one node's programs, and gets their stacks. Used under the lock of the node.
- */
+/** Records a node's crashes and collects their stack traces. Guarded by the node's lock. */
 final class ProcessDiagnostics {
   private static final int CRASHES_MAX = 10;
   private static final Duration CORE_DUMP_TIMEOUT = Duration.ofSeconds(10);
@@ -59,8 +57,8 @@ final class ProcessDiagnostics {
   }
 
   /**
-   * The crashes so far. Only the first fatal signal has a core dump, so later exits with the same
-   * status are omitted.
+   * The crashes so far. Once a crash has a core dump, omits later crashes with the same exit
+   * status.
    *
    * @param diagnosis describes the first crash, including the node's protocol violations
    */
@@ -89,7 +87,8 @@ final class ProcessDiagnostics {
     if (!stacks.isEmpty() || program.pids().size() != 1) {
       return stacks;
     }
-    // With Yama, as on Ubuntu, gdb may not attach, but it can read a core dump.
+    // Yama's ptrace restriction (as on Ubuntu) can stop gdb from attaching, so force a core dump
+    // instead.
     program.signal("ABRT");
     boolean hasEnded = Polling.until(CORE_DUMP_TIMEOUT, () -> program.state().isGone());
     return output.readSince(node, before)

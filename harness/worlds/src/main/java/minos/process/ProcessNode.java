@@ -27,10 +27,7 @@ final class ProcessNode implements ServerNode {
   private static final MinosLog LOG = MinosLog.of(ProcessNode.class);
   private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(2);
 
-  /**
-   * The maximum number of restarts; a program that ends more often is broken, and would only fill
-   * its log.
-   */
+  /** A program that keeps exiting is broken; more restarts would only fill its log. */
   private static final int RESTARTS_MAX = 100;
 
   private final String name;
@@ -38,12 +35,12 @@ final class ProcessNode implements ServerNode {
   private final ProgramOutput outputFiles;
   private final OutputArrivalRecorder arrivals;
 
-  /** The protocol violations of all programs that this node has run. */
+  /** The node's protocol violations, across restarts. */
   private final ProtocolViolations violations = new ProtocolViolations();
 
   private final ProcessDiagnostics diagnostics;
   private final VdsoClock clock;
-  private final Optional<SupervisedServer> supervised;
+  private final Optional<SupervisedServer> supervisedServer;
 
   private @Nullable RunningProgram current;
 
@@ -66,7 +63,7 @@ final class ProcessNode implements ServerNode {
     this.diagnostics = new ProcessDiagnostics(name, outputFiles);
     this.outputFiles = outputFiles;
     this.clock = new VdsoClock(name, this::cachedPids);
-    this.supervised = launcher.supervisor(name).map(it -> new SupervisedServer(this, it));
+    this.supervisedServer = launcher.supervisor(name).map(it -> new SupervisedServer(this, it));
   }
 
   @Override
@@ -135,7 +132,7 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public synchronized void kill() throws FaultNotInjected {
-    recordCrash(); // or the kill would hide it
+    recordCrash(); // the kill would hide an earlier crash
 
     killProgram();
     requireNotServing();
@@ -166,13 +163,13 @@ final class ProcessNode implements ServerNode {
     kill();
   }
 
-  /** Stops the program; does not block other threads meanwhile, since that may take seconds. */
+  /** Stops the program. Waits outside the lock, since stopping may take seconds. */
   @Override
   public void stop() throws FaultNotInjected {
     RunningProgram stopping;
     synchronized (this) {
       if (state() == State.PAUSED) {
-        resume(); // or it would never handle the signal
+        resume(); // a paused process cannot handle SIGTERM
       }
       recordCrash();
       shouldRun = false;
@@ -227,7 +224,7 @@ final class ProcessNode implements ServerNode {
   }
 
   @Override
-  public synchronized void allowToFinish() {
+  public synchronized void allowCleanExit() {
     mayExitCleanly = true;
   }
 
@@ -262,12 +259,12 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public Optional<SystemCalls> systemCalls() {
-    return supervised.map(SupervisedServer::systemCalls);
+    return supervisedServer.map(SupervisedServer::systemCalls);
   }
 
   @Override
   public SupervisedServer saboteur() throws FaultNotInjected {
-    return supervised.orElseThrow(
+    return supervisedServer.orElseThrow(
         () -> new FaultNotInjected("nothing watches the disk of " + name));
   }
 
@@ -289,7 +286,7 @@ final class ProcessNode implements ServerNode {
 
   @Override
   public Optional<DiskUse> diskUse() throws FaultNotInjected {
-    return supervised.isEmpty() ? Optional.empty() : Optional.of(saboteur().diskUse());
+    return supervisedServer.isEmpty() ? Optional.empty() : Optional.of(saboteur().diskUse());
   }
 
   @Override
@@ -332,13 +329,13 @@ final class ProcessNode implements ServerNode {
     }
   }
 
-  /** Whether it has ended without an injected fault, and will not be restarted. */
+  /** Whether the program exited without an injected fault, and will not be restarted. */
   synchronized boolean hasDiedPermanently() {
     return hasDiedUnexpectedly() && !launcher.shouldRestart(name) && !hasExitedOnEintr();
   }
 
   private boolean hasExitedOnEintr() {
-    return supervised.filter(SupervisedServer::hasExitedOnEintr).isPresent();
+    return supervisedServer.filter(SupervisedServer::hasExitedOnEintr).isPresent();
   }
 
   private boolean hasFailed() {

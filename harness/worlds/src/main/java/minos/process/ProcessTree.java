@@ -23,8 +23,8 @@ import minos.time.Polling;
 import minos.time.RealTime;
 
 /**
- * A process of the user's program with all its descendants, so that a wrapper script and what it
- * starts are killed and paused together.
+ * A user program's process and all its descendants. A wrapper script and its children are thus
+ * killed and paused together.
  */
 public final class ProcessTree {
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
@@ -63,9 +63,8 @@ public final class ProcessTree {
   /**
    * Starts a program.
    *
-   * @param outputFiles files to which its standard error is appended
-   * @param logsStdout whether its standard output goes there, too; otherwise {@link #stdout} must
-   *     be read
+   * @param outputFiles receives the program's stderr
+   * @param logsStdout whether to log stdout too; if false, the caller must read {@link #stdout}
    * @throws IOException if the program does not exist or cannot be started
    */
   public static ProcessTree start(
@@ -76,7 +75,7 @@ public final class ProcessTree {
             .withEnvironment(OrphanProcessKiller.markerVariables())
             .withEnvironment(CleanupWatchdog.markerVariables(outputFiles.folder()));
     Redirect errors = Redirect.appendTo(outputFiles.file(node, ProgramOutput.STDERR).toFile());
-    // A full pipe that nobody reads would block it.
+    // An unread pipe would fill up and block the program.
     Redirect output =
         logsStdout
             ? Redirect.appendTo(outputFiles.file(node, ProgramOutput.STDOUT).toFile())
@@ -126,7 +125,9 @@ public final class ProcessTree {
     awaitExit("SIGKILL", KILL_TIMEOUT);
   }
 
-  /** Kills all processes without waiting; parents first, so that none sees its child end. */
+  /**
+   * Kills all processes without waiting. Parents go first, so they cannot react to a child's exit.
+   */
   public void destroy() {
     List<ProcessHandle> descendants = process.descendants().toList();
     process.toHandle().destroyForcibly();
@@ -134,15 +135,15 @@ public final class ProcessTree {
   }
 
   /**
-   * Stops all processes (SIGTERM) and waits for them. The root goes first, so that it can stop its
-   * children; wrappers such as {@code go run} or a shell do not.
+   * Sends SIGTERM to the root and waits, so that it can stop its children. Then stops the
+   * descendants, which wrappers such as {@code go run} or a shell leave running.
    */
   void stop() throws FaultNotInjected {
     List<ProcessHandle> descendants = process.descendants().toList();
     process.destroy();
     awaitExit("SIGTERM", STOP_TIMEOUT);
     descendants.forEach(ProcessHandle::destroy);
-    // An orphan that nobody reaps stays alive as a zombie, which has no command.
+    // An unreaped zombie still counts as alive, so check for an empty command instead.
     if (!Polling.until(
         STOP_TIMEOUT, () -> descendants.stream().allMatch(it -> it.info().command().isEmpty()))) {
       descendants.forEach(ProcessHandle::destroyForcibly);
@@ -165,10 +166,7 @@ public final class ProcessTree {
     }
   }
 
-  /**
-   * Sends a signal to all processes. The root process gets it first, since it may keep starting and
-   * ending children until it is stopped.
-   */
+  /** Signals all processes, root first. A running root could otherwise keep spawning children. */
   void signal(String name) throws FaultNotInjected {
     signal(name, List.of(process.toHandle()));
     sentSigstop = name.equals("STOP");
@@ -205,15 +203,15 @@ public final class ProcessTree {
   }
 
   /**
-   * Like {@link #pids}, but cached for up to a second, for frequent callers: each search reads all
-   * processes of the machine.
+   * Like {@link #pids}, but cached for up to a second, because each lookup scans the whole process
+   * table.
    */
   List<Long> cachedPids() {
     long age = clock.nanos();
     if (age >= cacheExpiryNanos) {
       cachedPids = pids();
       cacheExpiryNanos =
-          age + Math.min(age, PID_CACHE_NANOS); // a wrapper script starts its server early
+          age + Math.min(age, PID_CACHE_NANOS); // expire sooner at first, when wrappers spawn
     }
     return process.isAlive() ? cachedPids : List.of();
   }
@@ -226,7 +224,7 @@ public final class ProcessTree {
     return isStopped() ? Node.State.PAUSED : Node.State.RUNNING;
   }
 
-  /** Whether it needs SIGCONT, even if the system does not show that it has stopped. */
+  /** Whether the process may need SIGCONT: it is stopped, or it was sent SIGSTOP. */
   boolean mayBeStopped() {
     return process.isAlive() && (sentSigstop || isStopped());
   }
@@ -234,7 +232,7 @@ public final class ProcessTree {
   private boolean isStopped() {
     String pid = String.valueOf(process.pid());
     if (!Files.exists(proc.resolve("self/stat"))) {
-      // The state is polled all the time, and starting ps is too slow for that.
+      // Run ps only after a SIGSTOP; it is too slow for constant polling.
       return sentSigstop
           && LocalProgram.of("ps", "-o", "state=", "-p", pid)
               .run(KILL_TIMEOUT)

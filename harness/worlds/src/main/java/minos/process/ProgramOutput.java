@@ -24,8 +24,8 @@ public record ProgramOutput(Path folder) {
 
   private static final int TAIL_BYTES = 1 << 14;
 
-  /** Go prints the stacks of all goroutines after the reason of a crash. */
-  private static final int REPORT_BYTES = 1 << 22;
+  /** Large, because Go prints all goroutine stacks after the crash reason. */
+  private static final int CRASH_REPORT_BYTES = 1 << 22;
 
   Path file(String node, String stream) {
     return folder.resolve(node + "." + stream);
@@ -35,12 +35,12 @@ public record ProgramOutput(Path folder) {
     return file(node, STDERR).toFile().length() + file(node, STDOUT).toFile().length() > BYTES_MAX;
   }
 
-  /** Finds out from the end of its output why a program ended; see {@link CrashReasonFinder}. */
+  /** Extracts the crash reason from the tail of a node's output; see {@link CrashReasonFinder}. */
   String lastOutput(String node) {
     return CrashReasonFinder.reasonIn(readTail(node, preferredStream(node), 0, TAIL_BYTES));
   }
 
-  /** The sizes of a node's two files at some time. */
+  /** A position in a node's stderr and stdout files. */
   record Position(long stderrBytes, long stdoutBytes) {}
 
   Position position(String node) {
@@ -50,16 +50,16 @@ public record ProgramOutput(Path folder) {
   /** What a node has printed since a position: its standard output, and then its standard error. */
   String readSince(String node, Position from) {
     return (Files.exists(file(node, STDOUT))
-            ? readTail(node, STDOUT, from.stdoutBytes(), REPORT_BYTES)
+            ? readTail(node, STDOUT, from.stdoutBytes(), CRASH_REPORT_BYTES)
             : "")
-        + readTail(node, STDERR, from.stderrBytes(), REPORT_BYTES);
+        + readTail(node, STDERR, from.stderrBytes(), CRASH_REPORT_BYTES);
   }
 
   Path coreFile(String node) {
     return file(node, "core");
   }
 
-  /** Returns an unused file name for the assertions of one server start. */
+  /** Returns a new file name for Antithesis SDK assertions; each server start needs its own. */
   Path newAssertionFile(String node) {
     int number = 1;
     while (Files.exists(file(node, assertionSuffix(number)))) {
@@ -90,7 +90,7 @@ public record ProgramOutput(Path folder) {
     return isStderrEmpty && file(node, STDOUT).toFile().length() > 0 ? STDOUT : STDERR;
   }
 
-  /** The path to which {@link #copyTo} copies the file with a program's last output. */
+  /** Where {@link #copyTo} puts the file that {@link #lastOutput} reads. */
   Path pathOfCopy(Path target, String node) {
     return target.resolve(node).resolve(preferredStream(node));
   }

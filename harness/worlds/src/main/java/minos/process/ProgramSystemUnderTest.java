@@ -10,7 +10,7 @@ import minos.cluster.ClusterFailed;
 import minos.cluster.SystemUnderTest;
 import minos.cluster.World;
 
-/** A system whose nodes are plain programs of the user. */
+/** A system whose nodes are the user's programs, run as local processes. */
 public interface ProgramSystemUnderTest extends SystemUnderTest {
   @Override
   default Set<World> worlds() {

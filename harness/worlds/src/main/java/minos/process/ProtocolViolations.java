@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the protocol violations of a node's programs: describes the first one, and counts the
- * others, which usually follow from it. Thread-safe.
+ * Collects a node's protocol violations. Describes only the first and counts the rest, which are
+ * usually follow-on errors. Thread-safe.
  */
 public final class ProtocolViolations {
   private @Nullable String first;

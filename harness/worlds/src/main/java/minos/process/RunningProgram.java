@@ -8,13 +8,13 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
 import minos.host.syscall.ProcessSupervisor;
 
-/** The program of a node, from its start to its end. */
+/** One execution of a node's program. */
 public interface RunningProgram {
   Duration START_TIMEOUT = Duration.ofSeconds(20);
 
   ProcessTree processTree();
 
-  /** Completes with true when the program is ready, or with false if it ends before. */
+  /** Completes with true when the program is ready, or with false if it exits first. */
   CompletableFuture<Boolean> ready();
 
   /** Why the program is not ready yet, for messages. */

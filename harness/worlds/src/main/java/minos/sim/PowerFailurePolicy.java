@@ -4,9 +4,8 @@ import java.util.random.RandomGenerator;
 import minos.time.Time;
 
 /**
- * Decides whether killing a node also loses its writes that are not yet fsynced, as a power failure
- * does. Drawn once for all nodes that are killed at the same instant, since they probably share
- * their power supply.
+ * Decides whether a kill is a power failure, which loses unsynced writes. Nodes killed at the same
+ * instant share one decision, as if they shared a power supply.
  */
 final class PowerFailurePolicy {
   private final Time time;

@@ -47,10 +47,9 @@ public final class RandomSimSettings {
   }
 
   /**
-   * Draws the duration of fsyncs.
+   * Draws the fsync latency.
    *
-   * @param mayBeSlow whether fsyncs may be slow; not with a slow network, since then no leader
-   *     would be elected in time
+   * @param mayBeSlow false if the network is slow; with both slow, elections would time out
    */
   private static DelayDistribution fsyncDelay(RandomGenerator random, boolean mayBeSlow) {
     long max = pickOne(random, 1L, 5L, 5L, 30L, mayBeSlow ? 200L : 30L) * MILLISECOND;

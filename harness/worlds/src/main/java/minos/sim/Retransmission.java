@@ -4,14 +4,12 @@ import minos.link.DelayDistribution;
 import minos.link.Fractions;
 
 /**
- * How TCP retransmits lost packets, so that their messages arrive late.
+ * The settings for simulated TCP retransmission.
  *
- * @param retransmitRate fraction of messages whose first packet is lost; other messages overtake
- *     them meanwhile
- * @param retransmitDelay additional delay of a retransmitted message; Linux waits at least 200 ms
- * @param partitionRetryRate fraction of the messages between nodes that a partition delays instead
- *     of dropping them: TCP retransmits them, after a pause that doubles each time, until they
- *     arrive
+ * @param retransmitRate fraction of messages that are retransmitted; other messages overtake them
+ * @param retransmitDelay the extra delay of a retransmitted message; at least 200 ms on Linux
+ * @param partitionRetryRate fraction of node-to-node messages that survive a partition, because TCP
+ *     retries them with exponential backoff
  */
 record Retransmission(
     double retransmitRate, DelayDistribution retransmitDelay, double partitionRetryRate) {

@@ -5,7 +5,8 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes a program that sets no timers, but reports its next deadline and needs a tick at that time.
+ * Drives a program that exposes its next deadline instead of setting timers. Calls the program at
+ * that deadline.
  */
 public final class SimAlarm {
   private final SimProgramEnvironment host;

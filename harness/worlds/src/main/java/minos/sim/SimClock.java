@@ -6,8 +6,8 @@ import minos.cluster.NodeClock;
 import minos.time.Time;
 
 /**
- * The clocks of one simulated machine, which outlive its processes: a monotonic clock that may run
- * too fast or too slow, and a wall clock of the same rate that can be set.
+ * A simulated machine's monotonic and wall clocks, which outlive its processes. Both run at the
+ * same adjustable rate. The wall clock can also jump.
  */
 final class SimClock implements NodeClock {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -17,7 +17,7 @@ final class SimClock implements NodeClock {
   private long settingGeneration;
 
   /**
-   * The reading of the monotonic clock when its rate was last changed, and the true time of that
+   * The monotonic reading at the last rate change; {@code changedAt} is the true time of that
    * change.
    */
   private long readingAtChange;

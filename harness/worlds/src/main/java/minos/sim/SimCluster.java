@@ -30,8 +30,8 @@ import minos.link.PartitionPacketFilter;
 import minos.time.Time;
 
 /**
- * A cluster of simulated programs on one event loop. All calls must come from the loop's thread,
- * which in virtual time also runs offloaded work.
+ * A cluster of simulated programs on one event loop. All calls must come from the loop's thread. In
+ * virtual time, offloaded work runs on that thread too.
  */
 public final class SimCluster<P extends SimProgram> implements Cluster {
   private final SimSystem<P> system;

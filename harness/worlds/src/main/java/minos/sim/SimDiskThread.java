@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.function.LongSupplier;
 import minos.disk.Disk;
 import minos.disk.SimulatedDisk;
-import minos.disk.SimulatedDisk.Work;
+import minos.disk.SimulatedDisk.DiskAction;
 
 /**
  * Simulates a program's disk writer threads, so that the program handles messages during an fsync.
@@ -17,7 +17,7 @@ public final class SimDiskThread {
   private final SimProgramEnvironment host;
   private final SimulatedDisk disk;
   private final LongSupplier fsyncNanos;
-  private final Deque<Work> queued = new ArrayDeque<>();
+  private final Deque<DiskAction> queued = new ArrayDeque<>();
   private boolean isCommitting;
 
   SimDiskThread(SimProgramEnvironment host, SimulatedDisk disk, LongSupplier fsyncNanos) {
@@ -31,8 +31,10 @@ public final class SimDiskThread {
     return disk;
   }
 
-  /** Runs work now. Its last fsync takes effect when the next one begins, or a commit ends. */
-  public void run(Work work) {
+  /**
+   * Runs work now. Its last fsync stays pending until the next fsync starts or a commit completes.
+   */
+  public void run(DiskAction work) {
     disk.beginSlowFsyncs();
     try {
       work.run();
@@ -47,7 +49,7 @@ public final class SimDiskThread {
    *
    * @throws IllegalStateException if the previous commit has not ended
    */
-  public void commit(Work work, Runnable onDurable) {
+  public void commit(DiskAction work, Runnable onDurable) {
     if (isCommitting) {
       throw new IllegalStateException(host.name() + " began a commit during another one");
     }
@@ -67,10 +69,10 @@ public final class SimDiskThread {
   }
 
   /**
-   * Queues work that runs independently of commits, such as a step of a snapshot. It runs after all
-   * earlier queued work, plus the duration of one fsync.
+   * Queues background work that is independent of commits, such as a snapshot step. Items run in
+   * order, each after one fsync delay.
    */
-  public void queue(Work work) {
+  public void queue(DiskAction work) {
     queued.addLast(work);
     if (queued.size() == 1) {
       host.after(fsyncNanos.getAsLong(), this::runQueued);

@@ -25,7 +25,7 @@ final class SimNetwork {
   private final RandomGenerator random;
   private ExtraDelayGenerator extraDelays;
 
-  /** The running process of each name; never iterated, since its order is not deterministic. */
+  /** The running processes by name. Never iterate over this map: its order is not deterministic. */
   private final Map<String, SimProcess> processes = new HashMap<>();
 
   private final FaultyLinks links;
@@ -168,8 +168,8 @@ final class SimNetwork {
   }
 
   /**
-   * The index of the receiver, even if it is a node without a process: a partition drops messages
-   * to dead nodes, too.
+   * The receiver's node index. Also works for a dead node, since partitions apply to dead nodes
+   * too.
    */
   private int nodeIndexOf(String name, @Nullable SimProcess process) {
     return process == null ? nodes.indexOf(name) : process.nodeIndex();
@@ -185,7 +185,7 @@ final class SimNetwork {
     int nodeIndex = nodeIndexOf(packet.to, target);
     if (!links.isOpen(source, nodeIndex)) {
       links.countDropped(source, nodeIndex);
-      if (packet.isRetried && !links.sendsResets()) {
+      if (packet.survivesPartition && !links.sendsResets()) {
         packet.retry();
         return;
       }
@@ -203,7 +203,7 @@ final class SimNetwork {
           packet.from, nodeIndex, () -> packet.from.onUnreachable(packet.to, packet.id));
     } else {
       traceDrop(packet, "receiver restarted");
-      // Otherwise the sender was already notified when the receiver's process ended.
+      // A connected sender was already notified when the receiver exited.
       if (!packet.target.inboundPeers().containsKey(packet.from.name())) {
         notifyAfterDelay(packet.from, nodeIndex, () -> packet.from.onDisconnect(packet.to));
       }
@@ -236,8 +236,8 @@ final class SimNetwork {
     private final Object message;
     private final long sentNanos = time.nanos();
 
-    /** Whether the message is retransmitted until a partition that blocks it has healed. */
-    private final boolean isRetried;
+    /** Whether a partition only delays this message (by retransmission) instead of dropping it. */
+    private final boolean survivesPartition;
 
     Packet(
         long id,
@@ -245,13 +245,13 @@ final class SimNetwork {
         String to,
         @Nullable SimProcess target,
         Object message,
-        boolean isRetried) {
+        boolean survivesPartition) {
       this.id = id;
       this.from = from;
       this.to = to;
       this.target = target;
       this.message = message;
-      this.isRetried = isRetried;
+      this.survivesPartition = survivesPartition;
     }
 
     void scheduleArrival(long nanos) {
@@ -265,7 +265,7 @@ final class SimNetwork {
     void retry() {
       long pause =
           Math.max(settings.tcp().retransmitDelay().draw(random), time.nanos() - sentNanos);
-      // Meanwhile it does not count as in transit: the sender's memory holds it, not the network.
+      // Not counted as in transit during the backoff: the message sits in the sender's memory.
       time.after(
           pause,
           () -> {

@@ -107,7 +107,10 @@ final class SimNode<P extends SimProgram> implements Node {
     }
   }
 
-  /** Kills the process; at random, a kill also loses unsynced writes, see {@link SimSettings}. */
+  /**
+   * Kills the process. With probability {@link SimSettings#powerLossRate}, unsynced writes are
+   * lost.
+   */
   @Override
   public void kill() {
     if (process != null) {
@@ -176,8 +179,8 @@ final class SimNode<P extends SimProgram> implements Node {
   }
 
   /**
-   * Keeps the first violation in the cluster; the run continues, so that its history can be checked
-   * as well.
+   * Records the cluster's first invariant violation. The run continues, so that its history can
+   * still be checked.
    */
   private void checkInvariants() {
     if (program == null || shared.firstViolation().get() != null) {

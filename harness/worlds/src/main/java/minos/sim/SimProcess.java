@@ -35,7 +35,7 @@ final class SimProcess implements SimProgramEnvironment {
   private final Runnable afterStep;
 
   /** For each blocking fsync in progress, the sends deferred until it completes. */
-  private final ArrayDeque<List<Runnable>> sendsPerFsync = new ArrayDeque<>();
+  private final ArrayDeque<List<Runnable>> deferredSends = new ArrayDeque<>();
 
   private long blockedUntil;
   private @Nullable Disk disk;
@@ -99,7 +99,7 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   private void runDeferred() {
-    while (state == Node.State.RUNNING && sendsPerFsync.isEmpty() && !deferredTasks.isEmpty()) {
+    while (state == Node.State.RUNNING && deferredSends.isEmpty() && !deferredTasks.isEmpty()) {
       run(deferredTasks.remove());
     }
   }
@@ -148,8 +148,8 @@ final class SimProcess implements SimProgramEnvironment {
   }
 
   /**
-   * Notifies the program that a message's receiver was down, unless the program has since sent it
-   * another message. That one may still arrive, so the program must not treat it as undelivered.
+   * Tells the program that a peer was down, but only for its latest message to that peer. Otherwise
+   * the program might treat a newer message, which can still arrive, as undelivered.
    */
   void onUnreachable(String peer, long messageId) {
     if (Objects.equals(lastSentIds.get(peer), messageId)) {
@@ -176,7 +176,7 @@ final class SimProcess implements SimProgramEnvironment {
   private void run(Runnable task) {
     switch (state) {
       case RUNNING -> {
-        if (sendsPerFsync.isEmpty()) {
+        if (deferredSends.isEmpty()) {
           runStep(task);
         } else {
           deferredTasks.add(task);
@@ -238,7 +238,7 @@ final class SimProcess implements SimProgramEnvironment {
   private void beginFsync() {
     long now = shared.time().nanos();
     blockedUntil = Math.max(now, blockedUntil) + drawFsyncNanos();
-    sendsPerFsync.add(new ArrayList<>());
+    deferredSends.add(new ArrayList<>());
     shared.time().after(blockedUntil - now, this::endFsync);
   }
 
@@ -252,7 +252,7 @@ final class SimProcess implements SimProgramEnvironment {
       onFailure.accept(e);
       return;
     }
-    sendsPerFsync.remove().forEach(Runnable::run);
+    deferredSends.remove().forEach(Runnable::run);
     runDeferred();
   }
 
@@ -280,10 +280,10 @@ final class SimProcess implements SimProgramEnvironment {
     if (crashCause != null) {
       return;
     }
-    if (sendsPerFsync.isEmpty()) {
+    if (deferredSends.isEmpty()) {
       shared.network().send(this, to, message);
     } else {
-      sendsPerFsync.getLast().add(() -> shared.network().send(this, to, message));
+      deferredSends.getLast().add(() -> shared.network().send(this, to, message));
     }
   }
 
@@ -335,9 +335,7 @@ final class SimProcess implements SimProgramEnvironment {
     }
   }
 
-  /**
-   * A timer. Once cancelled it does not run, even if it was already waiting for the end of a pause.
-   */
+  /** A timer. Cancellation works even after the timer has expired during a pause. */
   private final class Alarm implements Time.Timer, Runnable {
     private final Runnable task;
     private boolean hasFired;

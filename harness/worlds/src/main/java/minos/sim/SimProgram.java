@@ -12,8 +12,8 @@ public interface SimProgram {
   void receive(String from, Object message);
 
   /**
-   * Receives an operation of a client, unless the system has {@linkplain SimSystem#connect clients
-   * of its own}.
+   * Receives a client operation. Not called if the system has {@linkplain SimSystem#connect its own
+   * clients}.
    */
   default void request(SimRequest request) {
     throw new UnsupportedOperationException(

@@ -43,14 +43,12 @@ public interface SimProgramEnvironment {
    */
   Disk disk();
 
-  /**
-   * The same disk, for programs that fsync on another thread. A program uses only one of the two.
-   */
+  /** An alternative to {@link #disk} for programs that fsync on another thread. Do not use both. */
   SimDiskThread diskThread();
 
   /**
-   * Ends the process after this step, as if the step had thrown; the process sends nothing more.
-   * For callbacks whose exceptions a library would swallow.
+   * Crashes the process after this step, and drops any further sends. Use this in callbacks whose
+   * exceptions a library would swallow.
    */
   void crash(Exception cause);
 
@@ -68,8 +66,8 @@ public interface SimProgramEnvironment {
   void write(String file, Supplier<String> line);
 
   /**
-   * The wall clock of this machine: nanoseconds since the cluster began, the same on all machines
-   * unless a fault has set it. It may jump, also back.
+   * This machine's wall clock, in nanoseconds since the cluster started. It is the same on all
+   * machines, unless a clock fault makes it jump forward or back.
    */
   long wallNanos();
 

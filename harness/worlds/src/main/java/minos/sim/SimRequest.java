@@ -8,8 +8,8 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation of a client that has arrived at a node. Answer it once, now or later; without an
- * answer the client gives up after a second.
+ * A client operation that has arrived at a node. Answer it once, now or later. The client times out
+ * after one second.
  */
 public final class SimRequest {
   private final Op op;

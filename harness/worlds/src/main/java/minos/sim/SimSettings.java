@@ -31,9 +31,8 @@ public record SimSettings(
     ExtraDelayRule extraDelay) {
 
   /**
-   * A reliable data centre: messages take 0.2 to 1 ms, one in fifty up to 10 ms, and all arrive; an
-   * fsync takes 1 to 5 ms, as on a network volume, one in fifty up to 50 ms; every other kill is a
-   * power loss.
+   * A reliable data center. No message is lost. Messages take 0.2 to 1 ms (2% up to 10 ms). Fsyncs
+   * take 1 to 5 ms (2% up to 50 ms), as on a network volume. Half of all kills are power losses.
    */
   public static final SimSettings RELIABLE =
       new SimSettings(
@@ -47,9 +46,8 @@ public record SimSettings(
           ExtraDelayRule.NONE);
 
   /**
-   * A less reliable data centre: as {@link #RELIABLE}, but one message in a thousand is
-   * retransmitted after 200 to 400 ms, and one in five hundred is lost, so that clients have to
-   * retry.
+   * Like {@link #RELIABLE}, but 0.1% of messages are retransmitted after 200 to 400 ms. Another
+   * 0.2% are lost, so clients must retry.
    */
   public static final SimSettings DEFAULT =
       new SimSettings(

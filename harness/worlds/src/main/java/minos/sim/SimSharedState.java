@@ -36,7 +36,7 @@ record SimSharedState(
     return network.settings();
   }
 
-  /** Throws if called outside the thread of the event loop, which has no locks. */
+  /** Throws if called off the event loop thread, since the simulation is not thread-safe. */
   void requireLoopThread(String process, String method) {
     if (!Thread.currentThread().equals(loopThread)) {
       String message =

@@ -13,11 +13,10 @@ import minos.cluster.capability.LeaderSource;
 import minos.disk.FileRole;
 
 /**
- * The code of a store in one simulated run: how its nodes start, and what Minos may ask them. Only
- * {@link #boot} is required. Each run has an instance of its own, which may keep state for {@link
- * #checkInvariants}.
+ * Adapts a store to the simulation: boots its nodes and inspects their state. Only {@link #boot} is
+ * required. Each run gets its own instance, which may keep state for {@link #checkInvariants}.
  *
- * @param <P> program of its nodes
+ * @param <P> the nodes' program type
  */
 @FunctionalInterface
 public interface SimSystem<P extends SimProgram> {
@@ -25,7 +24,7 @@ public interface SimSystem<P extends SimProgram> {
   P boot(SimProgramEnvironment host) throws IOException;
 
   /**
-   * Starts a client. By default it sends each operation to one node, which gets it in {@link
+   * Starts a client. The default client sends each operation to one node's {@link
    * SimProgram#request}.
    */
   default SimClient connect(SimProgramEnvironment host) {
@@ -47,9 +46,8 @@ public interface SimSystem<P extends SimProgram> {
   default void checkInvariants(P program) {}
 
   /**
-   * Why the running programs have not reached a stable state, such as a missing leader; empty if
-   * they have, or if that is unknown. A run is invalid if this lasts for 10 s after its final
-   * reads.
+   * Why the cluster is not stable yet, such as a missing leader; empty if it is stable or if that
+   * is unknown. A run is invalid if the cluster is still unstable 10 s after the final reads.
    */
   default Optional<String> unrest(List<P> programs) {
     return Optional.empty();
@@ -73,7 +71,7 @@ public interface SimSystem<P extends SimProgram> {
     return Optional.empty();
   }
 
-  /** The first violation of an invariant that the system itself checks mid-step. */
+  /** The first invariant violation that the system itself detected during a step. */
   default Optional<Sighting> sighting() {
     return Optional.empty();
   }

@@ -57,7 +57,7 @@ public class SimulatedStore implements SystemUnderTest {
     this.code = code;
   }
 
-  /** The workloads whose operations it serves; the first is the default. */
+  /** The supported workloads; the first is the default. */
   protected List<String> workloads() {
     return List.of("register", "cas-register", "read-write");
   }

@@ -1,9 +1,8 @@
 /**
- * The simulation: a cluster in one thread, from one seed, with simulated processes, network and
- * disks that lose writes not yet fsynced. It knows no protocol: a system under test defines its
- * nodes and clients in a {@link minos.sim.SimSystem}. The same seed and calls give the same events,
- * so it uses no threads, identity hashes or iteration over hashed keys. Read {@link
- * minos.sim.SimulatedStore}, {@link minos.sim.SimSystem} and {@link
+ * Simulates a cluster on one thread from one seed: its processes, network, and disks that lose
+ * unsynced writes. The simulation is protocol-agnostic; a {@link minos.sim.SimSystem} supplies the
+ * nodes and clients. To stay deterministic, it avoids threads, identity hashes and hash iteration
+ * order. Read {@link minos.sim.SimulatedStore}, {@link minos.sim.SimSystem} and {@link
  * minos.sim.SimProgramEnvironment} first.
  */
 @NullMarked

@@ -43,7 +43,7 @@ final class Machine implements RemoteAccess, AutoCloseable {
     return connection.destination();
   }
 
-  /** Logs in, also after a reboot, and surveys the machine without changing it. */
+  /** Logs in (or back in, after a reboot) and inspects the machine without changing it. */
   MachineSurvey logIn() throws FaultNotInjected {
     connection.open();
     survey = MachineSurvey.of(connection);
@@ -62,8 +62,8 @@ final class Machine implements RemoteAccess, AutoCloseable {
   }
 
   /**
-   * Whether the remote machine sees Minos at one of the local addresses; false behind a jump host
-   * or NAT.
+   * Whether the SSH client address that the machine sees is local to Minos; false behind a jump
+   * host or NAT.
    */
   boolean isDirectlyReachable() throws FaultNotInjected {
     try {
@@ -104,7 +104,7 @@ final class Machine implements RemoteAccess, AutoCloseable {
   }
 
   @Override
-  public CommandResult runBesideServer(Duration timeout, List<String> command) {
+  public CommandResult runInServerEnv(Duration timeout, List<String> command) {
     return connection
         .command(List.of("sh", "-c", prelude + "\nexec " + ShellText.quoteAll(command)))
         .run(timeout);

@@ -9,7 +9,7 @@ import minos.cluster.NodeClock;
 import minos.host.clock.PeriodicShift;
 import minos.host.remote.RemoteHost;
 
-/** Sets the wall clock of a whole machine, and stops its time synchronisation meanwhile. */
+/** Sets a machine's wall clock, and suspends time synchronization during the fault. */
 final class MachineClock implements NodeClock {
   private static final long TOLERANCE_MILLIS = 100;
 
@@ -20,7 +20,7 @@ final class MachineClock implements NodeClock {
 
   private Optional<PeriodicShift> strobe = Optional.empty();
 
-  /** The offset of the jump that is in force, or 0. */
+  /** The active jump's offset, or 0. */
   private long jumpMillis;
 
   MachineClock(RemoteHost host) throws FaultNotInjected {
@@ -56,7 +56,10 @@ final class MachineClock implements NodeClock {
     };
   }
 
-  /** VM guest tools or unknown daemons may reset the clock at any time. */
+  /**
+   * Checks that the jump still holds. VM guest tools or unknown daemons may reset the clock at any
+   * time.
+   */
   private void requireOffsetKept() throws FaultNotInjected {
     long expected = jumpMillis;
     jumpMillis = 0;

@@ -12,7 +12,7 @@ import minos.host.ParallelTasks;
 import minos.host.remote.RemoteHost;
 import minos.local.Folders;
 
-/** Shows what machines lack, and marks them for tests. */
+/** Checks machines for missing prerequisites, and marks them as test machines. */
 public final class MachineDoctor {
   /** What a run does to a machine; the user sees this before agreeing. */
   public static final String CONSENT_TEXT =
@@ -33,13 +33,13 @@ public final class MachineDoctor {
   /**
    * The result of examining one machine.
    *
-   * @param obstacle why no server can run there, apart from a missing test marker
+   * @param whyUnusable why no server can run there, apart from a missing test marker
    * @param unavailableReasons for each kind of fault, why it is unavailable; empty if it is
    *     available
    */
   public record Report(
       String host,
-      Optional<String> obstacle,
+      Optional<String> whyUnusable,
       boolean isMarked,
       Map<String, Optional<String>> unavailableReasons) {}
 

@@ -34,7 +34,10 @@ public record MachineInstallation(
     String name, String version, Packer packer, Optional<Packer> privatePacker, String script) {
   private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(15);
 
-  /** Lists the files for the host's watchdog to remove; kept in the installation folder. */
+  /**
+   * A file in the installation folder. It lists the private files, which the host's watchdog
+   * removes.
+   */
   private static final String PRIVATE_LIST = ".private-files";
 
   private static final String FIND_PRIVATE =
@@ -99,9 +102,9 @@ public record MachineInstallation(
   }
 
   /**
-   * Copies and installs, unless a machine has the same installation from an earlier run.
+   * Installs on each machine that lacks an identical installation.
    *
-   * @param archive a local file that does not exist yet
+   * @param archive the path for a temporary local archive
    */
   void ensureInstalled(List<Target> targets, Path archive, StartProgress progress)
       throws FaultNotInjected {
@@ -164,11 +167,11 @@ public record MachineInstallation(
                 FIND_PRIVATE,
                 PRIVATE_LIST));
     if (!script.isEmpty()) {
-      // This script may replace what the script of another store or version has installed.
+      // Invalidate all other installations, since this script may overwrite what they installed.
       host.runOrFail("rm -f " + storesFolder(host) + "/*/.minos-*");
     }
-    // Close the lease's lock (fd 9), or a daemon started by the script would hold it. Private files
-    // that the script has changed must stay, since a later run could not send them again.
+    // Close the lease's lock (fd 9), so that daemons started by the script do not inherit it. Keep
+    // any private file that the script changed, since a later run could not restore it.
     CommandResult result =
         host.run(
             INSTALL_TIMEOUT,

@@ -10,19 +10,19 @@ import minos.host.remote.RemoteHost;
 import minos.host.remote.RemoteNode;
 import minos.time.Polling;
 
-/** A node on a machine, which may lose its power. */
+/** A node on an SSH machine, with support for power loss. */
 public final class MachineNode extends RemoteNode {
   /** The pause between logins, since many logins in a short time trigger brute-force protection. */
   private static final Duration LOGIN_PAUSE = Duration.ofSeconds(2);
 
   private final Machine machine;
-  private final UnsyncedFiles canaryFiles;
+  private final CanaryFiles canaryFiles;
   private volatile Optional<PowerCycle> powerCycle = Optional.empty();
 
   MachineNode(String name, Machine machine, Path localFolder) throws IOException {
     super(new RemoteHost(name, Machines.RUN_FOLDER, machine), localFolder);
     this.machine = machine;
-    this.canaryFiles = new UnsyncedFiles(super.host());
+    this.canaryFiles = new CanaryFiles(super.host());
   }
 
   void setPowerSwitch(PowerSwitch commands) {
@@ -30,7 +30,10 @@ public final class MachineNode extends RemoteNode {
         Optional.of(new PowerCycle(name(), commands, this::isReachable, PowerCycle.Limits.DEFAULT));
   }
 
-  /** The machine must stop responding now, and later come back without its unsynced data. */
+  /**
+   * Cuts the power. The next {@link #start} verifies that the machine rebooted and lost unsynced
+   * data.
+   */
   @Override
   public synchronized void losePower() throws FaultNotInjected {
     PowerCycle cycle =

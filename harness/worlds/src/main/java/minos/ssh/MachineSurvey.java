@@ -30,8 +30,8 @@ record MachineSurvey(Map<String, String> facts) {
       List.of("flock", "setsid", "setpriv", "timeout", "tar", "gzip", "find", "base64", "chroot");
 
   /**
-   * Written for sh, since the machine may have no bash. The start time of process 1 distinguishes
-   * the boots of a container.
+   * Written for sh, since the machine may lack bash. The boot id includes PID 1's start time, so
+   * that container restarts count as boots.
    */
   private static final String SCRIPT =
       """
@@ -112,7 +112,7 @@ record MachineSurvey(Map<String, String> facts) {
         OptionalInt.of(Integer.parseInt(fields[3])));
   }
 
-  /** Why no server can run there, apart from the marker. */
+  /** Why no server can run on the machine; ignores the test marker. */
   Optional<String> unusableReason() {
     if (!has("bash")) {
       return Optional.of("it has no bash 5; install it");

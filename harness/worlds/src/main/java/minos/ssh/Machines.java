@@ -25,7 +25,7 @@ import minos.local.LocalProgram;
 import minos.text.MinosCommandName;
 import minos.time.Time;
 
-/** The servers of a cluster on machines, one on each. */
+/** A cluster's servers on SSH machines, one server per machine. */
 public final class Machines extends RemoteServers<MachineNode> {
   static final String RUN_FOLDER = Machine.HOME + "/run";
 
@@ -68,7 +68,8 @@ public final class Machines extends RemoteServers<MachineNode> {
   }
 
   /**
-   * Logs in to all machines, and changes none unless all are usable and marked.
+   * Logs in to all machines. Checks that all are usable and marked as test machines before changing
+   * any.
    *
    * @param hosts see {@link minos.cluster.Deployment#hosts}
    */
@@ -121,9 +122,9 @@ public final class Machines extends RemoteServers<MachineNode> {
 
   private static void logInAndCheck(Machine machine, List<String> hosts) throws FaultNotInjected {
     MachineSurvey survey = machine.logIn();
-    Optional<String> obstacle = survey.unusableReason();
-    if (obstacle.isPresent()) {
-      throw new FaultNotInjected(obstacle.get());
+    Optional<String> problem = survey.unusableReason();
+    if (problem.isPresent()) {
+      throw new FaultNotInjected(problem.get());
     }
     if (!survey.isMarked()) {
       throw new FaultNotInjected(
@@ -133,7 +134,7 @@ public final class Machines extends RemoteServers<MachineNode> {
     RemoteHost.Addresses unused = machine.addresses();
   }
 
-  /** Faults distinguish the nodes and Minos by their addresses. */
+  /** Network faults match on addresses, so Minos and each node need distinct addresses. */
   private static void requireDistinctAddresses(List<Machine> machines) throws FaultNotInjected {
     Map<String, String> owners = new HashMap<>();
     for (Machine machine : machines) {

@@ -7,7 +7,7 @@ import minos.cluster.FaultNotInjected;
 import minos.local.CommandResult;
 import minos.time.Polling;
 
-/** Switches a machine off and on, even if it goes down later than it should. */
+/** Switches a machine off and on. Tolerates a machine that is slow to go down. */
 final class PowerCycle {
   private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(1);
 
@@ -43,7 +43,7 @@ final class PowerCycle {
   void switchOff() throws FaultNotInjected {
     CommandResult result = commands.off().run(COMMAND_TIMEOUT);
     off = Optional.of(result);
-    // The exit code means little: a reset through ssh breaks its own connection.
+    // Ignore the exit code: a reset issued over ssh kills that ssh connection.
     if (!awaitDown(limits.off)) {
       throw new FaultNotInjected(
           "%s still answers after the command 'off', which %s; it must cut the power at once. If the machine goes down after the run, switch it on"
@@ -51,7 +51,7 @@ final class PowerCycle {
     }
   }
 
-  /** Whether it has gone down since {@link #switchOff}, and needs {@link #switchOn}. */
+  /** Whether the machine has gone down since {@link #switchOff}, and needs {@link #switchOn}. */
   boolean isOff() {
     return awaitDown(Duration.ZERO);
   }
@@ -71,7 +71,7 @@ final class PowerCycle {
     return isDown;
   }
 
-  /** Repeats 'on', which fails or does nothing while a machine is still shutting down. */
+  /** Retries the 'on' command, since it has no effect while the machine is still shutting down. */
   void switchOn(BooleanSupplier tryLogIn) throws FaultNotInjected {
     Optional<CommandResult> onResult = Optional.empty();
     for (int attempt = 0; attempt < limits.attempts; attempt++) {

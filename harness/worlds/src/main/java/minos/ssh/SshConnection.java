@@ -14,10 +14,7 @@ import minos.local.Folders;
 import minos.local.LocalProgram;
 import minos.local.ShellText;
 
-/**
- * One SSH master connection, which all commands share. It ends when Minos exits, since it reads
- * from a pipe.
- */
+/** An SSH master connection, shared by all commands. It exits with Minos, when its stdin closes. */
 final class SshConnection implements AutoCloseable {
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
   private static final String LOGIN_MARKER = "minos: connected";
@@ -74,9 +71,9 @@ final class SshConnection implements AutoCloseable {
   }
 
   /**
-   * A command line that means the same in sh, csh and fish, since sshd passes it to the login
-   * shell. They differ on newlines, backslashes and exclamation marks in quotes, and csh limits the
-   * length of a word.
+   * Quotes a command for any login shell (sh, csh or fish), using base64 if needed. These shells
+   * treat quoted newlines, backslashes and exclamation marks differently, and csh limits word
+   * length.
    */
   static String quotePortably(List<String> argv) {
     String line = ShellText.quoteAll(argv);

@@ -124,7 +124,8 @@ class ContainerNodeTest {
   @Test
   void has_its_files_changed_only_while_it_is_down() throws FaultNotInjected {
     assumeTrue(
-        VolumeAccessCheck.obstacle().isEmpty(), () -> VolumeAccessCheck.obstacle().orElseThrow());
+        VolumeAccessCheck.whyUnsupported().isEmpty(),
+        () -> VolumeAccessCheck.whyUnsupported().orElseThrow());
     assertThrows(FaultNotInjected.class, () -> node.files());
     node.kill();
 

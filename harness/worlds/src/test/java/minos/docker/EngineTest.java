@@ -86,9 +86,9 @@ class EngineTest {
   }
 
   private static String lastErrorLine(URI endpoint) {
-    Engine.NoAnswer failure =
+    Engine.Unreachable failure =
         assertThrows(
-            Engine.NoAnswer.class,
+            Engine.Unreachable.class,
             () -> Engine.connect(List.of(TransportConfig.builder().dockerHost(endpoint).build())));
     return String.valueOf(failure.getMessage());
   }

@@ -96,7 +96,7 @@ class LeftoverRemoverTest {
     List<String> words = kept.howToReach();
     String removal = words.getLast().replaceFirst("^remove  ", "");
     assertEquals(3, left);
-    assertTrue(LeftoverRemover.keptClusterRemovals(engine).contains(removal), removal);
+    assertTrue(LeftoverRemover.keptRemovalCommands(engine).contains(removal), removal);
     assertFalse(
         LeftoverRemover.find(engine).stream()
             .anyMatch(leftover -> leftover.run().equals("keep-test")));

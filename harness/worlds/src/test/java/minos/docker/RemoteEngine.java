@@ -84,7 +84,7 @@ record RemoteEngine(Path folder, Process daemon, Engine engine) implements AutoC
         started.engine().client().loadImageCmd(image).exec();
       }
       return started;
-    } catch (Engine.NoAnswer e) {
+    } catch (Engine.Unreachable e) {
       end(daemon, folder);
       throw new ClusterFailed(String.valueOf(e.getMessage()), e);
     } catch (IOException | RuntimeException e) {

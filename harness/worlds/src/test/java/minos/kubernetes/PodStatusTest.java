@@ -44,8 +44,8 @@ class PodStatusTest {
                 """
                     .formatted(owner, isController, volume, isReadOnly)));
 
-    assertEquals(obstacle.isEmpty(), pod.deletionObstacle().isEmpty());
-    assertTrue(pod.deletionObstacle().orElse("").contains(obstacle));
+    assertEquals(obstacle.isEmpty(), pod.whyNotDeletable().isEmpty());
+    assertTrue(pod.whyNotDeletable().orElse("").contains(obstacle));
   }
 
   @Test

@@ -85,7 +85,7 @@ class PowerCycleTest {
   @Test
   void counts_as_lost_only_if_an_unsynced_write_is() throws Exception {
     RemoteHost host = new StandInHost(folder, "").connect();
-    UnsyncedFiles files = new UnsyncedFiles(host);
+    CanaryFiles files = new CanaryFiles(host);
     Path first = Files.createDirectories(folder.resolve("run/unsynced")).resolve("1");
     Files.writeString(first, "x\n");
 

@@ -26,10 +26,7 @@ final class ClientSockets {
 
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /**
-   * The first Java version in which a virtual thread that waits for a monitor does not block its
-   * carrier thread.
-   */
+  /** The first JDK in which monitors do not pin virtual threads. */
   private static final int FIRST_JDK_WITHOUT_PINNING = 24;
 
   private ClientSockets() {}

@@ -16,9 +16,9 @@ import minos.wire.Frame;
 import minos.wire.FrameStream;
 
 /**
- * Reads the committed entries of a cluster from a given index on: each once, in order, without
- * gaps, while the connection lasts. Any server can send them, leader or not. After the end, a new
- * subscription at any server can continue where this one stopped. Not thread-safe.
+ * Streams a cluster's committed entries from a given index, in order and without gaps or
+ * duplicates. Any server can send them, leader or not. If the connection ends, a new subscription
+ * can resume at any server. Not thread-safe.
  */
 public final class Subscription implements AutoCloseable {
   /** The next entry is no longer in the server's log. */

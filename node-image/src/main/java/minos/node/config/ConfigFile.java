@@ -125,8 +125,8 @@ final class ConfigFile {
   }
 
   /**
-   * Replaces the name of a flag in an error message by file, line and key, if its value came from
-   * the file.
+   * If the bad value came from this file, replaces the flag in the error message with file, line
+   * and key.
    */
   IllegalArgumentException withFileLocation(IllegalArgumentException error) {
     String message = String.valueOf(error.getMessage());

@@ -46,7 +46,7 @@ public record ServerOptions(
    */
   public record Peers(Map<NodeId, HostPort> servers, boolean joins) {}
 
-  /** The membership in use until the log has a membership entry. */
+  /** The membership to use before the log's first membership entry. */
   public Membership initialMembership() {
     SortedMap<NodeId, Member> members = new TreeMap<>();
     peers.servers().forEach((id, address) -> members.put(id, Member.at(address.toString())));

@@ -6,7 +6,7 @@ import minos.bytes.MalformedBytesException;
 import minos.raft.InvariantViolationException;
 import minos.raft.Payload;
 
-/** A put command, as the log contains it. */
+/** A put command in the log. */
 record PutCommand(String key, String value) {
   Payload encode() {
     return new Payload(new Encoder().string(key).string(value).toBytes());

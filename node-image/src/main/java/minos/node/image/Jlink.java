@@ -11,7 +11,7 @@ import java.util.List;
 final class Jlink {
   private Jlink() {}
 
-  /** The arguments of jlink; none needs programs outside the JDK, such as objcopy. */
+  /** The jlink arguments; avoids options that need external tools such as objcopy. */
   static List<String> options(String output) {
     return List.of(
         "--add-modules",

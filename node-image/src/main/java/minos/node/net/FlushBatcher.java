@@ -5,8 +5,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the frames that are written during one iteration of the event loop, and sends them at
- * its end with one system call per connection; sends all other frames immediately.
+ * Batches the frames of one event loop iteration into one system call per connection. Frames from
+ * outside the loop are sent immediately.
  */
 public final class FlushBatcher {
   private final Set<Transport> unflushed = new LinkedHashSet<>();

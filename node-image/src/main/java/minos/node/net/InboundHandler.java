@@ -31,12 +31,12 @@ public interface InboundHandler {
   void onRequest(ServerAdminRequest request, Consumer<ServerAdminResponse> callback);
 
   /** The answer to a subscriber that waits for entries. */
-  sealed interface News {
+  sealed interface WatchUpdate {
     /** Committed entries, beginning with the requested one. */
-    record Entries(List<Entry> entries) implements News {}
+    record Entries(List<Entry> entries) implements WatchUpdate {}
 
     /** The requested entry was compacted; the log now starts at this index. */
-    record Compacted(long firstIndex) implements News {}
+    record Compacted(long firstIndex) implements WatchUpdate {}
   }
 
   /**
@@ -45,8 +45,8 @@ public interface InboundHandler {
    * @param watcher called once, as soon as there is at least one entry; must not block
    * @return false if the server is overloaded; the callback is then never called
    */
-  boolean watchEntries(long from, Consumer<News> watcher);
+  boolean watchEntries(long from, Consumer<WatchUpdate> watcher);
 
   /** Cancels {@link #watchEntries}. */
-  void cancelWatch(Consumer<News> watcher);
+  void cancelWatch(Consumer<WatchUpdate> watcher);
 }

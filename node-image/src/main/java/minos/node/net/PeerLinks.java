@@ -17,13 +17,13 @@ import minos.wire.Frame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links to the other members and, until the membership changes, to non-members that need a
- * reply. Each connection attempt looks up the peer's address: first in this server's configuration,
- * which operators update when an address changes; then in the membership; then in the peer's hello
- * frame.
+ * The outbound links to other members. A non-member that needs a reply also gets a link, until the
+ * next membership change.
  *
- * <p>One thread at a time may call {@link #send} and {@link #membershipChanged}; any thread may
- * call the other methods.
+ * <p>Each connection attempt looks up the peer's address in this order: the local configuration
+ * (which operators update), the membership, the peer's hello frame.
+ *
+ * <p>Only {@link #send} and {@link #membershipChanged} are not thread-safe.
  */
 public final class PeerLinks {
   private final Frame.Caller self;

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import minos.client.SubscriptionEnd;
-import minos.node.net.InboundHandler.News;
+import minos.node.net.InboundHandler.WatchUpdate;
 import minos.raft.Entry;
 import minos.wire.Frame;
 
@@ -36,7 +36,7 @@ final class SubscriptionSender {
    * The callback for new entries; always the same object, since it identifies this subscription to
    * the server.
    */
-  private final Consumer<News> onWatchResult = this::onWatchResult;
+  private final Consumer<WatchUpdate> onWatchResult = this::onWatchResult;
 
   private State state = State.NOT_SUBSCRIBED;
   private long nextIndex;
@@ -76,13 +76,13 @@ final class SubscriptionSender {
     }
   }
 
-  private synchronized void onWatchResult(News result) {
+  private synchronized void onWatchResult(WatchUpdate result) {
     if (state == State.ENDED) {
       return;
     }
     switch (result) {
-      case News.Compacted(long first) -> end(new SubscriptionEnd.Compacted(first));
-      case News.Entries(List<Entry> entries) -> {
+      case WatchUpdate.Compacted(long first) -> end(new SubscriptionEnd.Compacted(first));
+      case WatchUpdate.Entries(List<Entry> entries) -> {
         nextIndex = entries.getLast().index() + 1;
         writingSince = clock.getAsLong();
         state = State.WRITING;
@@ -105,9 +105,9 @@ final class SubscriptionSender {
   }
 
   /**
-   * Checks whether the subscriber still reads; called when it has sent a frame, for example a ping.
+   * Ends a stalled subscription; called for each incoming frame, such as a ping.
    *
-   * @return false if the subscriber does not even read the notice that its subscription has ended
+   * @return false if the end-of-subscription frame is stalled, too
    */
   synchronized boolean checkProgress() {
     if (state == State.NOT_SUBSCRIBED) {

@@ -79,7 +79,7 @@ final class TlsTransport implements Transport {
     }
   }
 
-  /** Does nothing, because the writer's thread waits for frames. */
+  /** Does nothing, because the writer thread drains the outbox. */
   @Override
   public void flush() {}
 

@@ -75,7 +75,6 @@ final class UnidentifiedConnections {
     evicted.forEach(UnidentifiedConnections::closeQuietly);
   }
 
-  /** Closes a connection. */
   static void closeQuietly(Socket connection) {
     try {
       connection.close();

@@ -78,7 +78,10 @@ final class ClientRequestHandler {
     };
   }
 
-  /** Predicts the reply to a command; needed only with flaws, whose rules never stop a server. */
+  /**
+   * Predicts the reply to a command. Only flawed rules need this; they are recognized by not
+   * stopping on violations.
+   */
   private Optional<Reply> predictReply(ClientRequest request) {
     return !rules.stopsOnViolation()
             && request instanceof ClientRequest.Propose(long ignored, Command command)

@@ -3,7 +3,7 @@ package minos.node.replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import minos.node.net.InboundHandler.News;
+import minos.node.net.InboundHandler.WatchUpdate;
 import minos.raft.Entry;
 import minos.raft.RaftCore;
 
@@ -15,7 +15,7 @@ public final class CommitWatchers {
   /** The maximum size of the entries in one answer, unless a single entry is larger. */
   private static final int MAX_BYTES = 256 << 10;
 
-  private record Watcher(long fromIndex, Consumer<News> callback) {}
+  private record Watcher(long fromIndex, Consumer<WatchUpdate> callback) {}
 
   private final RaftCore core;
   private final List<Watcher> watchers = new ArrayList<>();
@@ -32,7 +32,7 @@ public final class CommitWatchers {
    * @param fromIndex the index of the first entry wanted
    * @param callback called once, unless removed first; must not block
    */
-  public void add(long fromIndex, Consumer<News> callback) {
+  public void add(long fromIndex, Consumer<WatchUpdate> callback) {
     if (isDue(fromIndex)) {
       callback.accept(resultFrom(fromIndex));
     } else {
@@ -40,7 +40,7 @@ public final class CommitWatchers {
     }
   }
 
-  public void remove(Consumer<News> callback) {
+  public void remove(Consumer<WatchUpdate> callback) {
     watchers.removeIf(watcher -> watcher.callback().equals(callback));
   }
 
@@ -68,13 +68,13 @@ public final class CommitWatchers {
     }
   }
 
-  private News resultFrom(long fromIndex) {
+  private WatchUpdate resultFrom(long fromIndex) {
     long first = core.firstIndex();
     if (fromIndex < first) {
-      return new News.Compacted(first);
+      return new WatchUpdate.Compacted(first);
     }
     List<Entry> entries = core.entries(fromIndex, MAX_BYTES);
     int appliedCount = (int) Math.min(entries.size(), lastApplied - fromIndex + 1);
-    return new News.Entries(entries.subList(0, appliedCount));
+    return new WatchUpdate.Entries(entries.subList(0, appliedCount));
   }
 }

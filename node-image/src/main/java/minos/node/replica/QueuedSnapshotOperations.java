@@ -45,7 +45,7 @@ public final class QueuedSnapshotOperations {
   /**
    * Creates the queue for a snapshot store.
    *
-   * @param diskExecutor runs the steps in order; only a few wait at a time
+   * @param diskExecutor runs the steps in order; its queue stays short
    * @param send sends a message, best effort; called from a step
    * @param replicaExecutor runs a task on the replica's thread soon, and never drops it; called
    *     from a step

@@ -21,10 +21,10 @@ import minos.raft.RaftCore;
 import minos.raft.SnapshotMetadata;
 
 /**
- * Connects the Raft core of a server with its state machine: carries out the core's effects, and
- * keeps messages, entries and client requests ({@link ClientRequestHandler}) that have to wait. It
- * uses no threads, clocks, sockets or files: one thread at a time calls it, and it passes effects
- * to its {@link ReplicaEnvironment} in the order in which they must happen.
+ * Connects a server's Raft core with its state machine. Executes the core's effects, and holds
+ * pending messages, entries and client requests ({@link ClientRequestHandler}). It uses no threads,
+ * clocks, sockets or files, but passes effects to its {@link ReplicaEnvironment} in order. Not
+ * thread-safe.
  */
 public final class Replica {
   /** The maximum number of pending requests; further ones are rejected at once. */

@@ -8,9 +8,7 @@ import minos.raft.Entry;
 import minos.raft.EntryId;
 import minos.raft.Event;
 
-/**
- * Is notified of the events inside a {@link Replica}, for event logs and metrics. Must not block.
- */
+/** Listens to the events inside a {@link Replica}, for event logs and metrics. Must not block. */
 public interface ReplicaListener {
 
   /** Called before an event is passed to the core. */

@@ -5,15 +5,15 @@ import java.util.SortedMap;
 import minos.disk.Disk;
 
 /**
- * Moves the damaged part of a log to other files, so that the server can continue with the rest.
- * The lost entries may have been acknowledged, so it first records in the ballot file the term in
- * which the damage was found; see {@link minos.raft.StorageRules#mayVoteWith}. It also increases
- * the term, so that a leader that relies on the lost entries notices.
+ * Moves the damaged part of a log aside, so that the server can continue with the rest. The lost
+ * entries may have been acknowledged, so this class first writes a damage marker with the term to
+ * the {@link TermAndVoteFile}; see {@link minos.raft.StorageRules#mayVoteWith}. It also increments
+ * the term, so a leader cannot keep relying on those entries.
  *
- * <p>If power fails midway, the next start finds the damage again or treats it as a torn write; the
- * record survives in both cases.
+ * <p>If power fails midway, the next start finds the damage again or treats it as a torn write. The
+ * marker survives either way.
  */
-record DamagedLogQuarantine(Disk disk, TermAndVoteFile ballots) {
+record DamagedLogQuarantine(Disk disk, TermAndVoteFile voteFile) {
   private static final int PIECE_BYTES = 1 << 20;
 
   /**
@@ -24,9 +24,9 @@ record DamagedLogQuarantine(Disk disk, TermAndVoteFile ballots) {
   String quarantine(LogReader.Outcome scanResult, SortedMap<Long, String> segmentNames)
       throws IOException {
     long lastSegment = scanResult.headers().isEmpty() ? 0 : scanResult.headers().getLast().number();
-    long oldest = ballots.latestSlot().extent().oldest();
+    long oldest = voteFile.latestSlot().extent().oldest();
     String prefix =
-        ballots.recordDamage(
+        voteFile.recordDamage(
             new TermAndVoteFile.Extent(oldest, lastSegment, scanResult.replay().batchCount()));
     for (String name : segmentNames.tailMap(lastSegment + 1).reversed().values()) {
       disk.rename(name, prefix + name);

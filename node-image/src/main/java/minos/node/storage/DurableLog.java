@@ -18,10 +18,9 @@ import minos.raft.StorageRules;
 import minos.raft.TermAndVote;
 
 /**
- * Stores the log on disk, and with it term and vote ({@link TermAndVoteFile}). The log consists of
- * {@link LogSegments}, which are only appended to. Entries and truncations are records, in the
- * order in which the core wrote them; all records of one fsync are a batch, which ends with a
- * trailer.
+ * Stores the log, term and vote on disk, in append-only {@link LogSegments} and a {@link
+ * TermAndVoteFile}. Each entry or truncation is one record, in write order. The records of one
+ * fsync form a batch, which ends with a trailer.
  *
  * <p>{@link #stage} any number of writes, then {@link #commit} them as one batch. Only one thread
  * may use a log, except for {@link #preallocate}.
@@ -57,11 +56,11 @@ public final class DurableLog implements AutoCloseable {
   public record Settings(
       NodeId owner, long epoch, int segmentBytes, boolean hasPeers, StorageRules rules) {}
 
-  private DurableLog(LogSegments segments, Settings settings, LogRecovery.Found recovery)
+  private DurableLog(LogSegments segments, Settings settings, LogRecovery.RecoveredLog recovery)
       throws IOException {
     this.segments = segments;
     this.rules = settings.rules();
-    this.voteFile = recovery.ballots();
+    this.voteFile = recovery.voteFile();
     LogRebuilder replay = recovery.replay();
     this.base = replay.base();
     this.recovered = Optional.of(recoveredState(List.copyOf(replay.entries())));
@@ -103,7 +102,7 @@ public final class DurableLog implements AutoCloseable {
 
   private RecoveredState recoveredState(List<Entry> entries) {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
-    return new RecoveredState(slot.ballot(), Optional.empty(), entries, slot.damagedIn());
+    return new RecoveredState(slot.ballot(), Optional.empty(), entries, slot.damagedInTerm());
   }
 
   /**
@@ -212,7 +211,7 @@ public final class DurableLog implements AutoCloseable {
 
   // The next segment
 
-  /** Whether {@link #preallocate} has something to do. */
+  /** Whether the next segment still has to be preallocated. */
   public boolean needsSpare() {
     return !segments.isSpareReady();
   }

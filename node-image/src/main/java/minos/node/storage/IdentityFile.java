@@ -29,9 +29,9 @@ public final class IdentityFile {
   private IdentityFile() {}
 
   /**
-   * Reads the incarnation, and creates the file if there is none; a new file is durable after the
-   * next {@link Disk#fsyncFolder}. A damaged file is replaced: with a new incarnation the server is
-   * ignored by all others, which is safe.
+   * Reads the incarnation, creating the file if needed; a new file is durable after the next {@link
+   * Disk#fsyncFolder}. A damaged file is replaced. That is safe, since peers ignore a server whose
+   * incarnation has changed.
    *
    * @param randomNumber a random number for a new file
    */

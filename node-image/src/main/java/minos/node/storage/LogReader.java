@@ -21,7 +21,7 @@ final class LogReader {
   /**
    * Creates a reader.
    *
-   * @param slot the ballot file's record of which segments and batches must exist
+   * @param slot says which segments and batches must exist
    */
   LogReader(Disk disk, TermAndVoteFile.Slot slot, StorageRules rules) {
     this.disk = disk;
@@ -76,7 +76,7 @@ final class LogReader {
         dirtyEnd = reader.scan();
         checkLength(name, header, file.size());
       } catch (LogCorruptedException e) {
-        dirtyEnd = Math.max(file.size(), header.bytes());
+        dirtyEnd = Math.max(file.size(), header.fileBytes());
         throw e;
       } finally {
         goodEnd = reader.goodEnd();
@@ -89,14 +89,14 @@ final class LogReader {
   }
 
   /**
-   * Checks that a segment has its full length: power failures do not shorten files, and a truncated
-   * file would pass for an unfinished write.
+   * Checks that a segment has its full length. Power failures never shorten a segment, so a short
+   * file is damage, not a torn write.
    */
   private void checkLength(String name, SegmentHeader header, long bytes)
       throws LogCorruptedException {
-    if (bytes < header.bytes()) {
+    if (bytes < header.fileBytes()) {
       throw new LogCorruptedException(
-          name, bytes, "the file has " + bytes + " bytes, but once had " + header.bytes());
+          name, bytes, "the file has " + bytes + " bytes, but once had " + header.fileBytes());
     }
   }
 

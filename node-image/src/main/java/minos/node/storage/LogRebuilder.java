@@ -28,7 +28,7 @@ final class LogRebuilder {
     base = first.base();
     entries.clear();
     batchCount = first.batches();
-    batchChecksum = first.chain();
+    batchChecksum = first.prevChecksum();
     enterSegment(first);
     discardOpenBatch();
   }
@@ -41,7 +41,7 @@ final class LogRebuilder {
   /** Why a segment cannot follow the last one; empty if it can. */
   Optional<String> whyNotContiguous(SegmentHeader next) {
     if (next.batches() == batchCount
-        && next.chain() == batchChecksum
+        && next.prevChecksum() == batchChecksum
         && next.base().equals(lastComplete())) {
       return Optional.empty();
     }

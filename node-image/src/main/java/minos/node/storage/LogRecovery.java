@@ -14,7 +14,7 @@ import minos.raft.NodeId;
  * other files.
  */
 record LogRecovery(
-    Disk disk, DurableLog.Settings settings, Consumer<String> notice, LogSegments segments) {
+    Disk disk, DurableLog.Settings settings, Consumer<String> logger, LogSegments segments) {
   /** Name of the log's only file before version 0.2. */
   private static final String LEGACY_FILE = "raft.log";
 
@@ -25,14 +25,14 @@ record LogRecovery(
    * @param file the last segment
    * @param end the offset of the next batch in that file
    */
-  record Found(
-      TermAndVoteFile ballots,
+  record RecoveredLog(
+      TermAndVoteFile voteFile,
       LogRebuilder replay,
       List<SegmentHeader> headers,
       Disk.File file,
       long end) {}
 
-  Found recover() throws IOException {
+  RecoveredLog recover() throws IOException {
     if (disk.names().contains(LEGACY_FILE)) {
       throw new IOException(
           LEGACY_FILE
@@ -41,44 +41,44 @@ record LogRecovery(
     }
     disk.delete(LogSegments.SPARE_FILE);
     disk.delete(LogSegments.TEMP_FILE);
-    TermAndVoteFile ballots = ballots();
+    TermAndVoteFile voteFile = voteFile();
     SortedMap<Long, String> segmentNames = segments.list();
     segments.setNextNumber(segmentNames.isEmpty() ? 1 : segmentNames.lastKey() + 1);
     if (segmentNames.isEmpty()) {
-      return startEmpty(ballots);
+      return startEmpty(voteFile);
     }
-    dropObsoleteSegments(segmentNames, ballots);
-    return readAndRepair(ballots, segmentNames);
+    dropObsoleteSegments(segmentNames, voteFile);
+    return readAndRepair(voteFile, segmentNames);
   }
 
-  private TermAndVoteFile ballots() throws IOException {
-    TermAndVoteFile ballots;
+  private TermAndVoteFile voteFile() throws IOException {
+    TermAndVoteFile voteFile;
     if (disk.names().contains(TermAndVoteFile.FILE)) {
-      ballots = TermAndVoteFile.open(disk, notice);
+      voteFile = TermAndVoteFile.open(disk, logger);
     } else if (segments.list().isEmpty()) {
-      ballots = TermAndVoteFile.create(disk, settings.owner(), settings.epoch());
+      voteFile = TermAndVoteFile.create(disk, settings.owner(), settings.epoch());
     } else {
       throw new LogCorruptedException(
           TermAndVoteFile.FILE, 0, "the file is missing, but there is a log");
     }
-    NodeId owner = ballots.latestSlot().owner();
+    NodeId owner = voteFile.latestSlot().owner();
     if (!owner.equals(settings.owner())) {
-      ballots.close();
+      voteFile.close();
       throw new IOException(
           TermAndVoteFile.FILE + ": belongs to server " + owner + ", not to " + settings.owner());
     }
-    return ballots;
+    return voteFile;
   }
 
-  private Found startEmpty(TermAndVoteFile ballots) throws IOException {
-    TermAndVoteFile.Slot slot = ballots.latestSlot();
+  private RecoveredLog startEmpty(TermAndVoteFile voteFile) throws IOException {
+    TermAndVoteFile.Slot slot = voteFile.latestSlot();
     if (slot.extent().newest() > 0) {
       throw new LogCorruptedException(
           LogSegments.fileName(slot.extent().newest()),
           0,
           "the file is missing, like all other segments");
     }
-    return createFirstSegment(ballots, firstHeader(slot));
+    return createFirstSegment(voteFile, firstHeader(slot));
   }
 
   private static SegmentHeader firstHeader(TermAndVoteFile.Slot slot) {
@@ -86,7 +86,7 @@ record LogRecovery(
         slot.epoch(), slot.owner(), 1, true, EntryId.NONE, 0, (int) slot.epoch(), 0);
   }
 
-  private Found createFirstSegment(TermAndVoteFile ballots, SegmentHeader header)
+  private RecoveredLog createFirstSegment(TermAndVoteFile voteFile, SegmentHeader header)
       throws IOException {
     Optional<String> spaceError = segments.preallocate(() -> {});
     if (spaceError.isPresent()) {
@@ -95,13 +95,13 @@ record LogRecovery(
     LogRebuilder replay = new LogRebuilder();
     replay.startAt(header);
     Disk.File file = segments.createSegment(header, 0);
-    return new Found(ballots, replay, List.of(header), file, SegmentHeader.BYTES);
+    return new RecoveredLog(voteFile, replay, List.of(header), file, SegmentHeader.BYTES);
   }
 
   /** Removes segments that are no longer in use, left over from a crash. */
-  private void dropObsoleteSegments(SortedMap<Long, String> segmentNames, TermAndVoteFile ballots)
+  private void dropObsoleteSegments(SortedMap<Long, String> segmentNames, TermAndVoteFile voteFile)
       throws IOException {
-    TermAndVoteFile.Slot slot = ballots.latestSlot();
+    TermAndVoteFile.Slot slot = voteFile.latestSlot();
     long oldest = slot.extent().oldest();
     for (var segment : segmentNames.tailMap(oldest + 1).entrySet()) {
       Optional<SegmentHeader> header =
@@ -110,7 +110,7 @@ record LogRecovery(
         oldest = segment.getKey();
         TermAndVoteFile.Extent extent =
             new TermAndVoteFile.Extent(oldest, oldest, header.get().batches());
-        ballots.write(slot.next(slot.ballot(), extent));
+        voteFile.write(slot.next(slot.ballot(), extent));
       }
     }
     while (!segmentNames.isEmpty() && segmentNames.firstKey() < oldest) {
@@ -125,22 +125,22 @@ record LogRecovery(
     }
   }
 
-  private Found readAndRepair(TermAndVoteFile ballots, SortedMap<Long, String> segmentNames)
+  private RecoveredLog readAndRepair(TermAndVoteFile voteFile, SortedMap<Long, String> segmentNames)
       throws IOException {
     LogReader.Outcome scan =
-        new LogReader(disk, ballots.latestSlot(), settings.rules()).read(segmentNames);
-    DamagedLogQuarantine quarantine = new DamagedLogQuarantine(disk, ballots);
+        new LogReader(disk, voteFile.latestSlot(), settings.rules()).read(segmentNames);
+    DamagedLogQuarantine quarantine = new DamagedLogQuarantine(disk, voteFile);
     if (scan.damage().isPresent()) {
       if (settings.rules().endsBeforeBadRecord(true)) {
         discardDamage(scan, segmentNames, quarantine);
       } else {
-        quarantineDamage(scan, segmentNames, ballots, quarantine);
+        quarantineDamage(scan, segmentNames, voteFile, quarantine);
       }
     } else if (scan.dirtyEnd() > scan.goodEnd()) {
       clearTornTail(scan, quarantine);
     }
     if (scan.headers().isEmpty()) {
-      return createFirstSegment(ballots, firstHeader(ballots.latestSlot()));
+      return createFirstSegment(voteFile, firstHeader(voteFile.latestSlot()));
     }
     long lastSegment = scan.headers().getLast().number();
     segments.setNextNumber(lastSegment + 1);
@@ -149,23 +149,23 @@ record LogRecovery(
     // recovered entries as durable.
     file.fsync();
     disk.fsyncFolder();
-    return new Found(ballots, scan.replay(), scan.headers(), file, scan.goodEnd());
+    return new RecoveredLog(voteFile, scan.replay(), scan.headers(), file, scan.goodEnd());
   }
 
   private void quarantineDamage(
       LogReader.Outcome scan,
       SortedMap<Long, String> segmentNames,
-      TermAndVoteFile ballots,
+      TermAndVoteFile voteFile,
       DamagedLogQuarantine quarantine)
       throws IOException {
     LogCorruptedException damage = scan.damage().orElseThrow();
     boolean isLogStartKnown =
-        !scan.headers().isEmpty() || ballots.latestSlot().extent().oldest() == 1;
+        !scan.headers().isEmpty() || voteFile.latestSlot().extent().oldest() == 1;
     if (!settings.hasPeers() || !isLogStartKnown) {
       throw damage;
     }
     String prefix = quarantine.quarantine(scan, segmentNames);
-    notice.accept(
+    logger.accept(
         damage.description()
             + "; renamed to "
             + prefix
@@ -190,7 +190,7 @@ record LogRecovery(
   private void clearTornTail(LogReader.Outcome scan, DamagedLogQuarantine quarantine)
       throws IOException {
     String name = LogSegments.fileName(scan.headers().getLast().number());
-    notice.accept(
+    logger.accept(
         "%s: removed an unfinished write from offset %s to %s, which was never acknowledged"
             .formatted(name, scan.goodEnd(), scan.dirtyEnd()));
     if (settings.rules().clearsTornWrites()) {

@@ -16,8 +16,8 @@ import minos.raft.NodeId;
  * @param startsOver whether all earlier segments are obsolete
  * @param base the entry before the segment's first entry
  * @param batches the number of batches before this segment
- * @param chain the checksum of the last record before this segment
- * @param bytes the size of the file, which never shrinks; 0 if unknown
+ * @param prevChecksum the checksum of the last record before this segment
+ * @param fileBytes the size of the file, which never shrinks; 0 if unknown
  */
 record SegmentHeader(
     long epoch,
@@ -26,8 +26,8 @@ record SegmentHeader(
     boolean startsOver,
     EntryId base,
     long batches,
-    int chain,
-    long bytes) {
+    int prevChecksum,
+    long fileBytes) {
   /** The size of the header: one sector, which a drive writes completely or not at all. */
   static final int BYTES = VolatileDisk.SECTOR_BYTES;
 
@@ -37,16 +37,17 @@ record SegmentHeader(
   private static final int VERSION = 2;
 
   SegmentHeader withFileBytes(long fileBytes) {
-    return new SegmentHeader(epoch, owner, number, startsOver, base, batches, chain, fileBytes);
+    return new SegmentHeader(
+        epoch, owner, number, startsOver, base, batches, prevChecksum, fileBytes);
   }
 
   byte[] encode() {
     ByteBuffer buffer = VersionedBlock.allocate(BYTES, MAGIC, VERSION);
     buffer.putLong(epoch).putLong(number);
     buffer.put((byte) (startsOver ? 1 : 0)).putLong(base.term()).putLong(base.index());
-    buffer.putLong(batches).putInt(chain);
+    buffer.putLong(batches).putInt(prevChecksum);
     VersionedBlock.putName(buffer, owner.name());
-    return VersionedBlock.seal(buffer.putLong(bytes));
+    return VersionedBlock.seal(buffer.putLong(fileBytes));
   }
 
   /**
@@ -68,10 +69,10 @@ record SegmentHeader(
     boolean startsOver = buffer.get() == 1;
     EntryId base = new EntryId(buffer.getLong(), buffer.getLong());
     long batches = buffer.getLong();
-    int chain = buffer.getInt();
+    int prevChecksum = buffer.getInt();
     NodeId owner = new NodeId(VersionedBlock.getName(buffer));
     return new SegmentHeader(
-        epoch, owner, number, startsOver, base, batches, chain, buffer.getLong());
+        epoch, owner, number, startsOver, base, batches, prevChecksum, buffer.getLong());
   }
 
   /** Computes the checksum that identifies the end of a batch at this position. */

@@ -13,12 +13,14 @@ import minos.raft.StorageRules;
  * Reads one segment up to its last complete batch, and decides whether the bytes after it are a
  * torn write or damage.
  *
- * <p>Each batch is written and fsynced before the next batch starts. So only the last batch can be
- * torn, and bad bytes before the end of a later batch are damage. If bad bytes are followed only by
- * the trailer of their own batch, either its fsync succeeded and the data changed later, or power
- * failed and sectors are missing. A missing sector reads as zeros, since every byte of a segment is
- * written once, over zeros; anything else is damage. Two kinds of damage look like a torn write:
- * damage at the very end of the last batch, and damage that leaves zeros.
+ * <p>Each batch is fsynced before the next starts, so only the last batch can be torn. Bad bytes
+ * followed by a later batch's trailer are therefore damage.
+ *
+ * <p>If only their own batch's trailer follows, the batch counts as torn if a sector is all zeros,
+ * and as damaged otherwise. Segments are written once, over zeros, so a sector lost to a power
+ * failure reads as zeros.
+ *
+ * <p>Damage is mistaken for a torn write if it leaves zeros or hits the very end of the last batch.
  */
 final class SegmentReader {
   private static final int WINDOW_BYTES = 4 << 20;

@@ -9,10 +9,10 @@ import minos.wire.MessageCodec;
 
 /**
  * Writes a snapshot file: a header with the metadata and its CRC32C, the state, and a trailer with
- * the length and the CRC32C of everything before. Without the trailer the file is no snapshot.
+ * the length and CRC32C of all preceding bytes. A file without the trailer is invalid.
  *
- * <p>All later versions keep the layout of the header (magic number, length, content, checksum), so
- * that a build can tell a snapshot of a newer version from a damaged one.
+ * <p>Future versions must keep the header layout (magic number, length, content, checksum), so that
+ * a build can tell a newer format from damage.
  */
 final class SnapshotWriter implements AutoCloseable {
   /** The magic number of a snapshot; its last character is the format version. */

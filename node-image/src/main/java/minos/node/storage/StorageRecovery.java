@@ -10,20 +10,20 @@ import minos.raft.RecoveredState;
 import minos.raft.SnapshotMetadata;
 
 /**
- * Reconciles the log and the newest snapshot at startup. Removes a log that a received snapshot
- * superseded but that a power failure left behind. Renames a damaged snapshot; acknowledged entries
- * may then be lost, unless the log still holds all of the snapshot's entries. See {@link
+ * Reconciles the log and the newest snapshot at startup. Removes a superseded log if power failed
+ * while a received snapshot was being installed. Quarantines a damaged snapshot, which may lose
+ * acknowledged entries unless the log still has them. See {@link
  * minos.raft.StorageRules#mayVoteWith}.
  *
  * @param log the log that was just opened
- * @param found the state recovered from the log
+ * @param logState the state recovered from the log
  */
 record StorageRecovery(
     Disk disk,
     DurableLog.Settings settings,
-    Consumer<String> notice,
+    Consumer<String> logger,
     DurableLog log,
-    RecoveredState found) {
+    RecoveredState logState) {
 
   ServerStorage recover() throws IOException {
     try {
@@ -45,11 +45,11 @@ record StorageRecovery(
               + ", but there is no snapshot of earlier entries",
           metadata);
     }
-    RecoveredState combined = found.with(metadata, found.log());
-    boolean isEmptyWithOtherBase = found.log().isEmpty() && !log.base().equals(lastIncluded);
+    RecoveredState combined = logState.with(metadata, logState.log());
+    boolean isEmptyWithOtherBase = logState.log().isEmpty() && !log.base().equals(lastIncluded);
     if (combined.isLogSuperseded() || isEmptyWithOtherBase) {
       log.reset(lastIncluded);
-      return new ServerStorage(log, snapshots, found.with(metadata, List.of()));
+      return new ServerStorage(log, snapshots, logState.with(metadata, List.of()));
     }
     return new ServerStorage(log, snapshots, combined);
   }
@@ -65,13 +65,13 @@ record StorageRecovery(
     if (!nothingIsLost && !settings.hasPeers()) {
       throw damage;
     }
-    String prefix = TermAndVoteFile.quarantinePrefix(found.ballot().term());
-    RecoveredState remaining = nothingIsLost ? found : log.recoverWithoutSnapshot(found);
+    String prefix = TermAndVoteFile.quarantinePrefix(logState.ballot().term());
+    RecoveredState remaining = nothingIsLost ? logState : log.recoverWithoutSnapshot(logState);
     if (disk.names().contains(SnapshotStore.FILE)) {
       disk.rename(SnapshotStore.FILE, prefix + SnapshotStore.FILE);
       disk.fsyncFolder();
     }
-    notice.accept(
+    logger.accept(
         damage.description()
             + "; renamed to "
             + prefix
@@ -85,6 +85,6 @@ record StorageRecovery(
 
   private boolean logContains(EntryId last) {
     int position = Math.toIntExact(last.index() - 1);
-    return position < found.log().size() && found.log().get(position).id().equals(last);
+    return position < logState.log().size() && logState.log().get(position).id().equals(last);
   }
 }

@@ -11,8 +11,8 @@ import minos.raft.TermAndVote;
 
 /**
  * Stores term and vote (the ballot) in a small file with two slots. An update writes and fsyncs one
- * slot, then writes the other, leaving it to the next fsync. So if one slot is torn or damaged, the
- * other is still valid.
+ * slot, then writes the other without an fsync. So if one slot is torn or damaged, the other is
+ * still valid.
  */
 public final class TermAndVoteFile implements AutoCloseable {
   public static final String FILE = "ballot";
@@ -33,13 +33,18 @@ public final class TermAndVoteFile implements AutoCloseable {
    * The content of one of the two slots.
    *
    * @param sequence counts the writes
-   * @param damagedIn term in which the log was last found damaged; 0 if never
+   * @param damagedInTerm term in which the log was last found damaged; 0 if never
    */
   record Slot(
-      long epoch, NodeId owner, long sequence, TermAndVote ballot, long damagedIn, Extent extent) {
+      long epoch,
+      NodeId owner,
+      long sequence,
+      TermAndVote ballot,
+      long damagedInTerm,
+      Extent extent) {
 
     Slot next(TermAndVote newBallot, Extent newExtent) {
-      return new Slot(epoch, owner, sequence + 1, newBallot, damagedIn, newExtent);
+      return new Slot(epoch, owner, sequence + 1, newBallot, damagedInTerm, newExtent);
     }
 
     Slot withDamage(TermAndVote newBallot, Extent remainingExtent) {
@@ -162,7 +167,7 @@ public final class TermAndVoteFile implements AutoCloseable {
   private static byte[] encode(Slot slot) {
     ByteBuffer buffer = VersionedBlock.allocate(SLOT_BYTES, MAGIC, VERSION);
     buffer.putLong(slot.epoch).putLong(slot.sequence);
-    buffer.putLong(slot.ballot.term()).putLong(slot.damagedIn);
+    buffer.putLong(slot.ballot.term()).putLong(slot.damagedInTerm);
     buffer.putLong(slot.extent.oldest).putLong(slot.extent.newest);
     buffer.putLong(slot.extent.batches);
     VersionedBlock.putName(buffer, slot.owner.name());
@@ -188,13 +193,13 @@ public final class TermAndVoteFile implements AutoCloseable {
     long epoch = buffer.getLong();
     long sequence = buffer.getLong();
     long term = buffer.getLong();
-    long damagedIn = buffer.getLong();
+    long damagedInTerm = buffer.getLong();
     Extent extent = new Extent(buffer.getLong(), buffer.getLong(), buffer.getLong());
     NodeId owner = new NodeId(VersionedBlock.getName(buffer));
     String votedFor = VersionedBlock.getName(buffer);
     TermAndVote ballot =
         new TermAndVote(
             term, votedFor.isEmpty() ? Optional.empty() : Optional.of(new NodeId(votedFor)));
-    return new Slot(epoch, owner, sequence, ballot, damagedIn, extent);
+    return new Slot(epoch, owner, sequence, ballot, damagedInTerm, extent);
   }
 }

@@ -58,7 +58,7 @@ class SubscriptionSenderTest {
   void says_where_the_log_begins_when_the_entry_is_gone_and_is_silent_then() {
     assertTrue(feed.subscribe(5));
 
-    server.tell(new InboundHandler.News.Compacted(90));
+    server.tell(new InboundHandler.WatchUpdate.Compacted(90));
     feed.onWritten(sent);
 
     assertEquals(List.of(new Frame.SubscriptionEnded(new SubscriptionEnd.Compacted(90))), sent);
@@ -146,19 +146,19 @@ class SubscriptionSenderTest {
   /** A server that records its requests. */
   private static final class Asked implements InboundHandler {
     private final List<Long> froms = new ArrayList<>();
-    private final List<Consumer<News>> waiting = new ArrayList<>();
+    private final List<Consumer<WatchUpdate>> waiting = new ArrayList<>();
     private boolean busy;
 
     void tell(List<Entry> entries) {
-      tell(new News.Entries(entries));
+      tell(new WatchUpdate.Entries(entries));
     }
 
-    void tell(News news) {
+    void tell(WatchUpdate news) {
       waiting.removeFirst().accept(news);
     }
 
     @Override
-    public boolean watchEntries(long from, Consumer<News> news) {
+    public boolean watchEntries(long from, Consumer<WatchUpdate> news) {
       froms.add(from);
       if (!busy) {
         waiting.add(news);
@@ -167,7 +167,7 @@ class SubscriptionSenderTest {
     }
 
     @Override
-    public void cancelWatch(Consumer<News> news) {
+    public void cancelWatch(Consumer<WatchUpdate> news) {
       waiting.remove(news);
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import minos.node.net.InboundHandler.News;
+import minos.node.net.InboundHandler.WatchUpdate;
 import minos.raft.Effect;
 import minos.raft.Entry;
 import minos.raft.EntryId;
@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A watcher of committed entries")
 @DisplayNameGeneration(ReplaceUnderscores.class)
 class CommitWatchersTest {
-  private final List<News> heard = new ArrayList<>();
-  private final Consumer<News> anna = heard::add;
+  private final List<WatchUpdate> heard = new ArrayList<>();
+  private final Consumer<WatchUpdate> anna = heard::add;
   private final RaftCore core = core();
   private final CommitWatchers watchers = new CommitWatchers(core);
 
@@ -57,7 +57,7 @@ class CommitWatchersTest {
     watchers.onApplied(2);
 
     watchers.add(3, anna);
-    List<News> before = List.copyOf(heard);
+    List<WatchUpdate> before = List.copyOf(heard);
     watchers.onApplied(3);
     watchers.onApplied(4);
 
@@ -94,13 +94,13 @@ class CommitWatchersTest {
     onFollower.add(3, anna);
 
     installs(follower, new EntryId(1, 5));
-    List<News> before = List.copyOf(heard);
+    List<WatchUpdate> before = List.copyOf(heard);
     onFollower.notifyWatchers();
     onFollower.add(5, anna);
     onFollower.add(6, anna);
 
     assertEquals(List.of(), before);
-    assertEquals(List.of(new News.Compacted(6), new News.Compacted(6)), heard);
+    assertEquals(List.of(new WatchUpdate.Compacted(6), new WatchUpdate.Compacted(6)), heard);
   }
 
   private static void installs(RaftCore follower, EntryId last) {
@@ -116,8 +116,8 @@ class CommitWatchersTest {
 
   private List<List<Long>> indexes() {
     List<List<Long>> all = new ArrayList<>();
-    for (News news : heard) {
-      if (news instanceof News.Entries(List<Entry> entries)) {
+    for (WatchUpdate news : heard) {
+      if (news instanceof WatchUpdate.Entries(List<Entry> entries)) {
         all.add(entries.stream().map(Entry::index).toList());
       }
     }

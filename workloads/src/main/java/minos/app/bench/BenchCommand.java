@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** {@code minos bench}: only has subcommands. */
+/** {@code minos bench}: the parent of the benchmark subcommands. */
 @Command(
     name = "bench",
     header = "Measure the speed of Minos on this machine.",
@@ -25,11 +25,14 @@ public final class BenchCommand implements Runnable {
     this.console = console;
   }
 
-  /** Not in the constructor, since {@code minos --help} creates this command without picocli. */
+  /**
+   * Adds the subcommands. The constructor cannot, since {@code minos --help} creates this command
+   * without picocli.
+   */
   @CommandLine.Spec
   void addBenchmarks(CommandSpec command) {
     spec = command;
-    InstalledExtensions extensions = InstalledExtensions.installed();
+    InstalledExtensions extensions = InstalledExtensions.fromClassPath();
     Stream.of(
             new CheckBenchCommand(console),
             new HarnessBenchCommand(console),

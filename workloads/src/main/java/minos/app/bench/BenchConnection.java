@@ -35,8 +35,7 @@ final class BenchConnection implements AutoCloseable {
   private final long session;
 
   /**
-   * The start time of the outstanding request in each slot; {@code sequences} has the sequence
-   * numbers.
+   * The start time of each outstanding request, by pipeline slot; parallel to {@code sequences}.
    */
   private long[] startNanos = {};
 
@@ -50,7 +49,7 @@ final class BenchConnection implements AutoCloseable {
    * Connects, opens a session, and registers with the selector.
    *
    * @param keys supplies the request keys
-   * @throws IOException also if this server is not the leader
+   * @throws IOException if connecting fails or the server is not the leader
    */
   BenchConnection(NodeId server, InetSocketAddress address, KeySequence keys, Selector selector)
       throws IOException {
@@ -193,7 +192,7 @@ final class BenchConnection implements AutoCloseable {
     out.putInt(bytes.length).put(bytes);
   }
 
-  /** Sends everything, and waits if the server does not read. */
+  /** Sends all buffered bytes; spins while the socket is full. */
   private void flush() throws IOException {
     out.flip();
     while (out.hasRemaining()) {

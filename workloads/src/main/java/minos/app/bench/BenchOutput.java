@@ -11,7 +11,7 @@ record BenchOutput(Console console) {
     console.say(String.format(Locale.ROOT, format, values));
   }
 
-  /** Prints the verdict on a history, and the milliseconds of its first and its best check. */
+  /** Prints a history's verdict, with its first and best check times. */
   void printRow(String history, Validity validity, double firstMillis, double bestMillis) {
     printLine("%-60s %-8s %9.1f %9.1f", history, validity, firstMillis, bestMillis);
   }

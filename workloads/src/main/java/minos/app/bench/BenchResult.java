@@ -25,7 +25,7 @@ record BenchResult(double opsPerSecond, double p50, double p99, double cpuMicros
         failed);
   }
 
-  /** Computes the median of several results, for each value separately. */
+  /** Combines several rounds by taking the median of each metric. */
   static BenchResult median(List<BenchResult> rounds) {
     return new BenchResult(
         median(rounds, BenchResult::opsPerSecond),

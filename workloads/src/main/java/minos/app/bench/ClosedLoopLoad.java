@@ -33,7 +33,7 @@ final class ClosedLoopLoad implements AutoCloseable {
   /**
    * Opens the connections to a server.
    *
-   * @throws IOException also if this server is not the leader
+   * @throws IOException if connecting fails or the server is not the leader
    */
   ClosedLoopLoad(NodeId server, InetSocketAddress address, BenchLoad load, KeySequence keys)
       throws IOException {
@@ -67,11 +67,10 @@ final class ClosedLoopLoad implements AutoCloseable {
   }
 
   /**
-   * Runs the load without warm-up, until the caller ends it.
+   * Runs the load, without warm-up, while the condition holds.
    *
-   * @param samples receives the next latencies
-   * @throws IOException also at the first failed request, since later values would not be
-   *     comparable
+   * @param samples supplies the collector for each batch of latencies
+   * @throws IOException on the first failed request, which would skew later measurements
    */
   void runWhile(BooleanSupplier condition, Supplier<LatencySamples> samples) throws IOException {
     startLoad();

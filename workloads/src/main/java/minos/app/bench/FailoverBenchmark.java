@@ -14,10 +14,9 @@ import minos.secure.Credentials;
 import minos.time.RealTime;
 
 /**
- * Measures how long writes are impossible after the leader was killed: from {@code kill -9} to the
- * next acknowledged write.
+ * Measures failover time, from {@code kill -9} of the leader to the next acknowledged write.
  *
- * <p>The killed server is started again, and must catch up before the next kill.
+ * <p>The killed server is restarted, and must catch up before the next kill.
  */
 record FailoverBenchmark(RaftServers servers) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -71,7 +71,7 @@ final class H2loadClient {
   private void await(Process process, Duration timeout) throws IOException {
     cpuNanos = 0;
     try {
-      // The CPU time is not available once the process has exited.
+      // Sample the CPU time while polling; it is unavailable after the exit.
       boolean hasExited =
           Polling.until(
               timeout,

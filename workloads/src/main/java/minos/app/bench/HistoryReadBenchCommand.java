@@ -92,7 +92,7 @@ final class HistoryReadBenchCommand implements Callable<Integer> {
     }
   }
 
-  /** Reads the files alternately, so that other load on the machine affects all of them equally. */
+  /** Interleaves the reads, so that background load affects all formats equally. */
   private void compareReads(List<Path> files) throws IOException {
     List<LatencySamples> times = files.stream().map(file -> new LatencySamples()).toList();
     for (int round = 0; round < ROUNDS; round++) {

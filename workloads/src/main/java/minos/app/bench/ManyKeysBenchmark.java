@@ -41,7 +41,7 @@ record ManyKeysBenchmark(RaftServers servers, BenchOutput out) {
     long deadline = systemNanos() + TIMEOUT.toNanos();
     try (SnapshotWatch watch = new SnapshotWatch(servers)) {
       loop.runWhile(
-          () -> !watch.hasSampledEach(MIN_SAMPLE_TIME) && systemNanos() < deadline,
+          () -> !watch.hasSampledBothFor(MIN_SAMPLE_TIME) && systemNanos() < deadline,
           () ->
               switch (watch.currentPhase()) {
                 case QUIET -> withoutSnapshot;

@@ -20,7 +20,7 @@ import minos.time.RealTime;
 /** Compares the time and memory of online and offline checking. */
 final class OnlineCheckBenchmark {
 
-  /** Operations on each object that grows, such as a set. */
+  /** Operations per object, for growing objects such as sets. */
   private static final int OPERATIONS_PER_OBJECT = 2_000;
 
   private static final int BATCH_SIZE = 4_096;
@@ -39,8 +39,8 @@ final class OnlineCheckBenchmark {
   }
 
   /**
-   * Checks histories of several lengths; the longest do not fit into memory, so they are checked
-   * only while they are generated.
+   * Checks histories of several lengths. The longest do not fit in memory, so they are only checked
+   * online.
    */
   void measure(int ops) {
     out.printLine(

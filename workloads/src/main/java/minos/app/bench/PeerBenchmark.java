@@ -30,7 +30,7 @@ import minos.model.Models;
 import minos.time.RealTime;
 
 /**
- * Checks the same files with Minos and with another checker, a program that the user provides.
+ * Compares Minos with an external checker (the peer) on the same files.
  *
  * @param peerCommand a shell command; empty to measure only Minos
  */

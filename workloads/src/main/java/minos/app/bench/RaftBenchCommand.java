@@ -34,13 +34,13 @@ import picocli.CommandLine.Option;
       "  minos bench raft --outstanding 64 --keys 1000000"
     })
 final class RaftBenchCommand implements Callable<Integer> {
-  /** The server's default: followers start an election after one to two times this value. */
+  /** The server's default. Followers time out after a random 1x to 2x this value. */
   private static final long ELECTION_TIMEOUT_MILLIS = 300;
 
   private static final int MAX_KEYS = 9_000_000;
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /** Warm-up time (for puts, and again for reads) = this * measurement time. */
+  /** The put and read warm-ups each last this many times as long as a measurement. */
   private static final int WARM_UP_FACTOR = 3;
 
   private static final Duration CORE_BENCH_TIME = Duration.ofSeconds(2);

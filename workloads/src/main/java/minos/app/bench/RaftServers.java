@@ -24,9 +24,7 @@ final class RaftServers extends BenchCluster {
   private static final String LOCALHOST = "127.0.0.1";
   static final String MAX_HEAP = "2g";
 
-  /**
-   * JVM options. With a million keys, the pauses of other collectors exceed the election timeout.
-   */
+  /** Uses G1: with a million keys, other collectors pause for longer than the election timeout. */
   private static final List<String> JAVA_OPTIONS =
       List.of("-XX:+UseG1GC", "-Xms256m", "-Xmx" + MAX_HEAP, "-Xss512k");
 

@@ -14,8 +14,8 @@ import minos.history.Columns;
 import minos.time.CpuTime;
 
 /**
- * Checks many histories of one register with few values, which are written again and again. Nearly
- * all of them are easy, and a few may be very hard, so the slowest one matters.
+ * Checks many single-register histories with few distinct values. Most are easy but a few may be
+ * very hard, so the worst case matters.
  */
 final class RepeatedValueBenchmark {
   private static final int VALUES = 5;
@@ -83,7 +83,7 @@ final class RepeatedValueBenchmark {
       try {
         return HardHistoryGenerator.of(shape.falsified());
       } catch (IllegalArgumentException e) {
-        // With 100 clients, every value always has a pending write.
+        // No read can be made invalid: with 100 clients, every value always has a pending write.
       }
     }
     return HardHistoryGenerator.of(shape);

@@ -25,8 +25,7 @@ import picocli.CommandLine.Option;
             + "and how many messages per second Minos relays and logs.",
     mixinStandardHelpOptions = true)
 final class RouterBenchCommand implements Callable<Integer> {
-  /** Messages in flight. */
-  private static final int MESSAGES = 2000;
+  private static final int MESSAGES_IN_FLIGHT = 2000;
 
   private static final int PROGRAMS = 5;
   private static final double NANOS_PER_SECOND = 1e9;
@@ -63,7 +62,7 @@ final class RouterBenchCommand implements Callable<Integer> {
       out.printLine(
           "router: %d programs answer %s after they were started",
           PROGRAMS, Durations.readable(clock.nanos()));
-      ring.start(MESSAGES);
+      ring.start(MESSAGES_IN_FLIGHT);
       clock.await(duration, () -> false);
       measure(ring, clock);
     }

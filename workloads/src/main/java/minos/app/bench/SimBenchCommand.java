@@ -47,8 +47,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code minos bench sim}: measures the speed of simulated runs, and checks that a seed determines
- * the run.
+ * {@code minos bench sim}: measures the speed of simulated runs, and checks that they are
+ * deterministic.
  */
 @Command(
     name = "sim",
@@ -191,7 +191,7 @@ final class SimBenchCommand implements Callable<Integer> {
   /** Runs a seed once to count protocol steps, and once to measure the time. */
   private RepeatResult runTwice(Test test, Workload workload, SystemUnderTest system) {
     try {
-      // The messages that nodes receive are a lower bound of their protocol steps.
+      // Count the messages that nodes receive, as a lower bound on protocol steps.
       List<String> nodes = test.nodeNames();
       BitSet sentToNodes = new BitSet();
       LongAdder steps = new LongAdder();

@@ -15,7 +15,7 @@ final class SnapshotWatch implements AutoCloseable {
     QUIET,
     SNAPSHOT,
 
-    /** The moment after a snapshot, when its last fsync may still be running. */
+    /** Just after a snapshot, whose last fsync may still be running; or the poll failed. */
     UNKNOWN
   }
 
@@ -39,7 +39,7 @@ final class SnapshotWatch implements AutoCloseable {
   }
 
   /** Whether both QUIET and SNAPSHOT have been observed for at least this long. */
-  boolean hasSampledEach(Duration time) {
+  boolean hasSampledBothFor(Duration time) {
     return Math.min(quietNanos.get(), snapshotNanos.get()) >= time.toNanos();
   }
 

@@ -134,7 +134,7 @@ public final class CourseCommand implements Callable<Integer> {
             failures.add(e);
           }
           if (result.scored().isEmpty() && result.planned().equals(plannedTests.getFirst())) {
-            runs.stop(); // the program would not start for the others either
+            runs.stop(); // the program would fail to start in every test
           }
         });
     if (!failures.isEmpty()) {

@@ -74,7 +74,7 @@ final class CourseReport {
   }
 
   private static String cell(ScoredRun run, CourseMetric metric) {
-    double value = run.scores().of(metric);
+    double value = run.scores().valueOf(metric);
     String formatted =
         metric == CourseMetric.MEDIAN_LATENCY
             ? Double.isInfinite(value) ? "none" : String.format(Locale.ROOT, "%.2f ms", 1e3 * value)

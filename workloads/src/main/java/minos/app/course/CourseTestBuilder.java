@@ -65,8 +65,8 @@ final class CourseTestBuilder {
   }
 
   /**
-   * Creates the requests; as in the course, no key is read before it is written, since some
-   * replicas redirect such reads.
+   * Creates the requests. As in the course, each key is written before it is read, since some
+   * replicas redirect reads of unknown keys.
    */
   private static OpScript requests(Load configuredLoad, int keys, Seed seed) {
     double secondsPerRequest = configuredLoad.lifetime() / configuredLoad.requests();
@@ -138,7 +138,10 @@ final class CourseTestBuilder {
     };
   }
 
-  /** End of a fault. The next partition replaces the current one, as in the course. */
+  /**
+   * A fault's end time. Kills never end. A partition ends at the next partition event, as in the
+   * course.
+   */
   private static OptionalLong endNanos(CourseTestConfiguration config, Kind kind, int index) {
     List<Event> events = config.faults().events();
     return kind.isKill()

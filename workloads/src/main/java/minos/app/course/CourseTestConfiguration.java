@@ -17,12 +17,11 @@ record CourseTestConfiguration(
     Tolerance tolerance,
     Map<CourseMetric, GradeLimits> gradeLimits) {
   /**
-   * The requests of the clients.
+   * The client load.
    *
-   * @param requests number of requests of all clients, sent evenly during the lifetime
+   * @param requests the total number of requests, spread evenly over {@code lifetime}
    * @param readFraction fraction of requests that are reads
-   * @param lifetime seconds in which clients send requests; the test also takes {@code startWait}
-   *     before and {@code endWait} after that
+   * @param lifetime the seconds of load, between {@code startWait} and {@code endWait}
    */
   record Load(
       int requests, double readFraction, double startWait, double lifetime, double endWait) {}
@@ -43,10 +42,14 @@ record CourseTestConfiguration(
    */
   record Tolerance(double maxGetFail, double maxPutFail, double maxUnsent) {}
 
-  /** A fault or its end, in seconds after the start of the requests. */
+  /**
+   * The start or end of a fault.
+   *
+   * @param time seconds since the load started
+   */
   record Event(Kind kind, double time) {}
 
-  /** The kinds of events; configuration files have their names in lower case. */
+  /** The event kinds; lowercase in configuration files. */
   enum Kind {
     KILL_LEADER,
     KILL_NON_LEADER,

@@ -20,7 +20,7 @@ import minos.app.course.CourseTestConfiguration.Load;
 import minos.app.course.CourseTestConfiguration.Tolerance;
 import minos.cli.BadArguments;
 
-/** Parses a configuration file of the course, and reports all mistakes together. */
+/** Parses a course configuration file, and reports all errors at once. */
 final class CourseTestConfigurationFile {
   private static final Set<String> KNOWN_FIELDS =
       Set.of(
@@ -36,7 +36,7 @@ final class CourseTestConfigurationFile {
           "max_packets",
           "events",
           "tests",
-          // The course's files have this field at the top level, where nothing reads it.
+          // Accepted but ignored: the course's files also have this field at the top level.
           "maximum_get_generation_fail_fraction");
   private static final double LIFETIME_MIN = 5;
   private static final double REPLICAS_MIN = 3;
@@ -46,7 +46,7 @@ final class CourseTestConfigurationFile {
 
   private final String name;
   private final JsonNode root;
-  private final List<String> mistakes = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
 
   private CourseTestConfigurationFile(String name, JsonNode root) {
     this.name = name;
@@ -56,8 +56,8 @@ final class CourseTestConfigurationFile {
   /**
    * Parses a configuration.
    *
-   * @param name name of the file or test, for messages
-   * @throws BadArguments with a line for each mistake
+   * @param name the file or test name, for messages
+   * @throws BadArguments with one line per error
    */
   static CourseTestConfiguration read(String name, String text) throws BadArguments {
     try {
@@ -75,7 +75,7 @@ final class CourseTestConfigurationFile {
   private CourseTestConfiguration read() throws BadArguments {
     for (Map.Entry<String, JsonNode> field : root.properties()) {
       if (!KNOWN_FIELDS.contains(field.getKey())) {
-        addMistake(
+        addError(
             field.getKey(),
             "unknown field; known fields: " + String.join(", ", new TreeSet<>(KNOWN_FIELDS)));
       }
@@ -101,7 +101,7 @@ final class CourseTestConfigurationFile {
                 number(tests, "maximum_put_fail_fraction", 0.5, 0, 1),
                 number(tests, "maximum_get_generation_fail_fraction", 0.1, 0, 1)),
             gradeLimits(tests.path("benchmarks")));
-    BadArguments.unless(mistakes.isEmpty(), String.join("\n", mistakes));
+    BadArguments.unless(errors.isEmpty(), String.join("\n", errors));
     return configuration;
   }
 
@@ -111,7 +111,7 @@ final class CourseTestConfigurationFile {
     List<Event> events = new ArrayList<>();
     JsonNode array = root.path("events");
     if (!array.isMissingNode() && !array.isArray()) {
-      addMistake("events", "must be a list of objects with type and time, not " + array);
+      addError("events", "must be a list of objects with type and time, not " + array);
     }
     for (int i = 0; i < array.size(); i++) {
       String field = "events[" + i + "]";
@@ -121,16 +121,15 @@ final class CourseTestConfigurationFile {
         events.add(
             new Event(Kind.valueOf(type.asText().toUpperCase(Locale.ROOT)), time.asDouble()));
       } else {
-        addMistake(
-            field + ".type", "%s is not one of %s".formatted(type, String.join(", ", types)));
+        addError(field + ".type", "%s is not one of %s".formatted(type, String.join(", ", types)));
       }
       if (!time.isNumber() || time.asDouble() < 0 || time.asDouble() > lifetime) {
-        addMistake(field + ".time", "%s is not a time from 0 to %s s".formatted(time, lifetime));
+        addError(field + ".time", "%s is not a time from 0 to %s s".formatted(time, lifetime));
       }
     }
     long kills = events.stream().filter(event -> event.kind().isKill()).count();
     if (2 * (replicas - kills) <= replicas) {
-      addMistake("events", "%d kills of %d replicas leave no majority".formatted(kills, replicas));
+      addError("events", "%d kills of %d replicas leave no majority".formatted(kills, replicas));
     }
     return events.stream().sorted(Comparator.comparingDouble(Event::time)).toList();
   }
@@ -150,7 +149,7 @@ final class CourseTestConfigurationFile {
             new GradeLimits(
                 limits.get(0).asDouble(), limits.get(1).asDouble(), limits.get(2).asDouble()));
       } else {
-        addMistake(
+        addError(
             "tests.benchmarks." + metric.jsonKey(),
             "must be three numbers (bonus, full, partial), not " + limits);
       }
@@ -160,7 +159,7 @@ final class CourseTestConfigurationFile {
 
   private double requiredNumber(String field, double min, double max) {
     if (!root.has(field)) {
-      addMistake(field, "is missing");
+      addError(field, "is missing");
       return max;
     }
     return number(root, field, max, min, max);
@@ -169,7 +168,7 @@ final class CourseTestConfigurationFile {
   private int requiredInt(String field, double min, double max) {
     double number = requiredNumber(field, min, max);
     if (number != Math.rint(number)) {
-      addMistake(field, number + " is not a whole number");
+      addError(field, number + " is not a whole number");
     }
     return (int) number;
   }
@@ -180,7 +179,7 @@ final class CourseTestConfigurationFile {
       return defaultValue;
     }
     if (!value.isNumber() || value.asDouble() < min || value.asDouble() > max) {
-      addMistake(
+      addError(
           field,
           "%s is not a number from %s to %s"
               .formatted(value, formatNumber(min), formatNumber(max)));
@@ -189,8 +188,8 @@ final class CourseTestConfigurationFile {
     return value.asDouble();
   }
 
-  private void addMistake(String field, String problem) {
-    mistakes.add(name + ": " + field + ": " + problem);
+  private void addError(String field, String problem) {
+    errors.add(name + ": " + field + ": " + problem);
   }
 
   private static String formatNumber(double number) {

@@ -45,7 +45,7 @@ record ScoredRun(
     Map<CourseMetric, Grade> grades = new EnumMap<>(CourseMetric.class);
     config
         .gradeLimits()
-        .forEach((metric, limits) -> grades.put(metric, limits.grade(scores.of(metric))));
+        .forEach((metric, limits) -> grades.put(metric, limits.grade(scores.valueOf(metric))));
     ScoredRun scored =
         new ScoredRun(config, seed, finished, scores, scores.shortfalls(config), grades);
     finished.folder().write(FILE, scored.json());
@@ -68,7 +68,7 @@ record ScoredRun(
             .toList();
     long loadEndNanos = CourseTestBuilder.endNanos(config.load());
     int requestCount = (int) invocations.stream().filter(op -> op.time() < loadEndNanos).count();
-    long cutoffNanos = nanosToFinalReads(invocations, requestCount);
+    long cutoffNanos = scoringCutoffNanos(invocations, requestCount);
     Scores.Accumulator accumulator = new Scores.Accumulator(finished.info().test().nodeNames());
     Path log = finished.folder().nodesFolder().resolve("messages.jsonl");
     try (BufferedReader lines = Files.newBufferedReader(log)) {
@@ -92,12 +92,13 @@ record ScoredRun(
   }
 
   /**
-   * The time from the first request to the final reads, minus up to half the pause before them. The
-   * margin allows for a late first request, which makes later ones seem early.
+   * The scoring cutoff: the time from the first request to just before the final reads. If the
+   * first request is sent late, the final reads appear earlier, so a margin (up to half the
+   * preceding pause) is subtracted.
    *
    * @param requestCount number of requests before the final reads
    */
-  static long nanosToFinalReads(List<Op> invocations, int requestCount) {
+  static long scoringCutoffNanos(List<Op> invocations, int requestCount) {
     if (invocations.size() <= requestCount) {
       return Long.MAX_VALUE;
     }
@@ -110,7 +111,7 @@ record ScoredRun(
     ObjectNode root = StoredJsonFormat.COURSE.newObject();
     root.put("test", config.name()).put("seed", seed).put("verdict", validity().name());
     for (CourseMetric metric : CourseMetric.values()) {
-      root.put(metric.jsonKey(), scores.of(metric));
+      root.put(metric.jsonKey(), scores.valueOf(metric));
     }
     ObjectNode tiersJson = root.putObject("tiers");
     grades.forEach((metric, grade) -> tiersJson.put(metric.jsonKey(), grade.number()));

@@ -32,11 +32,11 @@ record Scores(
     OptionalDouble medianLatency) {
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** Fewer messages per put and replica than this mean that nothing is replicated. */
+  /** Below this many messages per put per replica, the store is not replicating. */
   private static final double MESSAGES_PER_PUT_MIN = 0.5;
 
   /** The value that the course measures; the latency is infinite if no request was answered. */
-  double of(CourseMetric metric) {
+  double valueOf(CourseMetric metric) {
     return switch (metric) {
       case TOTAL_MSGS -> messages;
       case FAILURES -> failReplies + unanswered.values().stream().mapToLong(Long::longValue).sum();
@@ -45,7 +45,7 @@ record Scores(
     };
   }
 
-  /** Describes the requirements of the course that the test does not meet, one line each. */
+  /** The unmet course requirements, one line each. */
   List<String> shortfalls(CourseTestConfiguration config) {
     List<String> lines = new ArrayList<>();
     Load load = config.load();

@@ -6,8 +6,8 @@ import minos.raft.flaw.Flaws;
 import minos.text.MinosCommandName;
 
 /**
- * Finds the command that shows the effect of a flaw: {@code minos run} if that finds it quickly,
- * otherwise {@code minos hunt} or a test.
+ * Finds the command that reproduces a flaw. Prefers {@code minos run}, then {@code minos hunt} or a
+ * scenario test.
  */
 final class ReproductionCommandFinder {
   /** Flaws that {@code minos run} finds within four seeds of 60 s each. */
@@ -18,7 +18,6 @@ final class ReproductionCommandFinder {
 
   private ReproductionCommandFinder() {}
 
-  /** The command that shows a flaw. */
   static String command(String flaw) {
     if (FOUND_BY_RUN.contains(flaw)) {
       return MinosCommandName.get() + " run --in sim --flaw " + flaw + " --time 60s --runs 20";
@@ -32,7 +31,7 @@ final class ReproductionCommandFinder {
     return Flaws.byId(flaw).orElseThrow().card().shows().contains(FlawVisibility.SCENE);
   }
 
-  /** Returns a note on what to expect from the command that shows a flaw. */
+  /** A note on what to expect from {@link #command}. */
   static String remark(String flaw) {
     if (FOUND_BY_RUN.contains(flaw)) {
       return "fails for some of these seeds";

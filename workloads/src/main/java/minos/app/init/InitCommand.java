@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code minos init}: writes a store description, by watching a cluster or from the files of a
- * project.
+ * {@code minos init}: generates a store description from a running cluster or from a project's
+ * files.
  */
 @Command(
     name = "init",
@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
       "    --write 'curl -XPUT localhost:8001/kv/foo -d bar' --read 'curl localhost:8001/kv/foo'"
     })
 public final class InitCommand implements Callable<Integer> {
-  /** The name of a store description in the folder of its project. */
+  /** The default file name of a store description. */
   static final String FILE = "minos.yaml";
 
   private final Console console;

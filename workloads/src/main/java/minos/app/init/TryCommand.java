@@ -86,7 +86,7 @@ public final class TryCommand implements Callable<Integer> {
   private final class Printer implements StoreTrial.Listener {
     private String step = "";
 
-    /** Prints a step when it begins; called again while the step lasts. */
+    /** Prints each step once, although it may be reported repeatedly. */
     @Override
     public void at(String next, String detail) {
       if (!next.equals(step)) {

@@ -203,8 +203,8 @@ public final class MaelstromTestCommand implements Callable<Integer> {
   }
 
   /**
-   * Refuses an option copied from a web page that replaced its hyphens by dashes. It would be
-   * passed to the program, and the test would run without it.
+   * Rejects options that start with a Unicode dash, typically pasted from a web page. They would
+   * otherwise be silently passed to the program.
    */
   private void rejectUnicodeDashes() throws BadArguments {
     for (String argument : arguments) {
@@ -224,8 +224,8 @@ public final class MaelstromTestCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the value of {@code --latency}, also for 0: the default network of {@code minos run}
-   * reorders messages, but Maelstrom's does not.
+   * Returns the value of {@code --latency}. Passes 0 explicitly, because Minos's default network
+   * reorders messages and Maelstrom's does not.
    */
   private String latencyArgument() throws BadArguments {
     if (latency == 0) {
@@ -246,10 +246,7 @@ public final class MaelstromTestCommand implements Callable<Integer> {
     return ShellText.quoteAll(Stream.concat(Stream.of(executable), arguments.stream()).toList());
   }
 
-  /**
-   * Returns the number of clients; {@code --concurrency} sets it in total, or for each node if it
-   * ends with {@code n}.
-   */
+  /** Parses {@code --concurrency}: {@code 10} means 10 clients, and {@code 2n} means 2 per node. */
   private int clientCount(int nodes) throws BadArguments {
     BadArguments.unless(
         concurrency.matches("[1-9][0-9]{0,4}n?"),

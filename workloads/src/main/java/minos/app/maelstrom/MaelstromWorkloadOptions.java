@@ -63,7 +63,7 @@ final class MaelstromWorkloadOptions {
     putIfSet(settings, "max-txn-length", transactionLength);
     putIfSet(settings, "max-writes-per-key", writesPerKey);
     putIfSet(settings, "topology", topology);
-    for (Workload each : InstalledExtensions.installed().workloads()) {
+    for (Workload each : InstalledExtensions.fromClassPath().workloads()) {
       if (each.name().equals(workload)) {
         settings.keySet().stream()
             .filter(name -> !each.settings().containsKey(name))

@@ -167,21 +167,21 @@ public final class ShellCommand implements Callable<Integer> {
     try {
       cluster.close();
     } catch (ClusterFailed e) {
-      // Minos is exiting: nothing can report it.
+      // Minos is exiting, so there is nowhere to report this.
     }
   }
 
   private int runInteractively(ShellCluster cluster) throws IOException {
     try (Prompt prompt = Prompt.open(cluster);
         ShellSession session = new ShellSession(cluster, prompt::printLine, true)) {
-      prompt.printLine(awaitLeaderGreeting(cluster));
+      prompt.printLine(awaitLeaderForBanner(cluster));
       prompt.run(session);
     }
     return ExitCode.VALID;
   }
 
   private int runScript(ShellCluster cluster) throws IOException {
-    String ignored = awaitLeaderGreeting(cluster); // waits for a leader
+    String ignored = awaitLeaderForBanner(cluster); // waits for a leader
     try (ShellSession session = new ShellSession(cluster, console::say, false)) {
       ShellInterpreter interpreter = new ShellInterpreter(session, console::say);
       BufferedReader lines =
@@ -208,7 +208,7 @@ public final class ShellCommand implements Callable<Integer> {
     };
   }
 
-  private static String awaitLeaderGreeting(ShellCluster cluster) {
+  private static String awaitLeaderForBanner(ShellCluster cluster) {
     String servers =
         switch (cluster) {
           case EmbeddedCluster embedded -> embedded.addresses().size() + " servers in this process";

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Locks a folder of the cache against other threads and other processes. */
 final class CacheLock {
-  /** A file lock belongs to the whole process: a second thread would fail instead of waiting. */
+  /** File locks are per process, so a second thread would fail instead of waiting. */
   private static final ConcurrentMap<Path, ReentrantLock> THREAD_LOCKS = new ConcurrentHashMap<>();
 
   private CacheLock() {}
@@ -23,9 +23,9 @@ final class CacheLock {
   }
 
   /**
-   * Waits for the lock, and holds it during the work.
+   * Runs the work while holding the lock.
    *
-   * @param folder need not exist, and may be deleted by the work; the lock file is beside it
+   * @param folder may be missing or get deleted, since the lock file is outside it
    */
   static void withLock(Path folder, FolderWork work)
       throws IOException, PackagesUnavailableException {

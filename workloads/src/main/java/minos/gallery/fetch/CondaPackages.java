@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Fetches packages from conda-forge with micromamba, mamba or conda. Channels that the user has
- * configured are not used, since they may have other builds of a package.
+ * Fetches packages from conda-forge with micromamba, mamba or conda. Ignores the user's channels,
+ * which may have different builds.
  */
 final class CondaPackages {
   private static final List<RegistryClient> CLIENTS =
@@ -41,7 +41,7 @@ final class CondaPackages {
   static void fetch(List<String> packages, Path folder, RegistryClientRunner runner)
       throws PackagesUnavailableException, IOException {
     Path root = folder.resolve("root");
-    Files.createDirectories(root.resolve("lib")); // Dockerfiles copy it, too
+    Files.createDirectories(root.resolve("lib")); // the stores' Dockerfiles expect lib
     List<String> arguments =
         new ArrayList<>(
             List.of(

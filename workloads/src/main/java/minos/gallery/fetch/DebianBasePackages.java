@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The Debian packages that are not fetched, because they are needed only during installation, or
- * every machine has their programs. An unpacked store uses the machine's programs.
+ * The Debian packages to skip when fetching. They are either needed only at install time, or
+ * present on every machine.
  */
 final class DebianBasePackages {
   private static final Set<String> NAMES =

@@ -12,9 +12,8 @@ import minos.local.DebianMirror;
 import minos.local.Folders;
 
 /**
- * Fetches packages of any Debian release with apt, and unpacks them in a folder. Nothing is
- * installed: apt gets folders of its own, so that it needs no root and ignores the installed
- * packages.
+ * Downloads and unpacks packages from any Debian release, without installing them. Runs apt with
+ * private state folders, so it needs no root and ignores installed packages.
  *
  * @param aptFolder the folder for the release's package lists
  */
@@ -49,7 +48,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
     // All stores of a release share apt's lists.
     CacheLock.withLock(aptFolder, () -> download(packages, version, archives));
     Path root = folder.resolve("root");
-    // Dockerfiles copy both folders, and newer packages put nothing in lib.
+    // The stores' Dockerfiles copy both folders, but newer packages do not create lib.
     Files.createDirectories(root.resolve("lib"));
     Files.createDirectories(root.resolve("usr"));
     for (Path file : Folders.children(archives)) {
@@ -96,7 +95,9 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
     return "deb %s%s %s main\n".formatted(signedBy, mirror.get(), release);
   }
 
-  /** The origins of this machine's apt sources whose lists are downloaded. */
+  /**
+   * The origins of this machine's apt sources. Covers only sources with downloaded package lists.
+   */
   private List<String> origins() {
     try {
       return runner.run(
@@ -122,7 +123,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
             "APT::Sandbox::User=",
             "Acquire::Languages=none",
             "Acquire::Retries=3",
-            "APT::Update::Error-Mode=any", // else a missing network is only a warning
+            "APT::Update::Error-Mode=any", // fail on network errors instead of warning
             NO_LOCK)) {
       aptArguments.addAll(List.of("-o", option));
     }
@@ -131,8 +132,7 @@ record DebianPackages(Path aptFolder, String release, RegistryClientRunner runne
   }
 
   /**
-   * Checks that Debian still has the wanted version: releases get newer versions of some packages,
-   * which may lack the bug.
+   * Checks that Debian still ships the required version. A package update may have fixed the bug.
    */
   private void requireVersion(String name, String actual, String wanted)
       throws PackagesUnavailableException {

@@ -32,7 +32,7 @@ record FileChecksums(Map<String, String> files) {
     return new FileChecksums(sums);
   }
 
-  /** Reads the output of {@link #text()}, which {@code sha256sum --check} reads, too. */
+  /** Parses the {@code sha256sum} format that {@link #text()} writes. */
   static FileChecksums parse(String text) {
     return new FileChecksums(
         text.lines()

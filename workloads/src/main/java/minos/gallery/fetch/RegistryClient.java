@@ -1,9 +1,9 @@
 package minos.gallery.fetch;
 
 /**
- * A program, such as {@code npm}, that fetches packages from a registry or prepares them.
+ * A program, such as {@code npm}, that fetches or prepares packages.
  *
- * @param progressLabel its step, as shown in the startup progress
+ * @param progressLabel the progress text shown while it runs
  * @param installHint what to do if it is missing
  */
 record RegistryClient(String program, String progressLabel, String installHint) {

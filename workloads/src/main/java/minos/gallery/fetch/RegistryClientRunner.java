@@ -24,15 +24,15 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
   private static final Pattern COLORS = Pattern.compile("\\e\\[[0-9;]*m");
 
   /**
-   * Matches the prefix of a progress line: before a file name (apt-get, Maven), or before the total
-   * size or a package name (conda clients).
+   * Matches a progress line's prefix. The rest is a file name (apt-get, Maven), or a total size or
+   * package name (conda).
    */
   private static final Pattern PROGRESS_PREFIX =
       Pattern.compile(
           "Get:\\d+ \\S+ \\S+ (\\S+ )?|\\[INFO\\] Downloading from \\S+ (\\S+/)?"
               + "| *Total( download)?: |Linking ");
 
-  /** Lines of error messages that do not say what failed. */
+  /** Matches error lines that are too generic to report. */
   private static final Pattern VAGUE_ERROR =
       Pattern.compile(
           "(?i)npm err(or|!) (code|syscall|errno) .*|(error|critical) +libmamba could not solve"
@@ -103,7 +103,7 @@ record RegistryClientRunner(String searchPath, StartProgress progress) {
     }
   }
 
-  /** The first line that looks like an error, or else the last one. */
+  /** The first line that looks like an error; falls back to the last line. */
   private static String errorLine(List<String> lines) {
     List<String> nonBlankLines =
         lines.stream().map(String::strip).filter(line -> !line.isEmpty()).toList();

@@ -24,13 +24,16 @@ public record StoreCache(Path root, String searchPath) {
           "compiling its server",
           "install a JDK 17 or later (Debian: apt-get install default-jdk)");
 
-  /** Lists the checksums of the fetched files; written last, into the same folder. */
+  /**
+   * The checksums of a version's fetched files. Written last, so it also marks the fetch as
+   * complete.
+   */
   private static final String CHECKSUM_FILE = "sha256sums";
 
   private static final String LIB_FOLDER = "lib";
   private static final String JAVA_SUFFIX = ".java";
 
-  /** The folder, next to the stores' folders, with the sources that all Java servers share. */
+  /** The gallery folder with the sources that all Java servers share. */
   private static final String SHARED_SOURCES = "java";
 
   /** The cache of this user, located as the XDG specification defines. */
@@ -40,7 +43,7 @@ public record StoreCache(Path root, String searchPath) {
         environment.getOrDefault("PATH", ""));
   }
 
-  /** Why the packages cannot be fetched on this machine; empty if they can, or already were. */
+  /** Why the packages cannot be fetched on this machine; empty if they are fetchable or cached. */
   public Optional<String> unavailableReason(String store, StorePackages packages) {
     if (Files.exists(folder(store, packages).resolve(CHECKSUM_FILE))) {
       return Optional.empty();
@@ -77,9 +80,9 @@ public record StoreCache(Path root, String searchPath) {
   }
 
   /**
-   * Like the other overload, but supports stores whose sources run inside Minos.
+   * Like the other overload, but also supports adapters that compile against Minos.
    *
-   * @param minosClassPath the class path with the Minos classes that such sources use
+   * @param minosClassPath the Minos classes that the adapter needs
    */
   public Path ensureFetched(
       String store,
@@ -191,7 +194,7 @@ public record StoreCache(Path root, String searchPath) {
     }
   }
 
-  /** Compiles the gallery's own servers for stores that are Java libraries. */
+  /** Compiles the servers that the gallery provides to wrap Java libraries. */
   private static void compile(
       Path folder, Optional<String> minosClassPath, RegistryClientRunner runner)
       throws IOException, PackagesUnavailableException {
@@ -202,7 +205,7 @@ public record StoreCache(Path root, String searchPath) {
     }
     String release = minosClassPath.isPresent() ? "21" : "17";
     String classPath = "lib:lib/*" + minosClassPath.map(it -> ":" + it).orElse("");
-    // Some jars have sources, which javac would compile in place of their classes.
+    // Set -sourcepath, or javac would recompile sources that it finds in the jars.
     List<String> arguments =
         new ArrayList<>(
             List.of(

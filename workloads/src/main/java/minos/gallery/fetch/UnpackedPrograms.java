@@ -13,8 +13,8 @@ import minos.local.Folders;
 import minos.store.request.StoreCommandFactory;
 
 /**
- * Makes unpacked programs usable without installing them. Each gets a wrapper script that starts it
- * with the unpacked libraries, since this machine may lack them or have other versions.
+ * Makes unpacked programs runnable without installation. Each program gets a wrapper script that
+ * uses the unpacked libraries, since the system's may be missing or incompatible.
  */
 final class UnpackedPrograms {
   private static final String ROOT_PREFIX = "\"${0%/*}/../../root/";

@@ -1,6 +1,6 @@
 /**
- * Fetches packages from public registries with their own clients, and keeps them in a cache. Read
- * {@link minos.gallery.fetch.StoreCache} first.
+ * Fetches and caches packages, using each registry's standard client. Read {@link
+ * minos.gallery.fetch.StoreCache} first.
  */
 @NullMarked
 package minos.gallery.fetch;

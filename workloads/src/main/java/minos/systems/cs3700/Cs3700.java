@@ -11,9 +11,9 @@ import minos.process.ProgramSystemUnderTest;
 import minos.process.message.MessagingProgramCluster;
 import minos.time.Time;
 
-/** The system for programs of the course CS3700; see {@link Cs3700Protocol}. */
+/** Tests programs written for the CS3700 course; see {@link Cs3700Protocol}. */
 public final class Cs3700 implements ProgramSystemUnderTest {
-  /** The number in the name of the first node, whose id is {@code 0000}. */
+  /** Nodes are numbered from n0, whose id is {@code 0000}. */
   public static final int FIRST_NODE = 0;
 
   private static final String WORKLOAD = "read-write";
@@ -39,8 +39,8 @@ public final class Cs3700 implements ProgramSystemUnderTest {
   }
 
   /**
-   * The default faults, which restart no node: the course never restarts a replica, so most
-   * replicas keep all data in memory.
+   * The default faults never restart a node. The course does not either, so most programs keep all
+   * data in memory.
    */
   @Override
   public Optional<String> faults() {
@@ -59,10 +59,10 @@ public final class Cs3700 implements ProgramSystemUnderTest {
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    Map<Capability, String> lacks = new EnumMap<>(ProgramSystemUnderTest.super.lacks(world));
-    lacks.remove(Capability.KILL_FOR_GOOD);
-    lacks.put(Capability.REJECT, "datagrams have no connection to reset");
-    return lacks;
+    Map<Capability, String> unavailable = new EnumMap<>(ProgramSystemUnderTest.super.lacks(world));
+    unavailable.remove(Capability.KILL_FOR_GOOD);
+    unavailable.put(Capability.REJECT, "datagrams have no connection to reset");
+    return unavailable;
   }
 
   @Override

@@ -31,7 +31,6 @@ final class Cs3700Client implements Client {
   /** The id of the leader according to the last response. */
   private String lastLeader = Cs3700Protocol.NO_LEADER;
 
-  /** The current operation. */
   private record Asked(
       String messageId, Op op, String node, int redirects, Consumer<Completion> done) {
     boolean isRead() {

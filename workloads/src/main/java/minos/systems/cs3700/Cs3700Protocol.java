@@ -65,10 +65,10 @@ final class Cs3700Protocol implements MessageProtocol {
   }
 
   /**
-   * Returns the replica for a client's next request: the leader. While no replica reports a leader,
-   * the client falls back to the leader in its last response, as in the course. Otherwise a short
-   * election would look like a failed request, although the old leader is often re-elected. If the
-   * fallback has exited, too, the clients spread over the running replicas.
+   * Picks the replica for a client's next request. Tries the currently reported leader first. Then
+   * tries the leader from the client's last response, as the course does. That leader is often
+   * re-elected, so a short election need not fail the request. If neither is running, spreads the
+   * clients over the running replicas.
    *
    * @param lastLeader the leader id in the last response to this client
    * @param isRunning whether a replica is still running
@@ -165,8 +165,8 @@ final class Cs3700Protocol implements MessageProtocol {
   }
 
   /**
-   * Reports replicas that send a wrong {@code src}, which the course's simulator accepts. Some
-   * replicas copy it from the {@code dst} of a broadcast that they answer.
+   * Reports a wrong {@code src}, which the course's simulator tolerates. Some replicas answer a
+   * broadcast by copying its {@code dst} into {@code src}.
    */
   @Override
   public List<String> remarks() {
@@ -189,7 +189,7 @@ final class Cs3700Protocol implements MessageProtocol {
         .toList();
   }
 
-  /** Returns a copy of {@code leaders}, since other threads call this method, too. */
+  /** Returns a thread-safe snapshot of {@code leaders}. */
   private Map<String, String> reportedLeaders() {
     synchronized (leaders) {
       return new LinkedHashMap<>(leaders);

@@ -10,15 +10,14 @@ import minos.history.Op;
 import minos.systems.kv.KvRequest.Answer;
 
 /**
- * Translates an operation of a workload into requests to the reference store, and the replies into
- * the outcome of the operation.
+ * Translates a workload operation into reference store requests, and the replies into a completion.
  *
- * <p>The field {@code object} of the operation names the kind of object: {@code counter}, {@code
- * set}, {@code list}, {@code queue}, {@code lock}, or {@code cluster} for membership changes.
- * Without the field it is a register. Pure, and the same in every world.
+ * <p>The operation's {@code object} field selects the object kind: {@code register} (the default),
+ * {@code counter}, {@code set}, {@code list}, {@code queue}, {@code lock}, or {@code cluster} for
+ * membership changes. Pure, and the same in every world.
  */
 public record KvOperationTranslator(Op invocation, KvRequest request) {
-  /** Field of an operation: the kind of object. */
+  /** The operation field that names the object kind. */
   private static final String OBJECT_FIELD = "object";
 
   /** What to do after a reply. */

@@ -23,7 +23,7 @@ record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer>
     /** The operation had no effect and never will. */
     record Fail(String why) implements Answer {}
 
-    /** The operation needs another request, which follows. */
+    /** The operation continues with another request. */
     record FollowUp(KvRequest next) implements Answer {}
   }
 
@@ -41,7 +41,10 @@ record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer>
         new ClientCall.Change(change), true, withTypeCheck(replyType, interpreter));
   }
 
-  /** A copy marked as a setup step of the operation, such as creating a queue. */
+  /**
+   * A copy for a setup step, such as creating a queue. It cannot make the operation itself take
+   * effect.
+   */
   KvRequest asPreparation() {
     return new KvRequest(call, false, interpreter);
   }

@@ -47,7 +47,7 @@ final class MembershipOperationTranslator {
         });
   }
 
-  /** Creates one membership change for all servers that the value of the operation names. */
+  /** Creates one membership change for all servers listed in the operation's value. */
   private static KvRequest changeRequest(
       Op op, Function<String, MembershipChange> changeForServer) {
     MembershipChange combined =

@@ -23,12 +23,12 @@ import minos.systems.kv.KvRequest.Answer.FollowUp;
 import minos.systems.kv.KvRequest.Answer.Ok;
 
 /**
- * Translates an operation on an object, whose values are integers.
+ * Translates an operation on a stored object. All values are integers.
  *
- * @param name the name of the object
+ * @param name the object's name
  */
 record ObjectOperationTranslator(Op op, String name) {
-  /** Field of an operation: the owner of the lock (default: the process). */
+  /** The operation field that names the lock's owner (default: the process). */
   private static final String OWNER_FIELD = "owner";
 
   ObjectOperationTranslator(Op op) {
@@ -65,7 +65,7 @@ record ObjectOperationTranslator(Op op, String name) {
     };
   }
 
-  /** {@code contains} returns {@code true} or {@code false}, and {@code read} all elements. */
+  /** {@code contains} returns a boolean; {@code read} returns all elements. */
   KvRequest setRequest() {
     return switch (op.f()) {
       case "add" -> write(new StoredSet.Add(name, OpArguments.text(op)), Reply.Changed.class);

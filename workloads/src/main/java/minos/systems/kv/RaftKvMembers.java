@@ -19,13 +19,10 @@ import minos.history.Op;
 
 /** Changes the membership of the reference store, with a separate client for each request. */
 public final class RaftKvMembers implements Members {
-  /** The first process number for membership requests; above all process numbers of a test. */
+  /** Membership requests use process numbers from here up, to avoid the workload's numbers. */
   private static final int FIRST_ADMIN_PROCESS = 1_000_000;
 
-  /**
-   * The timeout of membership requests: several call timeouts, since each change waits for the
-   * previous change.
-   */
+  /** Several times the call timeout, since membership changes run one at a time. */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
   private static final Completion NO_ANSWER = new Completion(Op.Type.INFO, null, Map.of());

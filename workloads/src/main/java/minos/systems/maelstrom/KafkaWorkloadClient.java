@@ -16,8 +16,8 @@ import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client for Maelstrom's workload {@code kafka}: remembers the logs that it reads and its
- * position in each, and creates the requests for each operation.
+ * Client state for Maelstrom's {@code kafka} workload. Tracks the assigned logs and their offsets,
+ * and builds each operation's requests.
  */
 final class KafkaWorkloadClient {
   private static final String OFFSETS = "offsets";
@@ -28,7 +28,7 @@ final class KafkaWorkloadClient {
   /** The offset to read next, by log. */
   private final Map<String, Long> positions = new TreeMap<>();
 
-  /** The positions after the operation under way, if it succeeds. */
+  /** The positions to adopt if the current operation succeeds. */
   private final Map<String, Long> pendingPositions = new TreeMap<>();
 
   private final Map<String, List<Object>> messagesByLog = new TreeMap<>();
@@ -138,7 +138,7 @@ final class KafkaWorkloadClient {
     for (Map.Entry<String, JsonNode> log : messages.properties()) {
       for (JsonNode pair : log.getValue()) {
         messagesByLog
-            .computeIfAbsent(log.getKey(), none -> new ArrayList<>())
+            .computeIfAbsent(log.getKey(), key -> new ArrayList<>())
             .add(JSON.convertValue(pair, Object.class));
         long offset = pair.path(0).asLong();
         if (offset >= pendingPositions.getOrDefault(log.getKey(), 0L)) {

@@ -10,14 +10,14 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The consistency of a key-value service: it decides which state a request sees. */
+/** A key-value service's consistency model, which decides what state a request sees. */
 sealed interface KvConsistency {
-  /** The value of a key that a request sees; null if the key does not exist. */
+  /** The possibly stale value that a request sees; null if the key does not exist. */
   default @Nullable JsonNode visibleValue(String client, JsonNode key) {
     return latestValue(client, key);
   }
 
-  /** The value of a key that the next change replaces; null if the key does not exist. */
+  /** The value that the next write would replace; null if the key does not exist. */
   @Nullable JsonNode latestValue(String client, JsonNode key);
 
   void replace(String client, JsonNode key, JsonNode value);
@@ -38,8 +38,8 @@ sealed interface KvConsistency {
   }
 
   /**
-   * Allows stale reads, but each client's reads are monotonic. A change applies to the latest
-   * state, and advances its client to that state.
+   * Allows stale reads, but keeps each client's reads monotonic. A write applies to the latest
+   * state, and brings the writer up to date.
    */
   final class Sequential implements KvConsistency {
     /** Number of states to keep. */
@@ -79,7 +79,7 @@ sealed interface KvConsistency {
     public void replace(String client, JsonNode key, JsonNode value) {
       latestState++;
       NavigableMap<Long, JsonNode> keyVersions =
-          versions.computeIfAbsent(key, none -> new TreeMap<>());
+          versions.computeIfAbsent(key, newKey -> new TreeMap<>());
       keyVersions.put(latestState, value);
       Long oldest = keyVersions.floorKey(latestState - RETAINED_STATES);
       if (oldest != null) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * consistency.
  */
 record KvService(KvConsistency consistency) implements MaelstromServices.Service {
-  // The codes of errors in Maelstrom's doc/protocol.md.
+  // Error codes from Maelstrom's doc/protocol.md.
   static final int KEY_DOES_NOT_EXIST = 20;
   private static final int PRECONDITION_FAILED = 22;
 
@@ -24,8 +24,7 @@ record KvService(KvConsistency consistency) implements MaelstromServices.Service
     return switch (request.path("type").asText()) {
       case "read" -> Optional.of(read(client, key));
       case "write" -> {
-        JsonNode unused =
-            consistency.visibleValue(client, key); // chooses the state that the write changes
+        JsonNode unused = consistency.visibleValue(client, key); // picks the replica to write to
         consistency.replace(client, key, value(request, "value"));
         yield Optional.of(ok("write"));
       }

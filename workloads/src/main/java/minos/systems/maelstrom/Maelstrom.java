@@ -68,9 +68,9 @@ public final class Maelstrom implements ProgramSystemUnderTest {
 
   @Override
   public Map<Capability, String> lacks(World world) {
-    Map<Capability, String> lacks = new EnumMap<>(ProgramSystemUnderTest.super.lacks(world));
-    lacks.put(Capability.REJECT, "messages have no connection to reset");
-    return lacks;
+    Map<Capability, String> unavailable = new EnumMap<>(ProgramSystemUnderTest.super.lacks(world));
+    unavailable.put(Capability.REJECT, "messages have no connection to reset");
+    return unavailable;
   }
 
   @Override

@@ -27,10 +27,10 @@ final class MaelstromClient implements Client {
   private record OpenRequest(String node, String type) {}
 
   /**
-   * The operation under way.
+   * The current operation.
    *
-   * @param openRequests requests without an answer, by id
-   * @param answers answers so far, by node, if all nodes are asked
+   * @param openRequests unanswered requests, by id
+   * @param answers for {@code read-all}, the answers so far by node
    */
   private record PendingOperation(
       Op op,
@@ -74,9 +74,9 @@ final class MaelstromClient implements Client {
   }
 
   /**
-   * Describes how a reply to this client violates the protocol; empty for a valid reply or a
-   * non-reply. As in Maelstrom, late and duplicate replies are ignored, and so are replies from
-   * nodes to which the request was forwarded.
+   * Describes how a reply violates the protocol; empty if it is valid or not a reply. Like
+   * Maelstrom, tolerates late replies, duplicates, and replies from a node that received a
+   * forwarded request.
    *
    * @param from the sending node
    */

@@ -19,11 +19,10 @@ import minos.workload.maelstrom.BroadcastTopology;
 /**
  * Maelstrom's protocol: one JSON object per line, with {@code src}, {@code dest} and {@code body}.
  *
- * <p>A program first receives {@code init} with its id and all node ids, and in broadcast workloads
- * {@code topology} with its neighbours. Once it has answered, it is ready and receives other
- * messages. A client's request has a {@code msg_id}, and the answer repeats it as {@code
- * in_reply_to}. Nodes define their own peer messages, may forward messages with the original {@code
- * src}, and may call {@link MaelstromServices}.
+ * <p>A program first receives {@code init} with its id and all node ids. In broadcast workloads, it
+ * then receives {@code topology}. It is ready once it has answered. A reply repeats the request's
+ * {@code msg_id} as {@code in_reply_to}. Nodes define their own peer messages, may forward messages
+ * with the original {@code src}, and may call {@link MaelstromServices}.
  */
 final class MaelstromProtocol implements MessageProtocol {
   /** Sender of the first messages, before there are clients. */
@@ -34,7 +33,7 @@ final class MaelstromProtocol implements MessageProtocol {
 
   private final List<String> nodes;
   private final WorkloadRpcTranslator translator;
-  private final BroadcastTopology neighbors;
+  private final BroadcastTopology topology;
   private final MaelstromServices services;
   private final Map<String, MaelstromClient> clients = new HashMap<>();
 
@@ -45,7 +44,7 @@ final class MaelstromProtocol implements MessageProtocol {
 
   private final Set<String> remarks = new TreeSet<>();
 
-  /** The logs of the workload kafka that clients have used. */
+  /** The logs that clients have used in the kafka workload. */
   private final Set<String> kafkaLogs = new TreeSet<>();
 
   private long lastRequestId = TOPOLOGY_MESSAGE_ID;
@@ -53,17 +52,14 @@ final class MaelstromProtocol implements MessageProtocol {
   /**
    * Creates the protocol for one cluster.
    *
-   * @param neighbors the topology for broadcast workloads
+   * @param topology the topology for broadcast workloads
    * @param seed random seed of the services
    */
   MaelstromProtocol(
-      List<String> nodes,
-      WorkloadRpcTranslator translator,
-      BroadcastTopology neighbors,
-      long seed) {
+      List<String> nodes, WorkloadRpcTranslator translator, BroadcastTopology topology, long seed) {
     this.nodes = nodes;
     this.translator = translator;
-    this.neighbors = neighbors;
+    this.topology = topology;
     this.services = new MaelstromServices(seed);
   }
 
@@ -92,7 +88,7 @@ final class MaelstromProtocol implements MessageProtocol {
 
   private ObjectNode topologyMessage(String node) {
     ObjectNode body = body("topology", TOPOLOGY_MESSAGE_ID);
-    body.set("topology", JsonTrees.toTree(neighbors.neighbors(nodes)));
+    body.set("topology", JsonTrees.toTree(topology.neighbors(nodes)));
     return message(HANDSHAKE_SENDER, node, body);
   }
 
@@ -202,7 +198,7 @@ final class MaelstromProtocol implements MessageProtocol {
         : Optional.empty();
   }
 
-  /** Records a tolerated mistake of the programs, once. */
+  /** Records a tolerated protocol mistake, without duplicates. */
   void addRemark(String line) {
     remarks.add(line);
   }

@@ -11,15 +11,14 @@ import java.util.SplittableRandom;
 import minos.process.message.MessageNetwork;
 
 /**
- * The services that Maelstrom provides for nodes (doc/services.md), each under its name on the
- * network.
+ * Maelstrom's built-in services (doc/services.md), which nodes address by name.
  *
- * <p>Messages to and from services are delayed like those between nodes, but never lost.
+ * <p>Service messages have the same latency as peer messages, but are never lost.
  */
 final class MaelstromServices {
   private final Map<String, Service> services;
 
-  /** The services that have ignored a message; only the first message of each is reported. */
+  /** The services that have already reported an ignored message. Each reports only once. */
   private final Set<String> reportedServices = new HashSet<>();
 
   /** A service that answers requests of nodes. Called on the event loop of the run only. */
@@ -63,8 +62,8 @@ final class MaelstromServices {
   }
 
   /**
-   * Returns a service's reply. As in Maelstrom, messages of unknown type are ignored: a program
-   * that answers every unexpected message with an error would otherwise loop forever.
+   * Returns a service's reply. Like Maelstrom, ignores unknown message types. An error reply could
+   * start an endless exchange with a program that also answers with errors.
    */
   Optional<ObjectNode> reply(String name, ObjectNode message, MaelstromProtocol protocol) {
     String client = message.path("src").asText();

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import minos.json.JsonTrees;
 
-/** Maelstrom's service {@code lin-tso}: returns a greater number for each request. */
+/** Maelstrom's {@code lin-tso} service, which returns strictly increasing timestamps. */
 final class TimestampService implements MaelstromServices.Service {
   private long next;
 

@@ -14,10 +14,9 @@ import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the operations of a workload to Maelstrom's requests, and the answers to outcomes
- * (doc/workloads.md).
+ * Converts operations to Maelstrom requests, and replies to completions (doc/workloads.md).
  *
- * <p>An operation is a request of the same name, and its answer has the suffix {@code _ok}.
+ * <p>For example, {@code read} becomes a {@code read} request with a {@code read_ok} reply.
  *
  * @param workload name of the workload
  */
@@ -112,8 +111,9 @@ record WorkloadRpcTranslator(String workload) {
   }
 
   /**
-   * Whether a transaction read 0 from a register. Programs in typed languages return 0 instead of
-   * null for a missing register. Maelstrom accepts that, and no client writes 0.
+   * Whether a transaction read 0 from a register. Statically typed programs may return 0 instead of
+   * null for a missing register. Maelstrom accepts this, and it is unambiguous because no client
+   * writes 0.
    */
   boolean hasZeroRead(JsonNode body) {
     return workload.equals(TXN_RW_REGISTER)

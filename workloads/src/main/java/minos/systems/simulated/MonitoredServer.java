@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports the events of one server, across its restarts, to the {@link InvariantMonitor}. */
 final class MonitoredServer implements ObservedServer, ReplicaListener {
-  /** A timer that fires later than this means that the server was paused. */
+  /** A timer that fires at least this late indicates a server pause. */
   private static final long MIN_PAUSE_NANOS = 1_000_000;
 
   /** A read in progress: when it began, and the lowest index that it must see. */

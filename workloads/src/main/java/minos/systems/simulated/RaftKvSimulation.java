@@ -32,8 +32,8 @@ public final class RaftKvSimulation implements SimSystem<SimulatedKvServer> {
   private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(20).toNanos();
 
   /**
-   * The clock drift that leases tolerate: one clock may run almost twice as fast as another, which
-   * is more than any clock fault causes.
+   * The clock drift that leases tolerate. It allows a rate ratio of almost 2, more than any clock
+   * fault causes.
    */
   public static final double LEASE_DRIFT = 0.99;
 

@@ -95,8 +95,8 @@ final class SimulatedKvClient implements SimClient {
   }
 
   /**
-   * Ticks first, since the core only knows the time of its last tick. Performs the effects last,
-   * since a completion may start the next operation.
+   * Feeds events to the core, after a tick that updates its clock. Effects run last, since a
+   * completion may start the next operation.
    */
   private void step(ClientCore.Event... events) {
     List<ClientCore.Effect> effects = new ArrayList<>();

@@ -32,14 +32,13 @@ import minos.sim.SimProgram;
 import minos.sim.SimProgramEnvironment;
 
 /**
- * Runs a {@link Replica} of the reference store in the simulation.
+ * Runs a reference store {@link Replica} in the simulation.
  *
- * <p>It replaces the event loop, the disk thread and the sockets of a real server. It ticks exactly
- * when the core needs a tick. Each fsync covers everything that was written during the previous
- * fsync.
+ * <p>Replaces a real server's event loop, disk thread and sockets. Ticks only when the core needs
+ * it. Writes made during an fsync are batched into the next fsync (group commit).
  */
 public final class SimulatedKvServer implements SimProgram {
-  /** The time after which a server tries again to allocate a log segment on a full disk. */
+  /** The retry delay for allocating a log segment on a full disk. */
   private static final long DISK_RETRY_NANOS = 500_000_000;
 
   /** The maximum length of the state machine's alternating busy and idle periods. */
@@ -168,7 +167,7 @@ public final class SimulatedKvServer implements SimProgram {
     return rules.timeNanos(host.nanos(), host.wallNanos());
   }
 
-  /** Ticks if time has passed, since the core only knows the time of its last tick. */
+  /** Updates the core's clock with a tick, if time has passed. */
   private void tickIfNeeded() {
     long now = nanos();
     if (now > lastTickNanos) {

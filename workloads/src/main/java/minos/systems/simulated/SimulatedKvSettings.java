@@ -32,11 +32,8 @@ public record SimulatedKvSettings(
     Duration serverTimeout) {
   private static final int MIN_WINDOW_BYTES = 512;
 
-  /**
-   * A speed-up at which sessions expire after less than half a second, so that some retries come
-   * too late.
-   */
-  private static final int FAST_EXPIRY = 150;
+  /** At this speedup, sessions expire within half a second, so some retries arrive too late. */
+  private static final int FAST_EXPIRY_SPEEDUP = 150;
 
   private static final long LOW_LATENCY_NANOS = Duration.ofMillis(4).toNanos();
 
@@ -62,14 +59,14 @@ public record SimulatedKvSettings(
   /**
    * Draws random settings from a seed.
    *
-   * @param world the simulation's settings. With frequent reordering, appends must carry several
-   *     entries, or a lagging server never catches up
+   * @param simSettings if the network often reorders, single-entry appends are excluded, since a
+   *     lagging server would never catch up
    */
-  public static SimulatedKvSettings random(long seed, SimSettings world) {
+  public static SimulatedKvSettings random(long seed, SimSettings simSettings) {
     Seed tuningSeed = new Seed(seed).child("tuning");
     boolean rarelyReorders =
-        world.extraDelay() == ExtraDelayRule.NONE
-            && world.networkDelay().maxNanos() <= LOW_LATENCY_NANOS;
+        simSettings.extraDelay() == ExtraDelayRule.NONE
+            && simSettings.networkDelay().maxNanos() <= LOW_LATENCY_NANOS;
     return new SimulatedKvSettings(
         tuningSeed.child("leases").flip(),
         tuningSeed.child("segment").pick(List.of(4 << 10, 16 << 10, 64 << 10)),
@@ -78,7 +75,7 @@ public record SimulatedKvSettings(
             tuningSeed.child("compact").pick(List.of(2 << 10, 16 << 10, 16 << 10)),
             tuningSeed.child("keep").pick(List.of(0, 256, 4 << 10)),
             tuningSeed.child("chunk").pick(List.of(512, 1 << 10, 4 << 10))),
-        tuningSeed.child("pace").pick(List.of(1, 1, FAST_EXPIRY)),
+        tuningSeed.child("pace").pick(List.of(1, 1, FAST_EXPIRY_SPEEDUP)),
         tuningSeed.child("apply").below(4) == 0,
         tuningSeed
             .child("patience")

@@ -9,18 +9,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.text.ClosestMatch;
 
-/** The neighbors that a broadcast workload suggests to each node; the names are Maelstrom's. */
+/** The neighbor layout that a broadcast workload suggests to the nodes. Uses Maelstrom's names. */
 public enum BroadcastTopology {
   /** The nodes form a grid with about as many rows as columns. */
   GRID,
   LINE,
-  /** The nodes form the same tree as in {@link #TREE2}. */
+  /** An alias for {@link #TREE2}. */
   TREE,
   /** Each node has up to two children. */
   TREE2,
   TREE3,
   TREE4,
-  /** Every node is a neighbor of every other one. */
+  /** A full mesh. */
   TOTAL;
 
   /** The name of the setting. */
@@ -60,7 +60,7 @@ public enum BroadcastTopology {
     return neighbors;
   }
 
-  /** Positions of the neighbors; some may not exist. */
+  /** The neighbors' indexes; some may be out of range. */
   private IntStream neighborIndexes(int index, int nodeCount) {
     return switch (this) {
       case GRID -> grid(index, (int) Math.ceil(Math.sqrt(nodeCount)));

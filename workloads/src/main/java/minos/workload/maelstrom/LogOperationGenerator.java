@@ -7,12 +7,12 @@ import minos.run.Workload;
 import minos.workload.TransactionGenerator;
 
 /**
- * Turns the steps of transactions into operations: appends into sends, and reads into polls. From
- * time to time a client chooses other logs instead.
+ * Derives Kafka-style operations from list-append transactions: appends become sends, and reads
+ * become polls. Some reads become an {@code assign} instead.
  *
- * @param transactions transactions, whose first step decides between a send and a poll
- * @param isTransactional whether all appends of a transaction are sent, and then committed or
- *     aborted
+ * @param transactions the source; each transaction's first step selects send or poll
+ * @param isTransactional whether to send all of a transaction's appends together, and then commit
+ *     or abort
  */
 record LogOperationGenerator(Seed seed, TransactionGenerator transactions, boolean isTransactional)
     implements Generator {

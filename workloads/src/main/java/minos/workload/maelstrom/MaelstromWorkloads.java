@@ -21,10 +21,10 @@ public final class MaelstromWorkloads {
   private static final Duration CONVERGENCE_PAUSE = Duration.ofSeconds(10);
 
   /**
-   * Half of the operations are reads up to this count; then reads get rarer, since each returns all
-   * values.
+   * For this many operations, half are reads. After that, reads become rarer, since each returns
+   * all values.
    */
-  private static final double FREQUENT_READ_OPERATIONS = 5000;
+  private static final double READ_TAPER_START = 5000;
 
   private static final Invocation READ = new Invocation("read", null, null);
 
@@ -84,7 +84,7 @@ public final class MaelstromWorkloads {
   public static final Workload KAFKA =
       logWorkload("kafka", "append-only logs that clients read from an offset (Maelstrom)", false);
 
-  /** Only for described stores: Maelstrom's protocol lacks this workload. */
+  /** Requires a store description, since Maelstrom's protocol lacks this workload. */
   public static final Workload KAFKA_TXN =
       logWorkload("kafka-txn", "append-only logs, with transactions that commit or abort", true);
 
@@ -101,9 +101,7 @@ public final class MaelstromWorkloads {
         .withPause(CONVERGENCE_PAUSE);
   }
 
-  /**
-   * A workload that changes data at single nodes; after a pause, all nodes must have all changes.
-   */
+  /** A workload in which each update goes to one node, and must reach all nodes after a pause. */
   private static DeclaredWorkload convergenceWorkload(
       String name, String summary, String check, Function<Options, Generator> operations) {
     Generator readAll = Generators.once(new Invocation("read-all", null, null));
@@ -130,7 +128,7 @@ public final class MaelstromWorkloads {
   /** Draws reads, and {@code f} operations with unique values. */
   private static Generators.Draw readsAndUpdates(String f) {
     return (number, seed) ->
-        seed.uniform() < 0.5 / Math.max(1, number / FREQUENT_READ_OPERATIONS)
+        seed.uniform() < 0.5 / Math.max(1, number / READ_TAPER_START)
             ? READ
             : new Invocation(f, null, number);
   }

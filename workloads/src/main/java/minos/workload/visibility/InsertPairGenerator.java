@@ -5,13 +5,13 @@ import java.util.Map;
 import minos.generate.Generator;
 
 /**
- * Reads each key twice, and issues two inserts as follow-ups of the first read: only follow-up
- * operations start simultaneously, whatever the request rate.
+ * For each key, issues a read, two concurrent inserts, and later a second read. The inserts come
+ * from {@link #after}, because only follow-up operations start simultaneously at any request rate.
  */
 record InsertPairGenerator(long opIndex) implements Generator {
   private static final Map<String, Object> ROW_FIELDS = Map.of("object", "rows");
 
-  /** How many keys later a key is read again. */
+  /** Key k is read again after the first read of key k + REREAD_LAG. */
   private static final long REREAD_LAG = 5;
 
   static Invocation read(long key) {

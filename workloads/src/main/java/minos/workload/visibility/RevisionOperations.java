@@ -10,14 +10,15 @@ import minos.generate.Seed;
 import minos.run.Workload;
 
 /**
- * Exercises all operations of a store with revisions and watches, such as etcd: transactions with
- * puts, deletes and conditions, range reads at the current and earlier revisions, compactions, and
- * four watches at each server. Watch 0 is long-lived, watch 1 often restarts at a past revision,
- * and watch 2 at a future revision. Watch 3 resumes together with many other watches, as when a
- * client reconnects.
+ * Generates operations for a store with revisions and watches, such as etcd. These include
+ * conditional transactions, current and historical range reads, and compactions.
  *
- * @param compacts whether the run has compactions. They cancel lagging watches, so a watch survives
- *     a snapshot transfer only in runs without them
+ * <p>Each server has four watches. Watch 0 is long-lived. Watch 1 often restarts at a past
+ * revision. Watch 2 restarts at a future revision. Watch 3 resumes together with many other
+ * watches, as when a client reconnects.
+ *
+ * @param compacts whether the run has compactions. Compactions cancel lagging watches, so only runs
+ *     without them test a watch across a snapshot transfer
  */
 record RevisionOperations(int keyCount, boolean compacts) implements Generators.Draw {
   private static final Map<String, Object> EXTRA_FIELDS = Map.of("object", "revisions");
@@ -51,7 +52,7 @@ record RevisionOperations(int keyCount, boolean compacts) implements Generators.
     int index = seed.child("key").below(keyCount);
     String key = key(index);
     String other = key(index + 1);
-    // Each operation has two values of its own.
+    // Operation n owns the unique values 2n + 1 and 2n + 2.
     List<?> put = List.of("put", key, 2 * number + 1);
     List<?> delete = List.of("delete", key);
     List<?> read = List.of("range", Map.of());

@@ -29,7 +29,7 @@ public final class VisibilityWorkloads {
   private static final Map<String, Object> BANK_FIELDS = Map.of("object", "bank");
   private static final Invocation READ_BALANCES = new Invocation("read", null, null, BANK_FIELDS);
 
-  /** The accounts that pay; few, so that transfers conflict. */
+  /** The number of source accounts; small, so that transfers conflict. */
   private static final int PAYING_ACCOUNTS = 5;
 
   private static final int AMOUNT_MAX = 5;
@@ -56,7 +56,7 @@ public final class VisibilityWorkloads {
               randomOperations((number, seed) ->
                   seed.child("read").flip() ? READ_BALANCES : transfer(number, seed)),
               options -> Generators.once(READ_BALANCES),
-              checkerForPromise("transfers"))
+              checkerForIsolation("transfers"))
           .withPause(CATCH_UP_PAUSE)
           .onlyFor(VisibilityWorkloads::hasSnapshots);
 
@@ -73,7 +73,7 @@ public final class VisibilityWorkloads {
               VisibilityWorkloads::longForkChecker)
           .onlyFor(promised -> promised.level().isAtLeast(Isolation.Level.PREFIX));
 
-  /** Increments of single counters, and reads of all of them. */
+  /** Each increment touches one counter; each read covers all counters. */
   public static final Workload MONOTONIC =
       new DeclaredWorkload(
               "monotonic",
@@ -86,14 +86,14 @@ public final class VisibilityWorkloads {
           .onlyFor(
               promised -> promised.order() == Isolation.Order.REALTIME && hasSnapshots(promised));
 
-  /** Two concurrent transactions each insert a row for a key if it has no row. */
+  /** Two concurrent transactions each check that a key has no row, and then insert one. */
   public static final Workload ADYA_G2 =
       new DeclaredWorkload(
               "adya-g2",
               "of two inserts that each look for the other's row, at most one succeeds",
               options -> new InsertPairGenerator(0),
               options -> Generators.once(InsertPairGenerator.read(0)),
-              checkerForPromise("adya-g2"))
+              checkerForIsolation("adya-g2"))
           .onlyFor(promised -> promised.level() == Isolation.Level.SERIALIZABLE);
 
   /** Clients write unique values and watch all keys. */
@@ -123,7 +123,7 @@ public final class VisibilityWorkloads {
   }
 
   /** Uses the check's linearizable variant if real-time order is promised. */
-  private static Function<Options, Checker> checkerForPromise(String check) {
+  private static Function<Options, Checker> checkerForIsolation(String check) {
     return options -> {
       boolean inRealTime = options.isolation().order() == Isolation.Order.REALTIME;
       return aggregateCheck(inRealTime ? check + ":linearizable" : check).apply(options);
@@ -131,8 +131,8 @@ public final class VisibilityWorkloads {
   }
 
   /**
-   * Half of the transfers go to an account that only receives. That account is replaced from time
-   * to time, so that few transfers of unknown outcome can mask a lost transfer.
+   * Half of the transfers go to a receive-only account. Indeterminate transfers could mask a lost
+   * transfer there, so the account is replaced regularly to keep their number low.
    */
   private static Invocation transfer(long number, Seed seed) {
     long from = seed.child("from").below(PAYING_ACCOUNTS);
@@ -147,7 +147,7 @@ public final class VisibilityWorkloads {
         BANK_FIELDS);
   }
 
-  /** A read follows each write, so that reads see some writes of a group, but not all. */
+  /** Interleaves a group's writes with reads, so that reads see the group partly written. */
   private static Invocation groupOperation(long number) {
     long group = number / OPERATIONS_PER_GROUP;
     long step = number % OPERATIONS_PER_GROUP;

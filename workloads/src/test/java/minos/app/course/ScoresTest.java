@@ -25,7 +25,7 @@ class ScoresTest {
     replicas(3);
     answers(1, "ok", "M1");
 
-    assertEquals(3, scores().of(CourseMetric.TOTAL_MSGS));
+    assertEquals(3, scores().valueOf(CourseMetric.TOTAL_MSGS));
   }
 
   @Test
@@ -38,7 +38,7 @@ class ScoresTest {
     answers(1, "redirect", "M2");
     answers(1, "ok", "M3");
 
-    assertEquals(2, scores().of(CourseMetric.FAILURES));
+    assertEquals(2, scores().valueOf(CourseMetric.FAILURES));
   }
 
   @Test
@@ -48,8 +48,8 @@ class ScoresTest {
     answers(2, "ok", "M1");
     answers(3, "fail", "M1");
 
-    assertEquals(2, scores().of(CourseMetric.DUPLICATES));
-    assertEquals(0, scores().of(CourseMetric.FAILURES));
+    assertEquals(2, scores().valueOf(CourseMetric.DUPLICATES));
+    assertEquals(0, scores().valueOf(CourseMetric.FAILURES));
   }
 
   @Test
@@ -66,7 +66,7 @@ class ScoresTest {
   void of_nothing_that_was_answered_are_the_worst() {
     GradeLimits limits = new GradeLimits(1, 2, 3);
 
-    assertEquals(Grade.NO_CREDIT, limits.grade(scores().of(CourseMetric.MEDIAN_LATENCY)));
+    assertEquals(Grade.NO_CREDIT, limits.grade(scores().valueOf(CourseMetric.MEDIAN_LATENCY)));
   }
 
   @Test
@@ -107,8 +107,8 @@ class ScoresTest {
   void leave_out_the_final_reads_even_if_the_first_request_was_sent_late() {
     List<Op> begun = Stream.of(5000L, 5060L, 7060L).map(ScoresTest::begunAt).toList();
 
-    assertEquals(1560 * MS, ScoredRun.nanosToFinalReads(begun, 2));
-    assertEquals(Long.MAX_VALUE, ScoredRun.nanosToFinalReads(begun, 3));
+    assertEquals(1560 * MS, ScoredRun.scoringCutoffNanos(begun, 2));
+    assertEquals(Long.MAX_VALUE, ScoredRun.scoringCutoffNanos(begun, 3));
   }
 
   private static Op begunAt(long ms) {

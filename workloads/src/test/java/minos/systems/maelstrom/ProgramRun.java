@@ -134,7 +134,7 @@ public record ProgramRun(Verdict verdict, RunResult result) {
   }
 
   private static Workload workload(String name) {
-    return InstalledExtensions.installed().workloads().stream()
+    return InstalledExtensions.fromClassPath().workloads().stream()
         .filter(one -> one.name().equals(name))
         .findFirst()
         .orElseThrow();

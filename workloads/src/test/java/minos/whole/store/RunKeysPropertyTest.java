@@ -55,7 +55,7 @@ class RunKeysPropertyTest {
       Pattern.compile("\"amount\":\\d+|(?<=\\d\"):\\d+|(?<=\\d),\\d{1,6}]");
 
   private static final List<Workload> WORKLOADS =
-      InstalledExtensions.installed().workloads().stream().toList();
+      InstalledExtensions.fromClassPath().workloads().stream().toList();
 
   /** Which arguments of an operation reach the store. */
   enum Style {

@@ -11,14 +11,15 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Indexes add operations by element, and reports reads of elements that cannot have been added yet.
+ * Indexes add operations by element, and reports reads that return an element that was not added
+ * yet.
  */
 final class AddOperationFinder {
   private final ObjectHistory history;
   private final Map<Object, Integer> firstAttempt = new LinkedHashMap<>();
   private final Map<Object, Integer> firstAcknowledged = new HashMap<>();
 
-  /** The elements with an addition that did not fail. */
+  /** The elements with at least one successful or indeterminate add. */
   private final Set<Object> possiblyAdded = new HashSet<>();
 
   AddOperationFinder(ObjectHistory history) {
@@ -36,7 +37,7 @@ final class AddOperationFinder {
     }
   }
 
-  boolean wasTried(Object element) {
+  boolean wasAttempted(Object element) {
     return firstAttempt.containsKey(element);
   }
 
@@ -49,9 +50,9 @@ final class AddOperationFinder {
   }
 
   /**
-   * Reports the first impossible or duplicate element of a read.
+   * Reports a read's first impossible or duplicate element.
    *
-   * @param elements the elements that the read returned, in total or for one node
+   * @param elements the read's result, or one node's part of it
    */
   void checkRead(int read, List<?> elements, CheckFindings findings) {
     Set<Object> seen = new HashSet<>();

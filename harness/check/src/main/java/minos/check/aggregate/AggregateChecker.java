@@ -9,11 +9,10 @@ import minos.check.Verdict;
 import minos.history.Columns;
 
 /**
- * Runs an aggregate check on each object, such as a comparison of all added with all read elements.
+ * Runs a Jepsen-style aggregate check, such as comparing the added elements with the elements read.
  *
- * @param byKey whether objects are checked separately
- * @param objectCheck checks one object; throws IllegalArgumentException if it does not know an
- *     operation
+ * @param byKey whether each key is checked separately
+ * @param objectCheck checks one object; throws IllegalArgumentException for an unknown operation
  */
 record AggregateChecker(
     String name, boolean byKey, Function<ObjectHistory, CheckFindings> objectCheck)

@@ -19,15 +19,15 @@ import minos.check.aggregate.visibility.SubkeyOrderCheck;
 import minos.check.aggregate.visibility.UpsertCheck;
 
 /**
- * All aggregate checks, by name. A check with the name of a Jepsen checker returns the verdict of
- * that checker; additional requirements are options after a colon.
+ * All aggregate checks, by name. A check named after a Jepsen checker gives the same verdict as
+ * Jepsen. Stricter variants are selected by options, as in {@code set:strict}.
  */
 public final class AggregateChecks {
   private static final String STRICT = "strict";
   private static final String LINEARIZABLE = "linearizable";
   private static final String NEGATIVE_BALANCES = "negative-balances";
 
-  /** The placeholder for an option that is an integer. */
+  /** Stands for a numeric option, such as the 100 in {@code bank:100}. */
   private static final String TOTAL_OPTION = "TOTAL";
 
   private static final List<Entry> CHECKS =
@@ -69,7 +69,7 @@ public final class AggregateChecks {
               Scope.OBJECT,
               CounterCheck::of,
               "every read is between the sum of acknowledged additions and that of all additions"),
-          // Checks for Maelstrom's workloads follow; only the first one is also in Jepsen.
+          // Maelstrom's checks follow. Of these, Jepsen has only unique-ids.
           withoutOptions(
               "unique-ids", Scope.HISTORY, UniqueIdsCheck::of, "no generated id is repeated"),
           withoutOptions("echo", Scope.HISTORY, EchoCheck::of, "every echo returns its payload"),
@@ -170,7 +170,7 @@ public final class AggregateChecks {
 
   private AggregateChecks() {}
 
-  /** Whether a check takes each object separately, or the whole history as one object. */
+  /** Whether a check runs per object or on the whole history. */
   private enum Scope {
     OBJECT,
     HISTORY
@@ -232,7 +232,6 @@ public final class AggregateChecks {
     return option.matches("-?[0-9]{1,18}") ? TOTAL_OPTION : option;
   }
 
-  /** A check without options. */
   private static Entry withoutOptions(
       String name, Scope scope, Function<ObjectHistory, CheckFindings> rule, String summary) {
     return new Entry(name, scope, summary, List.of(), (history, options) -> rule.apply(history));

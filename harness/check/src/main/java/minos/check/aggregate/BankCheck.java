@@ -10,9 +10,8 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Jepsen's {@code bank} checker: checks that transfers between accounts never change the total of
- * all balances. Each balance is a number and, unless allowed, none is negative. Accounts that a
- * read lacks count as 0.
+ * Jepsen's {@code bank} checker: transfers must never change the total balance. Balances must be
+ * numbers, and by default non-negative. An account missing from a read counts as 0.
  */
 final class BankCheck {
   private final ObjectHistory history;
@@ -72,7 +71,7 @@ final class BankCheck {
   private boolean checkBalances(int read) {
     for (Map.Entry<?, ?> balance : balances(read).entrySet()) {
       if (balance.getValue() instanceof String text && text.matches("-?[0-9.]+")) {
-        // The client, not the store, is to blame.
+        // A numeric string is a client bug, not a store bug.
         throw history.badInput(read, "a balance must be a number, not the text " + text);
       }
       if (!(balance.getValue() instanceof Number number)

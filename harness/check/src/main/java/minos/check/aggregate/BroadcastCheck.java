@@ -9,10 +9,10 @@ import java.util.Set;
 import minos.check.proof.Reason;
 
 /**
- * Checks that every node eventually has all broadcast messages, or all added elements. After all
+ * Checks that every node eventually has all broadcast messages (or added elements). After all
  * faults are healed, the {@link FinalReads} must find every acknowledged or observed element on
- * every node. Earlier reads may lack elements. No read may find an unsent element, and only
- * Maelstrom's reads may contain duplicates.
+ * every node. Earlier reads may miss elements. No read may return an unsent element. Duplicates are
+ * allowed only in histories recorded by Maelstrom.
  */
 final class BroadcastCheck {
   private static final List<String> ADDS = List.of("broadcast", "add");
@@ -24,7 +24,10 @@ final class BroadcastCheck {
   private final CheckFindings findings;
   private final List<Integer> reads = new ArrayList<>();
 
-  /** For each element, the operation whose completion first proves that the element was added. */
+  /**
+   * For each element, the earliest-completing operation that proves it was added: its add, or a
+   * read.
+   */
   private final Map<Object, Integer> provenBy = new HashMap<>();
 
   private BroadcastCheck(ObjectHistory history) {

@@ -20,7 +20,7 @@ import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
 import minos.history.Operation;
 
-/** The findings of one check: violations, doubts and notes. */
+/** Collects one check's violations, doubts (which make the verdict unknown) and notes. */
 public final class CheckFindings {
   /** The anomaly name for violations without a specific name. */
   public static final String DEFAULT_ANOMALY = "miscount";
@@ -36,7 +36,7 @@ public final class CheckFindings {
   /** The first counterexample of each anomaly. */
   private final Map<String, Counterexample> counterexamples = new LinkedHashMap<>();
 
-  /** Creates the findings of a check without options. */
+  /** Creates empty findings in strict mode. */
   public CheckFindings(ObjectHistory history) {
     this(history, true);
   }
@@ -61,7 +61,7 @@ public final class CheckFindings {
   }
 
   /**
-   * Adds a violation, given its operation numbers.
+   * Adds a violation; operations are given by index.
    *
    * @param offender the operation that contradicts the others
    */
@@ -125,7 +125,7 @@ public final class CheckFindings {
         !violations.isEmpty()
             ? Validity.INVALID
             : doubts.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
-    // Each further anomaly gets its own sub-verdict, so that a known anomaly cannot hide it.
+    // One sub-verdict per additional anomaly, so that an already known bug cannot hide a new one.
     List<Verdict> otherAnomalies =
         counterexamples.values().stream()
             .skip(1)
@@ -140,10 +140,10 @@ public final class CheckFindings {
   }
 
   /**
-   * Adds a violation if the required order of operations has a cycle.
+   * Adds a violation if the ordering constraints form a cycle.
    *
-   * @param format the message, with a placeholder for the operations of a short cycle
-   * @param order a graph with edges of the kind {@link DependencyGraph#WR}
+   * @param format the message, with a placeholder for the cycle's operations
+   * @param order the constraints, as {@link DependencyGraph#WR} edges
    */
   public void checkAcyclic(
       String format, DependencyGraph.Builder order, Function<Integer, Reason> describe) {

@@ -9,9 +9,10 @@ import minos.model.Counter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Jepsen's {@code counter} checker, extended to negative additions. The counter starts at 0. For
- * each read: sum of additions acknowledged before its invocation &lt;= value &lt;= sum of additions
- * invoked before its completion. Reads are not compared with each other.
+ * Jepsen's {@code counter} checker, extended to negative additions. The counter starts at 0. A read
+ * must include every addition acknowledged before it began. It may include any addition invoked
+ * before it completed. Only the resulting bounds are checked; reads are not compared with each
+ * other.
  */
 final class CounterCheck {
   private static final List<String> OPERATIONS =

@@ -6,10 +6,10 @@ import minos.check.proof.Reason;
 import minos.model.Counter;
 
 /**
- * Checks that every node eventually has the sum of all additions. The counter begins at 0, and
- * additions may be negative. A read may be stale, but must be between the sums of the negative and
- * of the positive additions invoked by then. The {@link FinalReads} must find on each node the sum
- * of all acknowledged additions, plus any subset of the additions of unknown outcome.
+ * Checks that every node eventually has the sum of all additions. The counter starts at 0, and
+ * additions may be negative. Reads may be stale, but must stay within bounds: once -2 and +5 have
+ * been invoked, a read must be in [-2, 5]. On each node, the {@link FinalReads} must find the sum
+ * of all acknowledged additions, plus any subset of the indeterminate additions.
  */
 final class EventualCounterCheck {
   private static final List<String> OPERATIONS = List.of("add", "read", FinalReads.READ_ALL);
@@ -20,7 +20,7 @@ final class EventualCounterCheck {
   private long upperBound;
   private long lowerBound;
 
-  /** The additions of unknown outcome. */
+  /** The possible sums of the indeterminate additions. */
   private final SubsetSums unknownSums = new SubsetSums();
 
   private EventualCounterCheck(ObjectHistory history) {

@@ -9,8 +9,8 @@ import minos.history.Columns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the reads that show each node's final state: one {@code read-all} in Minos, or one read per
- * client after a pause in Maelstrom.
+ * Finds the reads that show each node's final state. Minos records one {@code read-all}. Maelstrom
+ * records one read per client, after a pause.
  */
 public final class FinalReads {
   /** The name of the operation that returns a map from nodes to values. */
@@ -19,8 +19,11 @@ public final class FinalReads {
   /** The field with which Jepsen marks the operations at the end of a test. */
   public static final String FINAL_FIELD = "final?";
 
-  /** Detects unmarked final reads: Maelstrom first waits 10 s for the nodes to converge. */
-  private static final long PAUSE_NANOS = 9_000_000_000L;
+  /**
+   * Unmarked reads after a pause this long count as final. Maelstrom pauses 10 s for the nodes to
+   * converge.
+   */
+  private static final long MIN_PAUSE_NANOS = 9_000_000_000L;
 
   private FinalReads() {}
 
@@ -72,7 +75,7 @@ public final class FinalReads {
     Columns columns = history.columns();
     for (int read = columns.size() - 1; read > 0 && history.f(read).equals("read"); read--) {
       int invocation = history.invokedAt(read);
-      if (columns.time(invocation) - columns.time(invocation - 1) >= PAUSE_NANOS) {
+      if (columns.time(invocation) - columns.time(invocation - 1) >= MIN_PAUSE_NANOS) {
         return IntStream.range(read, columns.size()).toArray();
       }
     }

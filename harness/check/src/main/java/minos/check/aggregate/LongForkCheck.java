@@ -13,11 +13,12 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Jepsen's {@code long-fork} checker: checks that no two reads see two writes in opposite orders.
- * Each key is written once, and each read covers several keys. For any two reads of the same keys,
- * one read's observed writes must be a subset of the other's.
+ * Jepsen's {@code long-fork} checker: no two reads may see two writes in opposite orders. Each key
+ * is written once, and each read covers several keys. Example: one read sees x but not y, and
+ * another sees y but not x.
  *
- * <p>With reads sorted by their number of observed writes, only neighbours have to be compared.
+ * <p>Reads of the same keys are sorted by how many writes they saw. Each read must then include all
+ * writes that the previous read saw.
  */
 final class LongForkCheck {
   private static final List<String> OPERATIONS = List.of("read", "write", "txn");
@@ -42,7 +43,7 @@ final class LongForkCheck {
   /**
    * A successful read of several keys.
    *
-   * @param valuesByKey values by key, where the read saw a write
+   * @param valuesByKey the non-null values that it returned
    */
   private record Read(int operation, Map<Object, Object> valuesByKey) {
     Set<Object> seenKeys() {
@@ -91,7 +92,7 @@ final class LongForkCheck {
       }
     }
     readsByKeys
-        .computeIfAbsent(keys, none -> new ArrayList<>())
+        .computeIfAbsent(keys, newKeys -> new ArrayList<>())
         .add(new Read(operation, valuesByKey));
     valuesByKey.entrySet().stream()
         .filter(step -> !isWritten(step.getKey(), step.getValue()))
@@ -167,7 +168,9 @@ final class LongForkCheck {
     }
   }
 
-  /** Adds a doubt if reads found two values of a key, since the values' order is unknown. */
+  /**
+   * Adds a doubt if reads returned two different values for a key, since their order is unknown.
+   */
   private void checkOneValuePerKey(List<Read> reads) {
     Map<Object, Read> first = new HashMap<>();
     for (Read read : reads) {

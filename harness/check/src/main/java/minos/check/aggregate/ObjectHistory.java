@@ -13,7 +13,7 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one object, or of the whole history as one object.
+ * The events of one object, or all events of a history. Operations are identified by number.
  *
  * @param events {@code 2 * operation} for an invocation, and {@code 2 * operation + 1} for a
  *     completion
@@ -53,7 +53,10 @@ public record ObjectHistory(Columns columns, int[] events) {
     return operationsNamed(f).findAny().isPresent();
   }
 
-  /** For each element, its first {@code write} that did not fail, or its last if all failed. */
+  /**
+   * Maps each element to its first {@code write} that did not fail. If all failed, uses the last
+   * write.
+   */
   public Map<Object, Integer> writesByElement() {
     Map<Object, Integer> writes = new HashMap<>();
     operationsNamed("write")
@@ -102,7 +105,7 @@ public record ObjectHistory(Columns columns, int[] events) {
     return columns.values().get(columns.result(operation));
   }
 
-  /** An extra field of the completion, or else of the invocation; null if both lack the field. */
+  /** Looks up an extra field in the completion, then in the invocation; null if both lack it. */
   public @Nullable Object extraField(int operation, String name) {
     Object atEnd =
         hasCompletion(operation) ? columns.furtherFields(completedAt(operation)).get(name) : null;
@@ -132,7 +135,7 @@ public record ObjectHistory(Columns columns, int[] events) {
   }
 
   /**
-   * Validates the name of each operation, and calls a function for it.
+   * Validates each operation's name, then passes the operation to the action.
    *
    * @throws IllegalArgumentException if the check does not support an operation
    */
@@ -173,10 +176,7 @@ public record ObjectHistory(Columns columns, int[] events) {
     };
   }
 
-  /**
-   * Formats a number of elements with the first few of them, such as {@code 3 elements (4, 17,
-   * 21)}.
-   */
+  /** Formats the count and the first few elements, such as {@code 3 elements (4, 17, 21)}. */
   public static String summarize(List<?> elements) {
     String shown =
         String.join(", ", elements.stream().limit(SHOWN_MAX).map(String::valueOf).toList());

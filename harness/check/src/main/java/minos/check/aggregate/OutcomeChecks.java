@@ -41,8 +41,8 @@ final class OutcomeChecks {
    * Runs Jepsen's check {@code unhandled-exceptions}, which counts exceptions and never makes a
    * history invalid.
    *
-   * @param strict whether they make the verdict unknown, since a client that did not expect an
-   *     exception may have recorded a wrong outcome
+   * @param strict whether exceptions make the verdict unknown, since the client may have recorded a
+   *     wrong outcome
    */
   static CheckFindings exceptions(ObjectHistory history, boolean strict) {
     Map<String, List<Integer>> byType = new TreeMap<>();

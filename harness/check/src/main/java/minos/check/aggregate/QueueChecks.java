@@ -27,7 +27,8 @@ final class QueueChecks {
   private final Map<Object, Boolean> allEnqueuesFailed = new HashMap<>();
 
   /**
-   * The remaining dequeues that the {@code queue} check allows per element; failed enqueues count.
+   * How many more dequeues of each element the {@code queue} check allows, counting failed
+   * enqueues.
    */
   private final Map<Object, Integer> allowedDequeues = new HashMap<>();
 
@@ -36,7 +37,7 @@ final class QueueChecks {
 
   private boolean anyDequeueSucceeded;
 
-  /** Whether an element counts as lost only if nothing else explains it, unlike in Jepsen. */
+  /** Whether to report only proven losses. Jepsen reports every element that was never dequeued. */
   private boolean provenLossOnly;
 
   private QueueChecks(ObjectHistory history, boolean isTotalQueue, boolean strict) {
@@ -177,7 +178,9 @@ final class QueueChecks {
               && history.isUnknown(operation)
               && history.hasCompletion(operation);
       lastEmptyAt =
-          foundEmpty(operation) ? Math.max(lastEmptyAt, history.invokedAt(operation)) : lastEmptyAt;
+          maySeeEmpty(operation)
+              ? Math.max(lastEmptyAt, history.invokedAt(operation))
+              : lastEmptyAt;
     }
     List<Object> lost = new ArrayList<>();
     for (Object element : lastEnqueue.keySet()) {
@@ -224,7 +227,7 @@ final class QueueChecks {
   }
 
   /** Whether the operation may have found the queue empty. */
-  private boolean foundEmpty(int operation) {
+  private boolean maySeeEmpty(int operation) {
     return (history.isFailed(operation) && !provenLossOnly)
         || (history.isOk(operation)
             && (history.f(operation).equals("drain") || history.result(operation) == null));

@@ -8,8 +8,8 @@ import minos.check.proof.Reason;
 
 /**
  * Jepsen's {@code set} checker: compares the last completed read with all adds. The read must
- * contain every acknowledged element, even if the add completed during or after the read, and only
- * attempted elements. A failed add counts as an attempt.
+ * contain every acknowledged element, even if the add completed during or after the read. Every
+ * element read needs a matching add, which may have failed.
  */
 final class SetCheck {
   private static final List<String> OPERATIONS = List.of("add", "read");
@@ -27,7 +27,7 @@ final class SetCheck {
   /**
    * Checks the history of a set.
    *
-   * @param strict whether every read is checked against the additions made by then
+   * @param strict whether to also check every read against the adds so far
    */
   static CheckFindings of(ObjectHistory history, boolean strict) {
     history.validateEach("set", OPERATIONS, operation -> {});
@@ -83,7 +83,7 @@ final class SetCheck {
 
   private boolean reportUnexpected(int read, Set<Object> finalElements) {
     List<Object> unexpected =
-        finalElements.stream().filter(element -> !additions.wasTried(element)).toList();
+        finalElements.stream().filter(element -> !additions.wasAttempted(element)).toList();
     if (!unexpected.isEmpty()) {
       findings.addViolation(
           Reason.of("The last read, %s, found %s that nobody tried to add.")

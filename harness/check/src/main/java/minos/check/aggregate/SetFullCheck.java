@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import minos.check.proof.Reason;
 
 /**
- * Jepsen's {@code set-full} checker: checks that later reads miss no added element. An element is
- * known once its add succeeds or a read returns it. Its last read is the latest-invoked read that
- * completed after the add's invocation. The element is stable if that read contains it, lost if it
- * is missing although known before that read, and otherwise undecided.
+ * Jepsen's {@code set-full} checker: checks that added elements appear in later reads. An element
+ * is <em>known</em> once its add succeeds or a read returns it. The last-invoked read that overlaps
+ * or follows the add classifies the element. It is <em>stable</em> if present, <em>lost</em> if
+ * absent but already known, and otherwise undecided.
  *
- * <p>A lost element makes the verdict invalid; having no stable element makes it unknown. A stable
- * element is stale if a read invoked after it was known lacks it; that is a violation only for a
- * linearizable set. Takes near-linear time.
+ * <p>The verdict is invalid if an element is lost, and unknown if none is stable. A stable element
+ * is <em>stale</em> if a read missed it after it became known. Only a linearizable set forbids
+ * that. Takes near-linear time.
  */
 final class SetFullCheck {
   private static final List<String> OPERATIONS = List.of("add", "broadcast", "read");
@@ -61,7 +61,7 @@ final class SetFullCheck {
     private final Object element;
     private final int added;
 
-    /** The operation whose end first proves that the set contained the element. */
+    /** The first completed operation that proves the element was in the set. */
     private int provenBy = NEVER;
 
     /** Invocation of the last read that found the element. */
@@ -80,7 +80,7 @@ final class SetFullCheck {
    * Checks the history of a set.
    *
    * @param linearizable whether each read must find the elements known before it began
-   * @param strict whether every read is checked against the additions made by then
+   * @param strict whether to also check every read against the adds so far
    */
   static CheckFindings of(ObjectHistory history, boolean linearizable, boolean strict) {
     history.validateEach("set-full", OPERATIONS, operation -> {});
@@ -205,7 +205,7 @@ final class SetFullCheck {
                     .formatted(history.describe(finalValue.read()))));
   }
 
-  /** A read that lacks the element although it was known before the read began. */
+  /** The first read that began after the element was known but missed it. */
   private int firstStaleRead(ElementTrace trace) {
     return reads.stream()
         .filter(read -> history.invokedAt(read) > history.completedAt(trace.provenBy))

@@ -16,7 +16,7 @@ import minos.check.proof.Reason;
  * of receive-only accounts reveal lost or repeated transfers.
  */
 final class TransfersCheck {
-  /** Without a real-time guarantee, reads this soon after the last transfer may be stale. */
+  /** Without a real-time guarantee, reads may be stale for this long after the last transfer. */
   private static final long LAG_NANOS = 2_000_000_000L;
 
   private final ObjectHistory history;
@@ -107,7 +107,7 @@ final class TransfersCheck {
     }
   }
 
-  /** Some servers may lag behind, so the final read with the highest balance counts. */
+  /** Uses the highest balance among the final reads, since some servers may lag. */
   private boolean checkFinalBalance(
       long account, List<Integer> transfers, List<Integer> finalReads) {
     int read =

@@ -18,16 +18,16 @@ final class UniqueIdsCheck {
     Map<@Nullable Object, Integer> firstById = new HashMap<>();
     int duplicates = 0;
     for (int operation : history.operations().filter(history::isOk).toArray()) {
-      Integer before = firstById.putIfAbsent(history.result(operation), operation);
-      if (before != null && ++duplicates <= SHOWN_MAX) {
+      Integer firstUse = firstById.putIfAbsent(history.result(operation), operation);
+      if (firstUse != null && ++duplicates <= SHOWN_MAX) {
         findings.addViolation(
             Reason.of("%s returned %s, like %s.")
                 .formatted(
                     history.describe(operation),
                     history.result(operation),
-                    history.describe(before)),
+                    history.describe(firstUse)),
             operation,
-            before);
+            firstUse);
       }
     }
     if (duplicates > SHOWN_MAX) {

@@ -77,7 +77,7 @@ public record AnomalyType(Kind kind, Order order) {
   }
 
   /**
-   * The name of the anomaly, with the order of its cycle if it has one, such as {@code
+   * The anomaly's name, with a suffix if it needs process or real-time order, such as {@code
    * G1c-realtime}.
    */
   public String name() {
@@ -91,7 +91,7 @@ public record AnomalyType(Kind kind, Order order) {
   /** The weakest consistency models that forbid the anomaly; all stronger ones forbid it, too. */
   List<Isolation> weakestViolated() {
     return Stream.of(Level.values())
-        .filter(level -> level.isMinimalCoverOf(kind.forbiddenBy))
+        .filter(level -> level.isWeakestToForbid(kind.forbiddenBy))
         .map(level -> new Isolation(level, order))
         .toList();
   }

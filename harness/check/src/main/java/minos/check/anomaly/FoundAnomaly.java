@@ -8,11 +8,11 @@ import minos.check.proof.Reason;
  * An anomaly found in a history.
  *
  * @param transactions the transactions involved, without duplicates
- * @param offender the transaction that fits no order with the others; reports mark it
- * @param description what the transactions did, as a sentence without a full stop
+ * @param offender the transaction that contradicts the others; reports highlight it
+ * @param description what the transactions did, as a sentence without a final period
  */
 public record FoundAnomaly(
-    AnomalyType anomaly, List<Integer> transactions, int offender, Reason description) {
+    AnomalyType type, List<Integer> transactions, int offender, Reason description) {
 
   public static FoundAnomaly of(
       AnomalyType.Kind kind, Reason description, int offender, Integer... others) {
@@ -22,6 +22,6 @@ public record FoundAnomaly(
   }
 
   public FoundAnomaly withDescription(Reason other) {
-    return new FoundAnomaly(anomaly, transactions, offender, other);
+    return new FoundAnomaly(type, transactions, offender, other);
   }
 }

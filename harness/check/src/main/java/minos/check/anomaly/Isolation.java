@@ -35,8 +35,8 @@ public record Isolation(Level level, Order order) {
     private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     /**
-     * Whether this level is at least as strong as the other. Snapshot isolation is incomparable
-     * with repeatable read, and cursor stability with read atomic, causal and prefix.
+     * Whether this level is at least as strong as the other. Snapshot isolation and repeatable read
+     * are incomparable. Cursor stability is incomparable with read atomic, causal and prefix.
      */
     public boolean isAtLeast(Level other) {
       boolean allowsLostUpdates = isOfVisibility() || this == PREFIX;
@@ -50,7 +50,7 @@ public record Isolation(Level level, Order order) {
       return this == READ_ATOMIC || this == CAUSAL;
     }
 
-    /** Whether a transaction reads at one moment and commits at a later one. */
+    /** Whether a transaction reads from a snapshot and commits later. */
     public boolean hasSnapshots() {
       return this == PREFIX || this == SNAPSHOT_ISOLATION;
     }
@@ -60,13 +60,17 @@ public record Isolation(Level level, Order order) {
       return this == READ_COMMITTED || this == CURSOR_STABILITY;
     }
 
-    /** Whether this is a minimal level that forbids the other level's anomalies. */
-    boolean isMinimalCoverOf(Level other) {
-      return this == other || (other == SNAPSHOT_ISOLATION && this == REPEATABLE_READ);
+    /**
+     * Whether this is among the weakest levels that forbid the given level's anomalies. For
+     * example, both snapshot isolation and repeatable read forbid G-single.
+     */
+    boolean isWeakestToForbid(Level anomalyLevel) {
+      return this == anomalyLevel
+          || (anomalyLevel == SNAPSHOT_ISOLATION && this == REPEATABLE_READ);
     }
   }
 
-  /** The order that transactions must keep in addition to their dependencies, the weakest first. */
+  /** Ordering constraints in addition to data dependencies, weakest first. */
   public enum Order {
     NONE(""),
     /** The transactions of each process keep their order. */

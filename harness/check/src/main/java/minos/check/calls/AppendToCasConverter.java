@@ -20,11 +20,12 @@ import minos.model.OneValue.Deed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns appends to a string into compare-and-sets, so that the fast register algorithm applies.
+ * Turns string appends into compare-and-sets, so that the fast register algorithm applies. For
+ * example, if a read returns "ab", append("b") becomes cas("a", "ab"). An unobserved append becomes
+ * a write of a value that is never read.
  *
- * <p>Each part must be appended only once, and each observed string must split uniquely into a
- * written part and appended parts. Then an observed append replaces one known string with another,
- * and an unobserved append acts like a write of a value that is never read.
+ * <p>Each part must be appended only once. Each observed string must split uniquely into written
+ * and appended parts.
  */
 final class AppendToCasConverter {
   private static final long EMPTY_KEY = -1;
@@ -54,7 +55,7 @@ final class AppendToCasConverter {
 
   private final int emptyId = stringIds.intern(EMPTY_KEY);
 
-  /** For each appended part that a call has observed, the string to which it was appended. */
+  /** For each observed append, maps its part id to the id of the preceding string. */
   private final Map<Integer, Integer> prefixByPart = new HashMap<>();
 
   /** The string id of each observed value; absent if the calls cannot produce that string. */
@@ -102,7 +103,7 @@ final class AppendToCasConverter {
                   String part = asString(argument);
                   yield part != null && !appended.contains(part) && tryAddPart(part, appended);
                 }
-                // A compare-and-set of unknown outcome may not have found its expected string.
+                // A crashed compare-and-set does not prove that its expected string existed.
                 case SWAP -> !calls.isCrashed(call) && tryAddCas(argument, written);
               };
     }

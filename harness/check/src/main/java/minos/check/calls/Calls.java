@@ -8,16 +8,17 @@ import minos.history.Columns;
 import minos.history.Operation;
 
 /**
- * The operations on one object, numbered in the order of their invocation, with the positions of
- * their events in real time. Operations that a model cannot tell apart have the same kind. Failed
- * operations and reads of unknown outcome are left out, since they assert nothing.
+ * The operations on one object, called calls and numbered in invocation order. An event's
+ * <em>rank</em> is its position among the object's events. Calls that the model cannot tell apart
+ * have the same <em>kind</em>. Failed operations and reads of unknown outcome are omitted, since
+ * they constrain nothing.
  *
- * @param op for each call, its operation in the columns
- * @param kind for each call, its kind, from 0; empty if kinds are not known
+ * @param op each call's operation number in the columns
+ * @param kind each call's kind, from 0; empty if not assigned
  * @param kindCount the number of kinds
- * @param invoked for each call, the rank of its invocation among all events of the object
- * @param returned the rank of its return; {@link #NEVER} if the outcome is unknown
- * @param events in order of rank: {@code 2 * call} for an invocation, {@code 2 * call + 1} for a
+ * @param invoked the rank of each call's invocation
+ * @param returned the rank of each call's return; {@link #NEVER} if the outcome is unknown
+ * @param events in rank order: {@code 2 * call} for an invocation, {@code 2 * call + 1} for a
  *     return
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
@@ -32,7 +33,7 @@ public record Calls(
 
   public static final int NEVER = Integer.MAX_VALUE;
 
-  /** Creates calls whose ranks are the positions of their events. */
+  /** Creates calls, ranking each event by its index in {@code events}. */
   public static Calls ranked(Columns columns, int[] op, int[] kind, int kindCount, int[] events) {
     int[] invoked = new int[op.length];
     int[] returned = new int[op.length];

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * The later calls on an object, beginning in the state that the earlier calls have left.
+ * The calls that follow an already checked prefix of an object's history.
  *
- * @param startStates the numbers of the possible start states
- * @param states the model's state for each number
+ * @param startStates the ids of the possible states after the prefix
+ * @param states maps an id to the model's state
  * @param <S> the model's state
  */
 public record CallsAfterPrefix<S>(

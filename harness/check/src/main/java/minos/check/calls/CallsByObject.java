@@ -21,12 +21,11 @@ public final class CallsByObject {
   private final Columns columns;
   private final Columns.ByKey byKey;
 
-  /** For each operation, the number of its call; different objects use different entries. */
+  /** The call number of each operation. Objects never share entries, so threads do not conflict. */
   private final int[] callOf;
 
   /**
-   * The effect of each operation name; empty if the model does not hold one value or does not know
-   * the name.
+   * The effect of each operation name; empty if the name is unknown or the model is not a register.
    */
   private final List<Optional<Deed>> effects;
 
@@ -73,8 +72,8 @@ public final class CallsByObject {
   }
 
   /**
-   * Converts the calls on a string that grows by appends to calls on a register that holds the
-   * whole string; empty for other objects, or if it is uncertain which appends produced a string.
+   * Converts string appends to register calls; empty if {@link AppendToCasConverter} does not
+   * apply.
    */
   public Optional<RegisterCalls> appendsAsRegisterCalls(int key) {
     return model instanceof OneValue oneValue
@@ -97,29 +96,29 @@ public final class CallsByObject {
   }
 
   /**
-   * The calls on an object, in the form that searches need.
+   * Builds the search input for an object.
    *
-   * @throws IllegalArgumentException if the model does not know an operation; names it
+   * @throws IllegalArgumentException naming an operation that the model does not support
    */
   public SearchInput searchInput(int key) {
     Kinds kinds = new Kinds();
-    Calls calls = kinds.assignKinds(calls(key, kinds::assertsNothing));
+    Calls calls = kinds.assignKinds(calls(key, kinds::isIgnorable));
     return new SearchInput(calls, StateTransitions.of(model, kinds.kinds));
   }
 
   /**
-   * The calls on an object that may begin in other states than the model's initial one.
+   * The calls on an object, starting from the given states instead of the initial state.
    *
    * @param typedModel this instance's model, with its state type
-   * @param starts states that the object may begin in
+   * @param starts the possible start states
    */
   public <S> CallsAfterPrefix<S> callsAfterPrefix(Model<S> typedModel, int key, List<S> starts) {
     Kinds kinds = new Kinds();
-    Calls calls = kinds.assignKinds(calls(key, kinds::assertsNothing));
+    Calls calls = kinds.assignKinds(calls(key, kinds::isIgnorable));
     return StateTransitions.afterPrefix(typedModel, kinds.kinds, calls, starts);
   }
 
-  /** The call that an operation of the columns stands for. */
+  /** Converts an operation to a model call. */
   public static Call call(Columns columns, int op) {
     boolean isOk = columns.isOk(op);
     Object argument = columns.values().get(columns.argument(op));
@@ -133,13 +132,14 @@ public final class CallsByObject {
   }
 
   /**
-   * Whether the call of an operation never changes the state.
+   * Whether the call never changes the state.
    *
-   * @throws IllegalArgumentException if the model does not know the operation; names it
+   * @throws IllegalArgumentException naming the operation, if the model does not support it
    */
   public static <S> boolean onlyReads(Model<S> model, Call call, Columns columns, int op) {
     try {
-      // Skip external models: their errors name the request anyway, and each step is expensive.
+      // Validate the call with a trial step. Not for external models: steps are slow, and their
+      // errors already name the request.
       if (!(model instanceof ExternalModel)) {
         var unused = model.step(model.initial(), call);
       }
@@ -150,7 +150,7 @@ public final class CallsByObject {
     }
   }
 
-  private Calls calls(int key, IntPredicate assertsNothing) {
+  private Calls calls(int key, IntPredicate isIgnorable) {
     int from = byKey.starts()[key];
     int to = byKey.starts()[key + 1];
     int[] op = new int[(to - from + 1)];
@@ -161,7 +161,7 @@ public final class CallsByObject {
       int event = byKey.events()[at];
       int operation = event >> 1;
       if ((event & 1) == 0) {
-        boolean dropped = columns.isFailed(operation) || assertsNothing.test(operation);
+        boolean dropped = columns.isFailed(operation) || isIgnorable.test(operation);
         callOf[operation] = dropped ? -1 : size;
         if (!dropped) {
           events[ranks++] = 2 * size;
@@ -185,23 +185,23 @@ public final class CallsByObject {
     }
   }
 
-  /** Assigns kinds to calls, and asks the model about each kind once. */
+  /** Groups identical calls into kinds, so that the model is queried once per kind. */
   private final class Kinds {
     private final DenseNumbering values = new DenseNumbering();
     private final DenseNumbering valuesByProcess = new DenseNumbering();
     private final DenseNumbering kindIds = new DenseNumbering();
     private final List<Call> kinds = new ArrayList<>();
-    private final List<Boolean> assertsNothing = new ArrayList<>();
+    private final List<Boolean> isIgnorable = new ArrayList<>();
 
     /** Whether a call can be left out because it only reads and its result is unknown. */
-    boolean assertsNothing(int op) {
+    boolean isIgnorable(int op) {
       int kind = kindOf(op);
       if (kind == kinds.size()) {
         Call call = call(model, columns, op);
-        assertsNothing.add(onlyReads(model, call, columns, op) && !call.known());
+        isIgnorable.add(onlyReads(model, call, columns, op) && !call.known());
         kinds.add(call);
       }
-      return assertsNothing.get(kind);
+      return isIgnorable.get(kind);
     }
 
     private int kindOf(int op) {

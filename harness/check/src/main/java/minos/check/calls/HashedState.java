@@ -11,14 +11,13 @@ import minos.history.RecordFields;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state as the key of a hash table, with an estimate of its size. Java's hash of a map or a set
- * is a sum, so nearly all states of a bank would collide: {@code {a=1, b=9}}, {@code {a=2, b=8}},
- * and so on.
+ * Wraps a state as a hash key and estimates its size. Java hashes a map or set by summing, so bank
+ * states such as {@code {a=1, b=9}} and {@code {a=2, b=8}} would collide.
  */
 final class HashedState {
   /**
-   * A record that defines its own equality may ignore some components. The generated {@code
-   * hashCode} is recognized by being final.
+   * Whether a record uses the generated {@code hashCode}, which is final. Custom equality may
+   * ignore some components.
    */
   private static final ClassValue<Boolean> HAS_DEFAULT_HASH =
       new ClassValue<>() {

@@ -45,7 +45,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
   private final boolean[] onlyReads;
   private final boolean[] overwrites;
 
-  private final TextsFoundByCalls observedStrings;
+  private final ObservedStrings observedStrings;
   private final Map<HashedState, Integer> stateIds = new HashMap<>();
   private final List<@Nullable S> states = new ArrayList<>();
 
@@ -72,9 +72,9 @@ final class MemoizedTransitions<S> implements StateTransitions {
   /**
    * Creates an empty cache.
    *
-   * @param observedStrings the strings that any call observes, including calls later than these
+   * @param observedStrings all observed strings, including those of future calls
    */
-  MemoizedTransitions(Model<S> model, List<Call> kinds, TextsFoundByCalls observedStrings) {
+  MemoizedTransitions(Model<S> model, List<Call> kinds, ObservedStrings observedStrings) {
     this.model = model;
     this.kinds = kinds;
     this.observedStrings = observedStrings;
@@ -90,8 +90,8 @@ final class MemoizedTransitions<S> implements StateTransitions {
   }
 
   /**
-   * Whether the call leads to the same state from every state. This is known only for models of one
-   * value: in other models a write may leave parts of the state unchanged.
+   * Whether the call's resulting state is independent of the previous state. Known only for
+   * registers; in other models, a write may change just part of the state.
    */
   private static boolean overwrites(Model<?> model, Call call) {
     return model instanceof OneValue
@@ -116,7 +116,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
     S after = model.step(before, kinds.get(kind)).orElse(null);
     int next = ILLEGAL;
     if (after != null) {
-      next = after.equals(before) ? state : intern(after); // saves the hash for most reads
+      next = after.equals(before) ? state : intern(after); // avoids hashing for most reads
       if (isOpaque) {
         readLikelihood.recordLegalStep(kind, next != state);
       }
@@ -190,10 +190,6 @@ final class MemoizedTransitions<S> implements StateTransitions {
         };
   }
 
-  /**
-   * Whether the call is a read with a result, for models in which only such calls depend on the
-   * state.
-   */
   private boolean isReadWithResult(int kind) {
     return onlyReads[kind] && kinds.get(kind).result() != null;
   }

@@ -12,12 +12,12 @@ import minos.model.Call;
  * read.
  */
 final class ReadLikelihood {
-  /** A group counts as updates once it has this many changes for each step without a change. */
+  /** A group counts as updates if {@code changing steps >= this * (unchanged steps + 1)}. */
   private static final int CHANGES_PER_READ = 8;
 
   private final int[] groupOfKind;
 
-  /** For each group: its changes, minus CHANGES_PER_READ for each step without a change. */
+  /** Per group: {@code changing steps - CHANGES_PER_READ * unchanged steps}. */
   private final long[] excessChanges;
 
   ReadLikelihood(List<Call> kinds) {

@@ -10,12 +10,11 @@ import minos.model.OneValue;
 import minos.model.OneValue.Deed;
 
 /**
- * The value that each call on a register reads and the value that it writes, as numbers from 0.
+ * The calls on a register, with the values that they read and write. Values are numbered from 0.
  *
- * @param expected the value that each call must find, or {@link RegisterTransitions#ANY}
+ * @param expected the value that each call must read, or {@link RegisterTransitions#ANY}
  * @param written the value that each call writes, or {@link RegisterTransitions#ANY}
- * @param columnValueIds for each value, its number in the columns; {@link Values#NONE} if it is not
- *     there
+ * @param columnValueIds each value's id in the columns; {@link Values#NONE} if absent
  * @param initial the initial value
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared

@@ -24,8 +24,8 @@ public record RegisterTransitions(
   public static final int ANY = -1;
 
   /**
-   * Merges calls that expect and write the same values into one kind. This instance must have a
-   * separate kind for each call.
+   * Merges calls with equal expected and written values into one kind. This instance's arrays must
+   * be indexed by call.
    */
   public CallsByObject.SearchInput searchInput(Calls calls) {
     DenseNumbering kinds = new DenseNumbering();
@@ -97,9 +97,8 @@ public record RegisterTransitions(
   }
 
   /**
-   * For each value, the rank of the last event at which a call may still need that value; -1 if
-   * none does. A call of unknown outcome counts only as long as other calls need the value that it
-   * writes.
+   * For each value, the last event rank at which a call may read it; -1 if never. A crashed cas(a,
+   * b) needs a for as long as b is needed.
    */
   public int[] lastNeededRanks(Calls calls) {
     int[] last = new int[valueCount()];

@@ -10,8 +10,8 @@ import minos.model.Model;
 import minos.model.OneValue;
 
 /**
- * The state transitions of a model, with numbers for states and kinds of calls, so that searches
- * need no Java objects.
+ * A model's state transitions over integer ids, so that searches need no Java objects. A
+ * <em>kind</em> identifies calls that the model cannot tell apart.
  */
 public sealed interface StateTransitions permits RegisterTransitions, MemoizedTransitions {
   int ILLEGAL = -1;
@@ -26,16 +26,16 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   boolean onlyReads(int kind);
 
   /**
-   * Whether similar calls have often left the state unchanged. The answer may change during a
-   * search, so it must affect only the speed.
+   * Whether similar calls have often left the state unchanged. Use only as a heuristic, since the
+   * answer may change during a search.
    */
   default boolean isLikelyRead(int kind) {
     return onlyReads(kind);
   }
 
   /**
-   * Whether calls of this kind are always possible and lead to the same state from every state, as
-   * writes do. Does not depend on the other calls.
+   * Whether this kind is a blind write: legal in every state, and always producing the same state.
+   * Independent of other calls.
    */
   boolean overwrites(int kind);
 
@@ -44,10 +44,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
 
   String describe(int state);
 
-  /**
-   * Describes each state of the object that a state number stands for: several, if the model is
-   * nondeterministic.
-   */
+  /** Describes the object states behind a state id. A nondeterministic model may have several. */
   default Stream<String> describeAlternatives(int state) {
     return Stream.of(describe(state));
   }
@@ -83,12 +80,11 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   static <S> StateTransitions of(Model<S> model, List<Call> kinds) {
     return areRegisterCalls(model, kinds)
         ? new ValueNumbering<>(model, kinds, List.of(model.initial())).transitions()
-        : new MemoizedTransitions<>(model, kinds, new TextsFoundByCalls(model, kinds));
+        : new MemoizedTransitions<>(model, kinds, new ObservedStrings(model, kinds));
   }
 
   /**
-   * The state transitions for an object that may begin in other states than the model's initial
-   * one.
+   * Builds transitions that start from the given states instead of the initial state.
    *
    * @param starts the possible start states
    */
@@ -101,7 +97,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
       }
     }
     // Future calls may observe any string.
-    TextsFoundByCalls anyText = new TextsFoundByCalls(model, List.of());
+    ObservedStrings anyText = new ObservedStrings(model, List.of());
     MemoizedTransitions<S> transitions = new MemoizedTransitions<>(model, kinds, anyText);
     List<Integer> numbers = starts.stream().map(transitions::intern).toList();
     return new CallsAfterPrefix<>(calls, transitions, numbers, transitions::state);

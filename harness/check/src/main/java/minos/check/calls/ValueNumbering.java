@@ -66,8 +66,8 @@ final class ValueNumbering<S> {
   }
 
   /**
-   * Whether a value determines the state. That may be false if the model does not report the values
-   * read and written for every call: then two initial states may hold the same value.
+   * Whether each value corresponds to exactly one state. Two start states may share a value if the
+   * model reports accesses for only some calls.
    */
   boolean valuesDetermineStates() {
     Map<Integer, S> stateByValue = new HashMap<>();

@@ -36,13 +36,13 @@ public final class CrashedWritesGenerator {
   /**
    * Generates a history.
    *
-   * @param legal whether the last read returns the latest value
+   * @param isValid whether the last read returns the latest value
    */
-  public static History of(int crashedWrites, Kind kind, boolean legal) {
-    return new CrashedWritesGenerator().generate(crashedWrites, kind, legal);
+  public static History of(int crashedWrites, Kind kind, boolean isValid) {
+    return new CrashedWritesGenerator().generate(crashedWrites, kind, isValid);
   }
 
-  private History generate(int crashedWrites, Kind kind, boolean legal) {
+  private History generate(int crashedWrites, Kind kind, boolean isValid) {
     boolean same = kind == Kind.SAME || kind == Kind.SAME_OBSERVED;
     for (int i = 0; i < crashedWrites; i++) {
       addOp(FIRST_CRASHED_PROCESS + i, Op.Type.INVOKE, "write", same ? SAME : 1000L + i);
@@ -58,7 +58,7 @@ public final class CrashedWritesGenerator {
       }
     }
     write(0, 2 * BASE_VALUE);
-    read(1, legal ? 2 * BASE_VALUE : BASE_VALUE + WRITES - 1);
+    read(1, isValid ? 2 * BASE_VALUE : BASE_VALUE + WRITES - 1);
     for (int i = 0; i < crashedWrites; i++) {
       addOp(FIRST_CRASHED_PROCESS + i, Op.Type.INFO, "write", same ? SAME : 1000L + i);
     }

@@ -13,10 +13,10 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates a history that is hard to check, by simulating processes on atomic objects. Each
- * operation takes effect between its invocation and its return. Some are ten times slower; some end
- * with an unknown outcome, and half of these take effect, perhaps much later. The history is
- * linearizable if and only if no result is falsified.
+ * Generates a hard-to-check history by simulating processes on atomic objects. Each operation takes
+ * effect between its invocation and its return. Some operations are ten times slower, and some
+ * crash. Half of the crashed operations take effect, perhaps much later. The history is
+ * linearizable unless a result is falsified (deliberately made wrong).
  */
 public final class HardHistoryGenerator {
   private static final double MEAN_THINK_MILLIS = 0.2;
@@ -47,7 +47,7 @@ public final class HardHistoryGenerator {
   private int invokedCount;
   private boolean hasFalsified;
 
-  /** The next step of an operation, or of a worker without one. */
+  /** The stages of a simulated operation. */
   private enum Stage {
     BEGIN,
     APPLY,
@@ -75,7 +75,7 @@ public final class HardHistoryGenerator {
     return columns.columns();
   }
 
-  /** Generates the history and passes on each event without keeping it. */
+  /** Streams the history's events to the sink without storing them. */
   public static void record(HistoryShape shape, Consumer<Op> sink) {
     new HardHistoryGenerator(
             shape, sink, shape.isFalsified() ? firstFalsifiable(shape) : Long.MAX_VALUE)
@@ -83,8 +83,8 @@ public final class HardHistoryGenerator {
   }
 
   /**
-   * Finds the last tenth of the history in which a result can be falsified, and returns its first
-   * operation.
+   * Returns the latest start point (90%, 80%, ... of the operations) after which a result can be
+   * falsified.
    */
   private static long firstFalsifiable(HistoryShape shape) {
     for (int part = PARTS - 1; part >= 0; part--) {

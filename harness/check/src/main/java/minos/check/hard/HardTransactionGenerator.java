@@ -51,10 +51,7 @@ public final class HardTransactionGenerator {
     private int process;
     private List<List<?>> invokedSteps = List.of();
 
-    /**
-     * The values that keys had when the transaction began, for keys that it only reads; empty if it
-     * reads current values.
-     */
+    /** The snapshot taken at the invocation; keys missing here are read from the store. */
     private Map<String, List<Object>> snapshot = Map.of();
 
     /** The steps with their results; empty until the transaction takes effect. */
@@ -74,8 +71,8 @@ public final class HardTransactionGenerator {
   /**
    * Generates a history.
    *
-   * @param readsSnapshot whether a transaction reads the keys that it does not write from a
-   *     snapshot taken at its invocation, which causes an anomaly if two such transactions conflict
+   * @param readsSnapshot whether a transaction's read-only keys come from a snapshot taken at its
+   *     invocation. Conflicting transactions then cause anomalies
    */
   public static Columns of(
       Kind kind, int transactions, int processes, boolean readsSnapshot, long seed) {
@@ -85,8 +82,8 @@ public final class HardTransactionGenerator {
   }
 
   /**
-   * Generates transactions that read from a snapshot taken at their invocation and then write: they
-   * keep prefix consistency, but lose updates.
+   * Generates transactions that read from a snapshot and then write. The history is prefix
+   * consistent but has lost updates.
    */
   public static Columns ofSnapshots(Kind kind, int transactions, int processes, long seed) {
     return new HardTransactionGenerator(kind, SnapshotReads.ALL, seed)

@@ -61,7 +61,6 @@ public record HistoryShape(
     /** Get, put and delete of one key. */
     MAP;
 
-    /** The model of such objects. */
     public Model<?> model() {
       return switch (this) {
         case REGISTER -> new CasRegister();

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Simulates a growing string: half of the operations read it, and the others append to it.
- * Depending on the shape, one operation in ten replaces it.
+ * Simulates a growing string: half of the operations are reads, the rest appends. For kind TEXT,
+ * one operation in ten is a put.
  */
 final class SimulatedAppendableText extends SimulatedObject {
   private final boolean hasPuts = shape.kind() == HistoryShape.Kind.TEXT;

@@ -36,7 +36,7 @@ final class SimulatedCounter extends SimulatedObject {
     }
   }
 
-  /** Reduces the result of a read by one addition that ended before the read began. */
+  /** Makes a read miss one addition that completed before the read began. */
   @Override
   boolean falsify(OpenOperation op) {
     if (op.argument != null || op.knownAtInvocation == 0) {

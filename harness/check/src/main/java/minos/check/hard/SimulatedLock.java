@@ -3,10 +3,9 @@ package minos.check.hard;
 import java.util.SplittableRandom;
 
 /**
- * Simulates a lock with fencing tokens. Processes try to acquire it, and the holder releases it; if
- * the holder crashed, other processes do. A release fails if another process has acquired the lock
- * since. Depending on the shape, releases pass the token; the token of a crashed acquire is passed
- * only after a read has returned it.
+ * Simulates a lock with fencing tokens. The holder releases the lock; if the holder crashed, any
+ * process may. A release fails if the lock has changed hands in the meantime. For kind NAMED_LOCK,
+ * a release passes the token if known. A crashed acquire's token becomes known only through a read.
  */
 final class SimulatedLock extends SimulatedObject {
   private static final int NO_HOLDER = -1;

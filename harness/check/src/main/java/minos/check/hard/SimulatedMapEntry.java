@@ -53,7 +53,7 @@ final class SimulatedMapEntry extends SimulatedObject {
     }
   }
 
-  /** Lets a get return a value that was certainly overwritten before the get began. */
+  /** Makes a get return a value that was overwritten before the get began. */
   @Override
   boolean falsify(OpenOperation op) {
     Map.Entry<Object, Long> oldest = completedPuts.peekFirst();

@@ -35,8 +35,8 @@ abstract class SimulatedObject {
   abstract void end(OpenOperation op, long event);
 
   /**
-   * Makes the history certainly invalid by changing the result of an operation that is about to
-   * end; returns false if that is impossible.
+   * Changes a completing operation's result so that the history is provably invalid; returns false
+   * if it cannot.
    */
   abstract boolean falsify(OpenOperation op);
 }

@@ -89,9 +89,8 @@ final class SimulatedQueue extends SimulatedObject {
   }
 
   /**
-   * Makes a removal return a value provably out of order. If the queue is short, or is not FIFO and
-   * some outcome is unknown, no such proof exists; the removal then repeats an already removed
-   * value.
+   * Makes a removal return a value that is provably out of order. That is impossible in a short
+   * queue, or in a non-FIFO queue after a crash. The removal then returns a duplicate instead.
    */
   @Override
   boolean falsify(OpenOperation op) {

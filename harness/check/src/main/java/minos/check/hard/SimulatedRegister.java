@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * of the current or last read value.
  */
 final class SimulatedRegister extends SimulatedObject {
-  /** Values to remember for false results; a long history has millions. */
+  /** Caps the old values kept for stale reads; a long history has millions. */
   private static final int REMEMBERED_MAX = 1_000;
 
   private final SequencedMap<Object, Long> lastWrittenAt = new LinkedHashMap<>();
@@ -80,7 +80,7 @@ final class SimulatedRegister extends SimulatedObject {
     }
   }
 
-  /** Lets a read return a value that was certainly overwritten before it began. */
+  /** Makes a read return a value that was overwritten before the read began. */
   @Override
   boolean falsify(OpenOperation op) {
     if (!op.f.equals("read")) {

@@ -75,7 +75,7 @@ final class SimulatedSet extends SimulatedObject {
     }
   }
 
-  /** Changes the result of a {@code contains}, if nobody changed the element meanwhile. */
+  /** Flips the result of a {@code contains} that overlaps no update of its element. */
   @Override
   boolean falsify(OpenOperation op) {
     Element element = element(op);

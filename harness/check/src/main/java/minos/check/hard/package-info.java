@@ -1,6 +1,6 @@
 /**
- * Generates histories that are hard to check and whose verdict is known, from a seed, to test and
- * measure checkers. Read {@link minos.check.hard.HardHistoryGenerator} first.
+ * Generates seeded, hard-to-check histories with known verdicts, for testing and benchmarking
+ * checkers. Read {@link minos.check.hard.HardHistoryGenerator} first.
  */
 @NullMarked
 package minos.check.hard;

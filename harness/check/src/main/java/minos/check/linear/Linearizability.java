@@ -13,12 +13,12 @@ import minos.history.Columns;
 import minos.model.Model;
 
 /**
- * Checks whether each object behaves as its model says, with every operation taking effect at one
- * moment between its invocation and its completion (Herlihy and Wing 1990).
+ * Checks linearizability against a model: every operation must take effect atomically between its
+ * invocation and its completion (Herlihy and Wing 1990).
  *
- * <p>Objects are checked one by one, which is exact: a history is linearizable if and only if each
- * object's part is. A failed operation asserts nothing; one of unknown outcome may take effect at
- * any time after its invocation, or never. Events are ordered by their indices.
+ * <p>Objects are checked separately, since a history is linearizable if and only if each object's
+ * subhistory is. Failed operations are ignored. An operation of unknown outcome may take effect at
+ * any time after its invocation, or never. Events are ordered by index.
  */
 public final class Linearizability implements Checker {
   static final String NAME = "linearizable";
@@ -48,14 +48,16 @@ public final class Linearizability implements Checker {
   }
 
   /**
-   * Creates a checker for external histories: an object that was never observed is valid, unless
-   * the history is empty. In a Minos run, such an object is unknown.
+   * Creates a checker for histories recorded outside Minos. Unread objects count as valid instead
+   * of unknown. An empty history is still unknown.
    */
   public static Linearizability ofRecorded(Model<?> model) {
     return new Linearizability(model, new Options(NAME, true, false, false), 1);
   }
 
-  /** A copy for runs with so many objects that clients cannot read each of them. */
+  /**
+   * A copy that treats unread objects as valid, for runs with too many objects to read them all.
+   */
   public Linearizability acceptingUnread() {
     return new Linearizability(
         model, new Options(name(), true, options.onlySearch(), options.brief()), threads);

@@ -22,13 +22,13 @@ import minos.model.OneValue;
 
 /**
  * The fastest algorithm that applies to the calls on an object. Produces both the verdict and the
- * witness.
+ * witness (a linearization).
  */
 sealed interface ObjectAlgorithm {
   /** For a register whose values are written once. */
   record Zones(RegisterCalls registerCalls, ZoneCheck zones) implements ObjectAlgorithm {}
 
-  /** For a string that grows by appends, as calls on a register. */
+  /** For string appends that were converted to register calls. */
   record Appends(RegisterCalls registerCalls, Optional<ZoneCheck> zones)
       implements ObjectAlgorithm {}
 

@@ -92,8 +92,9 @@ record ObjectCheck(
   }
 
   /**
-   * Checks an object with an algorithm that cannot explain a violation. A short history is
-   * explained by the search; for a long history, the algorithm locates the first violating event.
+   * Checks an object with an algorithm that cannot explain violations. For a short history, the
+   * general search supplies the explanation. For a long history, bisection finds the first
+   * violating event.
    */
   private Verdict byOrderFinder(OrderFinder finder, SearchInput input) {
     int last = finder.calls().events().length - 1;
@@ -113,9 +114,8 @@ record ObjectCheck(
   }
 
   /**
-   * Checks string appends through the equivalent register calls. A readable explanation must name
-   * the appends, and so needs the search; if the search is too slow, the verdict only lists the
-   * operations.
+   * Checks string appends as register calls. Only the general search can explain a violation in
+   * terms of appends. If that search is too slow, the verdict just lists the operations.
    */
   private Verdict byAppends(RegisterCalls registerCalls, Optional<ZoneCheck> zones) {
     SearchInput input = registerCalls.searchInput();
@@ -162,8 +162,8 @@ record ObjectCheck(
   }
 
   /**
-   * Explains a known violation with the search if that finishes quickly, and otherwise with the
-   * fallback.
+   * Explains a known violation with a short search; uses the fallback if the search runs out of
+   * budget.
    */
   private Verdict explainOrFallBack(int calls, Supplier<Counterexample> fallback) {
     if (options.brief()) {
@@ -219,8 +219,8 @@ record ObjectCheck(
   }
 
   /**
-   * Finds the first event at which the calls contradict each other; starts the search at the last
-   * return in the known contradiction.
+   * Finds the first event that makes the history non-linearizable. The known contradiction's last
+   * return is the initial guess.
    */
   private static int firstViolatingEvent(
       Calls calls,

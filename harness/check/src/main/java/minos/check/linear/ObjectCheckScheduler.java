@@ -17,14 +17,14 @@ import minos.model.Models;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks all objects of a history in parallel, within one time limit. The number of threads does
- * not change what fits in memory: each object first gets a fixed share of the memory, and objects
- * that need more are checked again one by one with all memory.
+ * Checks all objects of a history in parallel, within one time limit. Each object first gets a
+ * fixed share of the memory, regardless of the thread count. Objects that need more are retried one
+ * at a time with all the memory.
  */
 final class ObjectCheckScheduler {
   private static final int MEMORY_SHARES = 8;
 
-  /** Searches may use heap size / this, since a growing table needs twice its size. */
+  /** Searches may use {@code heap / HEAP_DIVISOR}, since resizing a table takes twice its size. */
   private static final int HEAP_DIVISOR = 4;
 
   private final Columns columns;
@@ -65,7 +65,7 @@ final class ObjectCheckScheduler {
         .toList();
   }
 
-  /** Whether the model was still in a step at the time limit. */
+  /** Whether the time limit expired while the model was still executing a step. */
   boolean isAbandoned() {
     return isAbandoned;
   }
@@ -83,9 +83,8 @@ final class ObjectCheckScheduler {
   }
 
   /**
-   * Checks short objects first, each with a share of the remaining time, so that a hard one does
-   * not use up the time of all others. Objects whose share was too small are checked again with the
-   * time that is left.
+   * Checks the shortest histories first. Each object gets a share of the remaining time, so that a
+   * hard object cannot starve the rest. Objects that run out are retried with the time left.
    */
   private void checkAll() {
     if (columns.keys() == 1) {

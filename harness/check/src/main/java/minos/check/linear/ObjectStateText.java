@@ -17,9 +17,9 @@ final class ObjectStateText {
   private ObjectStateText() {}
 
   /**
-   * Describes the state after the given calls.
+   * Describes the state after the given calls. Supports only models with a specialized algorithm.
    *
-   * @param order the numbers of calls on an object that has a specialized algorithm
+   * @param order the call numbers, in linearization order
    */
   static String after(Model<?> model, Calls calls, int[] order) {
     Columns columns = calls.columns();

@@ -27,7 +27,7 @@ public final class SpecializedAlgorithms {
     return factory(callsByObject.model()).flatMap(factory -> factory.create(callsByObject, key));
   }
 
-  /** Whether a model has an algorithm, whatever the calls are. */
+  /** Whether the model has a specialized algorithm; it may not apply to every history. */
   public static boolean existsFor(Model<?> model) {
     return factory(model).isPresent();
   }
@@ -51,8 +51,7 @@ public final class SpecializedAlgorithms {
   }
 
   /**
-   * @param readName the operation that is left out if its outcome is unknown; empty if there is
-   *     none
+   * @param readName the name of the read operation, used to drop crashed reads; empty if none
    */
   private static Optional<Factory> factory(
       String readName, Function<Calls, Optional<SpecializedAlgorithm>> algorithm) {

@@ -13,7 +13,7 @@ final class TimeLimitedTask {
 
   private TimeLimitedTask() {}
 
-  /** Returns whether the task has ended in time; otherwise it is interrupted and left behind. */
+  /** Returns whether the task finished in time. A late task is interrupted and abandoned. */
   static boolean run(Runnable work, BooleanSupplier timeIsUp) {
     FutureTask<Boolean> task = new FutureTask<>(work, true);
     Thread.ofPlatform().daemon().name("check with a model of the user").start(task);

@@ -28,7 +28,7 @@ import minos.history.Operation;
 public record WitnessSearch(
     CallsByObject callsByObject, int key, SearchBudget budget, boolean onlySearch) {
 
-  /** One order for all objects; empty if time or memory ran out. */
+  /** Merges the linearizations of all objects into one order; empty if time or memory ran out. */
   public static Optional<List<Operation>> ofHistory(
       Linearizability checker, Columns columns, Budget budget) {
     CallsByObject callsByObject = new CallsByObject(checker.model(), columns);

@@ -14,12 +14,12 @@ import minos.model.OneValue;
 
 /**
  * Checks one object while operations arrive. Delegates to {@link RecheckingObjectMonitor} if the
- * model has a specialized algorithm, otherwise to {@link SegmentedObjectMonitor}. Registers are
- * also checked in segments, unless concurrency is so high that some operation is always open.
+ * model has a specialized algorithm, otherwise to {@link SegmentedObjectMonitor}. Registers use
+ * segments unless concurrency is so high that some operation is always open.
  *
- * <p>The effects of discarded operations are stripped from later results, see {@link
- * DiscardedOperationEffects}. The inherited fields add to the delegate's results: events skipped or
- * checked by an earlier delegate, a read that misses known elements, and eviction.
+ * <p>Elements added by discarded operations are stripped from later reads; see {@link
+ * DiscardedOperationEffects}. The inherited fields hold only results that the current delegate
+ * lacks, such as a previous delegate's event count. The getters combine both.
  */
 final class AdaptiveObjectMonitor extends ObjectMonitor {
   private static final int HIGH_CONCURRENCY = 40;
@@ -102,7 +102,10 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
     events.forEach(delegate::accept);
   }
 
-  /** Continues in segments if the specialized algorithm does not apply. */
+  /**
+   * Copies the delegate's discarded effects, and switches to segments if its algorithm does not
+   * apply.
+   */
   private void syncWithRechecking() {
     if (delegate instanceof RecheckingObjectMonitor rechecking) {
       discardedEffects = rechecking.discardedEffects();
@@ -177,8 +180,8 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
   }
 
   /**
-   * Restores the stripped elements in a violation; omits the possible states, which lack these
-   * elements.
+   * Adds the stripped elements back to a violation. Drops the possible states, since they would be
+   * incomplete.
    */
   private LinearizabilityViolation restoreElements(LinearizabilityViolation stripped) {
     Operation refused = stripped.refused();

@@ -15,16 +15,15 @@ import minos.model.Model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of an object's discarded operations. Later operations are checked as if the object
- * were new, so the known elements are stripped from reads of a whole set or list. The only other
- * supported states are a counter's value and an empty stack or queue.
+ * Summarizes the operations that were checked and discarded. Later operations are checked as if the
+ * object were new. Example: after adds of 1 and 2 are discarded, a read of [1, 2, 3] is checked as
+ * [3]. Supports sets, lists, counters, and empty stacks or queues.
  *
  * @param model the model against which later operations are checked
  * @param elements a list's elements in order, or a set's in ascending order; never changed
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record DiscardedOperationEffects(Model<?> model, long[] elements) {
-  /** The effects on a new object: none. */
   static DiscardedOperationEffects none(Model<?> model) {
     return new DiscardedOperationEffects(model, new long[0]);
   }
@@ -66,7 +65,7 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
     return (isSet() ? stripFromSet(all) : stripFromList(all)).map(rest -> withValue(op, rest));
   }
 
-  /** Converts an operation back; the reverse of {@link #stripKnown}. */
+  /** The inverse of {@link #stripKnown}. */
   Op restoreKnown(Op op) {
     return elements.length > 0 && readResult(op) instanceof List<?> newElements
         ? withValue(
@@ -92,7 +91,7 @@ record DiscardedOperationEffects(Model<?> model, long[] elements) {
     return Optional.of(all.subList(elements.length, all.size()));
   }
 
-  /** Keeps the second occurrence of an element in the result, so that the check reports it. */
+  /** Strips each known element only once, so that the check still reports duplicates. */
   private Optional<List<?>> stripFromSet(List<?> all) {
     BitSet seen = new BitSet();
     List<Object> newElements = new ArrayList<>();

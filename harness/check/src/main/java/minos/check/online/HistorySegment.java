@@ -29,10 +29,7 @@ import minos.model.OneValue;
 
 /** A part of the history of one object that is checked separately while later operations arrive. */
 final class HistorySegment<S> {
-  /**
-   * The maximum number of initial states for the linear-time check; with more, one search from all
-   * of them is as fast.
-   */
+  /** With more start states, one search is as fast as a zone check per state. */
   private static final int ZONE_CHECK_STARTS_MAX = 4;
 
   private final Model<S> model;
@@ -41,16 +38,16 @@ final class HistorySegment<S> {
   /** For each operation of the columns, the index of its invocation. */
   private final List<Long> invocationIndices = new ArrayList<>();
 
-  /** Number of events of the columns that belong to the segment. */
+  /** The segment's length. The columns may also hold later completions. */
   private final int eventCount;
 
   /**
    * Creates a segment.
    *
-   * @param carriedOver invocations of earlier operations that matter, in order
-   * @param events the events since the last cut
-   * @param length how many of these events belong to the segment; later ones only show how its open
-   *     operations end
+   * @param carriedOver invocations from earlier segments that are still relevant, in order
+   * @param events the events since the previous segment
+   * @param length the segment's length; later events only supply the outcomes of its open
+   *     operations
    */
   HistorySegment(Model<S> model, List<Op> carriedOver, List<Op> events, int length) {
     this.model = model;
@@ -88,9 +85,8 @@ final class HistorySegment<S> {
   }
 
   /**
-   * Checks the segment in linear time; empty unless each value is written once and no operation is
-   * open at either end. Also empty if there is a contradiction: a search then finds the first event
-   * that shows it.
+   * Checks the segment in linear time. Requires unique written values and no open operations at
+   * either end. Returns empty otherwise, and also on a violation, which a search must then locate.
    */
   private Optional<SegmentResult<S>> byZones(List<SegmentBoundaryState<S>> startStates) {
     if (!allowsZoneCheck(startStates) || !(model instanceof OneValue registerModel)) {
@@ -148,7 +144,7 @@ final class HistorySegment<S> {
         .map(calls -> new SegmentResult.Passed<>(List.of(), Set.of(), calls.observesState()));
   }
 
-  /** The model's state for a value: the value itself or empty. */
+  /** Converts a value id to the register model's state, an Optional. */
   @SuppressWarnings("unchecked")
   private S state(RegisterCalls calls, int value, SegmentBoundaryState<S> start) {
     return value == calls.initial()
@@ -212,7 +208,7 @@ final class HistorySegment<S> {
         .collect(Collectors.toSet());
   }
 
-  /** The segment as numbered calls, as searches need them. */
+  /** The segment, converted to search input. */
   private final class SegmentCalls {
     private final List<SegmentBoundaryState<S>> startStates;
     private final List<S> states;

@@ -21,25 +21,27 @@ import minos.model.ExternalModel;
 import minos.model.Model;
 
 /**
- * Checks whether a history is linearizable while it is being recorded. The verdict equals that of
- * {@link minos.check.linear.Linearizability}, or is unknown. Keeps only unchecked events, each
- * object's possible states, and indeterminate operations that may still take effect, so a history
- * need not fit in memory. A grow-only set or list takes a few bytes per element; under memory
- * pressure, the least recently used objects are evicted.
+ * Checks linearizability while a history is being recorded. The verdict either matches {@link
+ * minos.check.linear.Linearizability} or is unknown.
  *
- * <p>Deterministic: it reads no clock, and its budget is a number of configurations.
+ * <p>The history need not fit in memory. The monitor keeps only unchecked events, each object's
+ * possible states, and indeterminate operations that may still take effect. A grow-only set or list
+ * takes a few bytes per element. Under memory pressure, the least recently used objects are
+ * evicted.
+ *
+ * <p>Deterministic: the budget counts search configurations, not time.
  */
 public final class LinearizabilityMonitor {
   private static final String NAME = "linearizable";
   private static final long CHECK_INTERVAL_NANOS = 250_000_000;
 
-  /** A specialized algorithm is faster for at least this many events. */
+  /** The minimum batch size at which a specialized algorithm pays off. */
   private static final int EVENTS_MIN = 256;
 
-  /** Searches may use heap size / this, since a growing table needs twice its size. */
+  /** Searches may use {@code heap / HEAP_DIVISOR}, since resizing a table takes twice its size. */
   private static final int HEAP_DIVISOR = 8;
 
-  /** Memory for the elements of discarded operations = this * search memory. */
+  /** Elements of discarded operations may use this multiple of the search memory. */
   private static final int EFFECT_MEMORY_FACTOR = 2;
 
   private final Model<?> model;
@@ -161,7 +163,10 @@ public final class LinearizabilityMonitor {
     }
   }
 
-  /** A budget with a fake clock that ticks once per read, about every 1000 configurations. */
+  /**
+   * Limits configurations with a fake clock that ticks on each query. Searches query it about every
+   * 1000 configurations.
+   */
   private Budget budget(long configurations) {
     long maxClockReads = 1 + configurations / 1000;
     AtomicLong clock = new AtomicLong();

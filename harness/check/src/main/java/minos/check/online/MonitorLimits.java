@@ -5,12 +5,12 @@ import minos.check.Budget;
 import minos.check.search.SearchBudget;
 
 /**
- * The limits of the online check of one object.
+ * Limits for the online check of one object.
  *
- * @param budgetFactory the budget for a number of configurations
- * @param memoryBytes the memory for kept events, and for a search
- * @param eventsMin a specialized algorithm waits for this many events, or for {@link
- *     ObjectMonitor#checkPending}
+ * @param budgetFactory creates a budget that allows the given number of search configurations
+ * @param memoryBytes the limit for retained events, and separately for a search
+ * @param eventsMin the batch size for specialized algorithms; {@link ObjectMonitor#checkPending}
+ *     ignores it
  */
 record MonitorLimits(LongFunction<Budget> budgetFactory, long memoryBytes, int eventsMin) {
   SearchBudget searchBudget(long configurations) {

@@ -20,7 +20,7 @@ abstract class ObjectMonitor {
 
   abstract void accept(Op op);
 
-  /** Checks all events that can be checked already. */
+  /** Checks as many buffered events as possible. */
   abstract void checkPending();
 
   /** Checks all remaining events, because no more follow. */
@@ -53,7 +53,7 @@ abstract class ObjectMonitor {
     return violation.isPresent() || uncheckedReason.isPresent();
   }
 
-  /** The sentence that says from which index on, and why, an object is no longer checked. */
+  /** Formats the message that checking stopped at the given index. */
   static String notCheckedMessage(long index, String why) {
     return "Not checked from index %d on: %s. Run minos check on the recorded history."
         .formatted(index, why);

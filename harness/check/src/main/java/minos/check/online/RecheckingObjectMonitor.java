@@ -17,10 +17,12 @@ import minos.history.Op;
 import minos.history.Operation;
 
 /**
- * Checks one object repeatedly while operations arrive, with the specialized algorithm for its
- * model. All kept events are checked again whenever their number has grown by a fixed fraction,
- * which takes a few times as long as checking them once. Then calls that no later call can depend
- * on are discarded; for grow-only sets and lists, these are all additions that some read has seen.
+ * Checks one object while operations arrive, by rerunning its model's specialized algorithm.
+ * Rechecks all kept events whenever their number has grown by a fixed fraction. The total cost is a
+ * small multiple of one check.
+ *
+ * <p>After each check, discards the calls that can no longer matter. For a grow-only set or list,
+ * these are the additions already seen by a read.
  */
 final class RecheckingObjectMonitor extends ObjectMonitor {
   /** A recheck requires {@code new events >= kept events / this}. */
@@ -29,8 +31,8 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   private static final long BYTES_PER_ELEMENT = 24;
 
   /**
-   * If their effects cannot be stored, up to {@code this * eventsMin} events are kept, so that
-   * another monitor can take over.
+   * Calls whose effects cannot be summarized are kept up to {@code this * eventsMin} events, so
+   * that another monitor can still take over.
    */
   private static final int RETENTION_FACTOR = 4;
 
@@ -111,14 +113,13 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
     }
   }
 
-  /** The effects of the discarded operations. */
   DiscardedOperationEffects discardedEffects() {
     return discardedEffects;
   }
 
   /**
-   * The kept events, if the algorithm does not support them and all discarded effects are known;
-   * otherwise empty.
+   * The events for another monitor to check. Present only if the algorithm does not apply and no
+   * discarded effect was lost.
    */
   Optional<List<Op>> eventsToHandOver() {
     return isUnsupported ? Optional.of(keptEvents) : Optional.empty();

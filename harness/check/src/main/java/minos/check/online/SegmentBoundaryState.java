@@ -3,10 +3,11 @@ package minos.check.online;
 import java.util.Set;
 
 /**
- * A possible state of an object at a segment boundary; later operations can be checked from it
- * without the earlier ones. Operations are identified by invocation index.
+ * A possible state of an object at a segment boundary; checking can resume from here. Operations
+ * are identified by invocation index.
  *
- * @param settled open operations that may return, see {@link minos.check.search.ResumeState}
+ * @param settled open operations that can return without being linearized later; see {@link
+ *     minos.check.search.ResumeState}
  * @param linearized open or indeterminate operations that are already linearized
  * @param <S> the model's state
  */

@@ -18,17 +18,15 @@ import minos.model.Model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one object while operations on it arrive; splits its history into segments, and checks
- * them in order.
+ * Checks one object while operations arrive, by cutting its history into segments.
  *
- * <p>A segment ends where no operation is open or, if that does not happen soon, at the invocation
- * of the first operation that has not completed yet. A segment is checked from each of its possible
- * start states, and then discarded. Only its possible end states remain, and operations of unknown
- * outcome that may still take effect: nothing else about earlier events matters for later ones.
+ * <p>Cuts are made where no operation is open. If a segment grows too long, it is cut before the
+ * oldest open operation. Each segment is checked from all possible start states and then discarded.
+ * The next segment needs only the end states and the indeterminate operations that may still take
+ * effect.
  *
- * <p>Finding all end states is harder than finding one order. If it is too hard for a segment, the
- * segment is kept and tried again when it has become much longer. Once no more events follow, one
- * order to the end is enough.
+ * <p>Finding all end states is harder than finding one linearization. A segment that exceeds its
+ * budget is kept and retried once it is much longer. The last segment needs only one linearization.
  */
 final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   /** Shorter segments are not worth the overhead. */
@@ -37,11 +35,11 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   /** Longer segments are cut even if operations are open. */
   private static final int EVENTS_MAX = 1024;
 
-  /** The search credit, in configurations, that each event earns; unused credit carries over. */
+  /** Each event adds this many configurations to the search budget; unused budget carries over. */
   private static final long CONFIGURATIONS_PER_EVENT = 200;
 
   /**
-   * The lower credit per event after a too-hard segment, since the next segments may be hard, too.
+   * The reduced rate after a segment exceeded its budget, since the next segments may be hard too.
    */
   private static final long CONFIGURATIONS_PER_EVENT_IF_HARD = 25;
 
@@ -51,7 +49,7 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   private final UnresolvedOperations unresolved;
   private final List<SegmentBoundaryState<S>> startStates = new ArrayList<>();
 
-  /** Invocations that were open at the last cut and later succeed. */
+  /** Invocations of the successful operations that span the last cut. */
   private final List<Op> openAtCut = new ArrayList<>();
 
   /** Events since the last cut. */
@@ -63,13 +61,13 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
   private int openCount;
   private int cutAtSize = EVENTS_MAX;
 
-  /** Number of events that were checked as if no more followed. */
+  /** The number of events at the last provisional {@link #checkAsLastSegment}. */
   private int provisionallyChecked;
 
-  /** Number of events at which a segment that was too hard is tried again; 0 if there is none. */
+  /** The event count at which to retry an over-budget segment; 0 if none is waiting. */
   private int retryAtSize;
 
-  /** Whether even the last search for a single linearization was too hard. */
+  /** Whether the last retry ran out of budget before finding even one linearization. */
   private boolean wasTooHard;
 
   SegmentedObjectMonitor(Model<S> model, MonitorLimits limits) {
@@ -187,14 +185,14 @@ final class SegmentedObjectMonitor<S> extends ObjectMonitor {
     }
   }
 
-  /** Finds the states that are possible after some events. */
+  /** Finds the possible states after the first {@code length} events. */
   private SegmentResult<S> checkSegment(int length) {
     return checkSegment(length, (segment, budget) -> segment.check(startStates, budget));
   }
 
   /**
-   * Looks for one order of all events, as if no more followed; later events cannot resolve a
-   * contradiction.
+   * Looks for one linearization, as if the history ended here. Any violation is final, since later
+   * events cannot undo it.
    */
   private SegmentResult<S> checkAsLastSegment() {
     return checkSegment(events.size(), (segment, budget) -> segment.checkLast(startStates, budget));

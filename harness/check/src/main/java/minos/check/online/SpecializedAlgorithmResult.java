@@ -14,13 +14,12 @@ import minos.model.Elements;
 import minos.model.OneValue;
 
 /**
- * The result of a specialized algorithm for the operations on one object so far; operations that
- * have not returned may or may not have taken effect.
+ * The result of a specialized algorithm for one object's operations so far. Open operations may or
+ * may not have taken effect.
  *
- * @param hasContradiction whether the calls contradict each other, whatever follows
+ * @param hasContradiction whether the calls are non-linearizable, regardless of later events
  * @param observesState whether some call observed the state
- * @param discardable maps an event to the calls that are irrelevant to every call that begins or
- *     returns at or after that event
+ * @param discardable maps an event rank to the calls that no longer matter from that event on
  */
 record SpecializedAlgorithmResult(
     Calls calls,

@@ -79,10 +79,10 @@ final class UnresolvedOperations {
   }
 
   /**
-   * The operations that may explain the results of given calls; all of them if the model does not
-   * say which can.
+   * The operations whose writes the given calls may have read. Returns all operations if the model
+   * does not report accessed values.
    *
-   * @param required indices of operations that are needed in any case
+   * @param required indices of operations to always include
    */
   Collection<Op> relevantTo(List<Call> calls, Set<Long> required) {
     if (invocations.isEmpty()) {

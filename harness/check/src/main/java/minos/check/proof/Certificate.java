@@ -27,9 +27,9 @@ public sealed interface Certificate {
   /**
    * An operation read a value that no operation had written by then.
    *
-   * @param value the value that it read, or one of several; null is nil
-   * @param puts the probable source of the value: a write that failed, began too late, or wrote a
-   *     value that only looks the same; may be empty
+   * @param value the value or element read; null is nil
+   * @param puts the likely source, if any: a failed write, a later write, or a look-alike such as
+   *     "1" for 1
    */
   record Unfounded(Operation finder, @Nullable Object value, List<Operation> puts)
       implements Certificate {
@@ -40,12 +40,10 @@ public sealed interface Certificate {
   }
 
   /**
-   * An operation read a value that had certainly been replaced.
+   * An operation read a value that had definitely been overwritten.
    *
-   * @param sources all operations that may have written the value; empty if it was the initial
-   *     value
-   * @param since an operation that wrote or read another value, after all sources and before the
-   *     stale read
+   * @param sources all possible writers of the value; empty for the initial value
+   * @param since a write or read of another value, after all sources and before the stale read
    */
   record Overwritten(
       Operation finder,
@@ -74,8 +72,8 @@ public sealed interface Certificate {
     }
 
     /**
-     * A copy with {@link Evidence#LOST_WRITE} if the write was certainly lost: some nodes may lag,
-     * but not all nodes at the end.
+     * Upgrades the evidence to {@link Evidence#LOST_WRITE} if every node's last read is stale,
+     * which lag cannot explain.
      *
      * @param history all operations on the object; their completions name the node that answered
      */
@@ -108,14 +106,11 @@ public sealed interface Certificate {
   }
 
   /**
-   * An operation read a value that had been replaced before it began, and that nobody can have
-   * written again.
+   * A value reappeared: it was read, replaced, and read again, but written only once.
    *
-   * @param source the only operation that may have written the value; empty if it was the initial
-   *     value
-   * @param seen an operation that read the value before {@code since} began, or {@code since}
-   *     itself
-   * @param since an operation that wrote or read another value before the stale read began
+   * @param source the only possible writer; empty for the initial value
+   * @param seen a read of the value before {@code since} began, or {@code since} itself
+   * @param since a write or read of another value before the stale read began
    */
   record CameBack(
       Operation finder,
@@ -157,7 +152,7 @@ public sealed interface Certificate {
     }
 
     /** How often the value had been added. */
-    int times() {
+    int timesAdded() {
       return receivers.size() - 1;
     }
 
@@ -168,14 +163,13 @@ public sealed interface Certificate {
   }
 
   /**
-   * A value was dequeued before values that were certainly enqueued earlier.
+   * A value was dequeued before values that were definitely enqueued earlier.
    *
-   * @param enqueue the enqueue of the value
-   * @param dequeue the dequeue of the value
-   * @param ahead enqueues that returned before {@code enqueue} began, and whose values were not
-   *     known to be dequeued when {@code dequeue} returned
-   * @param open dequeues that may have removed some, but not all, of these values by then
-   * @param later the later dequeue of the overtaken value, if known
+   * @param enqueue the value's enqueue
+   * @param dequeue the value's dequeue
+   * @param ahead earlier enqueues whose values had no known dequeue when {@code dequeue} returned
+   * @param open dequeues that may have removed some, but not all, of the earlier values
+   * @param later the eventual dequeue of the overtaken value, if known
    */
   record Overtaken(
       Operation enqueue,
@@ -205,13 +199,12 @@ public sealed interface Certificate {
   }
 
   /**
-   * Values left a stack in an order in which one of them must have been popped from below another.
-   * The stack was never empty from the return of the first push to the invocation of the last pop,
-   * but none of the values can have been at the bottom all that time.
+   * A value was popped while another value was above it. The stack was never empty between the
+   * first push's return and the last pop's invocation. Some value must have stayed at the bottom
+   * throughout, but none could have.
    *
-   * @param pushes in order of their returns; each value was certainly still there when the next
-   *     push returned
-   * @param pops of these values, as far as they are known
+   * @param pushes in return order; each value was still present when the next push returned
+   * @param pops the known pops of these values
    */
   record PoppedFromBelow(List<Operation> pushes, List<Operation> pops) implements Certificate {
     @Override
@@ -221,10 +214,9 @@ public sealed interface Certificate {
   }
 
   /**
-   * A dequeue returned a value of a priority queue although, at every moment of the dequeue, some
-   * smaller value was certainly in the queue.
+   * A priority queue returned a value although it held a smaller value throughout the dequeue.
    *
-   * @param inside enqueues and dequeues of the smaller values
+   * @param inside the enqueues and dequeues of the smaller values
    */
   record NotSmallest(Operation dequeue, List<Operation> inside) implements Certificate {
     @Override
@@ -250,9 +242,9 @@ public sealed interface Certificate {
   }
 
   /**
-   * A read lacks an element that had been added before it began and that nobody can have removed.
+   * A read missed an element that was added earlier and cannot have been removed.
    *
-   * @param read a read of all elements, or an operation that looked for this one
+   * @param read a read of all elements, or a lookup of this element
    */
   record Lost(Operation add, Operation read) implements Certificate {
     @Override
@@ -312,28 +304,29 @@ public sealed interface Certificate {
   }
 
   /**
-   * Some operations have no linearization, and no other operation can explain their results.
+   * These operations have no linearization, regardless of all other operations.
    *
-   * @param refused the operation that returned last; operations still open then may or may not have
-   *     happened
-   * @param possible describes the object's possible states at that point
-   * @param moreIsPossible whether there are unlisted states, none of which explains the operation
+   * @param refused the non-linearizable operation; operations still open at its return may or may
+   *     not have happened
+   * @param possible the object's possible states at that point
+   * @param moreIsPossible whether that list is incomplete; the operation is illegal in the unlisted
+   *     states too
    */
   record NoOrder(
       List<Operation> operations, Operation refused, List<String> possible, boolean moreIsPossible)
       implements Certificate {
 
     /** Whether the object was certainly in one of the named states. */
-    boolean isCertain() {
+    boolean listsAllStates() {
       return !possible.isEmpty() && !moreIsPossible;
     }
   }
 
   /**
-   * A contradiction that is described only in words, such as a cycle of transactions.
+   * A contradiction described only in prose, such as a cycle of transactions.
    *
-   * @param evidence a whole sentence, or the part of it after the rule's name
-   * @param isTitled whether the rule's name is put before the evidence
+   * @param evidence the explaining sentence
+   * @param isTitled whether to prefix the sentence with the rule's name
    */
   record Told(String rule, List<Operation> operations, Reason evidence, boolean isTitled)
       implements Certificate {

@@ -7,8 +7,8 @@ import minos.history.Operation;
 import minos.model.Model;
 
 /**
- * Checks a certificate independently of the code that found it, from the history of one object and
- * its model alone.
+ * Verifies a certificate independently of the code that produced it, using only the object's
+ * history and model.
  *
  * @param history all operations on the object
  */

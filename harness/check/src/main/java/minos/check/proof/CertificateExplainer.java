@@ -122,7 +122,7 @@ final class CertificateExplainer {
         Reason.of(certificate.sources().isEmpty() ? "" : ": ", list(certificate.sources()));
     return List.of(
         Reason.of("%s was there %s%s.")
-            .formatted(value(certificate.value()), times(certificate.times()), sources),
+            .formatted(value(certificate.value()), times(certificate.timesAdded()), sources),
         Reason.of("But %d operations took it: %s.")
             .formatted(certificate.receivers().size(), list(certificate.receivers())));
   }

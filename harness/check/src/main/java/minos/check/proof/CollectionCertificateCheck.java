@@ -75,7 +75,7 @@ record CollectionCertificateCheck(OperationEffects effects, List<Operation> hist
         || (effects.model() instanceof ListAppend && found.indexOf(second) < found.indexOf(first));
   }
 
-  /** Whether one read found all that the other found. */
+  /** Whether the smaller read is a subset of the larger read (for lists, a prefix). */
   private boolean includes(Operation largerRead, Operation smallerRead) {
     List<?> larger = OperationEffects.resultList(largerRead);
     List<?> smaller = OperationEffects.resultList(smallerRead);

@@ -56,7 +56,7 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
         .filter(add -> certificate.since().map(since -> !precedes(add, since)).orElse(true));
   }
 
-  /** Whether all additions add the same number and the difference is no multiple of it. */
+  /** Whether all additions have the same delta, and {@code difference % delta != 0}. */
   private boolean isNotMultiple(long difference) {
     List<Long> deltas = additions().map(CounterCertificateCheck::delta).distinct().toList();
     return deltas.size() == 1 && deltas.getFirst() != 0 && difference % deltas.getFirst() != 0;

@@ -39,10 +39,10 @@ final class ExhaustiveOrderSearch<S> {
   /**
    * The result of trying all orders.
    *
-   * @param prefixLength whether one of the orders is legal; empty if there were too many to tell
-   * @param configurations how many pairs of placed operations and state were tried
-   * @param longestPrefixes the legal prefixes with the most operations that certainly happened, not
-   *     counting the refused operation; each ends in a different state
+   * @param prefixLength whether some order is legal; empty if there were too many to try
+   * @param configurations the number of (placed operations, state) pairs tried
+   * @param longestPrefixes the longest legal prefixes, each ending in a different state. Only
+   *     operations completed before the non-linearizable operation count toward the length
    */
   record Outcome(
       Optional<Boolean> prefixLength, int configurations, List<List<Step>> longestPrefixes) {}
@@ -65,8 +65,8 @@ final class ExhaustiveOrderSearch<S> {
   /**
    * Runs the search.
    *
-   * @param until the index at which the refused operation returned; operations that end later may
-   *     or may not have happened by then
+   * @param until the completion index of the non-linearizable operation; operations that complete
+   *     later are optional
    * @param maxConfigurations the maximum number of configurations to try
    */
   static Outcome of(

@@ -11,16 +11,14 @@ import java.util.stream.Stream;
 import minos.history.Operation;
 
 /**
- * Extends the operations of a contradiction to a standalone history that is invalid for the same
- * reason. Without the writes of the values that they read, a checker would instead report that
- * nobody wrote these values.
+ * Adds the writes that a counterexample needs to fail for the same reason on its own. For example,
+ * without the write of 1, a stale read of 1 would be reported as a read of an unwritten value.
  */
 public final class MissingWrites {
   private MissingWrites() {}
 
   /**
-   * Returns the operations of the contradiction and the writes of the values that they read, in
-   * order of invocation.
+   * Returns the core plus the writes that it read from, in invocation order.
    *
    * @param core the operations that contradict each other
    * @param objectHistory all operations on the same object

@@ -19,12 +19,12 @@ import minos.model.Stack;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a certificate that lists operations without a legal order: tries all their orders, and
- * makes sure that no other operation can explain their results.
+ * Verifies a certificate that lists operations with no legal order. Tries all their orders, and
+ * checks that every unlisted operation is irrelevant.
  *
- * <p>An unlisted operation is irrelevant if it only reads, or if it concerns other values of a set,
- * queue or stack. In an object of one value, it is irrelevant if no listed operation can have read
- * its write: it began too late, or a third operation replaced its value first.
+ * <p>Reads are irrelevant, and so are operations on other elements of a set, queue or stack. A
+ * register write is irrelevant if no listed operation can have read it, because it began too late
+ * or was overwritten first.
  */
 record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   private static final int CONFIGURATIONS_MAX = 200_000;
@@ -73,7 +73,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
     };
   }
 
-  /** Whether the operation only concerns values that the listed operations do not use. */
+  /** Whether the operation shares no value with the listed operations. */
   private static boolean usesOtherValues(Operation operation, List<Operation> listed, long until) {
     boolean isRemoval = operation.invocation().value() == null;
     if (isRemoval && completedAt(operation) > until && areAllRemoved(listed, until)) {
@@ -86,7 +86,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
             .noneMatch(other -> Objects.equals(value(other), value));
   }
 
-  /** Whether the listed operations removed every value that they added, up to an event. */
+  /** Whether the listed operations had removed all their added values by index {@code until}. */
   private static boolean areAllRemoved(List<Operation> listed, long until) {
     return listed.stream()
         .filter(put -> put.invocation().value() != null)

@@ -123,7 +123,7 @@ enum ObjectAnomalyType {
       it -> it.last().f().equals("cas"),
       it ->
           Reason.of("%s, but %s was there only %s: one of them overwrote the other")
-              .formatted(list(it.receivers()), value(it.value()), times(it.times()))),
+              .formatted(list(it.receivers()), value(it.value()), times(it.timesAdded()))),
   LOCK_HELD_TWICE(
       "a lock held twice",
       Certificate.TakenTwice.class,
@@ -132,22 +132,22 @@ enum ObjectAnomalyType {
           Reason.of("%s, but %s in between")
               .formatted(
                   list(it.receivers()),
-                  it.times() == 1
+                  it.timesAdded() == 1
                       ? "nobody released it"
-                      : "it was released only " + times(it.times() - 1))),
+                      : "it was released only " + times(it.timesAdded() - 1))),
   LOCK_RELEASED_TWICE(
       "a lock released that was free",
       Certificate.TakenTwice.class,
       it -> it.last().f().equals("release"),
       it ->
           Reason.of("%s, but it was acquired only %s")
-              .formatted(list(it.receivers()), times(it.times()))),
+              .formatted(list(it.receivers()), times(it.timesAdded()))),
   TAKEN_TWICE(
       "taken twice",
       Certificate.TakenTwice.class,
       it ->
           Reason.of("%s, but %s was added only %s")
-              .formatted(list(it.receivers()), value(it.value()), times(it.times()))),
+              .formatted(list(it.receivers()), value(it.value()), times(it.timesAdded()))),
   HELD_BY_TWO(
       "a lock held twice",
       Certificate.HeldTwice.class,
@@ -204,7 +204,7 @@ enum ObjectAnomalyType {
   NOT_LAST_IN(
       "wrong order",
       Certificate.NoOrder.class,
-      it -> it.refused().f().equals("pop") && it.isCertain(),
+      it -> it.refused().f().equals("pop") && it.listsAllStates(),
       it ->
           Reason.of("%s, but the stack was %s, with its top last")
               .formatted(phrase(it.refused()), joinWithOr(it.possible()))),
@@ -303,7 +303,7 @@ enum ObjectAnomalyType {
   WRONG_STATE(
       "no order",
       Certificate.NoOrder.class,
-      Certificate.NoOrder::isCertain,
+      Certificate.NoOrder::listsAllStates,
       it ->
           Reason.of("%s, but the state was %s in every possible order")
               .formatted(phrase(it.refused()), joinWithOr(it.possible()))),
@@ -326,7 +326,7 @@ enum ObjectAnomalyType {
   private final Predicate<Certificate> applies;
   private final Function<Certificate, Reason> evidence;
 
-  /** Creates the type for all certificates of a class to which no earlier type applies. */
+  /** Creates the fallback type for a certificate class, used if no earlier constant matches. */
   <C extends Certificate> ObjectAnomalyType(
       String title, Class<C> certificateType, Function<C, Reason> evidence) {
     this(title, certificateType, it -> true, evidence);

@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import minos.history.Operation;
 
 /**
- * Explains a violation of a user's model, in words that assume nothing about its operations.
+ * Explains a violation of a user-defined model, without assuming what its operations mean.
  *
- * @param possibleStates the states in which the refused operation was tried last
- * @param isConfirmed whether all orders of the operations were tried a second time
+ * @param possibleStates the last states in which the non-linearizable operation was tried
+ * @param isConfirmed whether a second, exhaustive search confirmed the violation
  */
 public record OpaqueExplanation(
     OmittedPrefix omitted,
@@ -24,10 +24,10 @@ public record OpaqueExplanation(
   private static final int STATES_MAX = 3;
 
   /**
-   * A summary of the operations before the listed ones.
+   * A summary of the earlier, unlisted operations.
    *
-   * @param states the states that they can lead to; empty if time ran out
-   * @param unknownCount the number of further operations of unknown outcome, which may take effect
+   * @param states their possible end states; empty if time ran out
+   * @param unknownCount the number of unlisted operations of unknown outcome, which may take effect
    *     later
    */
   public record OmittedPrefix(int operations, List<String> states, int unknownCount) {}

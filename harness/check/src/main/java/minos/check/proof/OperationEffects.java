@@ -15,10 +15,7 @@ import minos.model.Mutex;
 import minos.model.OneValue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The values that operations added to an object, found in it or removed from it, according to its
- * model.
- */
+/** Uses a model to determine which values an operation added, observed or removed. */
 record OperationEffects(Model<?> model) {
   private static final Set<String> ADD_NAMES = Set.of("enqueue", "push", "add", "append");
 
@@ -79,7 +76,7 @@ record OperationEffects(Model<?> model) {
     return new HashSet<>(resultList(one)).equals(new HashSet<>(resultList(other)));
   }
 
-  /** Whether the operation certainly found the value, alone or among others. */
+  /** Whether the operation definitely saw the value, either as its result or as an element. */
   boolean observed(Operation operation, @Nullable Object value) {
     if (!operation.isOk()) {
       return false;
@@ -141,7 +138,7 @@ record OperationEffects(Model<?> model) {
         : access.finds() && !Objects.equals(access.found(), value);
   }
 
-  /** Whether the operation could have the same result on a new object. */
+  /** Whether the operation's result is legal in the initial state. */
   boolean fitsInitialState(Operation reader) {
     return isLegalInitially(model, reader);
   }

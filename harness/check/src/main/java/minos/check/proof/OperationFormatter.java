@@ -209,8 +209,7 @@ public final class OperationFormatter {
   }
 
   /**
-   * Formats a value briefly, however long it is; the string {@code "1"} keeps its quotes, unlike
-   * the number 1.
+   * Formats a value, truncating it if long. Quotes ambiguous strings, to tell {@code "1"} from 1.
    */
   public static String value(@Nullable Object value) {
     return truncate(formatValue(value, DEPTH_MAX));
@@ -250,7 +249,6 @@ public final class OperationFormatter {
     };
   }
 
-  /** Truncates a long string. */
   static String truncate(String text) {
     return text.length() > LENGTH_MAX
         ? text.substring(0, LENGTH_MAX) + "... (%d characters)".formatted(text.length())

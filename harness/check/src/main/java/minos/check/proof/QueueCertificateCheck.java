@@ -18,8 +18,8 @@ import minos.model.PriorityQueue;
 import minos.model.Stack;
 
 /**
- * Checks certificates about queues and stacks with unique values. A value is certainly present from
- * the return of its addition until the invocation of its actual or possible removal.
+ * Checks certificates about queues and stacks with unique values. A value is definitely present
+ * from the return of its add until its earliest possible removal begins.
  */
 record QueueCertificateCheck(OperationEffects effects, List<Operation> history) {
   private static final Set<String> REMOVALS = Set.of("dequeue", "pop");

@@ -12,8 +12,8 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sentence, or a part of one, whose references to a history are formatted later. Stored verdicts
- * name operations by their indices, and reports by their times.
+ * A message with embedded references to history events. References are formatted late: as indices
+ * in stored verdicts, and as times in reports.
  */
 public final class Reason {
   private static final Pattern SPECIFIER = Pattern.compile("%[^a-zA-Z%]*[a-zA-Z%]");
@@ -24,8 +24,8 @@ public final class Reason {
   private Reason() {}
 
   /**
-   * Uses this reason as a format string, like {@link String#formatted}, but keeps reasons and
-   * references among the arguments unformatted.
+   * Like {@link String#formatted}, with this reason as the format. References in the arguments are
+   * preserved.
    */
   public Reason formatted(@Nullable Object... arguments) {
     String format = toString();

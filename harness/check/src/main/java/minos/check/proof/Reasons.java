@@ -6,8 +6,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The sentences of a verdict or an explanation. Callers see a list of strings that name operations
- * by index. The list also keeps the {@link Reason} behind each string; a copy loses them.
+ * The sentences of a verdict or an explanation, as strings that name operations by index. Also
+ * keeps the {@link Reason} behind each string. Copying the list loses the reasons.
  */
 public final class Reasons extends AbstractList<String> {
   private final List<Reason> reasons;
@@ -24,7 +24,7 @@ public final class Reasons extends AbstractList<String> {
     return of(List.of(reason));
   }
 
-  /** The reasons behind the sentences; for a plain list of strings, reasons without references. */
+  /** Returns the reason behind each sentence. Plain strings become reasons without references. */
   public static List<Reason> unwrap(List<String> sentences) {
     return sentences instanceof Reasons typed
         ? typed.reasons

@@ -9,13 +9,13 @@ public sealed interface Reference {
   /** The index of the event; for a whole operation, the index of its invocation. */
   long index();
 
-  /** Formats the reference with indices, which every history has. */
+  /** Formats the reference by event index, which works even without timestamps. */
   String formatByIndex();
 
   /**
-   * The position of an operation, such as {@code (ops 5-6)}, which follows its description.
+   * The position printed after an operation's description, such as {@code (ops 5-6)}.
    *
-   * @param remark such as {@code aborted}; may be empty
+   * @param remark a note such as {@code aborted}; may be empty
    * @param inParentheses whether the position appears in parentheses, rather than after a comma
    */
   record Position(long index, OptionalLong completed, String remark, boolean inParentheses)
@@ -39,10 +39,9 @@ public sealed interface Reference {
   }
 
   /**
-   * When an event happened: {@code index 6}.
+   * A single event, such as {@code index 6}.
    *
-   * @param prefix the word before the index, with a space; empty if the sentence has already used
-   *     that word
+   * @param prefix the text before the number; empty for the 9 in "between index 6 and 9"
    */
   record Moment(long index, String prefix) implements Reference {
     public static Moment at(long index) {

@@ -29,7 +29,7 @@ public final class ViolationExplainer {
    * Explains a violation in several lines: what happened, why it is impossible, which orders were
    * tried, and whether a second check confirms it.
    *
-   * @param refused the operation that no order explains
+   * @param refused the non-linearizable operation
    * @param history all operations on the object
    */
   public static List<Reason> explainInFull(
@@ -56,7 +56,7 @@ public final class ViolationExplainer {
   }
 
   /**
-   * Finds the longest legal prefix of any order of the operations that contradict each other.
+   * Finds the longest legal sequence of the certificate's operations.
    *
    * @return empty if there are too many operations to try
    */

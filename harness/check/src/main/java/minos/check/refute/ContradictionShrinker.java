@@ -12,15 +12,16 @@ import minos.check.search.SearchBudget;
 import minos.check.search.SearchResult;
 
 /**
- * Shrinks a non-linearizable set of calls to a few that contradict each other.
+ * Shrinks a non-linearizable set of calls to a small core. Removes halves, then quarters, and so on
+ * (Zeller's delta debugging).
  *
- * <p>Removing a call must not create a new contradiction: a read of 2 is impossible without the
- * write of 2. So, for single-value objects, a reader is kept only with all its possible writers. A
- * writer is possible if it began before the reader ended, unless a kept call shows that its value
- * was replaced before the reader began. Any linearization of all calls then also linearizes the
- * kept calls, so their contradiction is real. For other objects, only reads are removed.
+ * <p>Removal must not create a false contradiction, such as a read of 2 without the write of 2. For
+ * registers, a reader is therefore kept only with all its possible writers. A writer is ruled out
+ * if it began after the reader ended, or if a kept call proves it was overwritten before the reader
+ * began. For other objects, only reads are removed.
  *
- * <p>Halves are removed first, then quarters, and so on (Zeller's delta debugging).
+ * <p>Any linearization of all calls is then also valid for the core, so the core's contradiction is
+ * real.
  */
 public final class ContradictionShrinker {
   private final Calls calls;
@@ -74,10 +75,7 @@ public final class ContradictionShrinker {
     return core;
   }
 
-  /**
-   * First tries the most common contradiction: a read returned a value that is older than the last
-   * write before the read.
-   */
+  /** Tries the most common case first: a read missed the last preceding write. */
   private void tryStaleRead() {
     if (!(transitions instanceof RegisterTransitions register)) {
       return;
@@ -149,9 +147,7 @@ public final class ContradictionShrinker {
     }
   }
 
-  /**
-   * Whether a call's read value comes only from kept calls or the initial state, or has no writer.
-   */
+  /** Whether all possible writers of the value read are still in the candidate. */
   private boolean areWritersKept(
       int reader,
       int readValue,

@@ -26,7 +26,7 @@ final class ElementContradictionFinder {
     isSet = refutation.model() instanceof Elements;
   }
 
-  /** Returns a certificate for the contradiction; empty if it is not one of the common ones. */
+  /** Returns a certificate; empty if no common pattern matches. */
   Optional<Certificate> findCertificate() {
     return unwrittenValue().or(this::takenTwice).or(this::lostElement);
   }

@@ -14,7 +14,7 @@ import minos.history.Operation;
  */
 record LockContradictionFinder(Calls calls, int refusedCall) {
 
-  /** Returns a certificate for the contradiction; empty if it is not one of the common ones. */
+  /** Returns a certificate; empty if no common pattern matches. */
   Optional<Certificate> findCertificate() {
     return heldTwice().or(this::tokenFell);
   }

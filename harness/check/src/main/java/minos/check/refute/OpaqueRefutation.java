@@ -19,14 +19,12 @@ import minos.check.search.SearchResult;
 import minos.history.Operation;
 
 /**
- * Explains a violation of a user's model. With such a model no state change can be left out, since
- * any later result may depend on it. So the contradiction consists of the last few calls, and the
- * earlier calls are summarized by the states that they can lead to.
+ * Explains a violation of a user-defined model. No state change can be dropped, since any later
+ * result may depend on it. The explanation therefore lists a window of calls that ends with the
+ * refused (non-linearizable) call. Earlier calls are summarized by their possible end states.
  */
 public final class OpaqueRefutation {
-  /**
-   * Below 20, to leave room for earlier calls of unknown outcome that take effect in the window.
-   */
+  /** Leaves room for earlier crashed calls that take effect in the window, within a total of 20. */
   private static final int WINDOW_CALLS = 16;
 
   private final CallsByObject.SearchInput input;
@@ -102,8 +100,8 @@ public final class OpaqueRefutation {
   }
 
   /**
-   * The earliest window start that lists at most {@link #WINDOW_CALLS} calls, unless more are open
-   * at the end.
+   * The earliest start for a window of {@link #WINDOW_CALLS} calls. Calls open at its end are
+   * included even beyond that limit.
    */
   private int windowStart() {
     int listed =
@@ -137,8 +135,8 @@ public final class OpaqueRefutation {
   }
 
   /**
-   * Returns the orders tried if the given calls have no legal order and the window's other calls
-   * change no state; otherwise empty.
+   * Returns the orders tried if the subset is non-linearizable. Empty otherwise, or if a window
+   * call outside the subset could change a state.
    */
   private Optional<WindowOrders> refute(BitSet subset, BitSet window, List<ResumeState> starts) {
     WindowOrders orders = new WindowOrders(input, subset, refused.call(), budget);

@@ -20,8 +20,8 @@ import minos.model.PriorityQueue;
 import minos.model.Stack;
 
 /**
- * Explains a violation: finds the first call that fits no order, a few calls that contradict it,
- * and the rule that they break.
+ * Explains a violation. Given the refused (first non-linearizable) call, finds a few calls that
+ * contradict it and the rule that they break.
  *
  * @param calls all calls that were checked
  */
@@ -58,8 +58,8 @@ public record RefutationFinder(
   }
 
   /**
-   * The certificate that no order exists. Omits states left by calls of unknown outcome, since the
-   * search skips such states unless a result needs them.
+   * The generic certificate. Its state list may be incomplete, since the search applies crashed
+   * calls only when a result needs them.
    */
   private Certificate noOrderCertificate(BitSet core) {
     boolean hasMoreStates =

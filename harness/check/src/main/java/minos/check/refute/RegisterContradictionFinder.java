@@ -18,7 +18,10 @@ import minos.model.Call;
 import minos.model.Model;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for common contradictions in registers, such as a stale read. */
+/**
+ * Looks for common register anomalies, such as a stale read, around the refused (non-linearizable)
+ * call.
+ */
 final class RegisterContradictionFinder {
   private static final int CANDIDATES_MAX = 100;
 
@@ -59,7 +62,7 @@ final class RegisterContradictionFinder {
     return register.written(calls.kind()[call]);
   }
 
-  /** Returns a certificate for the contradiction; empty if it is not one of the common ones. */
+  /** Returns a certificate; empty if no common pattern matches. */
   Optional<Certificate> findCertificate() {
     return value == ANY
         ? Optional.empty()
@@ -95,14 +98,13 @@ final class RegisterContradictionFinder {
     return replaces(refusedCall) ? replacedTwice().or(this::replacedTooOften) : Optional.empty();
   }
 
-  /** Whether the call replaced the value that the refused call found. */
+  /** Whether the call is a compare-and-set from the refused call's value to another value. */
   private boolean replaces(int call) {
     return expected(call) == value && written(call) != ANY && written(call) != value;
   }
 
   /**
-   * Looks for another call that replaced the value, although nobody can have written it again in
-   * between.
+   * Looks for another compare-and-set from the same value, with no write of that value in between.
    */
   private Optional<Certificate> replacedTwice() {
     return core.stream()
@@ -144,10 +146,7 @@ final class RegisterContradictionFinder {
         .filter(put -> calls.invoked()[put] < calls.returned()[refusedCall]);
   }
 
-  /**
-   * Looks for evidence that the value had been replaced, although only one call can have written
-   * it.
-   */
+  /** Looks for a value that was written once, read, replaced, and then read again. */
   private Optional<Certificate> cameBack() {
     if (timesWritten() > 1) {
       return Optional.empty();
@@ -241,7 +240,7 @@ final class RegisterContradictionFinder {
         calls.operation(refusedCall), readValue(), origins, calls.operation(replacement), evidence);
   }
 
-  /** Whether some call read the value of that write, or of a later acknowledged one. */
+  /** Whether any call read from this write or from a later acknowledged write. */
   private boolean wasNewerValueRead(int write) {
     BitSet newer = new BitSet();
     IntStream.range(0, calls.size())
@@ -253,10 +252,7 @@ final class RegisterContradictionFinder {
         .anyMatch(call -> newer.get(expected(call)));
   }
 
-  /**
-   * Finds a call that began after all writes of the value had returned, and that returned before
-   * the refused call began.
-   */
+  /** Finds a call that lies, in real time, between all writes of the value and the refused call. */
   private Optional<Integer> interveningCall(IntPredicate wanted) {
     return core.stream()
         .filter(wanted)

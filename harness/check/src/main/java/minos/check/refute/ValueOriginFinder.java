@@ -15,8 +15,8 @@ import minos.history.Values;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the probable origin of a value that was read before any operation wrote it. That is an
- * operation that failed, began too late, or wrote a value that only looks the same.
+ * Finds the likely origin of a value that was read before it was written. Candidates are a failed
+ * write, a later write, or a look-alike such as "1" for 1.
  */
 public final class ValueOriginFinder {
   private static final Set<String> WRITE_NAMES =

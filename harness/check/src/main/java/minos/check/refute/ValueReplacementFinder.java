@@ -6,11 +6,14 @@ import minos.check.calls.Calls;
 import minos.check.calls.RegisterTransitions;
 
 /**
- * Finds the event by which a value written by a call must have been replaced. This is the return of
- * the first later call that certainly happened, and either wrote any value or read a different one.
+ * Finds the event by which a written value must have been overwritten. Any later successful write
+ * proves this, as does a read of a different value. The earliest return of such a call is the
+ * answer.
  */
 final class ValueReplacementFinder {
-  /** Replaces the read value for a writing call, since any write proves a replacement. */
+  /**
+   * The sentinel read value of a write. It matches no value, since any write proves an overwrite.
+   */
   private static final int ANY_WRITE = -2;
 
   private final Calls calls;
@@ -54,8 +57,8 @@ final class ValueReplacementFinder {
   }
 
   /**
-   * Keeps the two earliest returns that belong to different values, among the calls that begin at
-   * the rank or later.
+   * Tracks the earliest return among calls invoked from this rank on, and the earliest return with
+   * a different value.
    */
   private void recordReturn(int rank, int returned, int readValue) {
     if (returned < firstReturn[rank]) {

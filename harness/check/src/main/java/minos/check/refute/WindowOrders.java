@@ -13,8 +13,8 @@ import minos.check.search.ResumeState;
 import minos.check.search.SearchBudget;
 
 /**
- * Tries all orders of a few calls, from each configuration that the earlier calls can lead to. Uses
- * none of the main search's reductions, and so confirms its result.
+ * Tries all orders of a few calls, from each possible start state. Uses none of the main search's
+ * optimizations, so it confirms the result independently.
  */
 final class WindowOrders {
   private static final int CONFIGURATIONS_MAX = 50_000;
@@ -49,7 +49,10 @@ final class WindowOrders {
     this.budget = budget;
   }
 
-  /** Returns whether it is certain that no legal order includes the refused call. */
+  /**
+   * Returns true if the refused call is proven non-linearizable; false if an order exists or a
+   * limit was hit.
+   */
   boolean refute(List<ResumeState> starts) {
     for (ResumeState start : starts) {
       BitSet placed = new BitSet();
@@ -64,7 +67,7 @@ final class WindowOrders {
     return true;
   }
 
-  /** Whether another call would change any of the states that the orders have passed through. */
+  /** Whether the given call would change any visited state. */
   boolean isChangedBy(int call) {
     return visitedStates.stream()
         .anyMatch(state -> {
@@ -78,7 +81,9 @@ final class WindowOrders {
     return List.copyOf(statesAtRefusal);
   }
 
-  /** An order of the calls that returned before the refused one, with few of unknown outcome. */
+  /**
+   * A legal order of the calls that returned before the refused call. Prefers fewer crashed calls.
+   */
   List<OrderedCall> longestOrder() {
     return longestOrder;
   }

@@ -3,7 +3,7 @@ package minos.check.search;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** The points at which a depth-first search had a choice, each with the choices left to try. */
+/** The choice points of a depth-first search, each with its untried choices. */
 final class BacktrackStack {
   /** The choice to let a call of unknown outcome take effect. */
   static final int CRASHED = -1;
@@ -50,9 +50,9 @@ final class BacktrackStack {
   }
 
   /**
-   * Adds a choice at the current point; it is tried after all others there.
+   * Appends a choice to the current choice point.
    *
-   * @param move index of the open call, or one of the constants
+   * @param move an open call's index, {@link #CRASHED} or {@link #RETURN}
    */
   void addChoice(int kind, int move) {
     int end = ends[size - 1]++;
@@ -62,7 +62,7 @@ final class BacktrackStack {
     choices[end] = (long) kind << 32 | (move + 2);
   }
 
-  /** Tries another choice first at the current point, at random. */
+  /** Swaps the current point's first choice with a random later choice. */
   void randomizeFirst(SplittableRandom random) {
     int first = size == 1 ? 0 : ends[size - 2];
     int count = ends[size - 1] - first;

@@ -9,13 +9,13 @@ import minos.check.calls.Calls;
 import minos.check.calls.StateTransitions;
 
 /**
- * Searches for an order with a user's model, where no register values guide the search as they do
- * in {@link GoalDirectedSearch}.
+ * Searches for a linearization under a user-defined model. Unlike {@link GoalDirectedSearch}, it
+ * has no register values to guide it.
  *
- * <p>It expands the configuration with the best score: its position, minus a penalty for each call
- * of unknown outcome that it has used. Calls that never took effect stay available to the end, and
- * a plain depth-first search tries all their subsets at each dead end. This search first tries
- * other orders of the last few calls, then one call of unknown outcome, then two.
+ * <p>Crashed calls (unknown outcome) stay available to the end, so plain DFS would try all their
+ * subsets at each dead end. This search instead expands the configuration with the best score: its
+ * position minus a penalty per crashed call used. At a dead end, it first reorders the last few
+ * calls, then tries one crashed call, then two.
  */
 final class BestFirstSearch {
   /** Penalties, in events. Most calls that time out take effect soon or never. */
@@ -24,12 +24,12 @@ final class BestFirstSearch {
   private static final int OLD_CRASH_PENALTY = 48;
 
   /**
-   * The penalty for each open call that another one overtakes. So a dead end first leads to one
-   * swap at each of the last few returns, and only then to all orders at the last one.
+   * The penalty per overtaken open call. It makes the search try single swaps at recent returns
+   * before all permutations at the last return.
    */
   private static final int REORDER_PENALTY = 8;
 
-  /** For how many events a call of unknown outcome is recent. */
+  /** The maximum age, in events, of a recently crashed call. */
   private static final int RECENT_EVENTS = 128;
 
   private static final long TASK_BYTES = 48;
@@ -49,7 +49,7 @@ final class BestFirstSearch {
   private int furthestReturn = -1;
   private int nextSerial;
 
-  /** The groups of calls that a task can try, in the order in which a configuration tries them. */
+  /** The groups of calls to try, in order. */
   private enum Choice {
     OPEN(0),
     RECENTLY_CRASHED(RECENT_CRASH_PENALTY),
@@ -63,20 +63,19 @@ final class BestFirstSearch {
   }
 
   /**
-   * The remaining choices of a configuration.
+   * The untried choices of a configuration.
    *
-   * @param entry the index of the configuration in {@link #seen}
+   * @param entry the configuration's index in {@link #seen}
    * @param from the index of the first call to try
-   * @param score the position, minus the penalties for calls of unknown outcome, including this
-   *     choice's
-   * @param detour the penalties for reordered calls since the search last got further
+   * @param score the position minus all crash penalties, including the penalty for this choice
+   * @param reorderCost the reorder penalties since the search last made progress
    */
   private record Task(
-      int entry, int position, Choice choice, int from, int score, int detour, int serial)
+      int entry, int position, Choice choice, int from, int score, int reorderCost, int serial)
       implements Comparable<Task> {
     @Override
     public int compareTo(Task other) {
-      int byPriority = Integer.compare(other.score - other.detour, score - detour);
+      int byPriority = Integer.compare(other.score - other.reorderCost, score - reorderCost);
       return byPriority != 0 ? byPriority : Integer.compare(other.serial, serial);
     }
   }
@@ -126,7 +125,7 @@ final class BestFirstSearch {
       Task task = tasks.remove();
       if (seen.isLive(task.entry())
           && tryNextChoice(task)
-          && advance(position, task.position() - task.score(), task.detour())) {
+          && advance(position, task.position() - task.score(), task.reorderCost())) {
         return new SearchResult.Linearizable();
       }
     }
@@ -144,7 +143,7 @@ final class BestFirstSearch {
    * Advances over returns as far as possible, and queues a task wherever there is a choice. Returns
    * true at the end of the history.
    */
-  private boolean advance(int from, int crashPenalty, int detour) {
+  private boolean advance(int from, int crashPenalty, int reorderCost) {
     for (int at = from; at < calls.events().length; at = nextReturn(at + 1)) {
       goTo(at);
       moves.normalize(current);
@@ -161,7 +160,7 @@ final class BestFirstSearch {
                 Choice.OPEN,
                 0,
                 at - crashPenalty,
-                at > furthestReturn ? 0 : detour,
+                at > furthestReturn ? 0 : reorderCost,
                 nextSerial++));
       }
       if (!mayReturn) {
@@ -195,9 +194,10 @@ final class BestFirstSearch {
     int count = choice == Choice.OPEN ? moves.open().size() : moves.crashed().candidates();
     for (int i = task.from(); i < count; i++) {
       if (choice == Choice.OPEN ? tryOpenCall(i) : tryCrashedCall(count - 1 - i, choice)) {
-        int detour = task.detour() + (choice == Choice.OPEN ? REORDER_PENALTY : 0);
+        int reorderCost = task.reorderCost() + (choice == Choice.OPEN ? REORDER_PENALTY : 0);
         tasks.add(
-            new Task(task.entry(), position, choice, i + 1, task.score(), detour, nextSerial++));
+            new Task(
+                task.entry(), position, choice, i + 1, task.score(), reorderCost, nextSerial++));
         return true;
       }
     }
@@ -210,7 +210,7 @@ final class BestFirstSearch {
               next,
               0,
               task.score() + choice.penalty - next.penalty,
-              task.detour(),
+              task.reorderCost(),
               nextSerial++));
     }
     return false;

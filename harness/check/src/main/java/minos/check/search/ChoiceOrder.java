@@ -8,12 +8,11 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
 
 /**
- * Orders a depth-first search's choices at a return, the most promising first.
+ * Orders a depth-first search's choices at a return, most promising first.
  *
- * <p>On a register, each write provides its value only once, and a compare-and-set consumes its
- * expected value. So the search prefers moves that waste no value. Before overwriting a value, it
- * linearizes the compare-and-sets that expect the value. It linearizes a returning write if a call
- * still needs the written value and another write can restore the current value.
+ * <p>On a register, each write supplies its value only once, and a compare-and-set consumes its
+ * expected value. The search therefore avoids wasting values. For example, in state 1 it tries
+ * cas(1, 2) before write(3). See also {@link #shouldApplyWrite}.
  */
 final class ChoiceOrder {
   private static final int LOOKAHEAD_EVENTS = 64;
@@ -29,7 +28,7 @@ final class ChoiceOrder {
   /** The register value that the search needs next; {@code ANY} if it needs no particular one. */
   private int goalValue = ANY;
 
-  /** For each value, the number of calls of unknown outcome needed to get from it to the goal. */
+  /** For each value, the number of crashed calls needed to reach the goal value. */
   private final int[] distance;
 
   private boolean hasDistances;
@@ -42,9 +41,9 @@ final class ChoiceOrder {
 
   /** The choices that the search tries first. */
   enum Style {
-    /** Tries the next call to return, or calls that lead to its expected value. */
+    /** Prefers the returning call, or calls that produce the value it expects. */
     IN_TIME,
-    /** Tries calls that lead to the value that will be read next. */
+    /** Prefers calls that produce the next value read. */
     AS_FOUND
   }
 
@@ -98,8 +97,8 @@ final class ChoiceOrder {
   }
 
   /**
-   * Whether to linearize the write that is about to return: a call needs its value, and another
-   * write can restore the current value.
+   * Whether to linearize the returning write. True if a call needs its value and another write can
+   * restore the current value.
    */
   private boolean shouldApplyWrite(long[] configuration) {
     boolean isNeeded = false;
@@ -163,7 +162,7 @@ final class ChoiceOrder {
   }
 
   /**
-   * @param goalWriters whether to add the calls that write the goal, or all others
+   * @param goalWriters true to add the writers of the goal value; false to add all other calls
    */
   private void addOpenChoices(long[] configuration, boolean goalWriters) {
     for (int i = 0; i < open.size(); i++) {
@@ -180,7 +179,7 @@ final class ChoiceOrder {
     }
   }
 
-  /** Adds only calls on a shortest path to the goal, since there are very many others. */
+  /** Crashed calls are numerous, so only calls on a shortest path to the goal value are added. */
   private void addCrashedChoices(long[] configuration, boolean goalWriters) {
     CrashedCalls crashed = moves.crashed();
     for (int i = 0; i < crashed.candidates(); i++) {
@@ -197,7 +196,6 @@ final class ChoiceOrder {
     }
   }
 
-  /** Whether a call of this kind writes the goal. */
   private boolean writesGoal(int kind) {
     return goalValue != ANY && written(kind) == goalValue;
   }

@@ -8,10 +8,12 @@ import minos.check.calls.StateTransitions;
 import minos.history.Indices;
 
 /**
- * The calls of unknown outcome that may still explain other results, each with a bit in a
- * configuration. Calls of one kind are interchangeable and have adjacent bits in invocation order,
- * so only the first unused call is tried. A kind that no call can need any more is retired: all its
- * bits are set, which merges configurations that differ only in those bits.
+ * Tracks the crashed calls (unknown outcome) that may still take effect. Each has a "used" bit in a
+ * search configuration. Identical calls form a kind and have adjacent bits in invocation order.
+ * Only a kind's first unused call is tried.
+ *
+ * <p>A kind is retired once no call can need it. Retiring sets all its bits, so configurations that
+ * differ only in those bits merge.
  */
 final class CrashedCalls {
   private final boolean prunes;
@@ -35,10 +37,10 @@ final class CrashedCalls {
   private int round;
 
   /**
-   * Assigns a bit to each call; without further knowledge, every call may be useful until the end.
+   * Assigns a bit to each crashed call. By default, every call stays relevant until the end.
    *
-   * @param prunes whether calls that cannot help are pruned
-   * @param hasLaterCalls whether more calls will follow, which may need any of these calls
+   * @param prunes whether to drop calls whose value is never needed
+   * @param hasLaterCalls whether the history continues, so that any call may still be needed
    */
   CrashedCalls(Calls calls, StateTransitions transitions, boolean prunes, boolean hasLaterCalls) {
     int kinds = calls.kindCount();
@@ -88,7 +90,7 @@ final class CrashedCalls {
     return callOf[bit];
   }
 
-  /** The call of a kind that was invoked last. */
+  /** The most recently invoked call of a kind. */
   int lastInvoked(int kind) {
     return callOf[firstBit[kind] + invokedByKind[kind] - 1];
   }
@@ -143,7 +145,7 @@ final class CrashedCalls {
     }
   }
 
-  /** Undoes retirements that were for later events. */
+  /** Undoes the retirements made after this rank. */
   void rewind(int rank) {
     while (retiredCount > 0 && retiresAt[retirementOrder[retiredCount - 1]] >= rank) {
       int kind = retirementOrder[--retiredCount];
@@ -164,8 +166,8 @@ final class CrashedCalls {
   }
 
   /**
-   * Selects the kinds to try before the next return: writers of a value that an open call or an
-   * already selected kind expects.
+   * Selects the kinds to try before the next return. A kind qualifies if an open call, or another
+   * selected kind, expects its written value.
    */
   void selectCandidates(StateTransitions transitions, OpenCalls open) {
     candidateCount = 0;

@@ -10,8 +10,8 @@ import minos.check.calls.Calls;
 import minos.check.calls.StateTransitions;
 
 /**
- * Searches breadth-first: follows all possible configurations from event to event, and so finds the
- * first non-linearizable event.
+ * Breadth-first search: carries all possible configurations from event to event, which reveals the
+ * first non-linearizable event. See {@link SearchMoves} for configurations.
  */
 final class FrontierSearch {
   static final int REPORTED_STATES_MAX = 20;
@@ -116,9 +116,9 @@ final class FrontierSearch {
   /**
    * Explores all successors of one configuration over a few events.
    *
-   * @param moves positioned at the configuration's return; afterwards at the window's position
-   * @param from position of that return
-   * @param to position after the last event
+   * @param moves must be at {@code from}; is left at the result's position
+   * @param from the position of the starting return event
+   * @param to the end position, exclusive
    * @param maxConfigurations the maximum number of configurations to examine
    */
   static Window searchWindow(
@@ -179,7 +179,10 @@ final class FrontierSearch {
     return new SearchResult.Linearizable();
   }
 
-  /** With timed-out calls, a user's model visits millions of states, and few recur. */
+  /**
+   * Bounds the state cache: with crashed calls, a custom model visits millions of states and few
+   * recur.
+   */
   private void evictOldStates() {
     if (transitions.isOpaque() && budget.isCacheTooLarge(transitions.bytes())) {
       BitSet live = new BitSet();
@@ -255,7 +258,7 @@ final class FrontierSearch {
     }
   }
 
-  /** Whether the call may return after the last step, but not before it. */
+  /** Whether the move from current to successor allows the call to return. */
   private boolean enablesReturn() {
     return moves.mayReturn(successor) && !moves.mayReturn(current);
   }
@@ -276,9 +279,10 @@ final class FrontierSearch {
   }
 
   /**
-   * Adds a configuration to those to try, and to the next frontier if the call may return.
+   * Queues a configuration for expansion if needed.
    *
-   * @param isReady whether the call may return now and could not before the last step
+   * @param isReady whether the call just became able to return; if so, the configuration also joins
+   *     the next frontier
    */
   private void addConfiguration(long[] configuration, boolean isReady) {
     boolean needsExpansion = !moves.mayReturn(configuration) || moves.mayStillApply(configuration);

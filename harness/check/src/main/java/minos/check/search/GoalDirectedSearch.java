@@ -13,28 +13,27 @@ import minos.check.search.ChoiceOrder.Style;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches depth-first for one order that explains all calls; {@link ChoiceOrder} says which
- * choices come first. Dead ends, and configurations dominated by them, are not tried again.
+ * Searches depth-first for one linearization, trying choices in {@link ChoiceOrder}. Skips known
+ * dead ends and the configurations that they dominate.
  *
- * <p>A wrong choice often shows only hundreds of events later, after many irrelevant choices.
- * Trying all of these in turn would take forever. So a stuck search goes back a few events and
- * explores all configurations from there, until it is past the obstacle. If none gets past, {@link
- * SingleValueRefutation} may show why.
+ * <p>A wrong choice may surface hundreds of events later, and backtracking through every choice in
+ * between is too slow. When the search stalls, it therefore goes back a few events and runs
+ * breadth-first past the stall. If that fails, {@link SingleValueRefutation} may prove a violation.
  *
- * <p>The search gives up after a while, since it may examine far more configurations than {@link
+ * <p>The search has a step limit, since it may examine far more configurations than {@link
  * FrontierSearch}.
  */
 final class GoalDirectedSearch {
   private static final int TRIALS_MIN = 20_000;
   private static final int TRIALS_PER_CALL = 20;
 
-  /** A refutation examines this * (events backtracked) events. */
+  /** A refutation looks back this many times as far as the search backtracked. */
   private static final int REFUTATION_WINDOW_FACTOR = 4;
 
-  /** The limit of a breadth-first search past an obstacle; doubles each time it is not enough. */
+  /** The configuration limit for escaping a stall; doubles after each failed attempt. */
   private static final long WINDOW_CONFIGURATIONS = 100_000;
 
-  /** After a stall, the first choice is randomized with probability 1 / this. */
+  /** After a stall, one in this many choice points starts with a random choice. */
   private static final int SHUFFLE_ONE_IN = 8;
 
   private final Calls calls;
@@ -60,21 +59,17 @@ final class GoalDirectedSearch {
   /** Whether the history begins in the model's initial state. */
   private boolean isWholeHistory = true;
 
-  /** How often the search was stuck and continued elsewhere. */
   private int stallCount;
 
-  /**
-   * Whether the search pruned something that a legal order, or the list of possible states, may
-   * need.
-   */
+  /** Whether pruning may have lost a linearization or a possible state. */
   private boolean hasPruned;
 
   /**
-   * When the search counts as stuck.
+   * Controls stall handling.
    *
-   * @param transitions the number of steps without progress
-   * @param events the minimum number of events to go back then; half as many are searched beyond
-   *     the obstacle
+   * @param transitions the number of steps without progress that counts as a stall
+   * @param events the minimum number of events to backtrack; the window extends half as far past
+   *     the stall
    */
   record StallLimits(int transitions, int events) {
     static final StallLimits DEFAULT = new StallLimits(2_000, 64);
@@ -110,7 +105,7 @@ final class GoalDirectedSearch {
     return new GoalDirectedSearch(budget, style, moves, moves.initial(), stallLimits).run();
   }
 
-  /** Searches from each possible configuration until one leads to the end. */
+  /** Tries each start state until a linearization is found. */
   static Optional<SearchResult> searchFrom(
       Calls calls,
       StateTransitions transitions,
@@ -192,9 +187,8 @@ final class GoalDirectedSearch {
   }
 
   /**
-   * Escapes a stall: continues past the obstacle with a configuration from {@link FrontierSearch}
-   * or, if that takes too long, with other choices at an earlier return. Returns a result if the
-   * next return is provably non-linearizable.
+   * Runs {@link FrontierSearch} to get past a stall. If that takes too long, resumes with other
+   * choices at an earlier return. Returns a result only if it proves a violation.
    */
   private Optional<SearchResult> escapeStall(long maxConfigurations) {
     hasPruned = true;
@@ -225,8 +219,7 @@ final class GoalDirectedSearch {
   }
 
   /**
-   * Whether the calls since a position prove that no order explains the return at {@link
-   * #furthestReturn}.
+   * Whether the calls from {@code since} to {@link #furthestReturn} are provably non-linearizable.
    */
   private boolean isRefuted(int since) {
     return isWholeHistory
@@ -235,7 +228,7 @@ final class GoalDirectedSearch {
             calls, values, Math.max(0, since), calls.events()[furthestReturn] >> 1, budget);
   }
 
-  /** Returns the position of a return some events after the given one; the end if there is none. */
+  /** The position of a return shortly after the stall, or the end of the history. */
   private int windowEnd(int stuckAt) {
     int to = Math.min(stuckAt + stallLimits.events() / 2, calls.events().length);
     while (to < calls.events().length && (calls.events()[to] & 1) == 0) {
@@ -259,8 +252,8 @@ final class GoalDirectedSearch {
   }
 
   /**
-   * Advances to the next return with a choice. A settled write of an unneeded value is no choice,
-   * since it is overwritten unread. Its value is then missing from the possible states.
+   * Advances to the next return that offers a choice. A settled write whose value is never needed
+   * is assumed to be overwritten. Its value is then missing from the possible states.
    */
   private void advance() {
     for (; position < calls.events().length; position++) {
@@ -283,7 +276,9 @@ final class GoalDirectedSearch {
     }
   }
 
-  /** Stores the choices at a return, unless the configuration was tried before or leads nowhere. */
+  /**
+   * Pushes the choices at a return, unless the configuration was already tried or is a dead end.
+   */
   private void pushChoices(int call) {
     if (position > furthestReturn) {
       furthestReturn = position;
@@ -318,7 +313,7 @@ final class GoalDirectedSearch {
     return true;
   }
 
-  /** Undoes events, down to the return at an earlier position. */
+  /** Rewinds to the return event at the given position. */
   private void rewind(int to) {
     moves.rewind(position, Math.min(position, to));
     position = Math.min(position, to);
@@ -341,15 +336,12 @@ final class GoalDirectedSearch {
     }
   }
 
-  /** The result if no order passes the last return that was reached. */
+  /** Reports the call at {@link #furthestReturn} as non-linearizable. */
   private SearchResult refused(List<String> possible) {
     return new SearchResult.Refused(calls.events()[furthestReturn] >> 1, possible);
   }
 
-  /**
-   * Returns the states that were possible before the return at {@link #furthestReturn}; some may be
-   * missing if the search left something out.
-   */
+  /** The possible states before {@link #furthestReturn}; may be incomplete after pruning. */
   private List<String> possibleStates() {
     return statesAtFurthest.stream()
         .limit(FrontierSearch.REPORTED_STATES_MAX)

@@ -12,25 +12,23 @@ import minos.check.search.GoalDirectedSearch.StallLimits;
 /**
  * Searches for a linearization of the calls on one object.
  *
- * <p>The search goes through the events in order. Returned calls are linearized and uninvoked calls
- * are not, so a configuration tracks only open calls. Calls are linearized just in time: when a
- * call must return, the search tries the sequences of open calls that end with it (Lowe, Testing
- * for Linearizability, 2017). These reductions prune configurations without changing the answer:
+ * <p>The search processes events in order. A configuration holds the object's state and which open
+ * calls are linearized. Calls are linearized just in time: at a call's return, the search tries the
+ * sequences of open calls that end with that call (Lowe, Testing for Linearizability, 2017). These
+ * reductions prune configurations without changing the answer:
  *
  * <ul>
- *   <li>A read is linearized as soon as it is legal, since it could be moved there from any later
- *       position.
- *   <li>Calls of one kind are interchangeable: the first to return is linearized first.
- *   <li>A write directly before another write is never read, see {@link SearchMoves}.
+ *   <li>A read is linearized as soon as it is legal, since waiting gains nothing.
+ *   <li>Identical calls are linearized in return order.
+ *   <li>A write directly before another write is never read; see {@link SearchMoves}.
  *   <li>A configuration dominates another if it has linearized more reads, and fewer writes and
- *       calls of unknown outcome, see {@link SearchConfigurationSet}. Unneeded calls of unknown
- *       outcome are not tried, see {@link CrashedCalls}.
+ *       crashed calls; see {@link SearchConfigurationSet}.
+ *   <li>Unneeded crashed calls are skipped; see {@link CrashedCalls}.
  * </ul>
  *
- * <p>A depth-first search usually finds an existing order quickly, see {@link GoalDirectedSearch}.
- * If it takes long, a breadth-first search follows all configurations, see {@link FrontierSearch}.
- * Short histories are searched breadth-first from the start, while there are few configurations.
- * User-defined models start with {@link BestFirstSearch}.
+ * <p>The depth-first {@link GoalDirectedSearch} usually finds a linearization quickly. If it gives
+ * up, the breadth-first {@link FrontierSearch} explores all configurations. Short histories first
+ * get a brief breadth-first attempt. User-defined models start with {@link BestFirstSearch}.
  */
 public final class LinearizationSearch {
   private static final int SHORT_HISTORY_CALLS = 256;
@@ -66,11 +64,10 @@ public final class LinearizationSearch {
   }
 
   /**
-   * Searches from the states that earlier calls may have left, and finds the states that are
-   * possible after the last event.
+   * Finds all possible end states of a history segment.
    *
-   * @param calls some may still be open after the last event; the order of their returns is known
-   * @param starts states that are possible before the first event
+   * @param calls the segment's calls; some may return after its end, in a known order
+   * @param starts the possible start states
    */
   public static SegmentSearchResult searchSegment(
       Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
@@ -78,9 +75,8 @@ public final class LinearizationSearch {
   }
 
   /**
-   * Whether some order explains all calls, from one of the states that earlier calls may have left.
-   * Usually much faster than {@link #searchSegment}, which finds all states that the calls may lead
-   * to.
+   * Searches for one linearization from any of the start states. Usually much faster than {@link
+   * #searchSegment}, which finds all end states.
    */
   public static SearchResult searchLastSegment(
       Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
@@ -97,8 +93,8 @@ public final class LinearizationSearch {
   }
 
   /**
-   * Falls back to the breadth-first search, which needs less memory. If both give up, returns the
-   * best-first result, which points to the probably wrong call.
+   * Searches best-first, then breadth-first if memory runs out. If both give up, returns the
+   * best-first result, which names the likely culprit.
    */
   private static SearchResult bestFirst(
       Calls calls,
@@ -126,11 +122,11 @@ public final class LinearizationSearch {
     return FrontierSearch.narrowestCut(calls, transitions, budget, first, last);
   }
 
-  /** All states that the events before a position can lead to. */
+  /** A position in the history, with all states that are possible there. */
   public record Cut(int position, List<ResumeState> starts) {}
 
   /**
-   * @param breadthFirst takes the number of configurations to look at
+   * @param breadthFirst runs the search with the given configuration limit
    */
   private static SearchResult tryStrategies(
       Calls calls,

@@ -3,8 +3,8 @@ package minos.check.search;
 import minos.check.calls.Calls;
 
 /**
- * The open calls that will return, sorted by return, each in its own slot. Calls of one kind are
- * interchangeable, so the first to return is done first.
+ * The open calls, excluding crashed calls, in return order. Each has a slot: its bit index in a
+ * search configuration. Calls of one kind are identical, so they are linearized in return order.
  */
 final class OpenCalls {
   private final int[] kindOf;
@@ -23,8 +23,7 @@ final class OpenCalls {
   /**
    * Assigns a slot to each call.
    *
-   * @param needsExactMatch for each kind, whether configurations must agree on having done such a
-   *     call, because it is neither a read nor a write
+   * @param needsExactMatch for each kind, whether it belongs in {@link #exactMask}
    */
   OpenCalls(Calls allCalls, boolean[] needsExactMatch) {
     this.needsExactMatch = needsExactMatch;
@@ -54,20 +53,20 @@ final class OpenCalls {
     return slots;
   }
 
-  /** The number of longs that contain a bit for each slot. */
+  /** The number of longs needed for one bit per slot. */
   int wordCount() {
     return exactMask.length;
   }
 
   /**
-   * The mask of the slots on which comparable configurations must agree: calls that are neither
-   * reads nor writes, such as a compare-and-set. In all other slots, a set bit dominates.
+   * The slots of calls that are neither reads nor writes, such as compare-and-sets. Dominance
+   * requires equal bits in these slots. In other slots, a set bit dominates.
    */
   long[] exactMask() {
     return exactMask;
   }
 
-  /** Notes which kind of call has a slot; must precede the first comparison of configurations. */
+  /** Updates the exact mask for the call's slot. Call this before comparing configurations. */
   void prepareSlot(int call) {
     int slot = slotOf[call];
     exactMask[slot >> 6] &= ~(1L << slot);
@@ -133,7 +132,7 @@ final class OpenCalls {
     return slotOf[call];
   }
 
-  /** The slot of the equal call that must take effect before this one; -1 if there is none. */
+  /** The slot of the previous open call of the same kind; -1 if none. */
   int previousOfKind(int i) {
     if (!areKindsLinked) {
       linkKinds();

@@ -14,9 +14,9 @@ public final class ParallelLoop {
   private ParallelLoop() {}
 
   /**
-   * Runs the body for each index from 0 on, and returns when all are done.
+   * Runs the body for each index in {@code [0, count)} and waits for completion.
    *
-   * @param threads how many run at once; with 1 the loop runs on this thread
+   * @param threads the parallelism; 1 uses the calling thread
    */
   public static void forEachIndex(int count, int threads, IntConsumer body) {
     AtomicInteger next = new AtomicInteger();

@@ -3,14 +3,13 @@ package minos.check.search;
 import java.util.BitSet;
 
 /**
- * A state from which a search can resume between two events, without the earlier calls. It names
- * calls, not bits of a configuration, since the next search may use other bits.
+ * A state from which a search can resume without the earlier calls. Uses call numbers, since the
+ * next search may have a different bit layout.
  *
- * @param state the number of the object's state
- * @param settled open calls that may return. Each is either linearized, or a write that may have
- *     been overwritten unread and may also still take effect
- * @param linearized open calls and calls of unknown outcome that are linearized, and cannot take
- *     effect again
+ * @param state the id of the object's state
+ * @param settled open calls that are allowed to return. Includes writes that could have been
+ *     overwritten unread, but can also still take effect
+ * @param linearized open or crashed calls that have taken effect and cannot do so again
  */
 public record ResumeState(int state, BitSet settled, BitSet linearized) {
 

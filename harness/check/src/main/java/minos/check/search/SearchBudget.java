@@ -32,7 +32,7 @@ public final class SearchBudget {
     this.memoryBytes = memoryBytes;
   }
 
-  /** Creates the limits for an attempt that gives up early, as if its time were up. */
+  /** Creates a sub-budget that reports a timeout after the given number of configurations. */
   public SearchBudget limitedTo(long maxConfigurations) {
     long left = nanos - (budget.nanoClock().getAsLong() - startNanos);
     SearchBudget attempt = new SearchBudget(left, budget, memoryBytes);

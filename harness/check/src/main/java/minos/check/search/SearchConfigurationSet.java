@@ -5,12 +5,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A set of search configurations, without dominated ones.
+ * A set of search configurations (see {@link SearchMoves}) that drops dominated entries. A
+ * dominates B if A can make every move that B can:
  *
- * <p>A configuration consists of the state, the open calls that may return, and the calls that are
- * used up. It dominates another with the same state if more reads and writes may return and fewer
- * calls are used up, since it can then do all that the other can. Open calls that depend on the
- * state and change it, such as compare-and-sets, have to be done in both or in neither.
+ * <ul>
+ *   <li>both have the same state and the same linearized read-modify-write calls;
+ *   <li>every call that may return in B may return in A;
+ *   <li>every write or crashed call used in A is used in B.
+ * </ul>
  *
  * <p>Each configuration takes {@code stride} longs. The first is the state, or -1 after removal.
  */
@@ -31,10 +33,10 @@ final class SearchConfigurationSet {
   /**
    * Creates an empty set.
    *
-   * @param exactMask a mask over all words of open calls: masked bits must be equal, and among the
-   *     others more set bits dominate. The caller may change it later
-   * @param usedWords the number of longs in which fewer set bits dominate
-   * @param extraWords the number of extra longs that are stored but not compared
+   * @param exactMask the open-call bits that must be equal for dominance; elsewhere a superset
+   *     dominates. The caller may modify it later
+   * @param usedWords the number of longs with "used" bits, where a subset dominates
+   * @param extraWords the number of longs that are stored but not compared
    */
   SearchConfigurationSet(long[] exactMask, int usedWords, int extraWords) {
     this.exactMask = exactMask;
@@ -95,9 +97,9 @@ final class SearchConfigurationSet {
   }
 
   /**
-   * Adds a configuration unless another one dominates it, and removes those that it dominates.
+   * Adds a configuration unless it is dominated, and removes the entries that it dominates.
    *
-   * @return its index, or -1
+   * @return its index, or -1 if dominated
    */
   int add(long[] configuration) {
     int hash = hash(configuration);

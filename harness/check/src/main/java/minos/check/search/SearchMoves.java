@@ -16,17 +16,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>the state;
- *   <li>bits of the settled open calls, which may return;
- *   <li>bits of the used (linearized) open writes;
- *   <li>bits of the used calls of unknown outcome.
+ *   <li>a bit per open call that is <em>settled</em> (allowed to return);
+ *   <li>a bit per open write that is <em>used</em> (linearized);
+ *   <li>a bit per used crashed call.
  * </ul>
  *
- * <p>Any open write may have taken effect, unread, just before another write. So linearizing a
- * write settles all open writes: each may return, and until then may still be linearized.
+ * <p>Linearizing a write settles all open writes, since each could have happened just before it,
+ * unread. A settled write can still be linearized until it returns.
  *
- * <p>A user's model does not say which calls only read. There, a likely read is settled as soon as
- * it would not change the state. Like a write, it may still be linearized until it returns: a put
- * of the current value would change a later state.
+ * <p>A user-defined model does not declare its reads, so a likely read is settled once it would
+ * leave the state unchanged. It too can still be linearized later: put(1) is a no-op in state 1,
+ * but not in state 2.
  *
  * <p>This file is long because it hides the bit layout, and most moves change several parts at
  * once.
@@ -51,7 +51,7 @@ final class SearchMoves {
   /** For each kind, whether a settled call may still be linearized. */
   private final boolean[] mayApplyAfterSettling;
 
-  /** For each value, the rank of the last event at which a call may need to find it. */
+  /** For each value, the last event rank at which a call may read it. */
   private final int[] lastNeeded;
 
   private final @Nullable SearchPaths paths;
@@ -60,7 +60,7 @@ final class SearchMoves {
   private int rank;
 
   /**
-   * Creates the moves for calls that end the history.
+   * Creates the moves for a whole history or its last segment.
    *
    * @param paths records the path to each configuration; null if no order is needed
    */
@@ -75,7 +75,7 @@ final class SearchMoves {
   /**
    * Computes the bit layout.
    *
-   * @param hasLaterCalls whether further calls follow that are not known yet
+   * @param hasLaterCalls whether the history continues after these calls
    */
   SearchMoves(
       Calls calls,
@@ -111,7 +111,6 @@ final class SearchMoves {
     this.paths = paths;
   }
 
-  /** Creates an empty set of configurations. */
   SearchConfigurationSet newConfigurationSet() {
     int extraWords = paths == null ? 0 : 1;
     return reductions.dominance()
@@ -202,7 +201,7 @@ final class SearchMoves {
     }
   }
 
-  /** Undoes the events from one position down to the return at an earlier one. */
+  /** Undoes the events in {@code [to, from)}; the event at {@code to} must be a return. */
   void rewind(int from, int to) {
     for (int at = from - 1; at >= to; at--) {
       int call = calls.events()[at] >> 1;
@@ -218,23 +217,19 @@ final class SearchMoves {
     crashed.rewind(rank);
   }
 
-  /** Prepares for the return of a call. */
   void prepareReturn(int call) {
     rank = calls.returned()[call];
     crashed.retireBefore(rank);
     crashed.selectCandidates(transitions, open);
   }
 
-  /**
-   * Removes calls that can no longer matter from a configuration, and performs all reads that are
-   * possible now.
-   */
+  /** Marks unneeded crashed calls as used, and linearizes all reads that are legal now. */
   void normalize(long[] configuration) {
     crashed.markRetired(configuration, usedCrashesOffset);
     linearizeReads(configuration);
   }
 
-  /** Whether calls of this kind are performed as soon as they are possible. */
+  /** Whether calls of this kind are linearized as soon as they are legal. */
   boolean isEager(int kind) {
     return reductions.eagerReads() && transitions.onlyReads(kind);
   }
@@ -248,7 +243,7 @@ final class SearchMoves {
             && transitions.step(state, kind) == state;
   }
 
-  /** Requests the steps of the likely reads, and of the update that the search will try first. */
+  /** Prefetches the transitions for likely reads and for the first update to be tried. */
   private void prefetch(long[] configuration) {
     int firstUpdate = firstUnsettledUpdate(configuration);
     transitions.prefetch(
@@ -284,7 +279,7 @@ final class SearchMoves {
     }
   }
 
-  /** Whether the next call to return may return in this configuration. */
+  /** Whether the returning call is settled. */
   boolean mayReturn(long[] configuration) {
     return isSet(configuration, 1, open.slot(0));
   }
@@ -293,19 +288,19 @@ final class SearchMoves {
     return isSet(configuration, 1, slot);
   }
 
-  /** Whether the next call to return is a write that may still take effect. */
+  /** Whether the returning call is a write that can still be linearized. */
   boolean mayStillApply(long[] configuration) {
     return mayApplyAfterSettling[open.kind(0)]
         && !isSet(configuration, usedWritesOffset, open.slot(0));
   }
 
-  /** Whether a later call may need the value written by the next call to return. */
+  /** Whether a later call may read the returning write's value. */
   boolean isWriteNeeded() {
     return !(transitions instanceof RegisterTransitions values)
         || lastNeeded[values.written(open.kind(0))] > rank;
   }
 
-  /** Lets the call return. */
+  /** Clears the returning call's bits, which frees its slot. */
   void applyReturn(long[] configuration) {
     int slot = open.slot(0);
     clear(configuration, 1, slot);
@@ -334,8 +329,8 @@ final class SearchMoves {
   }
 
   /**
-   * Whether a call of unknown outcome may take effect next, and no open call of the same kind must
-   * come first.
+   * Whether a crashed call of this kind can be linearized now. Open calls of the same kind go
+   * first.
    */
   boolean isNextCrashed(long[] configuration, int kind) {
     int previousOfKind = reductions.symmetry() ? open.lastOfKind(kind) : -1;
@@ -355,7 +350,6 @@ final class SearchMoves {
     linearizeReads(configuration);
   }
 
-  /** Marks an open call as linearized. */
   void markLinearized(long[] configuration, int call) {
     set(configuration, 1, open.slotOfCall(call));
     if (mayApplyAfterSettling[calls.kind()[call]]) {

@@ -1,16 +1,15 @@
 package minos.check.search;
 
 /**
- * Optimizations of the search that do not change its result. Tests switch each of them off.
+ * Search optimizations that do not change the result. Tests disable each in turn.
  *
- * @param quickSearch whether short histories are first searched breadth-first, as long as there are
- *     few configurations
- * @param depthFirst whether a depth-first search for one order comes before the search over all
- * @param settling whether a write settles the open writes
- * @param eagerReads whether reads are done as soon as they are legal
- * @param symmetry whether calls of one kind are interchangeable
- * @param dominance whether configurations that have used more calls are left out
- * @param crashPruning whether calls of unknown outcome that cannot help are left out
+ * @param quickSearch whether short histories first get a brief breadth-first search
+ * @param depthFirst whether to try depth-first search before the exhaustive search
+ * @param settling whether linearizing a write lets all open writes return
+ * @param eagerReads whether reads are linearized as soon as they are legal
+ * @param symmetry whether identical calls are tried in only one order
+ * @param dominance whether dominated configurations are dropped
+ * @param crashPruning whether unneeded crashed calls are skipped
  */
 public record SearchOptimizations(
     boolean quickSearch,

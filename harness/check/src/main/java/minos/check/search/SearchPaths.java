@@ -6,8 +6,8 @@ import java.util.function.IntPredicate;
 import minos.check.calls.Calls;
 
 /**
- * Stores for each configuration the calls that led to it, as paths in a tree. Kept only if an order
- * is asked for.
+ * Records the calls that led to each configuration, as paths in a tree. Used only if the caller
+ * needs the linearization.
  */
 final class SearchPaths {
   /** The node of the tree before the first call. */
@@ -45,7 +45,7 @@ final class SearchPaths {
     int[] steps = new int[calls.size()];
     int first = steps.length;
     for (int at = (int) node; at != ROOT; at = parent[at]) {
-      // A call that was settled as a read and linearized later counts only at the later point.
+      // A call can appear twice, first as a no-op and then as an update. Keep the later position.
       if (!onPath.get(call[at])) {
         onPath.set(call[at]);
         steps[--first] = at;

@@ -13,8 +13,9 @@ record SearchResumption(SearchMoves moves) {
   private static final int CONFIGURATIONS_MAX = 1 << 10;
 
   /**
-   * Converts a resume state to start configurations. There is usually one. If settled writes no
-   * longer count as writes in this search, there is one per subset of them.
+   * Converts a resume state to start configurations, usually just one. This search may be unable to
+   * represent a write that is settled but not linearized. Each such write then doubles the
+   * configurations: applied or not.
    *
    * @throws IllegalArgumentException if there are too many
    */
@@ -23,7 +24,7 @@ record SearchResumption(SearchMoves moves) {
     long[] first = moves.initial();
     first[0] = resumed.state();
     if (resumed.settled().isEmpty() && resumed.linearized().isEmpty()) {
-      return List.of(first); // fast path for whole histories, which may be very many
+      return List.of(first); // fast path for whole histories, which can be numerous
     }
     List<long[]> all = new ArrayList<>(List.of(first));
     resumed.settled().stream()

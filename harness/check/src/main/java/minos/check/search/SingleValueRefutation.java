@@ -9,14 +9,13 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.calls.StateTransitions;
 
 /**
- * Refutes the last calls on a register by looking at one value at a time.
+ * Tries to prove recent register calls non-linearizable, one value at a time.
  *
- * <p>If all other values are merged into one, fewer results have to be explained, and far fewer
- * calls differ, so a search over all orders is quick. It begins a few events earlier, from every
- * state that the earlier calls may have left. If it finds no order, the original history has none
- * either.
+ * <p>For value v, the register is reduced to two states: v and "not v". Many calls become
+ * identical, so an exhaustive search is fast. The search starts a few events back, from every
+ * possible state. If the reduced history is non-linearizable, so is the original.
  *
- * @param openAtStart whether each call was open before the first event
+ * @param openAtStart the calls that were open before the first event
  */
 record SingleValueRefutation(
     Calls calls, RegisterTransitions transitions, boolean isWholeHistory, BitSet openAtStart) {
@@ -24,8 +23,8 @@ record SingleValueRefutation(
   private static final int OTHER_VALUES = 1;
 
   /**
-   * The maximum number of open compare-and-sets at the first event; each may have taken effect
-   * already, which doubles the number of configurations to begin with.
+   * The limit on compare-and-sets open at the start. Each may already have taken effect, which
+   * doubles the start configurations.
    */
   private static final int OPEN_CAS_MAX = 8;
 
@@ -62,7 +61,7 @@ record SingleValueRefutation(
             .anyMatch(other -> other != value && refutation.isRefutedBy(other, budget));
   }
 
-  /** Whether no order explains the calls even if all other values are merged into one. */
+  /** Whether the calls are non-linearizable even with all other values merged. */
   private boolean isRefutedBy(int value, SearchBudget budget) {
     int[] expected = new int[calls.size()];
     int[] written = new int[calls.size()];
@@ -97,9 +96,8 @@ record SingleValueRefutation(
   }
 
   /**
-   * Returns the most permissive start configurations that earlier calls can have left: all open
-   * reads are done, and all open writes may return and may still take effect. Empty if there are
-   * too many possibilities.
+   * Returns the most permissive start states; empty if there are too many. Open reads count as
+   * linearized. Open writes may return or still take effect.
    */
   private List<ResumeState> starts(int[] kind, StateTransitions merged) {
     BitSet settled = new BitSet();

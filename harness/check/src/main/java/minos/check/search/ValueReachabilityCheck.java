@@ -7,10 +7,9 @@ import minos.check.calls.RegisterTransitions;
 import minos.history.Indices;
 
 /**
- * Checks whether each open register call can still find the value that its result requires. The
- * value may be the current one, or be written by an open call, by a call of unknown outcome, or by
- * a later call that begins before the reader returns. Otherwise the configuration is a dead end,
- * which this check detects long before the call returns.
+ * Detects dead ends early, by checking that each open register call can still see its expected
+ * value. The value must be current or have an available writer. That writer may be open, crashed,
+ * or invoked before the reader returns.
  */
 final class ValueReachabilityCheck {
   private final RegisterTransitions register;

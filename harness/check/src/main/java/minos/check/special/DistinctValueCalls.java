@@ -15,23 +15,22 @@ import minos.history.Operation;
 import minos.history.Values;
 
 /**
- * The calls on a queue or stack into which no value is put twice, with a number for each value.
+ * The calls on a queue or stack with unique values, which are numbered. A put is an enqueue or
+ * push; a take is a dequeue or pop.
  *
- * @param value for each call, the value that it put in or took out; {@link
- *     SpecializedAlgorithm#NO_CALL} for a call that found nothing to take or has an unknown outcome
- * @param putByValue for each value, the call that put it in; {@link SpecializedAlgorithm#NO_CALL}
- *     if there is none
- * @param putCalls which calls put values in
+ * @param value each call's value; {@link SpecializedAlgorithm#NO_CALL} for an empty or crashed take
+ * @param putByValue each value's put; {@link SpecializedAlgorithm#NO_CALL} if none
+ * @param putCalls the calls that are puts
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, BitSet putCalls) {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
   /**
-   * Collects the calls; empty if some value is put in twice, or if some call is of another kind.
+   * Collects the calls; empty if a value is put twice, or a call is neither a put nor a take.
    *
-   * @param putName the operation that puts a value in, such as {@code push}
-   * @param takeName the operation that takes one out, such as {@code pop}
+   * @param putName the put operation, such as {@code push}
+   * @param takeName the take operation, such as {@code pop}
    */
   public static Optional<DistinctValueCalls> of(Calls calls, String putName, String takeName) {
     Columns columns = calls.columns();
@@ -73,10 +72,10 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
   }
 
   /**
-   * The calls up to the last moment at which the object was certainly empty and no call was open.
-   * Later calls cannot distinguish the object from a new one.
+   * The calls before the last point at which the object was empty and idle, and thus equivalent to
+   * a new object.
    *
-   * @param rank an event's rank; calls that began before it have returned or never will
+   * @param rank an event rank; all calls invoked earlier have returned or crashed
    */
   public SpecializedAlgorithm.Discardable discardable(int rank) {
     int open = 0;
@@ -104,7 +103,6 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
         : new SpecializedAlgorithm.Discardable(done, Optional.of(List.of()));
   }
 
-  /** Creates the contradiction that a call took a value that had not been put in by then. */
   public Contradiction takenBeforePut(int take) {
     int source = putByValue[value[take]];
     Operation taker = calls.operation(take);
@@ -115,7 +113,6 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
         source);
   }
 
-  /** Creates the contradiction that two calls took the same value. */
   public Contradiction takenTwice(int first, int again) {
     Operation source = calls.operation(putByValue[value[first]]);
     Certificate twice =

@@ -6,16 +6,16 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import minos.check.calls.Calls;
 
-/** Finds the first event at which calls contradict each other, given a test for single events. */
+/** Finds the shortest non-linearizable prefix of a history, given a test for prefixes. */
 public final class FirstContradictionFinder {
   private FirstContradictionFinder() {}
 
   /**
-   * Searches backwards from a known contradiction, in growing steps.
+   * Gallops backward from a known contradiction.
    *
-   * @param knownRank rank of an event with a contradiction
-   * @param contradictionAt tests an event: returns the same or an earlier rank that has a
-   *     contradiction, or empty if the event has none
+   * @param knownRank the end of a non-linearizable prefix
+   * @param contradictionAt tests the prefix ending at a rank. Returns empty if it is linearizable;
+   *     otherwise that rank or an earlier failing rank
    */
   public static int of(int knownRank, IntFunction<OptionalInt> contradictionAt) {
     int low = 0;
@@ -34,7 +34,7 @@ public final class FirstContradictionFinder {
     return high;
   }
 
-  /** Like {@link #of}, for a test that only tells whether an event has a contradiction. */
+  /** Like {@link #of}, with a boolean test. */
   public static int firstWhere(int knownRank, IntPredicate contradicts) {
     return of(
         knownRank, probe -> contradicts.test(probe) ? OptionalInt.of(probe) : OptionalInt.empty());

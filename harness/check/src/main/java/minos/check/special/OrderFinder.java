@@ -3,18 +3,16 @@ package minos.check.special;
 import java.util.Optional;
 import minos.check.calls.Calls;
 
-/**
- * Finds a linearization of the calls on one object, or proves without explanation that none exists.
- */
+/** Finds a linearization of the calls on one object. If none exists, it gives no counterexample. */
 public interface OrderFinder {
   Calls calls();
 
   /**
-   * Returns a linearization of the events up to a rank. Empty only if none exists; then no longer
-   * prefix has one either.
+   * Returns a linearization of the events up to a rank. Empty means that this prefix and all longer
+   * prefixes are non-linearizable.
    *
-   * <p>Calls that return later may or may not have happened. With such calls, a later event may
-   * still rule out the returned order.
+   * <p>Calls still open at that rank may or may not have happened. Their results may later
+   * invalidate the returned order.
    *
    * @param lastRank the rank of the last event
    */

@@ -13,9 +13,9 @@ import minos.check.proof.Certificate;
 public interface SpecializedAlgorithm {
 
   /**
-   * Calls that contradict each other, and the rule that they break.
+   * A proof of non-linearizability.
    *
-   * @param core the calls; nothing else in the history can explain them
+   * @param core calls that contradict each other, regardless of the other calls
    * @param certificate the rule that they break
    */
   record Contradiction(BitSet core, Certificate certificate) {
@@ -40,7 +40,6 @@ public interface SpecializedAlgorithm {
     }
   }
 
-  /** The number that stands for no call. */
   int NO_CALL = -1;
 
   Calls calls();
@@ -60,9 +59,7 @@ public interface SpecializedAlgorithm {
   /**
    * Calls that an online check can discard, since no later call depends on them.
    *
-   * @param calls the calls
-   * @param resultingState the state after these calls, as a read would return it; the new initial
-   *     state. If empty, the initial state is unchanged
+   * @param resultingState the new initial state, in the form of a read result; empty if unchanged
    */
   record Discardable(BitSet calls, Optional<Object> resultingState) {
     public static final Discardable NONE = new Discardable(new BitSet(), Optional.empty());

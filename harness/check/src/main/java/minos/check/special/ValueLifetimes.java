@@ -10,8 +10,8 @@ import minos.check.special.SpecializedAlgorithm.Contradiction;
 import minos.history.Indices;
 
 /**
- * When each value of a queue or stack was put and taken, according to a prefix of the events.
- * Moment 5 lies between events 5 and 6.
+ * When each value of a queue or stack was put (added) and taken (removed). Only a prefix of the
+ * events is visible. Moment n lies between events n and n + 1.
  *
  * <p>A value is certainly present from its put's return to its take's invocation. If the take is
  * invoked first, that interval is empty.
@@ -26,7 +26,9 @@ public final class ValueLifetimes {
   /** For each value, the call that took it; {@link #NONE} if there is none. */
   private final int[] takeByValue;
 
-  /** Takes that share their value with another take; only one of them can have returned. */
+  /**
+   * Takes that returned the same value as another take; at most one per value has a visible return.
+   */
   private final BitSet duplicateTakes = new BitSet();
 
   private final Optional<Contradiction> contradiction;
@@ -128,13 +130,13 @@ public final class ValueLifetimes {
     return takeByValue[value] == NONE ? Calls.NEVER : returnedAt(takeByValue[value]);
   }
 
-  /** The first moment at which the value can have been put in and taken out. */
+  /** The first moment at which both the value's put and its take have begun. */
   public int earliestTake(int value) {
     return Math.max(putBegan(value), takeBegan(value));
   }
 
   /**
-   * For each moment up to {@link #end}, how many of the given values were certainly inside.
+   * For each moment up to {@link #end}, how many of the given values were certainly present.
    *
    * @param values values that satisfy {@link #isCertainlyPresent}
    */
@@ -150,17 +152,17 @@ public final class ValueLifetimes {
     return changes;
   }
 
-  /** Whether the value was certainly inside for some time. */
+  /** Whether the value's put returned before its take began. */
   public boolean isCertainlyPresent(int value) {
     return putEnded(value) < takeBegan(value);
   }
 
-  /** Whether the value was certainly put in or taken out. */
+  /** Whether the value's put or take has returned. */
   public boolean hasCompletedCall(int value) {
     return putEnded(value) != Calls.NEVER || takeEnded(value) != Calls.NEVER;
   }
 
-  /** The calls that certainly found nothing to take. */
+  /** The completed takes that found the object empty. */
   public int[] emptyTakes() {
     return Indices.where(
         calls.size(), call -> valueCalls.value()[call] == NONE && returnedAt(call) != Calls.NEVER);
@@ -190,7 +192,7 @@ public final class ValueLifetimes {
     return chosen.build().toArray();
   }
 
-  /** The calls that put in and took out some values. */
+  /** The puts and takes of the given values. */
   public BitSet calls(int[] values) {
     BitSet calls = new BitSet();
     for (int value : values) {
@@ -203,7 +205,7 @@ public final class ValueLifetimes {
     return calls;
   }
 
-  /** The values that were certainly put in, but that no call is known to have taken. */
+  /** The values with a completed put but no known take. */
   public int[] neverTaken() {
     return valuesWhere(value -> takeByValue[value] == NONE && putEnded(value) != Calls.NEVER);
   }
@@ -213,7 +215,7 @@ public final class ValueLifetimes {
     takeByValue[value] = call;
   }
 
-  /** The last event at which one of these values was certainly taken. */
+  /** The latest visible return among the takes of these values. */
   public int lastTaken(int[] values) {
     return IntStream.of(values)
         .map(this::takeEnded)

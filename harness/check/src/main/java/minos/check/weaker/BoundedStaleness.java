@@ -19,13 +19,13 @@ import minos.history.Columns;
 import minos.model.Model;
 
 /**
- * Checks whether each object is linearizable if reads may be stale by a bounded time or number of
- * versions. With a limit in time, reads count as if they had begun earlier (Golab, Li and Shah's
- * delta-atomicity, PODC 2011). With a limit in versions, a read may return one of the last states.
- * Both are exact, and all updates must be linearizable.
+ * Checks linearizability with reads that may be stale, up to a time or version bound. A time bound
+ * backdates the invocations of reads (delta-atomicity; Golab, Li and Shah, PODC 2011). A version
+ * bound lets a read return any of the last few states. Both checks are exact, and updates must be
+ * linearizable.
  *
- * @param reasonPrefix the prefix of each reason, which states the allowed staleness
- * @param maxAge the maximum staleness of reads; empty if the limit is in versions
+ * @param reasonPrefix the message prefix that states the allowed staleness
+ * @param maxAge the time bound; empty for a version bound
  */
 public record BoundedStaleness(
     String name,

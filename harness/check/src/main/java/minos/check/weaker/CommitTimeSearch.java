@@ -5,16 +5,19 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * A heuristic search for a sequentially consistent order that mimics real stores: each update
- * commits while it runs, and only reads lag. The search guesses the commit times. If an operation
- * about to complete is illegal, the search undoes that object's last updates and guesses again.
- * After many failures, it lets operations take effect late.
+ * A heuristic search for a sequentially consistent order. It assumes a realistic store: updates
+ * commit between invocation and completion, and only reads lag. The search guesses the commit
+ * times. If a completing operation is illegal, it undoes that object's last updates and guesses
+ * again. After many failures, it lets operations take effect late.
  *
- * <p>So a wrong guess is noticed early, and undone without changing other objects. The search
- * cannot prove that no order exists.
+ * <p>Wrong guesses are thus caught early, and guesses for other objects are kept. The search cannot
+ * prove a violation.
  */
 final class CommitTimeSearch<S> {
-  /** Slack in events = failures without progress - this, if positive. */
+  /**
+   * After this many failures without progress, each further failure lets operations be one more
+   * event late.
+   */
   private static final int FAILURES_BEFORE_SLACK = 300;
 
   private final OperationsByProcess<S> history;
@@ -59,10 +62,10 @@ final class CommitTimeSearch<S> {
   }
 
   /**
-   * The process whose update comes next.
+   * Picks the process whose update comes next.
    *
    * @param now the earliest completion among the unordered operations
-   * @param slack how many events late operations may be
+   * @param slack the allowed lateness, in events
    */
   private int chooseProcess(int[] required, int now, int slack) {
     int chosen = Interleaving.NONE;
@@ -88,7 +91,7 @@ final class CommitTimeSearch<S> {
         update, unused -> random.nextInt(history.invokedAt(update), history.completedAt(update)));
   }
 
-  /** An update of unknown outcome happens when another operation needs it, at the last moment. */
+  /** A crashed update commits as late as possible: when an operation that needs it completes. */
   private int commitTimeOfUnknown(int update, int[] required) {
     int commitTime = commitTimes.getOrDefault(update, Integer.MAX_VALUE);
     int state = order.stateAfter(update);
@@ -135,7 +138,7 @@ final class CommitTimeSearch<S> {
     }
   }
 
-  /** The largest number of ok operations that the search could put in order. */
+  /** The most ok operations in any legal prefix found. */
   int maxOkCount() {
     return Math.max(maxOkCount, order.okCount());
   }

@@ -14,8 +14,8 @@ import minos.history.DenseNumbering;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A prefix of an order of all operations that keeps the order of each process. Operations can be
- * appended and undone.
+ * A partial interleaving of the processes' operations, which preserves process order. Operations
+ * can be appended and undone.
  */
 final class Interleaving<S> {
   static final int NONE = -1;
@@ -32,7 +32,7 @@ final class Interleaving<S> {
   private final DenseNumbering transitions = new DenseNumbering();
   private int[] targets = new int[16];
 
-  /** For each operation in the order, its process and the state of its object before it. */
+  /** The undo log: the process, operation and previous object state at each position. */
   private final int[] processes;
 
   private final int[] operations;
@@ -42,10 +42,7 @@ final class Interleaving<S> {
   private long hashHigh;
   private long hashLow;
 
-  /**
-   * For each value of a register, the remaining operations that must read it, and those that write
-   * it.
-   */
+  /** The pending readers and writers of each register value. */
   private final Map<RegisterValue, NavigableSet<Integer>> readers = new HashMap<>();
 
   private final Map<RegisterValue, NavigableSet<Integer>> writers = new HashMap<>();
@@ -119,7 +116,7 @@ final class Interleaving<S> {
     }
   }
 
-  /** The next operation of each process, if it is ok and so must be in the order. */
+  /** The next operation of each process, if it is ok. Crashed operations are optional. */
   int[] nextRequired() {
     return IntStream.range(0, positions.length)
         .map(this::next)
@@ -127,7 +124,6 @@ final class Interleaving<S> {
         .toArray();
   }
 
-  /** The operation at a place of the order. */
   int operationAt(int place) {
     return operations[place];
   }
@@ -196,8 +192,9 @@ final class Interleaving<S> {
   }
 
   /**
-   * How many events past its completion a pending reader of the current value must wait if this
-   * update comes now; {@link #FOREVER} if no write restores the value.
+   * Applying the update now makes a pending reader of the current value wait for another write of
+   * that value. Returns how many events late the reader would be; {@link #FOREVER} if no such write
+   * exists.
    */
   int delayCausedBy(int update) {
     int object = history.object(update);
@@ -239,12 +236,12 @@ final class Interleaving<S> {
     return new Fingerprint(hashHigh, hashLow);
   }
 
-  /** About how much memory the known transitions take. */
+  /** The estimated size of the transition cache. */
   long bytes() {
     return 32L * transitions.size() + 100L * states.size();
   }
 
-  /** The state of an operation's object, in words. */
+  /** Describes the current state of the operation's object. */
   String describeState(int operation) {
     return history.model().describe(states.get(currentStates[history.object(operation)]));
   }

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Searches depth-first for a sequentially consistent order. Legal reads are appended at once;
- * updates are tried in order of completion. Dead ends are not tried again. Complete, but slow to
- * undo a choice that proves wrong only many steps later.
+ * Searches depth-first for a sequentially consistent order. Legal reads are appended immediately;
+ * updates are tried in completion order. Dead ends are cached. The search is exhaustive, but slow
+ * if a wrong choice surfaces many steps later.
  */
 final class InterleavingSearch<S> {
   private static final int BYTES_PER_CONFIGURATION = 80;
@@ -106,7 +106,7 @@ final class InterleavingSearch<S> {
     return configurations;
   }
 
-  /** The largest number of ok operations that the search could put in order. */
+  /** The most ok operations in any legal prefix found. */
   int maxOkCount() {
     return Math.max(maxOkCount, order.okCount());
   }

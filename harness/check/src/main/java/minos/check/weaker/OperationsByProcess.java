@@ -123,8 +123,8 @@ final class OperationsByProcess<S> {
   }
 
   /**
-   * The first read of a register value that nobody writes. The initial value counts only after the
-   * reader's process has seen another value.
+   * The first read of a value that is never written. Reading the initial value is allowed until the
+   * process has written or seen another value.
    */
   OptionalInt firstImpossibleRead() {
     Set<List<Object>> written = new HashSet<>();
@@ -154,7 +154,7 @@ final class OperationsByProcess<S> {
         .min();
   }
 
-  /** A map key for a value of an operation's object. */
+  /** The pair (operation's object, value), for use as a map key. */
   List<Object> valueKey(int operation, @Nullable Object value) {
     return List.of(object(operation), Optional.ofNullable(value));
   }

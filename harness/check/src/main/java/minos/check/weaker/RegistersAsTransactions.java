@@ -71,7 +71,7 @@ final class RegistersAsTransactions {
   private static Reason reason(FoundAnomaly found) {
     return Reason.of("%s %s: %s.")
         .formatted(
-            SequentialConsistency.NO_ORDER_MESSAGE, found.anomaly().name(), found.description());
+            SequentialConsistency.NO_ORDER_MESSAGE, found.type().name(), found.description());
   }
 
   private static IntStream operations(OperationsByProcess<?> byProcess) {
@@ -92,7 +92,8 @@ final class RegistersAsTransactions {
   }
 
   /**
-   * The ok operations, plus the indeterminate writes that they depend on; the rest need not happen.
+   * The ok operations, plus the crashed writes that they read from. Other crashed writes can be
+   * ignored.
    */
   private static BitSet effectiveOps(OperationsByProcess<?> byProcess) {
     Map<List<Object>, Integer> unknownWrites = new HashMap<>();

@@ -17,12 +17,12 @@ import minos.history.Operation;
 import minos.model.Model;
 
 /**
- * Checks sequential consistency: whether one order of all operations on all objects keeps the order
- * of each process and explains every result (Lamport 1979). Real time does not matter. Unlike
- * linearizability, this cannot be checked object by object, and the search takes exponential time
- * in the number of processes at worst; if it exceeds the budget, the verdict is unknown. So two
- * cheaper checks come first: linearizability, which implies it, and {@link
- * RegistersAsTransactions}.
+ * Checks sequential consistency: all operations must have one legal order that preserves each
+ * process's order (Lamport 1979). Real time does not matter.
+ *
+ * <p>Unlike linearizability, this cannot be checked per object. The search is exponential in the
+ * number of processes at worst, and yields unknown if it exceeds the budget. Two cheaper checks run
+ * first: linearizability, which is stronger, and {@link RegistersAsTransactions}.
  */
 public record SequentialConsistency(Model<?> model) implements Checker {
   static final String NO_ORDER_MESSAGE =
@@ -92,7 +92,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
         new InterleavingSearch<>(byProcess, budget.limits().memoryBytes());
     CommitTimeSearch<S> heuristicSearch = new CommitTimeSearch<>(byProcess);
     String why = "The check ran out of time; raise --check-budget";
-    // If one search has no memory left, the other goes on for a while.
+    // If the exhaustive search runs out of memory, the heuristic gets some more turns.
     int turnsLeft = TURNS_AFTER_OOM;
     do {
       InterleavingSearch.Outcome outcome = exhaustiveSearch.run(STEPS_PER_TURN);

@@ -13,9 +13,9 @@ import minos.history.Columns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a read that returns an older state than its client has already seen. A session is a process
- * while it stays at one node. Only certain violations are reported: a register value is older than
- * another if its write ended before the other's write began.
+ * Finds a read that returns an older state than its client has already seen. A session lasts while
+ * a process stays on one node. Reports only provable violations: value A is older than B if A's
+ * write ended before B's write began.
  */
 final class SessionOrder {
   private static final Set<String> WRITES = Set.of("write", "put");
@@ -26,7 +26,6 @@ final class SessionOrder {
   /** For each register value, the interval that spans all writes that may have produced it. */
   private final Map<State, Span> writeSpans = new HashMap<>();
 
-  /** The counters that some client has tried to lower. */
   private final Set<Integer> decrementedCounters = new HashSet<>();
 
   private final Set<Integer> counters = new HashSet<>();
@@ -35,7 +34,7 @@ final class SessionOrder {
 
   /** An interval of event numbers. */
   private record Span(int firstInvocation, int lastCompletion) {
-    /** The initial value is there before anything begins. */
+    /** The initial value precedes all events. */
     static final Span INITIAL = new Span(-1, -1);
 
     Span union(Span other) {
@@ -45,7 +44,7 @@ final class SessionOrder {
     }
   }
 
-  /** A process's node, and its operations there by object. */
+  /** A process's current node, and its operations on that node, by object. */
   private record Session(String node, Map<Integer, List<Integer>> earlierOps) {}
 
   SessionOrder(Columns history, IntPredicate isRead) {
@@ -125,7 +124,7 @@ final class SessionOrder {
     return WRITES.contains(f(op)) || f(op).equals("cas") || f(op).equals("delete");
   }
 
-  /** The value that a read returned, or that a change wrote to a register. */
+  /** The value that an operation read or wrote. */
   private @Nullable Object state(int op) {
     if (isRead.test(op)) {
       return history.values().get(history.result(op));

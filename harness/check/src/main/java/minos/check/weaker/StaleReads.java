@@ -12,12 +12,11 @@ import minos.check.linear.Linearizability;
 import minos.history.Columns;
 
 /**
- * Checks a store whose reads may return any state that an object once had. Changes must be
- * linearizable, and the {@linkplain #FINAL_FIELD final reads} must reflect all acknowledged
- * changes.
+ * Checks a store whose reads may return any past state. Updates must be linearizable, and the
+ * {@linkplain #FINAL_FIELD final reads} must reflect all acknowledged updates.
  *
- * @param checksSessions whether a client must also never read an older state than it has seen; see
- *     {@link SessionOrder}
+ * @param checksSessions whether to also require monotonic reads and read-your-writes; see {@link
+ *     SessionOrder}
  */
 public record StaleReads(Linearizability baseChecker, boolean checksSessions) implements Checker {
   /** The field that marks reads invoked after the nodes had time to converge. */
@@ -55,8 +54,8 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
   }
 
   /**
-   * A stale read counts as invoked at the start of the run. The final reads count as invoked
-   * together, since a change of unknown outcome may still reach one node after the other.
+   * Backdates ordinary reads to the start of the run. Backdates final reads to the first final
+   * read, since a crashed update may still be spreading between nodes.
    */
   private Verdict checkStates(Columns history, IntPredicate isRead, Budget budget) {
     int firstFinal =
@@ -64,7 +63,7 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
             .filter(op -> isRead.test(op) && isFinal(history, op))
             .findFirst()
             .orElse(history.size());
-    // A node that had no time to catch up may still be read after the first final read.
+    // Ordinary reads of a lagging node can occur even after the first final read.
     Columns backdated =
         history
             .withBeginsAt(

@@ -6,8 +6,8 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the value of an invocation to its completion if that has none, as Jepsen's clients do.
- * Knossos and Elle take what an operation did from its completion.
+ * Fills a completion's missing value from its invocation, as Jepsen's clients do. Knossos and Elle
+ * read the value from the completion.
  */
 final class CompletionValueFiller {
   private final Map<Integer, @Nullable Object> arguments = new HashMap<>();

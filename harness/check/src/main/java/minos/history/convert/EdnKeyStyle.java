@@ -14,7 +14,7 @@ enum EdnKeyStyle {
   NONE,
   /** The value has the form {@code [key value]}, as in Jepsen's independent workloads. */
   TUPLES,
-  /** The key has its own field {@code :key}, because readers could not recognize tuples. */
+  /** The key has its own {@code :key} field, because tuples would be ambiguous. */
   FIELDS;
 
   static EdnKeyStyle of(Columns columns) {
@@ -47,7 +47,7 @@ enum EdnKeyStyle {
   }
 
   /**
-   * Whether the argument of a cas is no pair, so that readers would take {@code [key value]} for
+   * Whether a cas argument is not a pair. A parser would then mistake {@code [key value]} for
    * {@code [old new]}.
    */
   private static boolean isCasWithoutPair(Columns columns, int operation) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 enum EdnNameStyle {
   /** Names are strings, as everywhere in Minos. */
   STRINGS,
-  /** Names are keywords, and numbers are numbers, as in Jepsen's workloads. */
+  /** Names become keywords, and numeric map keys become numbers, as in Jepsen's workloads. */
   KEYWORDS,
   /** Names are keywords, and reads and writes are {@code :r} and {@code :w}, as Elle requires. */
   ELLE;

@@ -37,7 +37,7 @@ public final class JepsenFolderWriter {
     }
   }
 
-  /** A line of {@code history.txt}: process, type, operation, value and error between tabs. */
+  /** A tab-separated line of {@code history.txt}: process, type, operation, value and error. */
   private static String textLine(EdnKeyStyle keyStyle, Op op) {
     Object value = op.isByNemesis() ? op.value() : EdnNameStyle.KEYWORDS.convert(op.value());
     Object error = op.extra().get("error");

@@ -37,8 +37,8 @@ public final class CsvSyntax {
   }
 
   /**
-   * Whether a name is a JSON string that begins like a formula. Other names are never JSON, even if
-   * they have quotes.
+   * Whether a column or operation name is a quoted formula, such as {@code "=x"}. Only these names
+   * are parsed as JSON.
    */
   public static boolean isQuotedFormula(String name) {
     return QUOTED_FORMULA.matcher(name).matches();

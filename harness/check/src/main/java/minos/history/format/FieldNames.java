@@ -11,12 +11,13 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recorder's names for fields, op types and operations.
+ * The names that the program recording a history (the recorder) uses for fields, op types and
+ * operations.
  *
- * @param customNames maps the standard name of a {@link #EVENT_FIELDS field}, type or operation to
- *     the recorder's name; anything unmapped has its standard name or a known alias
- * @param isForCustomModel whether a user-defined model interprets arguments and results, which must
- *     then stay as recorded
+ * @param customNames the recorder's name for each renamed {@link #EVENT_FIELDS field}, type or
+ *     operation, keyed by standard name
+ * @param isForCustomModel whether a user-defined model is used, so arguments and results must not
+ *     be converted
  */
 public record FieldNames(Map<String, String> customNames, boolean isForCustomModel) {
   /** The standard names and aliases only. */
@@ -214,8 +215,8 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
   }
 
   /**
-   * The standard name of an operation, or the word itself if it is not mapped; empty if an unmapped
-   * word is blank or not a string.
+   * Maps a custom operation name to its standard name. Returns other non-blank strings unchanged,
+   * and empty for anything else.
    */
   public Optional<String> operationName(@Nullable Object word) {
     String text = String.valueOf(word);

@@ -1,6 +1,6 @@
 /**
- * What the readers and writers of files share: the formats, the names of their fields, and the
- * errors of reading. Read {@link minos.history.format.HistoryFormat} first.
+ * Types shared by history readers and writers: formats, field names and parse errors. Read {@link
+ * minos.history.format.HistoryFormat} first.
  */
 @NullMarked
 package minos.history.format;

@@ -21,8 +21,8 @@ import minos.history.read.event.InvalidInputHandler;
  */
 public final class HistoryPostProcessor {
   /**
-   * For these operations, a result of false means a refusal only if another call of the same
-   * operation returned true; otherwise it may be just a default.
+   * Operations for which false may mean "refused". If no call of the operation ever returns true,
+   * false may be just a default value.
    */
   private static final Set<String> REFUSABLE = Set.of("acquire", "release", "enqueue", "push");
 

@@ -8,17 +8,17 @@ import java.lang.management.ManagementFactory;
 import minos.history.format.HistoryTooLongException;
 
 /**
- * Rejects a large file early if its history will not fit in memory, instead of running out of
- * memory after long reading and much longer garbage collections.
+ * Fails fast if a large file's history will not fit in memory. This avoids a long read and GC
+ * thrashing before the OutOfMemoryError.
  */
 final class MemoryLimitedInputStream extends FilterInputStream {
   /** Fractions of the file at which total memory use is extrapolated. */
   private static final double[] SAMPLE_POINTS = {0.03, 0.1, 0.3};
 
   /** A history needs at most this many bytes of memory for each uncompressed byte of its file. */
-  private static final int GROWTH_MAX = 3;
+  private static final int HEAP_RATIO_MAX = 3;
 
-  private static final int COMPRESSION_MAX = 15;
+  private static final int GZIP_RATIO_MAX = 15;
 
   private final String name;
   private final long fileBytes;
@@ -35,8 +35,10 @@ final class MemoryLimitedInputStream extends FilterInputStream {
 
   /** Wraps the stream, unless the file is small enough to always fit. */
   static InputStream of(InputStream in, String name, long fileBytes) {
-    int growth = GROWTH_MAX * (name.endsWith(".gz") ? COMPRESSION_MAX : 1);
-    return fileBytes < maxBytes() / growth ? in : new MemoryLimitedInputStream(in, name, fileBytes);
+    int growth = HEAP_RATIO_MAX * (name.endsWith(".gz") ? GZIP_RATIO_MAX : 1);
+    return fileBytes < maxHeapBytes() / growth
+        ? in
+        : new MemoryLimitedInputStream(in, name, fileBytes);
   }
 
   @Override
@@ -62,13 +64,13 @@ final class MemoryLimitedInputStream extends FilterInputStream {
       double needed = (double) (used - baselineBytes) * fileBytes / bytesRead;
       // Some users disable explicit GC. Trust the estimate only if a GC ran; otherwise it includes
       // garbage.
-      if (gcCount() > gcCount && needed > maxBytes() - baselineBytes) {
+      if (gcCount() > gcCount && needed > maxHeapBytes() - baselineBytes) {
         throw new HistoryTooLongException(name, (long) needed + baselineBytes);
       }
     }
   }
 
-  private static long maxBytes() {
+  private static long maxHeapBytes() {
     return Runtime.getRuntime().maxMemory();
   }
 

@@ -50,7 +50,10 @@ final class MisplacedValues {
         : values.moveFromField().or(values::moveFromCompletions);
   }
 
-  /** Uses the one extra field that every write's invocation has, and no read's invocation has. */
+  /**
+   * Takes the values from the only extra field that is set on all write invocations and no read
+   * invocations.
+   */
   private Optional<String> moveFromField() {
     Set<String> names = new TreeSet<>(nonNullFields(view.invoked(writes[0])));
     for (int operation = 0; operation < view.size() && !names.isEmpty(); operation++) {

@@ -44,7 +44,7 @@ public final class OpStream {
   /**
    * Waits for the next op; empty at the end of the history, or if the last line is truncated.
    *
-   * @throws MalformedHistoryException if the line is no op, or contradicts the ops before it
+   * @throws MalformedHistoryException if the line is not an op, or contradicts earlier ops
    */
   public Optional<Op> next() throws IOException, MalformedHistoryException {
     byte[] bytes;
@@ -72,9 +72,9 @@ public final class OpStream {
     try {
       Op op = parser.parse(bytes, 0, bytes.length);
       numbering.advanceTo(op.index(), op.time());
-      Optional<String> objection = wellFormed.checkNext(op);
-      if (objection.isPresent()) {
-        problems.report(line, 1, objection.get(), MissingEventKind.UNREADABLE);
+      Optional<String> problem = wellFormed.checkNext(op);
+      if (problem.isPresent()) {
+        problems.report(line, 1, problem.get(), MissingEventKind.UNREADABLE);
       }
       return Optional.of(op);
     } catch (JsonProcessingException e) {

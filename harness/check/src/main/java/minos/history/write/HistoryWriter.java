@@ -8,8 +8,8 @@ import java.nio.file.StandardOpenOption;
 import minos.history.Op;
 
 /**
- * Appends ops to a file while they happen. Each has reached the operating system when {@link
- * #append} returns, so a {@code kill -9} of Minos loses none of them. Not thread-safe.
+ * Appends ops to a file as they happen. {@link #append} does not buffer, so a {@code kill -9} of
+ * Minos loses no ops. Not thread-safe.
  */
 public final class HistoryWriter implements AutoCloseable {
   private final Path file;

@@ -43,7 +43,10 @@ public final class AggregateCheckInference {
     return Optional.ofNullable(new AggregateCheckInference(columns, test).inferCheck());
   }
 
-  /** Describes what the history lacks for this check to be meaningful, such as a second total. */
+  /**
+   * Describes what the history lacks for this check to be meaningful. Example: bank needs two
+   * reads.
+   */
   public static Optional<String> missingEvidence(Columns columns, String check) {
     return Optional.ofNullable(
             new AggregateCheckInference(columns, JepsenTest.NONE).describeMissingEvidence(check))
@@ -158,8 +161,8 @@ public final class AggregateCheckInference {
   }
 
   /**
-   * Sets and counters have the same operations whatever their guarantees, so the Jepsen run
-   * determines the check.
+   * The operations of a set or counter do not reveal its guarantees, so the check comes from the
+   * Jepsen run.
    */
   private @Nullable String inferAddCheck() {
     if (allResultsMatch(

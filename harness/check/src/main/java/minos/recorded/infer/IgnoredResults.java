@@ -65,8 +65,7 @@ public record IgnoredResults(Columns columns) {
   }
 
   /**
-   * Finds a cas that returned 0 in a history where every cas returns 0 or 1, as a Redis script does
-   * for failure and success.
+   * Finds a cas that returned 0, if every cas returns 0 or 1. Redis scripts return 0 for failure.
    */
   public Optional<String> findRefusedCas() {
     Predicate<Call> isCas = call -> call.f().equals("cas");
@@ -93,8 +92,8 @@ public record IgnoredResults(Columns columns) {
   }
 
   /**
-   * Finds a read of nil from an object that is known to have content. In counters, sets and lists a
-   * read of nil matches any state, but it may also mean that the object is empty or lost.
+   * Finds a nil read of a non-empty object. The counter, set and list models accept nil in any
+   * state, which could hide data loss.
    */
   private Optional<String> findNilRead() {
     BitSet nonEmptyKeys = new BitSet();
@@ -123,8 +122,8 @@ public record IgnoredResults(Columns columns) {
   }
 
   /**
-   * Finds a read of a value that is neither an argument of any operation nor a subkey of an
-   * argument, such as 4_1.
+   * Finds a read of a value that no operation had as an argument. A subkey such as 4_1 matches the
+   * argument 4.
    */
   private Optional<String> findUnwrittenValue() {
     Set<String> known = new HashSet<>(Set.of(INITIAL_ROW));

@@ -66,9 +66,8 @@ public final class ModelInference {
   }
 
   /**
-   * Returns the isolation level to check; empty unless the history has transactions that need a
-   * level. Transactions on registers use a model instead, unless Jepsen's run tested a level other
-   * than strict serializability.
+   * Returns the isolation level to check; empty if the history has no transactions. Also empty for
+   * register transactions at strict serializability, which a model checks instead.
    */
   public static Optional<Isolation> isolation(Columns columns, JepsenTest test) {
     if (!columns.hasRealTime()) {
@@ -107,7 +106,7 @@ public final class ModelInference {
     }
     filterByUpdateResults();
     filterByAddResults();
-    // Registers and key-values behave the same for the operations that both have.
+    // The register and key-value models agree on shared operations, so keep only the first.
     List<String> equivalentNames =
         candidates.stream()
             .filter(model -> model instanceof OneValue)
@@ -152,7 +151,7 @@ public final class ModelInference {
         if (!results.areOldValues()) {
           candidates.removeIf(other -> other.name().equals(store.name()));
         } else if (results.hasEmptyResult()) {
-          // Without an empty result, the results could be versions, so both models stay.
+          // An empty result rules out version numbers, so the results are old values.
           candidates.removeIf(other -> other instanceof OneValue || other instanceof ListAppend);
         }
       }
@@ -178,9 +177,7 @@ public final class ModelInference {
     }
   }
 
-  /**
-   * Returns the first read if all reads return collections although all writes have single values.
-   */
+  /** Returns the first read, if all reads return collections but all writes are scalars. */
   private Optional<Call> findCollectionRead() {
     List<Call> reads =
         calls.stream()
@@ -300,8 +297,8 @@ public final class ModelInference {
   }
 
   /**
-   * The first calls of each operation; calls with a nil result are counted separately, because they
-   * reveal little about the model.
+   * Samples the first calls of each operation. Nil results reveal little about the model, so they
+   * have a separate quota.
    */
   private static List<Call> sample(Columns columns) {
     int[] sampleCounts = new int[3 * columns.fs()];

@@ -14,9 +14,7 @@ import minos.history.DenseNumbering;
  *     oldest element is always the smallest
  */
 record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean ordersCoincide) {
-  /**
-   * This many violations rule out an order; fewer may be a bug in a queue that promises the order.
-   */
+  /** This many violations rule out an order; fewer may just be a bug in the queue. */
   private static final int VIOLATIONS_MIN = 20;
 
   /** The minimum ratio between the two orders' violation counts. */
@@ -49,7 +47,7 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
       } else if (enqueueOf[operation] != NONE) {
         lastDequeue[key] = operation;
         int first = previousDequeue[operation];
-        // Only if the queue certainly held the second element when it returned the first.
+        // Count the pair only if both elements were certainly queued at the first dequeue.
         if (first != NONE && endsBefore(columns, enqueueOf[operation], columns.invoked(first))) {
           int firstInvoked = columns.invoked(enqueueOf[first]);
           fifoViolations += endsBefore(columns, enqueueOf[operation], firstInvoked) ? 1 : 0;

@@ -11,11 +11,11 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * The results of some updates of a history. Most models ignore an update's result, which is right
- * only if it echoes the argument or is a mere acknowledgement.
+ * Classifies the results of a history's updates. Most models ignore these results, which is safe
+ * only if they echo the argument or just acknowledge it.
  *
- * @param informativeUpdates the operations whose results carry more information
- * @param areOldValues whether all results can be values that the updates replaced
+ * @param informativeUpdates the updates that returned anything else
+ * @param areOldValues whether every result could be the value that its update replaced
  * @param hasEmptyResult whether some update returned nothing, as the first update of a key would
  */
 record UpdateResults(

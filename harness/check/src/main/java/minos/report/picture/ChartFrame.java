@@ -20,8 +20,9 @@ public final class ChartFrame {
   private ChartFrame() {}
 
   /**
-   * Assigns each fault to the first free row of thin strips. Returns an empty list if at most two
-   * faults overlap; more full-height bands would merge into one grey block.
+   * Lays out faults as thin strips, and returns the row of each. Strips keep many overlapping
+   * faults from merging into one grey block. Empty if at most two overlap; full-height bands are
+   * used then.
    */
   public static List<Integer> stripRows(List<? extends Band> faults) {
     List<Long> rowEnds = new ArrayList<>();

@@ -14,7 +14,8 @@ final class LinearizationPath {
    * An operation in the order.
    *
    * @param state a description of the object's state after the operation
-   * @param from the x coordinate of the operation's start; {@code to} is that of its end
+   * @param from the x coordinate of its start
+   * @param to the x coordinate of its end
    */
   record Step(String state, double from, double to, double y) {}
 

@@ -66,7 +66,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
     return from() + Math.max(0, latency());
   }
 
-  /** The outcome: OK, FAIL or INFO; INFO also if the history ends before the operation. */
+  /** The outcome: OK, FAIL or INFO. An operation that never completed is INFO. */
   public Op.Type outcome() {
     return completion == null ? Op.Type.INFO : completion.type();
   }

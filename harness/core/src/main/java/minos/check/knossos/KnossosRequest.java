@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Translates the operations on one object into a request to Knossos, as EDN. Failed operations and
  * reads of unknown outcome are left out, since they cannot change the verdict.
  *
- * <p>Knossos lets a read of nil match any value. If a read of nil means that the value was really
- * nil, a sentinel replaces nil.
+ * <p>Knossos treats a read of nil as a wildcard. If nil means "absent" in this history, a sentinel
+ * replaces it.
  */
 final class KnossosRequest {
   private static final String NIL_SENTINEL = ":minos/nil";
@@ -31,7 +31,7 @@ final class KnossosRequest {
   private final TreeSet<String> registers = new TreeSet<>();
   private final StringBuilder history = new StringBuilder();
 
-  /** Whether Knossos uses a Minos model, since it has no equivalent. */
+  /** Whether to use a Minos model because Knossos has no equivalent. */
   private final boolean usesMinosModel;
 
   private KnossosRequest(Columns columns, KnossosModel modelSpec, boolean usesMinosModel) {
@@ -125,9 +125,6 @@ final class KnossosRequest {
     return operation.f().equals("read") || operation.f().equals("get");
   }
 
-  /**
-   * @param hasResult whether the result is known
-   */
   private KnossosOperation translateOperation(Operation operation, boolean hasResult)
       throws UnsupportedByKnossosException {
     Object argument = operation.invocation().value();

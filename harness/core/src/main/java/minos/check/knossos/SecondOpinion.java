@@ -52,9 +52,9 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
   }
 
   /**
-   * Combines the two verdicts; the result is valid only if both are. If they disagree, it is
-   * invalid if Minos found the violation, since the proof is in the report, and otherwise unknown.
-   * If one verdict is unknown, a violation that the other checker found still counts.
+   * Combines the two verdicts; the result is valid only if both are. A violation found by Minos
+   * always counts, since the report has its proof. A violation found only by Knossos counts if the
+   * Minos verdict is unknown; if Minos says valid, the result is unknown.
    */
   public Verdict combined() {
     List<Verdict> both = List.of(minos, knossos);

@@ -16,8 +16,8 @@ import minos.model.OneValue;
 public record SecondOpinionChecker(Linearizability minos, Knossos knossos) implements Checker {
 
   /**
-   * Returns the given checker, combined with Knossos if Knossos is available and the checker tests
-   * linearizability.
+   * Pairs a linearizability checker with Knossos, if available. Returns any other checker
+   * unchanged.
    */
   public static Checker of(Checker checker, Optional<Knossos> knossos) {
     return checker instanceof Linearizability linear && knossos.isPresent()

@@ -16,9 +16,8 @@ public interface LeaderSource {
   }
 
   /**
-   * How long the cluster may be unavailable after some nodes fail, although a majority remains: the
-   * time for elections, and for clients to find the new leader. A run with a longer outage does not
-   * pass.
+   * How long failover may take when a majority survives: the election, plus the time for clients to
+   * find the new leader. A run with a longer outage does not pass.
    */
   default Duration takeover() {
     return USUAL_TAKEOVER;

@@ -44,8 +44,8 @@ public interface ServerHealth {
   }
 
   /**
-   * The local folders with the servers' data and core dumps, keyed by the name under which a failed
-   * run stores each.
+   * The local folders with server data and core dumps, keyed by their name in a failed run's
+   * results.
    */
   default Map<String, Path> remains() {
     return Map.of();

@@ -17,10 +17,7 @@ public interface StoreVariants {
     return Map.of();
   }
 
-  /**
-   * The capabilities that the nodes of a role lack although other nodes may have them, with the
-   * reasons.
-   */
+  /** The missing capabilities specific to one role, with the reasons. */
   default Map<Capability, String> lacksInRole(String role) {
     return Map.of();
   }

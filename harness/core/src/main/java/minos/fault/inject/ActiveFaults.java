@@ -38,8 +38,8 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
   }
 
   /**
-   * The nodes that stay down until they are readmitted: they have lost their votes, so they may
-   * only return as new members.
+   * The wiped nodes. They have forgotten their votes, so they stay down until readmitted as new
+   * members.
    */
   Set<String> wipedNodes() {
     return nodes(List.of(BuiltInFaultType.WIPE));
@@ -71,7 +71,7 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
   Optional<Grudge> mergedGrudge() {
     return all.stream()
         .filter(fault -> fault.family() == Family.PARTITION)
-        .map(fault -> fault.value().grudge().in(fault.type().manner()))
+        .map(fault -> fault.value().grudge().in(fault.type().dropMode()))
         .reduce(Grudge::and);
   }
 

@@ -24,9 +24,8 @@ final class CallPointInjector implements SingleNodeFaultInjector {
   /**
    * Creates the injector of one cluster.
    *
-   * @param linkLock held while links change, since a node going down would break the proof of the
-   *     change
-   * @param hasDamagedData tests whether a node may exit at any time
+   * @param linkLock held while a network fault is changed and verified, which a kill would disrupt
+   * @param hasDamagedData tests whether a node has corrupt data, and so may exit at any time
    */
   CallPointInjector(Object linkLock, Predicate<String> hasDamagedData) {
     this.linkLock = linkLock;
@@ -50,7 +49,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     if (awaited.isEmpty()
         && callPoint.timing() == CallPoint.Timing.AFTER_RESTART
         && node.state().isGone()) {
-      // The crash before the restart did happen, and is the likely reason for the exit.
+      // The initial crash was injected and probably caused this exit, so record the fault.
       String why =
           node.name() + " exited in the restart that precedes the call: " + callPoint.label();
       return new Injected(change, List.of(why), FaultExposure.ineffective(why));

@@ -86,11 +86,11 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
   }
 
   /**
-   * Starts an election, since a node writes its vote only in a new term: kills the leader, or
-   * transfers leadership to the voter if a kill would leave no majority.
+   * Forces an election, since a node writes its vote only in a new term. Kills the leader or, if
+   * that would leave no majority, transfers leadership to the voter.
    */
   private String forceElection(Node voter) throws FaultNotInjected {
-    // The voter may have finished its part in a running election before its crash point was set.
+    // The node may have already voted in an ongoing election before its crash point was set.
     boolean hasLeaderOrCrashed =
         cluster.await(
             ELECTION_WAIT, () -> NodeReadinessWait.isGone(voter) || cluster.leader().isPresent());
@@ -135,8 +135,8 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
   }
 
   /**
-   * Restarts the node without the crash point, and any leaders killed to force an election. Nodes
-   * that another crash or a wipe keeps down stay down.
+   * Restarts the node without the crash point, and any leaders killed to force an election. Skips
+   * nodes with another active crash or wipe.
    */
   @Override
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {

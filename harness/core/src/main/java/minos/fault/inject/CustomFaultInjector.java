@@ -25,7 +25,7 @@ final class CustomFaultInjector implements TargetedFaultInjector {
   /** The fault of each node that is not yet healed. */
   private final Map<String, String> faultByNode = new ConcurrentHashMap<>();
 
-  /** The nodes whose faults are healed as soon as no other fault keeps them down. */
+  /** The nodes whose healing is delayed because another fault keeps them down. */
   private final Set<String> pendingHeals = ConcurrentHashMap.newKeySet();
 
   CustomFaultInjector(Cluster cluster) {
@@ -43,8 +43,8 @@ final class CustomFaultInjector implements TargetedFaultInjector {
   }
 
   /**
-   * Heals all nodes whose custom faults end. A node that another fault keeps down or paused cannot
-   * run a command, so it is healed together with that fault.
+   * Heals the custom faults that are ending. A down or paused node cannot run the command, so its
+   * healing is delayed.
    *
    * @param active the faults that stay active
    */
@@ -62,7 +62,7 @@ final class CustomFaultInjector implements TargetedFaultInjector {
     return List.of(node.name() + ": healed later, because another fault keeps the node down");
   }
 
-  /** Heals the nodes that were down when their faults should have been healed, and are now up. */
+  /** Performs the delayed heals on nodes that are back up. */
   FaultOutcome healDelayed(ActiveFaults active) {
     Set<String> down = active.downNodes();
     FaultOutcome outcome = FaultOutcome.succeeded(List.of());

@@ -31,8 +31,8 @@ record DamagedFile(
     byte[] damagedContent,
     String evidence) {
   /**
-   * No bit is flipped in this many final bytes of a log: a store cannot tell such damage from a
-   * torn, unacknowledged last write.
+   * Bit flips avoid a log's last sector: a store cannot tell damage there from a torn,
+   * unacknowledged write.
    */
   private static final int SECTOR_BYTES = 512;
 

@@ -9,9 +9,8 @@ import java.util.function.Supplier;
 import minos.cluster.Roles;
 
 /**
- * Limits the nodes that lose data in a run, by any fault, to a minority of each role: no store
- * survives the loss of a majority. Removed nodes count as well, since fewer voters can bear fewer
- * losses.
+ * Limits data loss in a run to a minority of each role, since no store survives losing a majority.
+ * Removed members count too, since a smaller cluster tolerates fewer losses.
  */
 final class DataLossLimit {
   private final Supplier<Roles> roles;

@@ -79,7 +79,7 @@ final class FaultInjector {
    * @param active the other faults, which stay active
    */
   FaultOutcome inject(Fault fault, ActiveFaults active, Seed seed) {
-    // Clocks and disks are prepared only at the start, which leaves out spares that joined later.
+    // Spares that joined later were not prepared for clock and disk faults.
     boolean hitsSpares =
         !fault.requiredCapability().needsHelp() || fault.family().has(FamilyTrait.ADDS_UP);
     Roles roles = hitsSpares ? cluster.roles() : rolesAtStart;
@@ -90,9 +90,9 @@ final class FaultInjector {
   private FaultOutcome inject(Fault fault, TargetChooser chooser, ActiveFaults active, Seed seed) {
     return switch (fault) {
       case Fault.Partition(FaultType type, PartitionShape shape) ->
-          partitions.drop(chooser.choose(shape, seed).in(type.manner()), active);
+          partitions.drop(chooser.choose(shape, seed).in(type.dropMode()), active);
       case Fault.BetweenRoles(FaultType type, RolePair pair) ->
-          partitions.drop(pair.grudge(cluster.roles()).in(type.manner()), active);
+          partitions.drop(pair.grudge(cluster.roles()).in(type.dropMode()), active);
       case Fault.InRole confined -> inject(confined.inner(), chooser, active, seed);
       case Fault.OnNodes(FaultType type, TargetNodes targets) ->
           inject(type, targets, chooser, active, seed);
@@ -159,10 +159,10 @@ final class FaultInjector {
   }
 
   /**
-   * Heals all faults of a family except those that stay active.
+   * Heals a family's faults, except the given active faults.
    *
    * @param active the faults that stay active, in all families
-   * @param hasNewerFault tests whether a newer fault has ended or paused a node in the meantime
+   * @param hasNewerFault tests whether a newer fault has since killed or paused a node
    */
   FaultOutcome heal(Family family, ActiveFaults active, Predicate<String> hasNewerFault) {
     return withLinkLock(family, () -> healFamily(family, active, hasNewerFault))

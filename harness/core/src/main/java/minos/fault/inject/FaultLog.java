@@ -25,10 +25,7 @@ import minos.fault.schedule.FaultFootprint;
 final class FaultLog {
   private final List<Entry> entries = new ArrayList<>();
 
-  /**
-   * For each node, the index of the last fault that should end or pause its process; read by other
-   * threads.
-   */
+  /** The index of the latest fault meant to kill or pause each node; read by other threads. */
   private final Map<String, Integer> lastFaultByNode = new ConcurrentHashMap<>();
 
   /** A fault and its state. */
@@ -42,7 +39,7 @@ final class FaultLog {
     /** Client operations that succeeded before the fault took effect. */
     private long opsOkBefore;
 
-    /** Whether the fault should have ended, even if its healing failed. */
+    /** Whether healing was requested, successfully or not. */
     private boolean healRequested;
 
     /** Whether healing is in progress. */
@@ -82,7 +79,7 @@ final class FaultLog {
     entry.opsOkBefore = progress.okOps();
     boolean leavesMajority =
         outcome.isSuccess()
-            && entry.opsOkBefore > 0 // else the store has not served anything yet
+            && entry.opsOkBefore > 0 // the store has served clients
             && outcome.value() != null
             && !outcome.value().equals(FaultValue.Nodes.EMPTY) // hit no node
             && entry.fault.leavesMajority(outcome.value(), roles);
@@ -104,8 +101,7 @@ final class FaultLog {
   record Healing(Set<Integer> indexes) {}
 
   /**
-   * Begins to heal one fault or all faults of a family, together with the faults whose healing
-   * failed earlier.
+   * Starts healing one fault or a whole family, and retries earlier failed heals.
    *
    * @param number as in {@link minos.fault.schedule.FaultAction.Heal}; empty for all
    * @throws IllegalArgumentException if there was no such fault
@@ -139,8 +135,8 @@ final class FaultLog {
   }
 
   /**
-   * Returns a thread-safe test for nodes hit by faults that begin after this call; healing older
-   * faults must skip these nodes.
+   * Returns a thread-safe predicate: whether a fault begun after this call has hit a node. Healing
+   * an older fault must skip such nodes.
    */
   Predicate<String> hasNewerFault() {
     int next = entries.size();
@@ -148,7 +144,7 @@ final class FaultLog {
   }
 
   /**
-   * Whether another kind of fault has hit one of these nodes since shortly before a fault began.
+   * Whether another family's fault affected these nodes during or shortly before the given fault.
    */
   boolean wasDisturbed(int index, Set<String> nodes, long lookbackNanos) {
     Entry entry = entries.get(index);
@@ -157,7 +153,8 @@ final class FaultLog {
         .filter(other -> other.fault.family() != entry.fault.family())
         .filter(other ->
             Objects.requireNonNullElse(other.record.healedNanos(), Long.MAX_VALUE) >= since)
-        // A crash at a system call is not yet recorded when the interrupted command fails.
+        // Include planned targets: a crash at a system call can break a command before it is
+        // recorded.
         .flatMap(other -> Stream.of(other.record.nodes(), FaultFootprint.nodes(other.fault)))
         .anyMatch(hit -> !Collections.disjoint(hit, nodes));
   }
@@ -203,8 +200,7 @@ final class FaultLog {
   }
 
   /**
-   * The fault with the nodes that it hit; if it has only just begun, with the nodes whose processes
-   * it will end or pause.
+   * Resolves a fault to the nodes that it hit. A pending kill or pause uses its planned targets.
    */
   private static Optional<Fault.Resolved> resolve(Entry entry) {
     if (entry.fault instanceof Fault.Resolved resolved && resolved.isArmed()) {

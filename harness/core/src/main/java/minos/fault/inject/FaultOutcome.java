@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outcome of injecting or healing a fault.
  *
- * @param value for the history: nodes, or each node with what was done to it
- * @param evidence what was observed, also if only a part succeeded
+ * @param value the affected nodes and any per-node changes, for the history
+ * @param evidence the observations, even after a partial failure
  * @param errors what failed
- * @param disprovesFault whether a healing has shown that its fault had no effect
+ * @param disprovesFault whether healing revealed that the fault had no effect
  */
 record FaultOutcome(
     @Nullable FaultValue value,

@@ -150,8 +150,8 @@ final class FileCorruptor {
   }
 
   /**
-   * Whether the node exits on the damaged file. This wait is not part of the injection, so that the
-   * next fault can follow before the node has caught up.
+   * Returns whether the node exits because of the damaged file. Injection skips this wait, so the
+   * next fault can hit before the node catches up.
    */
   private boolean awaitRejection(Node node) {
     return reportsReadiness(node)

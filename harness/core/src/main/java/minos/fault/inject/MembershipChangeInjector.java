@@ -78,8 +78,8 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
   }
 
   /**
-   * Lists the membership changes to request; a single change removes all nodes that are to be
-   * demoted, so that several voters change at once.
+   * Lists the membership changes to request. All demoted nodes are removed in one request, so that
+   * several voters change at once.
    */
   private static List<Wish> changeRequests(Map<String, NodeChange> changes) {
     List<Wish> changeRequests = new ArrayList<>();

@@ -103,7 +103,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
   }
 
   /**
-   * Heals the nodes that were wiped when their faults should have been healed.
+   * Performs the heals that were delayed because their nodes were wiped.
    *
    * @param wiped nodes that still must not be started
    */

@@ -26,12 +26,12 @@ import minos.time.Time;
 
 /**
  * Injects, records and heals faults. Used on the run's event loop; blocking work is offloaded.
- * Actions run concurrently only if their footprints are disjoint.
+ * Actions run concurrently only if they affect different nodes and links.
  */
 public final class Nemesis {
   /**
-   * The outcome of a data-losing fault before any client request has succeeded: until then, a new
-   * store may need all nodes to confirm that none has lost data.
+   * Data-losing faults are skipped until a client request succeeds: to bootstrap, a store may need
+   * every node to confirm that it lost no data.
    */
   private static final FaultOutcome TOO_EARLY =
       FaultOutcome.notApplicable("no client request has succeeded yet");
@@ -48,7 +48,7 @@ public final class Nemesis {
   private final FaultLog log = new FaultLog();
   private Seed seed;
 
-  /** The progress of the run, which the record of each fault includes. */
+  /** The run's progress counters, for the fault records. */
   public interface LoadProgress {
     /** Nanoseconds since the run began. */
     long nanos();
@@ -117,7 +117,7 @@ public final class Nemesis {
     log.abandonHealings();
   }
 
-  /** Makes the injection of an armed fault complete soon, even if its system call has not come. */
+  /** Tells an armed fault to stop waiting for its system call. */
   public void disarm() {
     injector.setDisarmed(true);
   }
@@ -179,12 +179,12 @@ public final class Nemesis {
     runWhenDue(
         fault,
         progress.nanos() + FIRST_SUCCESS_TIMEOUT_NANOS,
-        () -> apply(fault, index, faultSeed, done));
+        () -> injectAsync(fault, index, faultSeed, done));
   }
 
   /**
-   * Runs the task now; for a data-losing fault, at the first successful request or the deadline,
-   * whichever comes first.
+   * Runs the task now, unless the fault loses data; then waits for the first successful request or
+   * the deadline.
    */
   private void runWhenDue(Fault fault, long deadlineNanos, Runnable task) {
     if (isTooEarly(fault) && progress.nanos() < deadlineNanos) {
@@ -199,7 +199,7 @@ public final class Nemesis {
     return progress.okOps() == 0 && fault.losesData();
   }
 
-  private void apply(Fault fault, int index, Seed faultSeed, Consumer<Completion> done) {
+  private void injectAsync(Fault fault, int index, Seed faultSeed, Consumer<Completion> done) {
     boolean tooEarly = isTooEarly(fault);
     ActiveFaults active = log.activeExcept(index);
     time.offload(
@@ -228,8 +228,8 @@ public final class Nemesis {
   }
 
   /**
-   * A fault without nodes has done nothing, whatever its evidence: other partitions' cut links
-   * would "prove" an empty partition.
+   * Rejects a fault that hit no node, even with evidence: links cut by other partitions would
+   * "prove" an empty partition.
    */
   private static FaultOutcome rejectIfEmpty(FaultOutcome outcome) {
     FaultValue faultValue = outcome.value();

@@ -33,7 +33,7 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
 
   @Override
   public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
-    return drop(value.grudge().in(type.manner()), active);
+    return drop(value.grudge().in(type.dropMode()), active);
   }
 
   /**

@@ -25,7 +25,7 @@ import minos.generate.Seed;
  */
 record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
     implements TargetedFaultInjector {
-  /** Kills nodes for good only as long as a majority stays up. */
+  /** Skips a permanent kill that would leave no majority. */
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
       throws FaultNotInjected {
@@ -67,8 +67,8 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
   }
 
   /**
-   * Stops all these nodes from syncing; otherwise the last node could still sync what the first has
-   * lost.
+   * Stops all these nodes from syncing first. Otherwise n3 could still sync a write after n1 has
+   * lost power.
    */
   private FaultOutcome preparePowerLoss(Set<String> names) {
     Set<String> paused = new HashSet<>();

@@ -9,10 +9,10 @@ import minos.generate.Seed;
 /** Injects faults of some types into the nodes that are chosen for them. */
 interface TargetedFaultInjector {
   /**
-   * Draws what a fault does to the chosen nodes, and injects it.
+   * Draws a fault's parameters for the chosen nodes, and injects it.
    *
    * @param nodes at least one
-   * @param active faults that are active and stay so
+   * @param active the other active faults
    */
   default FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
       throws FaultNotInjected {

@@ -32,8 +32,8 @@ final class DenseFaults {
   }
 
   /**
-   * Draws a matching type, if any. Later partitions in the round reuse the type, since overlapping
-   * partitions must match.
+   * Draws a matching type, if any. The first partition type drawn is used for the whole round,
+   * since overlapping partitions cannot mix types.
    */
   Optional<FaultType> draw(Predicate<FaultType> filter) {
     List<FaultType> weighted =
@@ -49,25 +49,25 @@ final class DenseFaults {
     FaultType drawn = seed.pick(weighted);
     untested.removeIf(type -> type.family() == drawn.family());
     if (drawn.isNodePartition()) {
-      partitionOnlyBy(drawn);
+      pinPartitionType(drawn);
     }
     return Optional.of(drawn);
   }
 
   /**
-   * Leaves out pauses, and makes all partitions reset their connections, so that the store need not
-   * wait for a timeout. Does nothing while such an outage is untested.
+   * Avoids outages that the store detects only by timeout: drops pauses, and makes partitions reset
+   * connections. Does nothing while a pause or partition is untested.
    */
   void avoidSilentOutages() {
     Predicate<FaultType> isPause = type -> type.family() == Fault.Family.PAUSE;
     if (types.contains(BuiltInFaultType.PARTITION_REJECT)
         && !hasUntested(isPause.or(FaultType::isNodePartition))) {
       types.removeIf(isPause);
-      partitionOnlyBy(BuiltInFaultType.PARTITION_REJECT);
+      pinPartitionType(BuiltInFaultType.PARTITION_REJECT);
     }
   }
 
-  private void partitionOnlyBy(FaultType partition) {
+  private void pinPartitionType(FaultType partition) {
     types.replaceAll(type -> type.isNodePartition() ? partition : type);
   }
 }

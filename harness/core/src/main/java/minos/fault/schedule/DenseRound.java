@@ -28,7 +28,6 @@ final class DenseRound {
   private static final int MOVES_MIN = 2;
   private static final long BEFORE_BLACKOUT_NANOS = 500_000_000;
 
-  /** Percentages. */
   private static final int LOW_PERCENT = 12;
 
   private static final int HIGH_PERCENT = 65;
@@ -74,7 +73,7 @@ final class DenseRound {
   private final List<RoundStep> roundHeals = new ArrayList<>();
 
   /**
-   * @param targets its view lists the kinds of events that the store emits
+   * @param targets also supplies the view, which shows the events that the store emits
    */
   DenseRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps, Seed seed) {
     this.faults = faults;
@@ -159,8 +158,10 @@ final class DenseRound {
                   ? steps.inject(
                       type,
                       new RoundStep.Inject(
-                          (latestView, election) ->
-                              targets.withView(latestView, faultSeed).delayPackets(type, election),
+                          (latestView, electionNanos) ->
+                              targets
+                                  .withView(latestView, faultSeed)
+                                  .delayPackets(type, electionNanos),
                           true))
                   : steps.inject(type, DenseTargets::anyTarget));
         });
@@ -203,8 +204,8 @@ final class DenseRound {
   }
 
   /**
-   * Pauses the leader, and resumes it only once it is partitioned and replaced. After a plain pause
-   * it would read its successor's messages, and step down before it could serve a stale answer.
+   * Pauses and partitions the leader, and resumes it after a new leader is elected. Without the
+   * partition, it would hear from the new leader and step down before serving a stale read.
    */
   private void freezeLeader() {
     RoundStep resume =
@@ -217,7 +218,7 @@ final class DenseRound {
     moveHeals.add(heal);
     steps.awaitElection();
     steps.await(Kind.WRITE, Purpose.TRIGGER);
-    steps.add(new RoundStep.Work(0.1)); // for the reads that clients send to the former leader
+    steps.add(new RoundStep.Work(0.1)); // let clients send reads to the old leader
     steps.add(resume);
     steps.add(new RoundStep.Work(0.25));
   }
@@ -271,7 +272,7 @@ final class DenseRound {
     if (view.events().containsKey(Kind.LOG_LINE) && steps.chance(style.restartPercent())) {
       restartAfter(Kind.LOG_LINE);
     }
-    // Otherwise the next move directly follows the election or the healing.
+    // Without this wait, the next move directly follows the election or heal.
     if (losesLeader ? steps.nextSeed().flip() : !steps.chance(LOW_PERCENT)) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
     }

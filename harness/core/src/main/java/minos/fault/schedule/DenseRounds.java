@@ -31,21 +31,21 @@ record DenseRounds(
     Counts counts,
     Optional<FollowerLag> lag)
     implements Rounds {
-  /** Long rounds take about 1/this of the run time. */
+  /** Long rounds take about 1/N of the run time. */
   private static final int LONG_ONE_IN = 8;
 
-  private static final int ALONE_ONE_IN = 6;
+  private static final int SOLO_ONE_IN = 6;
 
-  /** For a slow store, 1/this of the rounds may use outages that it notices only by a timeout. */
+  /** For a slow store, one in N rounds may use outages that it detects only by timeout. */
   private static final int SILENT_ONE_IN = 3;
 
   /** A fault kind still untested after this many rounds is no longer preferred. */
   private static final int TRIES_MAX = 5;
 
-  /** A run begins with blackouts until one has tested durability, up to this many. */
+  /** The maximum attempts at a run's start to test durability by cutting all nodes' power. */
   private static final int BLACKOUTS_MAX = 2;
 
-  /** After this time, faults that the run needs in order to pass take priority. */
+  /** After this time, untested faults that are required for a pass take priority. */
   private static final long OVERDUE_NANOS = 30_000_000_000L;
 
   private enum RoundKind {
@@ -127,7 +127,7 @@ record DenseRounds(
   /** Why these faults cannot be combined in rounds, in one line; empty if they can. */
   static Optional<String> conflict(List<NamedFaults> kinds) {
     return kinds.stream()
-        .filter(kind -> kind.namesTarget() || kind.name().contains("@"))
+        .filter(kind -> kind.specifiesTarget() || kind.name().contains("@"))
         .findFirst()
         .map(kind ->
             "it chooses the nodes itself; name %s instead of %s"
@@ -201,7 +201,7 @@ record DenseRounds(
                     .allMatch(
                         type -> soloTypes.contains(type) || type.denseUse() == DenseUse.AT_CALL)
                 || seed.child("alone")
-                        .below(Collections.disjoint(soloTypes, untested) ? ALONE_ONE_IN : 2)
+                        .below(Collections.disjoint(soloTypes, untested) ? SOLO_ONE_IN : 2)
                     == 0);
     return new DrawnRound(
         isLong ? round.longIsolation() : isSolo ? round.singleFault() : round.randomWalk(),
@@ -217,14 +217,14 @@ record DenseRounds(
 
   private boolean isLongRoundDue(StoreView view, long nanos) {
     if (counts.longRounds() == 0) {
-      // A slow store has few rounds in each run, so a suite's later runs may do without a long one.
+      // A slow store has few rounds per run, so later runs of a suite may skip the long round.
       return !view.isSlow() || !untestedTypes(view).isEmpty() || oneIn(4, "long");
     }
     return untestedTypes(view).isEmpty()
         && counts.longRounds() * view.takeoverNanos() * LONG_ONE_IN <= nanos;
   }
 
-  /** The untested types of required families in which no type has been tested yet. */
+  /** The untested types whose family is required and still entirely untested. */
   private List<FaultType> requiredTypes(List<FaultType> untested) {
     List<Fault.Family> tested =
         selected.stream().filter(it -> !untested.contains(it.type())).map(Fault::family).toList();
@@ -233,7 +233,9 @@ record DenseRounds(
         .toList();
   }
 
-  /** Successions are longer than other rounds, so their quota counts faults, not rounds. */
+  /**
+   * Succession rounds (planned leader changes) are long, so their quota counts faults, not rounds.
+   */
   private boolean isSuccessionDue(StoreView view) {
     int percent = (view.isSlow() ? 55 : 20) + (view.hasBallast() ? 15 : 0);
     return 100 * counts.successionFaults() < percent * counts.faults() && !oneIn(4, "succession");
@@ -253,11 +255,11 @@ record DenseRounds(
 
   /** Draws a succession or maintenance round; empty if another kind of round is due. */
   private Optional<DrawnRound> drawTargetedRound(
-      DenseFaults types, DenseTargets targets, RoundBuilder steps, long nanos) {
+      DenseFaults faults, DenseTargets targets, RoundBuilder steps, long nanos) {
     StoreView view = targets.view();
     boolean hasBallast = view.hasBallast();
-    MaintenanceRound round = new MaintenanceRound(types, targets, steps);
-    SuccessionRound succession = new SuccessionRound(types, targets, steps);
+    MaintenanceRound round = new MaintenanceRound(faults, targets, steps);
+    SuccessionRound succession = new SuccessionRound(faults, targets, steps);
     if (succession.isPossible() && isSuccessionDue(view)) {
       return Optional.of(drawSuccession(succession, steps, view, nanos));
     }
@@ -290,7 +292,7 @@ record DenseRounds(
     return new DenseRounds(selected, roles, seed, triesByType, counts.plusBlackout(), lag);
   }
 
-  private DenseRounds afterRound(RoundBuilder round, RoundKind kind, Optional<FollowerLag> latest) {
+  private DenseRounds afterRound(RoundBuilder round, RoundKind kind, Optional<FollowerLag> newLag) {
     Map<FaultType, Integer> tried = new HashMap<>(triesByType);
     round.injectedTypes().stream().distinct().forEach(type -> tried.merge(type, 1, Integer::sum));
     return new DenseRounds(
@@ -299,6 +301,6 @@ record DenseRounds(
         seed.next(),
         tried,
         counts.plus(kind, round.injectedTypes().size()),
-        latest);
+        newLag);
   }
 }

@@ -164,8 +164,8 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
   }
 
   /**
-   * Hits the nodes that are not isolated. When one isolation replaces another, they are the
-   * intersection of the old and new majorities, so only they can pass on acknowledged writes.
+   * Hits the nodes that are not isolated. When one isolation replaces another, only these nodes are
+   * in both majorities and can pass on acknowledged writes.
    */
   Fault remainingNodes(FaultType type) {
     if (!hitsMainRole(type)) {

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
  * @param samples the latest measurements, in nanoseconds
  */
 record ElectionTime(OptionalLong fixedNanos, List<Long> samples) {
-  /** Also the pace for stores without elections, whose clients hardly notice the loss of a node. */
+  /**
+   * The lower bound. It also paces stores without elections, whose clients hardly notice a lost
+   * node.
+   */
   private static final long NANOS_MIN = 100_000_000;
 
   private static final int SAMPLES_MAX = 7;

@@ -16,21 +16,21 @@ import minos.fault.Fault.Family;
  * with disjoint footprints can run concurrently.
  *
  * @param resources node names, {@link #LINKS}, {@link #MEMBERS}, {@link #CALLS} or {@link
- *     #ACTIONS}; empty means everything
+ *     #CUSTOM_FAULTS}; empty means everything
  */
 public record FaultFootprint(Set<String> resources) {
   private static final String LINKS = "links";
   private static final String MEMBERS = "members";
-  private static final String ACTIONS = "actions";
+  private static final String CUSTOM_FAULTS = "actions";
   private static final String CALLS = "calls";
 
   /** The footprint of a change that must run alone. */
   private static final FaultFootprint EVERYTHING = new FaultFootprint(Set.of());
 
   /**
-   * The footprint of injecting a fault. Proving a partition needs all nodes, so none may go down
-   * meanwhile. A membership change may run alongside node and link faults: old and new members can
-   * disagree only if a node or link fails mid-change.
+   * The footprint of injecting a fault. No node may go down while a partition is being verified.
+   * Membership changes may overlap node and link faults: only a failure mid-change can make old and
+   * new members disagree.
    */
   public static FaultFootprint ofInjection(Fault fault) {
     Family family = fault.family();
@@ -44,7 +44,7 @@ public record FaultFootprint(Set<String> resources) {
       return of(nodes(fault), !fault.isArmed()).and(CALLS);
     }
     if (family == Family.CUSTOM && !nodes(fault).isEmpty()) {
-      return new FaultFootprint(Set.of(ACTIONS)); // so that a kill can interrupt a compaction
+      return new FaultFootprint(Set.of(CUSTOM_FAULTS)); // so that a kill can interrupt a compaction
     }
     return family.has(FamilyTrait.OF_PROCESSES) ? of(nodes(fault), true) : EVERYTHING;
   }
@@ -72,11 +72,11 @@ public record FaultFootprint(Set<String> resources) {
         : nodes.stream().flatMap(Set::stream).collect(Collectors.toSet());
   }
 
-  private FaultFootprint and(String part) {
+  private FaultFootprint and(String resource) {
     return resources.isEmpty()
         ? this
         : new FaultFootprint(
-            Stream.concat(resources.stream(), Stream.of(part)).collect(Collectors.toSet()));
+            Stream.concat(resources.stream(), Stream.of(resource)).collect(Collectors.toSet()));
   }
 
   public boolean overlaps(FaultFootprint other) {

@@ -32,8 +32,8 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   private static final String LEADER = "leader";
 
   /**
-   * A recorded fault may end this long after the load without extending the replay: runs heal their
-   * last faults only once no operation is pending.
+   * How far past the load a recorded fault may end without extending the replay. Runs heal their
+   * last faults late, after all operations finish.
    */
   private static final Duration HEALING_GRACE = Duration.ofSeconds(10);
 
@@ -49,8 +49,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   }
 
   /**
-   * Whether its faults follow roles and events, so that their nodes and times may differ from run
-   * to run.
+   * Whether the script repeats or tracks the leader, so that nodes and times may vary between runs.
    */
   public boolean isScenario() {
     return repeats || entries.stream().anyMatch(entry -> entry.leader().isPresent());
@@ -62,8 +61,8 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
    * @param fault either resolved, or with targets chosen at injection, such as the leader
    * @param endNanos when to heal it; empty for the end of the run
    * @param trigger the event that it waits for; later faults shift with it
-   * @param leader the leader at injection; if present, node names denote roles, see {@link
-   *     NodeMapping}
+   * @param leader the recorded leader; if present, {@link NodeMapping} remaps node names to match
+   *     the actual leader
    */
   public record Entry(
       Fault fault,
@@ -130,8 +129,8 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     }
 
     /**
-     * If the fault was aimed at the leader, returns a copy that hits the node that is leader when
-     * the fault begins.
+     * If the fault was aimed at the leader, returns a copy that looks up the leader again at
+     * injection.
      */
     public Entry retargetLeader() {
       return fault instanceof Fault.Resolved(Fault original, FaultValue value)
@@ -180,7 +179,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     return kinds().stream().map(NamedFaults::name).toList();
   }
 
-  /** Whether any fault waits for an event, so that the times of a run differ from these. */
+  /** Whether any fault waits for an event, so that actual and scripted times may differ. */
   public boolean hasTriggers() {
     return entries.stream().anyMatch(entry -> entry.trigger().isPresent());
   }

@@ -40,7 +40,7 @@ final class FaultScriptConflicts {
   private static Optional<String> pairConflict(Entry active, Entry next) {
     Family family = next.fault().family();
     if (family == Family.PARTITION && active.fault().family() == family) {
-      return active.fault().type().manner() == next.fault().type().manner()
+      return active.fault().type().dropMode() == next.fault().type().dropMode()
           ? Optional.empty()
           : Optional.of("simultaneous partitions must all drop, all reject or all flap");
     }

@@ -15,8 +15,7 @@ import minos.generate.Seed;
  * runs the next sequence.
  *
  * @param sequences not empty
- * @param roundsNeeded how many leading sequences cover all selected faults that occur in any
- *     sequence
+ * @param roundsNeeded the rounds needed to inject each of their selected faults once
  */
 public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pace) {
   private static final String PARTITION = BuiltInFaultType.PARTITION.label();
@@ -40,7 +39,7 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
           majorityShift("members-demote-minority", "kill-one"),
           majorityShift("members-demote-minority"),
           new Sequence(MembershipSplit.FAULTS, MembershipSplit::round),
-          // What only one node has acknowledged is lost.
+          // The only node in both majorities loses acknowledged writes.
           majorityShift("disk-slow-one", "power-loss-one"),
           majorityShift("power-loss-one"),
           majorityShift("disk-flip-log-one"),
@@ -106,7 +105,7 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
         .toList();
   }
 
-  /** Why no sequence consists of the selected faults, in one line; empty if one does. */
+  /** A one-line error if no sequence can be built from the selected faults. */
   static Optional<String> conflict(List<NamedFaults> selected, int nodes) {
     if (selected.isEmpty() || !coveredKinds(selected, nodes).isEmpty()) {
       return Optional.empty();

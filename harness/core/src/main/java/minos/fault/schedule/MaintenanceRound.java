@@ -17,9 +17,9 @@ import minos.fault.schedule.RoundStep.Purpose;
  * compaction), and individual system calls.
  */
 final class MaintenanceRound {
-  private static final int HALF = 50;
+  private static final int EVEN_ODDS = 50;
 
-  /** A single server has no elections to spend its time on. */
+  /** A single server needs no elections, so more faults fit in a round. */
   private static final int SINGLE_NODE_FAULTS = 16;
 
   private static final int FAULT_COUNT = 3;
@@ -69,10 +69,11 @@ final class MaintenanceRound {
     boolean isSingleServer =
         targets.roles().faultTargets().size() == 1 && targets.followers().isEmpty();
     List<String> followers = targets.followers();
-    boolean hitsLeader = followers.isEmpty() || steps.chance(HALF);
+    boolean hitsLeader = followers.isEmpty() || steps.chance(EVEN_ODDS);
     String node = hitsLeader ? targets.leader() : followers.getFirst();
     for (int left = isSingleServer ? SINGLE_NODE_FAULTS : FAULT_COUNT; left > 0; left--) {
-      // A plain power loss also discards overwrites, and a kill leaves unsynced data behind.
+      // Mix in plain faults: a power loss also discards overwrites, and a kill leaves unsynced
+      // data.
       boolean isPlain = followers.isEmpty() && faults.has(isKill) && steps.chance(25);
       injectAndHeal(isPlain ? isKill : isCallFault, node);
       steps.await(Kind.WRITE, Purpose.RECOVERY);
@@ -100,13 +101,13 @@ final class MaintenanceRound {
    */
   private void injectAndHeal(Predicate<FaultType> filter, String node) {
     FaultType type = faults.draw(filter).orElseThrow();
-    RoundStep heal = steps.inject(type, (latest, any) -> Fault.onNodes(type, List.of(node)));
+    RoundStep heal = steps.inject(type, (chooser, any) -> Fault.onNodes(type, List.of(node)));
     if (type == BuiltInFaultType.STALL_AT_CALL) {
       Optional<RoundStep> reconnect =
           faults
               .draw(FaultType::isNodePartition)
-              .filter(any -> steps.chance(HALF))
-              .map(cut -> steps.inject(cut, (latest, any) -> latest.isolate(cut, List.of(node))));
+              .filter(any -> steps.chance(EVEN_ODDS))
+              .map(cut -> steps.inject(cut, (chooser, any) -> chooser.isolate(cut, List.of(node))));
       steps.sleepBriefly(3_000);
       steps.add(heal);
       reconnect.ifPresent(steps::add);
@@ -130,7 +131,7 @@ final class MaintenanceRound {
         steps.inject(
             action,
             new RoundStep.Inject(
-                (latest, election) -> Fault.onNodes(action, List.of(node)), !isInterrupted));
+                (view, electionNanos) -> Fault.onNodes(action, List.of(node)), !isInterrupted));
     if (!isInterrupted) {
       steps.add(endAction);
       return;
@@ -140,7 +141,7 @@ final class MaintenanceRound {
     RoundStep restart =
         steps.inject(
             faults.draw(isAtCall ? isCallFault : isKill).orElseThrow(),
-            (latest, type) -> Fault.onNodes(type, List.of(node)));
+            (view, type) -> Fault.onNodes(type, List.of(node)));
     steps.add(endAction);
     steps.add(restart);
   }

@@ -41,7 +41,7 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     steps.add(Step.inject(switchAt, isolation(order.subList(0, minority))));
     steps.add(Step.inject(hitAt, commonFault));
     steps.add(Step.heal(end, Fault.Family.PARTITION));
-    // Only a majority that knows a node can add it again.
+    // Readmitting a node needs a majority that knows it, so heal after the partition.
     boolean isRemoved =
         commonFault.family() == Fault.Family.WIPE || commonFault.family() == Fault.Family.MEMBERS;
     long duration = seed.child("lasts").between(0, (end - switchAt) / 4);

@@ -12,13 +12,13 @@ import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /**
- * Demotes a minority and, mid-change, partitions the leader and a majority of the new voters from a
- * majority of the old voters. Without joint consensus, both sides can have a leader. With three
- * nodes or an even number, the second side is one node short of a majority, so the partition only
- * disturbs the change.
+ * Demotes a minority, and partitions the cluster mid-change. One side has the leader and a majority
+ * of the new voters; the second side has a majority of the old voters. Without joint consensus,
+ * both sides can have a leader. With three nodes or an even number, the second side lacks a
+ * majority, so the partition only disturbs the change.
  *
- * <p>The second side's messages are delayed, so for one message delay it knows of the change but
- * not of its completion.
+ * <p>The second side's messages are delayed, so it briefly knows of the change but not of its
+ * completion.
  */
 final class MembershipSplit {
   /** The names of its faults, as users select them. */

@@ -6,8 +6,8 @@ import java.util.Map;
 import minos.fault.FaultRecord;
 
 /**
- * Maps a script's node names to actual nodes. A script recorded with leader n1 that kills n2 and n3
- * kills n1 and n2 when n3 is leader.
+ * Maps a script's node names to actual nodes. Example: a script kills followers n2 and n3 under
+ * leader n1. If n3 leads in the replay, it kills n1 and n2.
  *
  * @param actual the actual node by scripted name; a missing name maps to itself
  */
@@ -19,9 +19,9 @@ record NodeMapping(Map<String, String> actual) {
   }
 
   /**
-   * A copy that maps the scripted leader to the actual leader. Two nodes swap only if all active
-   * faults treat them alike: a partitioned leader must stay "the partitioned node", even if it has
-   * no successor yet.
+   * A copy that maps the scripted leader to the actual leader, by swapping two nodes. Skips the
+   * swap if an active fault treats them differently: a partitioned leader must keep its scripted
+   * name, even before it is replaced.
    */
   NodeMapping withLeader(String scriptedLeader, String leader, List<FaultRecord> active) {
     String former = resolve(scriptedLeader);

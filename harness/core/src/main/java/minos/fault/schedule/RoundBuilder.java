@@ -51,7 +51,7 @@ final class RoundBuilder {
     return inject(
         type,
         new RoundStep.Inject(
-            (view, election) -> target.apply(targets.withView(view, faultSeed), type), true));
+            (view, electionNanos) -> target.apply(targets.withView(view, faultSeed), type), true));
   }
 
   RoundStep inject(FaultType type, RoundStep.Inject step) {
@@ -74,7 +74,7 @@ final class RoundBuilder {
         new Fault.Resolved(
             Fault.onNodes(type, List.of(node)),
             new FaultValue.Changes(Map.of(node, new NodeChange.AtCall(point))));
-    return inject(type, new RoundStep.Inject((view, election) -> fault, !fault.isArmed()));
+    return inject(type, new RoundStep.Inject((view, electionNanos) -> fault, !fault.isArmed()));
   }
 
   static boolean healsFamily(RoundStep heal, Family family) {

@@ -88,7 +88,7 @@ record RoundSchedule(
 
   private Next await(RoundStep.Await await, StoreWaits waits, long nanos) {
     boolean isWrite = await.event() == StoreEvent.Kind.WRITE;
-    // Events during a fault's injection count, except writes, which count only from this step on.
+    // Count events since the last action began, but writes only since this step began.
     long from = isWrite ? waits.startNanos() : position.lastActionNanos();
     boolean occurred =
         (isWrite && await.purpose() != RoundStep.Purpose.TRIGGER)
@@ -104,11 +104,11 @@ record RoundSchedule(
     }
     Optional<FaultTrigger> trigger =
         occurred ? Optional.of(new FaultTrigger(await.event(), nanos - from)) : Optional.empty();
-    ElectionTime measured =
+    ElectionTime newEstimate =
         await.purpose() == RoundStep.Purpose.ELECTION && view.hasMajority()
             ? electionTime.withSample(nanos - position.lastActionNanos())
             : electionTime;
-    return new RoundSchedule(rounds, measured, position.afterWait(trigger), view).next(nanos);
+    return new RoundSchedule(rounds, newEstimate, position.afterWait(trigger), view).next(nanos);
   }
 
   private Next begin(RoundStep.Perform step, long nanos) {

@@ -28,12 +28,12 @@ sealed interface RoundStep {
   record AwaitArmedFault() implements RoundStep {}
 
   /**
-   * Waits for this many election times, and at least until the latest fault is this many
-   * nanoseconds old.
+   * Waits for {@code elections} times the election duration, and until the latest fault is {@code
+   * ageNanos} old.
    */
   record Pause(double elections, long ageNanos) implements RoundStep {}
 
-  /** Like a {@link Pause}, but only to let the load run, so slow elections do not lengthen it. */
+  /** Lets the load run. Like {@link Pause}, but slow elections do not lengthen it. */
   record Work(double elections) implements RoundStep {}
 
   record Sleep(long nanos) implements RoundStep {}

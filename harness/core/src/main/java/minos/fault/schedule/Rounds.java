@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Draws the rounds of a {@link RoundSchedule}. Each {@link SchedulePattern} is a preset of it.
+ * Draws the rounds of a {@link RoundSchedule}, as configured by a {@link SchedulePattern}.
  * Immutable.
  */
 interface Rounds {

@@ -69,7 +69,7 @@ public enum SchedulePattern {
     return summary;
   }
 
-  /** The name of the pattern in the form that users write. */
+  /** The pattern's name, as users write it. */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -200,7 +200,7 @@ public enum SchedulePattern {
     List<NamedFaults> chosen = new ArrayList<>(seed.shuffle(kinds));
     chosen.sort(
         Comparator.comparing((NamedFaults kind) -> kind.family() == Fault.Family.KILL)
-            .thenComparing(kind -> !needsService(kind.family())));
+            .thenComparing(kind -> !needsServingNode(kind.family())));
     return overlapping(chosen, pace, seed);
   }
 
@@ -215,7 +215,7 @@ public enum SchedulePattern {
     return overlapping(chosen, pace, seed);
   }
 
-  private static boolean needsService(Fault.Family family) {
+  private static boolean needsServingNode(Fault.Family family) {
     return family.has(FamilyTrait.INSIDE_PROCESS) || family == Fault.Family.MEMBERS;
   }
 
@@ -250,8 +250,8 @@ public enum SchedulePattern {
   }
 
   /**
-   * Draws a round with the next kind of fault and up to two others, at most one of each family,
-   * since a family is healed together.
+   * Draws a round with the next fault kind and up to two others. Their families differ, since a
+   * heal ends a whole family.
    */
   private static Round staggered(int number, List<NamedFaults> kinds, Pace pace, Seed seed) {
     int size = 1 + seed.child("size").below(STAGGERED_MAX);

@@ -49,7 +49,7 @@ record ScriptSchedule(
     return script.repeats() ? new RecoveryWait(first, OptionalLong.empty()) : first;
   }
 
-  /** Heals by fault number only if another fault of the family stays active. */
+  /** Heals the whole family, or just this fault if another of its family stays active. */
   private static FaultAction healing(List<FaultScript.Entry> entries, int number) {
     Fault.Family family = entries.get(number).fault().family();
     long end = entries.get(number).endNanos().orElseThrow();

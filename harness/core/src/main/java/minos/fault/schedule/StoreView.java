@@ -28,7 +28,7 @@ public record StoreView(
     List<FaultRecord> active,
     long takeoverNanos,
     Tested tested) {
-  /** A store that may need this long for a takeover gets only a few rounds in each run. */
+  /** The failover time at which a store counts as slow: only a few rounds fit in a run. */
   public static final long SLOW_TAKEOVER_NANOS = 5_000_000_000L;
 
   static final StoreView EMPTY =
@@ -39,11 +39,9 @@ public record StoreView(
    * What this run and the other runs of its suite have tested so far.
    *
    * @param untestedKinds the selected kinds without an effective, observed fault yet
-   * @param durability whether all nodes of this run have lost power at once, right after an
-   *     acknowledged write
-   * @param situations how often each was reached, including earlier nightly runs
-   * @param avoidedTypes the types that this run leaves out, since earlier runs with them have
-   *     failed
+   * @param durability whether this run has cut all nodes' power right after an acknowledged write
+   * @param situations how often each situation was reached, including earlier nightly runs
+   * @param avoidedTypes the fault types to skip, since earlier runs with them failed
    */
   public record Tested(
       List<NamedFaults> untestedKinds,
@@ -86,10 +84,7 @@ public record StoreView(
         .collect(Collectors.toSet());
   }
 
-  /**
-   * Whether a majority of each role is not isolated. With fewer than three nodes, one may be
-   * enough.
-   */
+  /** Whether each role has a connected majority. Roles with one or two nodes need just one node. */
   boolean hasMajority() {
     return roles.faultTargets().stream().map(NodeRole::nodes).allMatch(this::hasMajorityOf);
   }

@@ -8,8 +8,8 @@ import minos.cluster.StoreEvent;
  *
  * @param startNanos when the step began
  */
-record StoreWaits(StoreView view, ElectionTime election, long startNanos) {
-  /** An event that has not come after this many election times probably cannot come. */
+record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
+  /** Give up on an event after this many election durations. */
   private static final int ELECTIONS_TO_WAIT = 4;
 
   /** A new cluster may need much longer for its first write than for a takeover. */
@@ -22,7 +22,7 @@ record StoreWaits(StoreView view, ElectionTime election, long startNanos) {
 
   /** The unit of {@link RoundStep.Work}. */
   long workNanos() {
-    return election.fixedNanos().orElse(Math.min(electionNanos(), WORK_NANOS_MAX));
+    return electionTime.fixedNanos().orElse(Math.min(electionNanos(), WORK_NANOS_MAX));
   }
 
   long deadline(RoundStep.Await await) {
@@ -62,8 +62,8 @@ record StoreWaits(StoreView view, ElectionTime election, long startNanos) {
   }
 
   /**
-   * After a slow recovery, a single server gets equally long to serve. Otherwise it would be down
-   * nearly all the time, and have few writes to lose.
+   * A single server that recovered slowly gets as much uptime as the recovery took. Otherwise it
+   * would mostly be down, with few writes to lose.
    */
   boolean isSlowRecovery(RoundStep.Await await, long nanos) {
     return await.purpose() == RoundStep.Purpose.RECOVERY
@@ -72,6 +72,6 @@ record StoreWaits(StoreView view, ElectionTime election, long startNanos) {
   }
 
   private long electionNanos() {
-    return election.nanos(view.takeoverNanos());
+    return electionTime.nanos(view.takeoverNanos());
   }
 }

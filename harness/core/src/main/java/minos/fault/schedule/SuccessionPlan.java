@@ -12,19 +12,19 @@ import minos.generate.Seed;
  *
  * @param successorLag how far the successor (the next leader) falls behind
  * @param voterLag how far the nodes that elect it fall behind
- * @param isSuccessorNeeded whether the voters leave before the successor returns, so that its
+ * @param votersLeaveFirst whether the voters leave before the successor returns, so that its
  *     catch-up restores the majority
- * @param strikes the extra fault at each moment, if any
+ * @param extraFaults the extra fault at each moment, if any
  * @param crashesInRecovery whether the successor is restarted after its catch-up, and crashed
  *     during recovery
  */
 record SuccessionPlan(
     Lag successorLag,
     Lag voterLag,
-    boolean isSuccessorNeeded,
-    Map<Moment, Strike> strikes,
+    boolean votersLeaveFirst,
+    Map<Moment, ExtraFault> extraFaults,
     boolean crashesInRecovery) {
-  /** What a node needs to catch up. */
+  /** Whether a node needs log entries or a snapshot to catch up. */
   enum Lag {
     DIFF,
     SNAPSHOT
@@ -41,8 +41,8 @@ record SuccessionPlan(
   }
 
   /** An extra fault as a node rejoins. */
-  enum Strike {
-    /** A crash or a failing write that is armed before the return. */
+  enum ExtraFault {
+    /** A crash or write error, armed before the node rejoins. */
     AT_CALL,
     /** The node is killed, stopped or partitioned again soon after rejoining. */
     INTERRUPT,
@@ -54,21 +54,21 @@ record SuccessionPlan(
     ACTION
   }
 
-  /** A strike that is listed several times is drawn more often. */
-  private static final List<Strike> STRIKES =
+  /** Duplicates act as weights. */
+  private static final List<ExtraFault> EXTRA_FAULTS =
       List.of(
-          Strike.AT_CALL,
-          Strike.AT_CALL,
-          Strike.AT_CALL,
-          Strike.AT_CALL,
-          Strike.AT_CALL,
-          Strike.AT_CALL,
-          Strike.INTERRUPT,
-          Strike.INTERRUPT_LEADER,
-          Strike.RESTART_MAJORITY,
-          Strike.ACTION);
+          ExtraFault.AT_CALL,
+          ExtraFault.AT_CALL,
+          ExtraFault.AT_CALL,
+          ExtraFault.AT_CALL,
+          ExtraFault.AT_CALL,
+          ExtraFault.AT_CALL,
+          ExtraFault.INTERRUPT,
+          ExtraFault.INTERRUPT_LEADER,
+          ExtraFault.RESTART_MAJORITY,
+          ExtraFault.ACTION);
 
-  private static final int STRIKE_PERCENT = 70;
+  private static final int EXTRA_FAULT_PERCENT = 70;
 
   /**
    * Draws a plan. Only half of the plans aim for the rarest situation, since a store may never
@@ -77,11 +77,11 @@ record SuccessionPlan(
    * @param hasBallast whether the load is enough to make a node need a snapshot
    */
   static SuccessionPlan draw(Map<Situation, Integer> timesReached, boolean hasBallast, Seed seed) {
-    Map<Moment, Strike> strikes = new EnumMap<>(Moment.class);
+    Map<Moment, ExtraFault> extraFaults = new EnumMap<>(Moment.class);
     for (Moment moment : Moment.values()) {
       Seed momentSeed = seed.child(moment.name());
-      if (momentSeed.below(100) < STRIKE_PERCENT) {
-        strikes.put(moment, momentSeed.child("strike").pick(STRIKES));
+      if (momentSeed.below(100) < EXTRA_FAULT_PERCENT) {
+        extraFaults.put(moment, momentSeed.child("strike").pick(EXTRA_FAULTS));
       }
     }
     boolean successorNeedsSnapshot = seed.child("successor").flip();
@@ -90,9 +90,9 @@ record SuccessionPlan(
       switch (rarest(timesReached, hasBallast, seed)) {
         case LED_AFTER_DIFF -> successorNeedsSnapshot = false;
         case LED_AFTER_SNAPSHOT -> successorNeedsSnapshot = true;
-        case SERVED_LAGGING_NODE -> strikes.remove(Moment.ELECTION);
-        case STRUCK_IN_CATCH_UP -> strikes.put(Moment.CATCH_UP, Strike.AT_CALL);
-        case STRUCK_IN_ELECTION -> strikes.put(Moment.ELECTION, Strike.AT_CALL);
+        case SERVED_LAGGING_NODE -> extraFaults.remove(Moment.ELECTION);
+        case STRUCK_IN_CATCH_UP -> extraFaults.put(Moment.CATCH_UP, ExtraFault.AT_CALL);
+        case STRUCK_IN_ELECTION -> extraFaults.put(Moment.ELECTION, ExtraFault.AT_CALL);
         case STRUCK_IN_RECOVERY -> crashesInRecovery = true;
       }
     }
@@ -100,7 +100,7 @@ record SuccessionPlan(
         hasBallast && successorNeedsSnapshot ? Lag.SNAPSHOT : Lag.DIFF,
         hasBallast && seed.child("voters").below(4) == 0 ? Lag.SNAPSHOT : Lag.DIFF,
         seed.child("needed").flip(),
-        strikes,
+        extraFaults,
         crashesInRecovery);
   }
 

@@ -13,9 +13,9 @@ import minos.fault.Fault;
 import minos.fault.Fault.Family;
 import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
+import minos.fault.schedule.SuccessionPlan.ExtraFault;
 import minos.fault.schedule.SuccessionPlan.Lag;
 import minos.fault.schedule.SuccessionPlan.Moment;
-import minos.fault.schedule.SuccessionPlan.Strike;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +39,7 @@ final class SuccessionRound {
   private static final long ARMING_NANOS = 10_000_000;
 
   /**
-   * Time for a slow store's node to retry after a failed write: it may go on as if the write had
+   * Time for a slow store to retry a failed write; a buggy node may continue as if it had
    * succeeded.
    */
   private static final long RETRY_NANOS = 2_000_000_000L;
@@ -47,7 +47,7 @@ final class SuccessionRound {
   private static final int DAMAGE_PERCENT = 20;
 
   /**
-   * The chance that a slow store's node is struck again in its next catch-up, which costs no
+   * For a slow store, the chance of hitting the node's next catch-up too, which needs no new
    * election.
    */
   private static final int REARM_PERCENT = 60;
@@ -93,42 +93,42 @@ final class SuccessionRound {
    * @param snapshotLagNanos how long a node stays away if it should need a snapshot
    */
   List<RoundStep> draw(SuccessionPlan plan, long snapshotLagNanos) {
-    List<RoundStep> voterReturns = new ArrayList<>();
+    List<RoundStep> voterHeals = new ArrayList<>();
     List<String> lastVoter = voters().subList(0, 1);
     if (voters().size() > 1) {
-      voterReturns.add(isolate(voters().subList(1, voters().size())));
+      voterHeals.add(isolate(voters().subList(1, voters().size())));
       buildUpLag(Lag.DIFF, 0);
     }
-    RoundStep successorReturn = isolate(List.of(successor()));
+    RoundStep successorHeal = isolate(List.of(successor()));
     buildUpLag(plan.successorLag(), snapshotLagNanos);
-    if (plan.isSuccessorNeeded()) {
-      voterReturns.add(isolate(lastVoter));
+    if (plan.votersLeaveFirst()) {
+      voterHeals.add(isolate(lastVoter));
     }
     rejoin(
-        List.of(successorReturn),
+        List.of(successorHeal),
         successor(),
-        plan.strikes().get(Moment.CATCH_UP),
-        !plan.isSuccessorNeeded());
+        plan.extraFaults().get(Moment.CATCH_UP),
+        !plan.votersLeaveFirst());
     if (plan.crashesInRecovery()) {
       crashInRecovery();
     }
-    if (!plan.isSuccessorNeeded()) {
+    if (!plan.votersLeaveFirst()) {
       steps.addWorkTime(1);
-      voterReturns.add(isolate(lastVoter));
+      voterHeals.add(isolate(lastVoter));
     }
     buildUpLag(plan.voterLag(), snapshotLagNanos);
-    replaceLeader(voterReturns, plan.strikes());
+    replaceLeader(voterHeals, plan.extraFaults());
     return steps.finish();
   }
 
   /** Adds the steps that make the first of {@link DenseTargets#followers()} the leader. */
   void promoteFirstFollower() {
-    RoundStep voterReturn = isolate(voters());
+    RoundStep voterHeal = isolate(voters());
     steps.await(Kind.WRITE, Purpose.MAJORITY);
-    replaceLeader(List.of(voterReturn), Map.of());
+    replaceLeader(List.of(voterHeal), Map.of());
   }
 
-  private void replaceLeader(List<RoundStep> voterReturns, Map<Moment, Strike> strikes) {
+  private void replaceLeader(List<RoundStep> voterHeals, Map<Moment, ExtraFault> extraFaults) {
     List<String> leaving =
         new ArrayList<>(followers.subList(1 + targets.minoritySize(), 2 * targets.minoritySize()));
     leaving.add(targets.leader());
@@ -136,28 +136,28 @@ final class SuccessionRound {
     if (hasSnapshots() && steps.nextSeed().flip()) {
       steps.await(Kind.SNAPSHOT, Purpose.TRIGGER);
     }
-    RoundStep leaderReturn = isolate(leaving, isolatesNodes);
+    RoundStep leaderHeal = isolate(leaving, isolatesNodes);
     if (faults.has(damagesData) && steps.chance(DAMAGE_PERCENT)) {
-      electWithDamagedData(voterReturns);
-      steps.add(leaderReturn);
+      electWithDamagedData(voterHeals);
+      steps.add(leaderHeal);
       return;
     }
     String victim = steps.nextSeed().flip() ? successor() : steps.nextSeed().pick(voters());
-    rejoin(voterReturns, victim, strikes.get(Moment.ELECTION), false);
+    rejoin(voterHeals, victim, extraFaults.get(Moment.ELECTION), false);
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     steps.addWorkTime(1);
-    rejoin(List.of(leaderReturn), targets.leader(), strikes.get(Moment.LEADER_RETURN), true);
+    rejoin(List.of(leaderHeal), targets.leader(), extraFaults.get(Moment.LEADER_RETURN), true);
   }
 
   /**
    * The node may rightly refuse to start, so nothing else is injected until its file is restored.
    */
-  private void electWithDamagedData(List<RoundStep> voterReturns) {
+  private void electWithDamagedData(List<RoundStep> voterHeals) {
     RoundStep restore =
         steps.inject(
             faults.draw(damagesData).orElseThrow(),
             (chooser, type) -> Fault.onNodes(type, List.of(successor())));
-    steps.addAll(voterReturns);
+    steps.addAll(voterHeals);
     steps.awaitElection();
     steps.addWorkTime(1);
     steps.add(restore);
@@ -171,20 +171,22 @@ final class SuccessionRound {
     }
     steps.add(new RoundStep.Sleep(snapshotLagNanos));
     if (maintenance.hasAction() && steps.nextSeed().flip()) {
-      maintenance.addAction(
-          targets.leader(), false); // it may drop the log that the node would need
+      maintenance.addAction(targets.leader(), false); // a compaction may force a snapshot
     }
   }
 
   /**
-   * Heals faults, and injects the extra fault while the node rejoins. Falls back to an interruption
-   * if that fault's types are not selected.
+   * Heals faults, and injects the extra fault while the node rejoins. If the user did not select
+   * that fault, isolates the node again instead.
    *
-   * @param hasMajorityWithoutNode whether clients are served while the node is away
+   * @param hasMajorityWithoutNode whether clients are served while the node is isolated
    */
   private void rejoin(
-      List<RoundStep> heals, String node, @Nullable Strike strike, boolean hasMajorityWithoutNode) {
-    if (strike == Strike.AT_CALL && faults.has(isCallFault)) {
+      List<RoundStep> heals,
+      String node,
+      @Nullable ExtraFault extraFault,
+      boolean hasMajorityWithoutNode) {
+    if (extraFault == ExtraFault.AT_CALL && faults.has(isCallFault)) {
       RoundStep restart = rejoinArmed(heals, node);
       while (hasMajorityWithoutNode && targets.view().isSlow() && steps.chance(REARM_PERCENT)) {
         restart = rejoinArmed(List.of(restart), node);
@@ -193,16 +195,16 @@ final class SuccessionRound {
       return;
     }
     steps.addAll(heals);
-    if (strike == Strike.RESTART_MAJORITY && faults.has(isKill)) {
+    if (extraFault == ExtraFault.RESTART_MAJORITY && faults.has(isKill)) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
       steps.add(steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::remainingNodes));
-    } else if (strike == Strike.ACTION && maintenance.hasAction()) {
+    } else if (extraFault == ExtraFault.ACTION && maintenance.hasAction()) {
       steps.sleepBriefly(500);
       maintenance.addAction(node, maintenance.canInterrupt() && steps.nextSeed().flip());
-    } else if (strike != null) {
+    } else if (extraFault != null) {
       steps.sleepBriefly(1_000);
       RoundStep heal =
-          strike == Strike.INTERRUPT_LEADER
+          extraFault == ExtraFault.INTERRUPT_LEADER
               ? steps.inject(faults.draw(causesLag).orElseThrow(), DenseTargets::leader)
               : isolate(List.of(node));
       steps.sleepBriefly(500);

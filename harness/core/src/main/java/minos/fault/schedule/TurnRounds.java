@@ -26,8 +26,8 @@ record TurnRounds(
     OptionalLong startNanos)
     implements Rounds {
   /**
-   * A power loss counts only within a second of a write. The first fault waits for the first write,
-   * so a fault due this early counts even under a slow load.
+   * A power loss counts as tested only within 1 s of a write. The first fault also waits for the
+   * first write, so this start time qualifies even under light load.
    */
   private static final long EARLY_NANOS = 900_000_000;
 
@@ -95,7 +95,7 @@ record TurnRounds(
     if (position.steps().stream().anyMatch(TurnRounds::isInjection)) {
       return isFirstCycle;
     }
-    // The run would end before clients notice a fault that began so late.
+    // A late fault counts as pending, so that clients get time to notice it.
     boolean isLate = !position.steps().isEmpty() && position.lastActionNanos() > pace.lastStart();
     return isLate || (isFirstCycle && !cycle.isEmpty());
   }

@@ -2,7 +2,7 @@ package minos.fault.target;
 
 /** What a fault hits: nodes, or the links that a partition cuts. */
 public sealed interface FaultTarget permits PartitionShape, RolePair, TargetNodes {
-  /** The name of the target in the form that users write. */
+  /** The target's name, as users write it. */
   String label();
 
   /** A description for lists and help. */

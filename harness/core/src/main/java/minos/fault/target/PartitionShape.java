@@ -9,8 +9,7 @@ import minos.cluster.Grudge;
 import minos.generate.Seed;
 
 /**
- * How a partition splits the network: a pure function that decides from the nodes and a seed which
- * nodes drop whose packets.
+ * How a partition splits the network: a pure function from nodes and a seed to a {@link Grudge}.
  */
 public sealed interface PartitionShape extends FaultTarget
     permits NamedPartitionShape, ExplicitTargetNodes {

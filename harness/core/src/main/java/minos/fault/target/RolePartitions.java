@@ -28,8 +28,8 @@ public final class RolePartitions {
   }
 
   /**
-   * Puts the nodes of all other roles on the side of the node that has lost the fewest links. So a
-   * leader that is cut off from its followers does not reach the coordinators either.
+   * Puts all other roles on the side of the best-connected node. Example: a leader cut off from its
+   * followers also loses the coordinators.
    *
    * @param roleGrudge the partition among the nodes of the role
    */

@@ -70,7 +70,7 @@ public record ErrorReport(Signature signature, String text) {
       return ofSanitizer(crash.get().report());
     }
     String report = crash.map(CrashReasonFinder.Crash::report).orElse("");
-    // A C assertion names its function, so its signature need not depend on a core dump.
+    // A C assertion message already names its function, so ignore the core dump.
     boolean isAssertion =
         crash.filter(it -> it.reason().matches("(?s).*: Assertion `.*")).isPresent();
     List<String> frames =

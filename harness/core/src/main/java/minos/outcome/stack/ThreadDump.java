@@ -37,10 +37,9 @@ public final class ThreadDump {
   }
 
   /**
-   * Identifies a hang by its rarest blocked stacks: deadlocked threads each wait for a lock at a
-   * different place, while the requests that pile up behind them share one stack. If no thread
-   * waits for a lock, the stacks are shown but left out of the signature, since an idle server's
-   * stacks vary at random.
+   * Identifies a hang by its rarest blocked stacks. Deadlocked threads each block at a different
+   * place, while the requests queued behind them share one stack. If no thread waits for a lock,
+   * the signature omits the stacks, since an idle server's stacks vary at random.
    *
    * @param dumps thread dumps by node
    */

@@ -17,8 +17,8 @@ import minos.results.RunInfo;
 import minos.text.KeywordFilter;
 
 /**
- * Finds out which node was leader when: from the nodes' events, else from leader queries during the
- * run, else from the nodes' logs.
+ * Finds out which node was leader when. Tries the nodes' events, then the run's leader queries,
+ * then the nodes' logs.
  */
 public final class LeadershipReader {
   /** Matches events with which a node begins or ends its leadership. */
@@ -129,10 +129,7 @@ public final class LeadershipReader {
     return events;
   }
 
-  /**
-   * Whether a log line is about the leadership of its own node; lines about other leaders contain
-   * their names.
-   */
+  /** Whether a line reports its own node's role change, that is, names no other node. */
   private static boolean isOwnRoleChange(NodeLogs.Line line, List<String> nodes) {
     String text = line.text();
     return (BECAME_LEADER.matcher(text).find() || STEPPED_DOWN.matcher(text).find())

@@ -25,12 +25,11 @@ import minos.results.RunFolder;
 import minos.results.RunInfo;
 
 /**
- * Reads the logs and events of a run's nodes, with times relative to the run; finds nothing if the
- * start of the run is unknown. A line gets the timestamp that the node wrote, unless the node's
- * clock was wrong: then it gets its arrival time, if known. A line without either gets the time of
- * the previous line.
+ * Reads the logs and events of a run's nodes. Times are relative to the run's start; if that is
+ * unknown, nothing is returned. A line's time is its own timestamp if the node's clock was right.
+ * The fallbacks are its arrival time, then the previous line's time.
  *
- * @param correction corrects for the node clocks that faults changed
+ * @param correction corrects for clock faults
  */
 public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection correction) {
   private static final int LINE_LENGTH_MAX = 300;
@@ -41,7 +40,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
   /** The files of a node that are not logs: see {@code nodes/} in docs/reference/results.md. */
   private static final Pattern NON_LOG_FILES = Pattern.compile(".*\\.times|events.*\\.jsonl.*");
 
-  /** How much earlier than its arrival a line may have been written: programs buffer output. */
+  /** The maximum delay between writing a line and its arrival, due to buffering. */
   private static final long BUFFER_DELAY_MAX_NANOS = 10_000_000_000L;
 
   private static final long CLOCK_TOLERANCE_NANOS = 50_000_000;
@@ -59,8 +58,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
   /**
    * Selects log lines.
    *
-   * @param prefilter a quick test of the raw line. Times are computed only for logs in which a line
-   *     passes it
+   * @param prefilter a quick test of the raw line; logs without a match are not parsed
    * @param filter the final test; called once for each candidate, in log order
    */
   public record Selection(Predicate<String> prefilter, Predicate<Line> filter) {}
@@ -216,8 +214,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
           lastNanos = correction.toRunTime(node, timestamp.get().nanos(), lastNanos);
           text = isVerbatim ? line : timestamp.get().text();
         } else {
-          // Lines that arrive together, such as a stack trace, keep the time of the first line,
-          // which precedes their arrival.
+          // Lines that arrive together, such as a stack trace, inherit the first line's time.
           lastNanos = arrival.equals(lastArrival) ? lastNanos : arrival.orElse(lastNanos);
         }
         lastArrival = arrival;

@@ -15,8 +15,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches run summaries in a TSV file. Reading 10,000 takes 0.1 s, as long as just starting a JSON
- * mapper.
+ * Caches run summaries as TSV. Reading 10,000 takes 0.1 s; a JSON mapper needs that long just to
+ * start.
  */
 final class RunCache {
   /** The first line of the file; its number must change whenever the fields change. */

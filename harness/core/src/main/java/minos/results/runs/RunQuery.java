@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects and sorts runs. A run must match every term: {@code field=value} requires the field to
- * match, {@code field!=value} requires it not to, and any other term is searched for in the
- * summary. A value matches as a substring, but {@code verdict}, {@code in} and {@code seed} must be
- * equal, and {@code since} takes a time or a prefix of one, such as {@code 2026-11-20}.
+ * Selects and sorts runs. A run must match every term: {@code field=value}, {@code field!=value},
+ * or a keyword to find in the summary. Values match as substrings, but {@code verdict}, {@code in}
+ * and {@code seed} must match exactly. {@code since} takes a full or partial timestamp, such as
+ * {@code 2026-11-20}.
  *
  * @param descending whether the largest values come first
  */
@@ -44,7 +44,7 @@ public record RunQuery(List<String> terms, String sort, boolean descending) {
           new Sort<Double>("availability", run -> run.figures().availability()),
           new Sort<Long>("p99", run -> run.figures().p99Nanos()),
           new Sort<Long>("recovery", run -> run.figures().recoveryNanos()),
-          new Sort<Long>("seen", run -> run.figures().seenNanos()),
+          new Sort<Long>("seen", run -> run.figures().detectedNanos()),
           new Sort<String>("rule", run -> run.outcome().rule()));
 
   private static final Map<String, Function<RunSummary, String>> SUBSTRING_FIELDS =

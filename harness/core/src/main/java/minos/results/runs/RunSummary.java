@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunSummary(
     String path, long modified, String started, Tested tested, Outcome outcome, Figures figures) {
-  /** The verdict of a run that has none, because it is active or was aborted. */
+  /** The placeholder verdict of an active or aborted run. */
   public static final String UNFINISHED = "unfinished";
 
   /** The verdict of a run whose files are damaged or were written by a newer version. */
@@ -67,14 +67,14 @@ public record RunSummary(
    * @param availability a fraction, see {@code figures.json}
    * @param recoveryNanos longest recovery from a fault; also null if the store never recovered from
    *     some fault
-   * @param seenNanos when the contradiction became detectable, since the run began
+   * @param detectedNanos when the contradiction became detectable, since the run began
    */
   public record Figures(
       long ops,
       @Nullable Double availability,
       @Nullable Long p99Nanos,
       @Nullable Long recoveryNanos,
-      @Nullable Long seenNanos,
+      @Nullable Long detectedNanos,
       long checkMillis) {}
 
   /**
@@ -127,7 +127,7 @@ public record RunSummary(
     fields.put("availability", figures.availability());
     fields.put("p99Nanos", figures.p99Nanos());
     fields.put("recoveryNanos", figures.recoveryNanos());
-    fields.put("seenNanos", figures.seenNanos());
+    fields.put("seenNanos", figures.detectedNanos());
     fields.put("checkMillis", figures.checkMillis());
     return fields;
   }

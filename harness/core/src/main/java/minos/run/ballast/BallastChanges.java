@@ -26,10 +26,7 @@ final class BallastChanges {
    */
   private static final int LARGE_KEYS = 6;
 
-  /**
-   * A long run must not fill the disks: large values stop at half of this total, and all ballast
-   * stops at the total.
-   */
+  /** Keeps a long run from filling the disks. Large values already stop at half of this limit. */
   private static final long TOTAL_BYTES_MAX = 256 << 20;
 
   /** The estimated storage for a change, apart from its value. */

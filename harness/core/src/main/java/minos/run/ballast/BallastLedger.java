@@ -14,8 +14,8 @@ import minos.run.ballast.WrongBallast.Rule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks what each ballast key may hold. A key has at most one pending change, and is never changed
- * again after an unknown outcome, so it has at most two possible states. Pure.
+ * Tracks the values that each ballast key may hold. A key has at most one pending change, and is
+ * frozen after an unknown outcome. So it has at most two possible values. Pure.
  */
 final class BallastLedger {
   /** Far above workload keys, but within a run's key range in an attached store. */

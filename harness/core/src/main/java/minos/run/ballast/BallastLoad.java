@@ -22,16 +22,16 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes ballast as fast as the store accepts it, and meanwhile reads old keys at each node. None
- * of this is in the history; the {@link BallastLedger} checks each result at once. Used on the
- * run's event loop.
+ * Writes ballast (bulk background data) as fast as the store accepts it, and reads old keys at each
+ * node. The {@link BallastLedger} checks each result at once; nothing enters the history. Used on
+ * the run's event loop.
  */
 public final class BallastLoad implements AutoCloseable {
   private static final long MILLISECOND = 1_000_000;
   private static final long RETRY_NANOS = 50 * MILLISECOND;
   private static final long PAUSE_MAX_NANOS = 500 * MILLISECOND;
 
-  /** A latency up to this never counts as slow, however low the store's best latency was. */
+  /** Latencies up to this never trigger a backoff, even for a very fast store. */
   private static final long LATENCY_SLACK_NANOS = 2 * MILLISECOND;
 
   /** How many keys are read from a node in a burst after it has come back or become leader. */

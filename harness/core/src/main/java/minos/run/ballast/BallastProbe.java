@@ -19,9 +19,9 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes which ballast a store accepts, before any fault: an integer, growing strings, a delete. A
- * rejected request sets a limit. A value that is acknowledged and then damaged does not: the run
- * writes such values again, and checks them like all ballast.
+ * Probes which ballast a store accepts, before any fault: an integer, ever longer strings, a
+ * delete. A rejected size is excluded. A size that comes back corrupted stays in, so that the run
+ * writes it again and checks it.
  */
 public final class BallastProbe {
   /** An upper bound on the probe's operations. */
@@ -47,7 +47,7 @@ public final class BallastProbe {
   private long key = BallastLedger.FIRST_KEY;
   private int nodeIndex;
 
-  /** Whether the latest step has sent a change that the store did not clearly refuse. */
+  /** Whether the store may have applied a write of the current size. */
   private boolean mayHaveStored;
 
   /** A successful read in the latest step that did not return the acknowledged value. */
@@ -133,9 +133,9 @@ public final class BallastProbe {
   }
 
   /**
-   * Whether the first string came back truncated. Any other result, such as 0, means that the store
-   * or its description supports only integers. So does truncation at the dash, which a pattern like
-   * {@code \w+} causes.
+   * Whether the first string came back truncated. Other wrong results, such as 0, only show that
+   * strings are unsupported. A cut at the dash does not count either: a {@code \w+} pattern in the
+   * description causes it.
    */
   private boolean isTruncated(@Nullable Object readValue, int size) {
     String written = new BallastValue(key, 1, size).content().toString();
@@ -153,7 +153,7 @@ public final class BallastProbe {
 
   private Optional<String> changeAndVerify(
       Invocation request, Predicate<@Nullable Object> isExpected) {
-    // Report the first error: its node has answered before, so it is not just a follower's refusal.
+    // Report the first error: that node accepted earlier writes, while the others may be followers.
     List<String> errors = new ArrayList<>();
     while (errors.size() < ATTEMPTS_PER_NODE * nodes.size()) {
       Completion completion = client.sendAndWait(request, nodes.get(nodeIndex));

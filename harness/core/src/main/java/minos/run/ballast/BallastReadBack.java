@@ -61,7 +61,7 @@ final class BallastReadBack implements AutoCloseable {
         new SideReaders(context.plan().clients(), context.clients(), context.time(), this);
     private final Map<Invocation, BallastLedger.Key> unread = new LinkedHashMap<>();
     private final Map<Invocation, Long> startTimes = new HashMap<>();
-    private long progressNanos = nanos();
+    private long nodeProgressNanos = nanos();
     private boolean hasAnswered;
 
     NodeReads(String name, boolean hasAnswered) {
@@ -97,8 +97,8 @@ final class BallastReadBack implements AutoCloseable {
         violation.ifPresent(violations::add);
         readKeys.add(key);
         unread.remove(request);
-        progressNanos = nanos();
-        lastProgressNanos = progressNanos;
+        nodeProgressNanos = nanos();
+        lastProgressNanos = nodeProgressNanos;
         return ReadBackLoop.Decision.CONTINUE;
       }
       if (shouldRetry(isOk)) {
@@ -110,13 +110,14 @@ final class BallastReadBack implements AutoCloseable {
     }
 
     /**
-     * While keys remain unread, keep trying every node: any of them may become the only responder.
+     * Retries a failing node while any key is unread everywhere: it may become the only node that
+     * answers.
      */
     private boolean shouldRetry(boolean hasAnsweredNow) {
       if (!hasAnsweredNow && readKeys.size() < ledger.keys().size()) {
         return nanos() - lastProgressNanos < timeoutNanos;
       }
-      return nanos() - progressNanos < (hasAnswered ? timeoutNanos : FOLLOWER_TIMEOUT_NANOS);
+      return nanos() - nodeProgressNanos < (hasAnswered ? timeoutNanos : FOLLOWER_TIMEOUT_NANOS);
     }
   }
 

@@ -13,12 +13,11 @@ import minos.generate.Generator.Invocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ballast value, such as {@code k4000017v523-Qm3x...}. It contains its key and its version, and
- * the rest is derived from them, so that a run need not keep what it wrote.
+ * A ballast value, such as {@code k4000017v523-Qm3x...}. It is derived from its key and version, so
+ * a run need not store what it wrote.
  *
  * @param version the number of the write within the run, starting at 1
- * @param bytes the length of the value; 0 for a store that accepts only integers, in which case the
- *     value is the version
+ * @param bytes the length of the value; 0 for an integer-only store, which gets just the version
  */
 record BallastValue(long key, int version, int bytes) {
   private static final byte[] LETTERS =

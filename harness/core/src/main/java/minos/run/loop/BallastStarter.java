@@ -43,8 +43,8 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
   }
 
   /**
-   * A repeating scenario has ballast throughout, or not at all. A slow store has few rounds in a
-   * run, so three of four runs have ballast in all of them.
+   * A repeating scenario never starts ballast midway. A slow store has few rounds per run, so 75%
+   * of its runs also start it at once.
    */
   private boolean startsAtOnce() {
     boolean isSlow = cluster.takeover().toNanos() >= StoreView.SLOW_TAKEOVER_NANOS;

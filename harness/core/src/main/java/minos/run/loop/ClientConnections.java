@@ -39,8 +39,8 @@ final class ClientConnections {
   }
 
   /**
-   * Opens the first clients of a run, before its clock starts: some are programs that take seconds
-   * to start, which would otherwise look like operations without an answer.
+   * Opens and warms up the first clients before the run's clock starts. Some take seconds to start,
+   * which would look like timeouts.
    */
   List<Client> openPrepared(RunPlan plan, Time time) {
     List<Client> clients =

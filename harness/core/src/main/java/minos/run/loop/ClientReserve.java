@@ -5,11 +5,10 @@ import java.util.SequencedMap;
 import minos.history.Op;
 
 /**
- * Keeps some clients available while the others hang. When the leader is partitioned, followers
- * that forward to it swallow every request. At the usual rate all clients would hang within a
- * moment, and no request would reach the next leader until they time out. So the last third of the
- * clients is held back, and their requests are staggered over the timeout. Used on the run's event
- * loop.
+ * Keeps some clients available while the others hang. When the leader is partitioned, requests
+ * forwarded to it hang. Soon all clients would be stuck, and the new leader would get no requests
+ * until they time out. So a third of the clients is held back, and their requests are spread over
+ * the timeout. Used on the run's event loop.
  */
 final class ClientReserve {
   private static final int RESERVED_ONE_IN = 3;
@@ -62,7 +61,7 @@ final class ClientReserve {
     return latestStart + (firstTimeout - latestStart) / (idleClients + 1);
   }
 
-  /** A healthy store under full load also keeps all clients busy, but only briefly. */
+  /** Tells a hang from full load, where all clients are also busy, but only briefly. */
   private boolean areHalfOverdue(long nanos) {
     return pendingStartTimes.values().stream()
         .skip(clientCount / 2)

@@ -19,19 +19,18 @@ import minos.history.Op;
 import minos.run.OperationEffect;
 
 /**
- * Chooses the node of each operation, for all clients that do not find their node themselves.
+ * Chooses the node of each operation, unless clients route themselves.
  *
  * <ul>
- *   <li>Every third client is sticky: it stays at its node as long as the node answers. Sticky
- *       clients find a deposed leader that still serves.
- *   <li>The other clients continue where their last operation succeeded.
- *   <li>They also probe each node that has had no read, or no change, for a while, and all nodes as
- *       soon as a fault has begun or ended. So nodes that refused are tried again.
+ *   <li>Every third client is sticky: it stays at its node as long as the node answers. This
+ *       catches a deposed leader that still serves.
+ *   <li>The other clients use the node of their last success.
+ *   <li>They also probe nodes without a recent read or write, and all nodes when a fault starts or
+ *       ends. This retries nodes that refused earlier.
  * </ul>
  *
- * <p>A node gets one read probe and one change probe at a time, since a node that hangs would
- * otherwise keep all clients waiting. Intervals between probes are counted in operations, so that
- * probes take the same share of any rate.
+ * <p>A node gets one read probe and one write probe at a time, so that a hung node cannot block all
+ * clients. Probe intervals are counted in operations, so probes are a constant share of the load.
  */
 final class ClientRouter {
   /** A node that takes longer to answer probably hangs. */
@@ -46,7 +45,7 @@ final class ClientRouter {
    */
   private static final int CONDITIONAL_FAILURES_MAX = 5;
 
-  /** A responsive node is probed every (this * node count) operations. */
+  /** A responsive node is probed every N * nodeCount operations. */
   private static final int PROBE_GAP_AFTER_OK = 2;
 
   private static final int PROBE_GAP_AFTER_FAIL = 6;
@@ -68,7 +67,7 @@ final class ClientRouter {
   /**
    * Creates a router.
    *
-   * @param rate provides the median latency, for faults too short for the fixed hang threshold
+   * @param rate provides the median latency, to detect hangs shorter than the fixed threshold
    * @param clientCount the number of clients
    */
   ClientRouter(
@@ -101,7 +100,7 @@ final class ClientRouter {
         .forEach(target -> target.nextProbeAt = 0);
   }
 
-  /** Stops avoiding a node at which requests hang, because it has become the leader. */
+  /** Forgets the hung requests at a newly elected leader, so that it gets traffic again. */
   void onLeaderElected(String node) {
     int index = nodes.indexOf(node);
     if (index >= 0) {

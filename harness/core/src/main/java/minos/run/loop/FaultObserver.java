@@ -21,9 +21,9 @@ import minos.history.Op;
 import minos.run.OperationEffect;
 
 /**
- * Finds out whether clients could have seen the effect of each fault: a change was acknowledged
- * before the fault, nodes on each side got requests during it, and a changed object was read after
- * it. Used on the run's event loop.
+ * Determines whether clients could have noticed each fault. That takes an acknowledged write before
+ * it, requests to each side during it, and a read of a written object after it. Used on the run's
+ * event loop.
  */
 final class FaultObserver {
   /** The time resolution of request tracking: one bit per node and slot. */
@@ -52,7 +52,7 @@ final class FaultObserver {
   /** The slots in which a change was acknowledged. */
   private final BitSet acknowledgedSlots = new BitSet();
 
-  private long firstChangeEnded = Long.MAX_VALUE;
+  private long firstAckNanos = Long.MAX_VALUE;
   private long lastChangeBegan = NEVER;
   private long lastReadBegan = NEVER;
 
@@ -104,7 +104,7 @@ final class FaultObserver {
     if (effect.changes()) {
       changedObjects.addAll(OperationEffect.accessedKeys(invocation, false));
       acknowledgedSlots.set(slot(nanos));
-      firstChangeEnded = Math.min(firstChangeEnded, nanos);
+      firstAckNanos = Math.min(firstAckNanos, nanos);
       lastChangeBegan = Math.max(lastChangeBegan, invocation.time());
       Integer fault = expectedDown.get(node);
       if (fault != null && invocation.time() > downSinceNanos) {
@@ -152,9 +152,9 @@ final class FaultObserver {
   }
 
   /**
-   * Expects no acknowledgements from the nodes that were just killed or paused. A driver may fail
-   * over to another node by itself, so this applies only if all nodes are down, or if nothing else
-   * proves the fault.
+   * Expects no acknowledgements from nodes that were just killed or paused. A driver may fail over
+   * silently, so this is checked only if all nodes are down, or the process hit may not be the
+   * server.
    */
   void onFaultInjected(List<FaultRecord> faults, long nanos) {
     FaultRecord fault = faults.getLast();
@@ -184,10 +184,7 @@ final class FaultObserver {
         : Math.min(lastChangeBegan, lastReadBegan) >= healedNanos.getAsLong();
   }
 
-  /**
-   * The nodes on a side of the fault that got no client request during the fault; empty if there is
-   * no such side.
-   */
+  /** A side of the fault that got no client requests while it was active, if any. */
   Optional<List<String>> sideWithoutRequests(FaultRecord fault) {
     Long appliedNanos = fault.appliedNanos();
     if (appliedNanos == null || !fault.proven()) {
@@ -226,8 +223,8 @@ final class FaultObserver {
         .toList();
   }
 
-  private FaultRecord withObservations(int position, FaultRecord fault) {
-    String node = disprovingNodeByFault.get(position);
+  private FaultRecord withObservations(int index, FaultRecord fault) {
+    String node = disprovingNodeByFault.get(index);
     return node != null
         ? fault.asDisproven(
             node + " still acknowledged changes, so another process serves its clients")
@@ -240,7 +237,7 @@ final class FaultObserver {
     if (appliedNanos == null || healedNanos == null || !fault.proven()) {
       return Optional.empty();
     }
-    if (firstChangeEnded > appliedNanos) {
+    if (firstAckNanos > appliedNanos) {
       return Optional.of("no change had been acknowledged before it");
     }
     if (fault.isBlackout(cluster.roles()) && !isBlackoutAfterChange(fault)) {

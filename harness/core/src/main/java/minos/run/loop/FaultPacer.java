@@ -23,17 +23,17 @@ import minos.run.RunPlan;
 import minos.run.StoreMemory;
 
 /**
- * Delays a schedule until its faults can test something, and repeats a round whose fault missed the
- * leader. The schedule's clock is paused meanwhile, so that later faults keep their spacing. Every
- * wait has a time limit; a condition that is still unmet then is reported with the verdict.
+ * Delays a schedule until clients can notice its faults, and repeats a round whose fault missed the
+ * leader. The schedule's clock pauses meanwhile, so that later faults keep their spacing. Every
+ * wait has a timeout; the verdict reports unmet conditions.
  */
 final class FaultPacer {
   private static final long POLL_NANOS = 50_000_000;
   private static final long ELECTION_POLL_NANOS = 20_000_000;
 
   /**
-   * How long healing may be delayed until each side of a fault has received a request: clients may
-   * be stuck in a timeout.
+   * The longest that healing waits for a request to each side of a fault; clients may be stuck in a
+   * timeout.
    */
   private static final long HEAL_WAIT_NANOS = 5_000_000_000L;
 
@@ -43,7 +43,7 @@ final class FaultPacer {
   /**
    * A new cluster on a busy machine may need much longer for its first write than for a failover.
    */
-  private static final long FIRST_CHANGE_NANOS = 20_000_000_000L;
+  private static final long STARTUP_WAIT_NANOS = 20_000_000_000L;
 
   private static final int REPEATS_MAX = 2;
 
@@ -134,7 +134,7 @@ final class FaultPacer {
     untestedKinds.removeIf(kind ->
         nemesis.records().stream()
             .anyMatch(fault -> kind.covers(fault.fault()) && countsAsTested(fault)));
-    // A fast store has time for every kind in every run.
+    // Rely on other runs only if the store is slow or time is up.
     if (takeoverNanos >= StoreView.SLOW_TAKEOVER_NANOS || nanos >= plan.loadDuration().toNanos()) {
       Set<FaultType> testedByOthers = plan.faults().skippableTypes();
       untestedKinds.removeIf(
@@ -188,8 +188,8 @@ final class FaultPacer {
   }
 
   /**
-   * Whether a required fault kind that Minos chose is still untested. The run cannot pass without
-   * that kind, so a much longer run is better than an unknown verdict.
+   * Whether an automatically chosen, required fault kind is still untested. The verdict would be
+   * unknown, so the run is worth extending.
    */
   boolean lacksRequiredKind() {
     return !plan.faults().needsEachKind()
@@ -250,10 +250,10 @@ final class FaultPacer {
 
   private long injectWaitNanos() {
     boolean isStarting = !observer.hasSeenChange() && nemesis.records().isEmpty();
-    return Math.max(2 * takeoverNanos, isStarting ? FIRST_CHANGE_NANOS : 0);
+    return Math.max(2 * takeoverNanos, isStarting ? STARTUP_WAIT_NANOS : 0);
   }
 
-  /** While other faults are active, neither a success nor a leader can be expected. */
+  /** Never true while other faults are active: they may prevent writes and elections. */
   private boolean isTooEarly(Fault fault, boolean deferrable) {
     return nemesis.unhealedLabels().isEmpty()
         && ((deferrable && !observer.isReadyForFault(nemesis.records()))

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class FinalReadRunner implements ReadBackLoop.Check {
   private static final long RETRY_NANOS = 200_000_000;
 
-  /** How long a newly restarted node may refuse its final reads before they go to other nodes. */
+  /** How long failed final reads are retried at the same node, which may have just restarted. */
   private static final long SAME_NODE_NANOS = 1_000_000_000;
 
   private enum Stage {
@@ -119,8 +119,8 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   }
 
   /**
-   * Extends the deadline by a pause of the workload, such as between two drains of a queue: the
-   * store did not cause that delay.
+   * Extends the deadline when the workload pauses, such as between queue drains, since the store is
+   * not to blame.
    */
   private void allowForPause(long nanos) {
     boolean isRetry = nanos <= RETRY_NANOS;
@@ -188,7 +188,9 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     extendDeadline();
   }
 
-  /** Reading many objects may outlast the recovery limit, so only a stall counts as late. */
+  /**
+   * Restarts the timeout on progress, since reading many objects may outlast the recovery limit.
+   */
   private void extendDeadline() {
     if (!isCutShort) {
       deadlineNanos = recorder.nanos() + limitNanos;
@@ -262,7 +264,10 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     return Decision.CONTINUE;
   }
 
-  /** A store that promises to recover in 1 s breaks that promise if it blocks all reads for 3 s. */
+  /**
+   * Catches a success that comes too late: a read blocked for 3 s, when recovery was promised in 1
+   * s.
+   */
   private boolean isLateFirstRead(Completion completion) {
     boolean isFirst =
         completion.type() == Op.Type.OK && successfulReads == 0 && stage == Stage.WORKLOAD;

@@ -18,11 +18,11 @@ import minos.run.RunResult;
 import minos.time.Time;
 
 /**
- * Checks at the end of a run that servers still answer the operations that the final reads did not
- * cover: a store may answer reads but never accept another write. These operations are not part of
- * the history, since nobody reads what they write.
+ * Checks that servers accept more than reads at the end of a run: a store may serve reads but never
+ * accept another write. These operations stay out of the history, since their writes are never
+ * read.
  *
- * @param isStopped whether to end early, because the user has stopped the run
+ * @param isStopped whether the user has stopped the run
  */
 record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
   private static final Duration RETRY_DELAY = Duration.ofMillis(200);

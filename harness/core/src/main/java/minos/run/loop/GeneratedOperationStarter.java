@@ -13,7 +13,7 @@ import minos.time.Time;
 /** Starts the load from a generator, at the pace of the store. */
 final class GeneratedOperationStarter implements OperationStarter {
 
-  /** How soon the load resumes once the store answers again. */
+  /** The polling interval while reserved clients are held back. */
   private static final long RESERVE_POLL_NANOS = 2_000_000;
 
   private final Generator load;

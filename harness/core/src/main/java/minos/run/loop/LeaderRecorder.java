@@ -147,7 +147,7 @@ final class LeaderRecorder {
     if (!reportedLeaders.equals(leaders)) {
       lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), reportedLeaders));
     }
-    // Not an election: a deposed leader still claiming to lead after its successor has stopped.
+    // Ignore a stale leader that comes first again only because its successor stopped.
     boolean isElected = !reportedLeaders.isEmpty() && !leaders.contains(reportedLeaders.getFirst());
     leaders = reportedLeaders;
     if (!reportedLeaders.isEmpty()) {

@@ -6,16 +6,16 @@ import minos.run.Coverage;
 import minos.run.RunPlan;
 
 /**
- * Decides when the load ends: at the planned time, or later if a slow store still lacks faults or
- * acknowledged changes.
+ * Decides when the load ends: as planned, or later if a slow store has had too few faults or
+ * acknowledged writes.
  */
 final class LoadLength {
   private static final long OVERTIME_NANOS = 60_000_000_000L;
 
-  /** With slow elections, overtime may last this many takeover times. */
+  /** With slow elections, the overtime limit is this multiple of the failover time. */
   private static final int OVERTIME_TAKEOVERS = 15;
 
-  /** Shorter runs should be quick, so they never wait for more changes. */
+  /** Shorter runs are never extended to get more writes. */
   private static final Duration FULL_RUN_MIN = Duration.ofSeconds(30);
 
   private final RunPlan plan;
@@ -33,8 +33,8 @@ final class LoadLength {
   }
 
   /**
-   * A restart may also fail for a passing reason. Only a crash, which keeps the run from passing,
-   * may shorten the load.
+   * A restart failure may be transient. Only a crash, which rules out a pass anyway, ends the load
+   * early.
    */
   private boolean hasCrashedAtRestart() {
     if (faults.failedRestarts() > examinedRestarts) {
@@ -63,7 +63,7 @@ final class LoadLength {
     return overtime >= overtimeMax || !needsMore;
   }
 
-  /** A store that has acknowledged nothing at all would not do better later. */
+  /** False if no write succeeded at all, since more time would not help. */
   private boolean lacksChanges() {
     long changes =
         recorder.successesByNode().values().stream().mapToLong(Coverage.Successes::changes).sum();

@@ -4,9 +4,8 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raises the load while a fault begins or ends, so that many operations on the same object are open
- * at that moment. The usual rate in between leaves time to read what the fault has done, before
- * further writes hide it.
+ * Raises the load while a fault begins or ends, so that many operations on one object are in
+ * flight. Between surges, the lower rate lets reads see the damage before writes hide it.
  */
 final class LoadSurges {
   /** How long before a fault begins or ends the load rises. */

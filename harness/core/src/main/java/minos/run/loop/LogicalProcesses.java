@@ -204,8 +204,8 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
     }
 
     /**
-     * A transaction at another node gets a new process: stores guarantee session order only within
-     * one connection, and the checker treats each process as a session.
+     * Uses a new process when a transaction switches nodes. The checker treats a process as a
+     * session, and stores guarantee session order only per connection.
      */
     private Invocation switchNode(String next, Invocation invocation) {
       if (invocation.f().equals("txn") && !node.isEmpty() && !node.equals(next)) {

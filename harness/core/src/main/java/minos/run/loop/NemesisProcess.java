@@ -76,9 +76,7 @@ final class NemesisProcess {
     observer.events().listen(this::onStoreEvent);
   }
 
-  /**
-   * Advances in a separate task, since events are detected while something else is being recorded.
-   */
+  /** Defers to a new task, since events fire in the middle of recording an operation. */
   private void onStoreEvent(StoreEvent.Kind event) {
     if (awaitedEvent.equals(Optional.of(event)) && !stopped) {
       awaitedEvent = Optional.empty();
@@ -121,7 +119,7 @@ final class NemesisProcess {
         }
         pacer.consume(next, now);
         if (!isAwaited) {
-          // In simulated time, a call returns only after it has completed.
+          // Schedule this first: in virtual time, the call below blocks until it completes.
           Time.Timer ignored = time.after(1, this::advanceConcurrently);
         }
         isAwaitingCall = isAwaited;
@@ -239,7 +237,7 @@ final class NemesisProcess {
     surges.onActionStart();
     observer.onNemesisAction();
     if (action instanceof FaultAction.Heal) {
-      observer.overwriteGuard().healingBegan();
+      observer.overwriteGuard().onHealStart();
     }
     recorder.recordNemesis(
         invocation, new Completion(Op.Type.INFO, invocation.value(), invocation.extra()));
@@ -295,7 +293,7 @@ final class NemesisProcess {
         observer.onFaultInjected(nemesis.records(), recorder.nanos());
       }
       if (action instanceof FaultAction.Heal) {
-        observer.overwriteGuard().healingEnded(recorder.nanos());
+        observer.overwriteGuard().onHealEnd(recorder.nanos());
         if (action.family().has(FamilyTrait.TAKES_NODES_DOWN)
             && completion.extra().containsKey("error")) {
           failedRestarts++;

@@ -11,10 +11,9 @@ import minos.run.OperationEffect;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps clients from overwriting the evidence of a lost write. If a store accepts writes before it
- * answers reads, all its registers would be overwritten before the first read. So once a fault is
- * being healed, the register that changed last gets reads instead of overwrites, until a read
- * succeeds.
+ * Keeps clients from overwriting the evidence of a lost write. A recovering store may accept writes
+ * before reads, so every register would be overwritten unread. Once healing starts, writes to the
+ * last written register are replaced by reads until one succeeds.
  */
 final class OverwriteGuard {
   /** Operations that replace the state of an object unconditionally. */
@@ -37,12 +36,12 @@ final class OverwriteGuard {
     this.limitNanos = limitNanos;
   }
 
-  void healingBegan() {
+  void onHealStart() {
     guardedKey = guardedKey == null ? lastChangedKey : guardedKey;
     healedNanos = Long.MAX_VALUE;
   }
 
-  void healingEnded(long nanos) {
+  void onHealEnd(long nanos) {
     healedNanos = nanos;
   }
 

@@ -65,7 +65,7 @@ final class ReplicaComparison implements AutoCloseable {
     return stateComparison.or(() -> settling).map(ReplicaAgreement::isDone).orElse(true);
   }
 
-  /** Marks a final read as must-be-fresh, if its node has had time to catch up. */
+  /** Marks a final read as not allowed to be stale, if its node had time to catch up. */
   Invocation markIfSettled(Invocation read) {
     Object node = read.extra().getOrDefault(Client.CONTINUE_AT, "");
     if (settling.filter(it -> it.isDone() && it.nodes().contains(node.toString())).isEmpty()) {

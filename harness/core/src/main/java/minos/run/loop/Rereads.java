@@ -11,9 +11,9 @@ import minos.run.NodeSwitches;
 import minos.run.OperationEffect;
 
 /**
- * Makes clients reread, under each new leader, the objects that were changed around the latest
- * faults. Stores lose writes at those moments, but a node may reveal the loss only when it becomes
- * leader, seconds later. Used on the run's event loop.
+ * After each election, makes clients reread the suspects: objects written around recent faults. A
+ * node may lose such a write, but reveal the loss only seconds later, as leader. Used on the run's
+ * event loop.
  */
 final class Rereads {
   /** How many changes before and after each fault are suspect. */
@@ -75,22 +75,22 @@ final class Rereads {
   }
 
   /**
-   * Records a completion, and may return a read to start at once, regardless of the rate: the store
-   * answers now, and the next fault may come at any moment.
+   * Records a completion, and may return a read to start at once. That read bypasses the rate
+   * limit, to finish before the next fault.
    */
   Optional<Invocation> followUp(
-      Invocation invocation, Op.Type outcome, long beganNanos, long nanos) {
+      Invocation invocation, Op.Type outcome, long startNanos, long nanos) {
     Object key = invocation.key();
     if (key == null) {
       return Optional.empty();
     }
     if (!isRead(invocation)) {
-      recordChange(key, outcome, nanos - beganNanos);
+      recordChange(key, outcome, nanos - startNanos);
       return outcome == Op.Type.OK ? readAtFormerLeader(key) : Optional.empty();
     }
     readTemplate = Optional.of(NodeSwitches.routeAnywhere(invocation));
     pendingKeys.remove(key);
-    if (outcome != Op.Type.OK || beganNanos < electionNanos) {
+    if (outcome != Op.Type.OK || startNanos < electionNanos) {
       return Optional.empty();
     }
     unread.remove(key);
@@ -103,8 +103,8 @@ final class Rereads {
   }
 
   /**
-   * A paused former leader receives this read when it resumes, before it learns of its successor.
-   * Reads sent to it earlier may legitimately return old values.
+   * Sends a read of a new write to the old leader. If paused, it gets the read on resuming, before
+   * it learns of its successor. Earlier reads may legally return old values.
    */
   private Optional<Invocation> readAtFormerLeader(Object key) {
     Optional<String> node = formerLeader;

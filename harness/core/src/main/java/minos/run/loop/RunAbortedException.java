@@ -1,8 +1,8 @@
 package minos.run.loop;
 
 /**
- * Ends a run at once if thrown on its event loop. The faults are not healed, which is safe only if
- * the cluster is about to be removed, along with everything that the faults changed.
+ * Ends a run at once if thrown on its event loop. Faults are not healed, so use it only if removing
+ * the cluster undoes them.
  */
 public final class RunAbortedException extends RuntimeException {
   public RunAbortedException() {

@@ -78,7 +78,7 @@ final class RunSteps {
     onNewPhase.run();
   }
 
-  /** A phase lasts for at least one task: the times in simulated histories depend on that. */
+  /** Runs at least one event loop task per phase; simulated timestamps depend on it. */
   private void await(Step step, boolean beginsPhase) {
     AtomicBoolean needsTask = new AtomicBoolean(beginsPhase);
     time.runUntil(() -> {

@@ -201,7 +201,7 @@ public final class Runner {
     }
   }
 
-  /** The rest of the load generator; no client has used its values. */
+  /** The remaining load generator, whose values are still unused. */
   Generator remainingLoad() {
     return remainingLoad;
   }
@@ -354,7 +354,12 @@ public final class Runner {
     List<String> queriedNodes = nodes.stream().filter(reads.queriedNodes()::contains).toList();
     Coverage.ReadBack readBack = recorder.changedObjects().count(queriedNodes);
     Coverage coverage =
-        Coverage.of(nodes, recorder.successesByNode(), leaders.changeCount(), readBack, depth());
+        Coverage.of(
+            nodes,
+            recorder.successesByNode(),
+            leaders.changeCount(),
+            readBack,
+            backgroundResults());
     List<FaultRecord> records =
         plan.operations().script().isPresent()
             ? nemesis.records()
@@ -381,7 +386,7 @@ public final class Runner {
         stopRequested);
   }
 
-  private Depth depth() {
+  private Depth backgroundResults() {
     return new Depth(
         ballast.map(BallastLoad::summary).orElse(Depth.Ballast.NONE),
         recorder.observer().events().maintenanceCounts(),

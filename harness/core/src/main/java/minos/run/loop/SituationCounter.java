@@ -32,7 +32,7 @@ final class SituationCounter {
   private final Set<String> lagging = new HashSet<>();
 
   /**
-   * For each node that has lagged since it last led, the situation that its election would reach.
+   * The situation to count if a node is elected, for nodes that lagged since they were last leader.
    */
   private final Map<String, Situation> laggedNodes = new HashMap<>();
 

@@ -6,7 +6,7 @@ import minos.fault.schedule.StoreView;
 
 /**
  * Tells the leader's syscall supervisor when its calls are routine: from an acknowledged write
- * until the next fault begins or ends. See {@link SystemCalls#setSteady}.
+ * until the next fault begins or ends. See {@link SystemCalls#setSteadyLeader}.
  */
 final class SteadyLeader {
   private final Cluster cluster;

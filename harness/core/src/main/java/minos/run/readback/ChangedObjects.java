@@ -27,7 +27,7 @@ public final class ChangedObjects {
 
   private final Map<Object, State> objects = new LinkedHashMap<>();
 
-  /** The nodes that have answered a final read without a key, which returns all objects. */
+  /** The nodes that answered a keyless final read, which covers all objects. */
   private final Set<String> fullyReadNodes = new HashSet<>();
 
   private boolean isLoadOver;
@@ -93,7 +93,8 @@ public final class ChangedObjects {
       if (key.equals(OperationEffect.NO_KEY)) {
         fullyReadNodes.add(node);
       } else if (state != null && invocation.f().equals(DEQUEUE)) {
-        // A queue counts as read once it is empty, or dequeues exceed its changes.
+        // A queue counts as read once it is empty, or has returned more than could have been
+        // enqueued.
         if (result == null || --state.changes < 0) {
           state.readAtNodes = List.of(ALL_NODES);
         }

@@ -12,14 +12,11 @@ import minos.run.NodeSwitches;
 import minos.run.OperationEffect;
 
 /**
- * Builds a read for any object from the workload's final reads, which cover only its initial
- * objects. So workloads need not track what they have changed.
+ * Builds a read for any object, using the workload's final reads as templates. Workloads therefore
+ * list only their initial objects, and need not track their writes.
  */
 public final class ObjectReads {
-  /**
-   * The template for each kind of object; empty if the reads of that kind differ, so that Minos
-   * cannot choose one.
-   */
+  /** The template for each kind of object; empty if ambiguous. */
   private final Map<String, Optional<Invocation>> templates = new HashMap<>();
 
   /** Remembers a final read of the workload. */
@@ -54,8 +51,8 @@ public final class ObjectReads {
   }
 
   /**
-   * A transaction reads an aligned block with as many keys as the template, since some checkers
-   * expect fixed groups: for template keys 0, 1, 2 and key 7, it reads 6, 7, 8.
+   * Transactions read an aligned block of keys, since some checkers expect fixed groups. Example:
+   * with template keys 0, 1, 2, key 7 gives a read of 6, 7, 8.
    */
   private static Invocation fromTemplate(Invocation template, long key) {
     if (!(template.value() instanceof List<?> steps)) {

@@ -18,8 +18,8 @@ import minos.run.NodeSwitches;
 
 /**
  * Reads every changed object at each responsive node, in rounds. A node that fails a whole round
- * gets one read in the next, and is eventually dropped: it may be a follower that refuses all
- * reads, which would only bloat the history.
+ * gets only one read in the next, and is eventually dropped. It may be a follower, whose refusals
+ * would bloat the history.
  */
 public final class ReadBackRounds {
   /** Small enough that a node which begins to hang costs only a few timeouts. */
@@ -60,10 +60,7 @@ public final class ReadBackRounds {
     }
   }
 
-  /**
-   * Whether a node that answered in the last round has reads left; if not, the next round should
-   * follow a pause.
-   */
+  /** Whether a responsive node still has pending reads; if not, the caller should pause first. */
   public boolean isProgressing() {
     return nodes.values().stream()
         .anyMatch(node -> node.answeredLastRound && !node.pending.isEmpty());

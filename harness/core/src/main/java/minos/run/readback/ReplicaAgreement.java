@@ -69,9 +69,9 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
   }
 
   /**
-   * Ignores agreement until the given time has passed: nodes that have all restarted agree on an
-   * empty state until they have replayed their logs. Afterwards, drops nodes whose reads fail, such
-   * as followers that refuse all reads.
+   * Ignores agreement for this long, since freshly restarted nodes agree on an empty state until
+   * they replay their logs. Then drops nodes whose reads fail, such as followers that refuse all
+   * reads.
    */
   public ReplicaAgreement withSettleTime(Duration wait) {
     settlingEndNanos = time.nanos() + wait.toNanos();

@@ -25,9 +25,9 @@ public record ClientRecoveryCheck(
   private static final int LISTED_READS_MAX = 5;
 
   /**
-   * Adds a {@linkplain StoreFailure#DID_NOT_RECOVER did not recover} finding unless clients were
-   * served again. It is a violation if the user promised recovery, and only a doubt if something
-   * else may explain the failure.
+   * Adds a {@linkplain StoreFailure#DID_NOT_RECOVER did not recover} finding if the store stayed
+   * unavailable. It is a violation if the user promised recovery. Adds just a doubt if the store
+   * may not be to blame.
    */
   static Outcome addTo(Outcome outcome, RunResult result) {
     return new ClientRecoveryCheck(result, result.recovery(), result.recovery().reads())
@@ -52,8 +52,8 @@ public record ClientRecoveryCheck(
   }
 
   /**
-   * Whether only the store can explain the failed requests: clients could reach it earlier, every
-   * fault was healed, and there was enough time or no server was left.
+   * Whether only the store can explain the failed requests. It must have served clients earlier,
+   * and all faults must be healed. A stopped run counts only if all servers exited.
    */
   private boolean isStoreToBlame() {
     boolean wasServing = result.totalCounts().ok() > reads.succeeded();

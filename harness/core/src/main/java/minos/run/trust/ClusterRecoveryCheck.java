@@ -34,8 +34,8 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   private static final int ATTEMPTS = 10;
 
   /**
-   * The first process number that no client or administrator of the test uses. Each attempt uses a
-   * new number, since a process that got no response sends no further operation.
+   * The first process number unused by clients and administrators. Each attempt takes a new number,
+   * since a timed-out process cannot be reused.
    */
   private static final int UNUSED_PROCESS = 2_000_000;
 
@@ -128,8 +128,8 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   }
 
   /**
-   * Kills a minority of the voters, not counting removed members: a remove request may arrive after
-   * the re-add, and then the other nodes must form a majority alone.
+   * Kills a minority of the current voters. Not every node may be a voter: a delayed remove request
+   * can arrive after the node was re-added.
    */
   private void killMinority() throws FaultNotInjected {
     List<Node> voters = voters();

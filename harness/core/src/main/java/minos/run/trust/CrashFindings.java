@@ -31,7 +31,10 @@ record CrashFindings(List<FaultRecord> faults) {
     return List.copyOf(distinct.values());
   }
 
-  /** Replicas often crash on the same entry, and then their core dumps overwrite one another. */
+  /**
+   * Falls back to a simultaneous crash's stack: replicas often crash on the same entry, and
+   * overwrite each other's core dumps.
+   */
   private static String coreStack(ServerExit exit, List<ServerExit> all) {
     return Stream.concat(
             Stream.of(exit), all.stream().filter(other -> areSimultaneous(exit, other)))

@@ -12,9 +12,9 @@ import minos.run.RunResult;
 
 /**
  * Decides whether a run's faults tested what was requested. Every fault must be proven and healed.
- * Each selected kind needs just one effective, observed fault, since the last fault may begin as
- * the load ends. If Minos chose the kinds, one tested kind is enough: a slow store leaves no time
- * for all.
+ * Each selected kind needs at least one effective, observed fault; others may start too late to be
+ * observed. If Minos chose the kinds, one tested kind is enough, since a slow store has no time for
+ * all.
  */
 record FaultTrustCheck(RunResult result) {
 
@@ -32,7 +32,7 @@ record FaultTrustCheck(RunResult result) {
 
   private List<String> describeUntestedKinds() {
     if (!result.faultPlan().needsEachKind()
-        && uncoveredKinds().size() < result.faultPlan().kinds().size()) {
+        && untestedKinds().size() < result.faultPlan().kinds().size()) {
       return List.of();
     }
     Stream<String> notInjected =
@@ -61,18 +61,19 @@ record FaultTrustCheck(RunResult result) {
   }
 
   /** The selected kinds that had no effective and observed fault. */
-  private List<NamedFaults> uncoveredKinds() {
+  private List<NamedFaults> untestedKinds() {
     return result.faultPlan().kinds().stream()
         .filter(kind -> completedFaults(kind).isEmpty() || whyUntested(kind).isPresent())
         .toList();
   }
 
-  /** Whether a kind of fault was never effective, which a busy machine does not explain. */
+  /** Whether some fault kind never had an effect; machine overload cannot explain this. */
   boolean hasIneffectiveKind() {
     return result.faultPlan().kinds().stream()
         .filter(kind -> !completedFaults(kind).isEmpty())
         .anyMatch(kind ->
-            completedFaults(kind).stream().allMatch(fault -> whyMissed(kind, fault).isPresent()));
+            completedFaults(kind).stream()
+                .allMatch(fault -> whyIneffective(kind, fault).isPresent()));
   }
 
   private static Stream<String> describeUnproven(FaultRecord fault) {
@@ -114,7 +115,7 @@ record FaultTrustCheck(RunResult result) {
   }
 
   private Optional<String> whyNotCounted(NamedFaults kind, FaultRecord fault) {
-    return whyMissed(kind, fault)
+    return whyIneffective(kind, fault)
         .map(why -> labelWithTime(fault) + " missed its target: " + why + ".")
         .or(() ->
             fault
@@ -128,7 +129,7 @@ record FaultTrustCheck(RunResult result) {
    * Missing the leader counts as a miss only if the user targeted the leader and the store has
    * leaders.
    */
-  private Optional<String> whyMissed(NamedFaults kind, FaultRecord fault) {
+  private Optional<String> whyIneffective(NamedFaults kind, FaultRecord fault) {
     boolean isExcused =
         fault.exposure().missedLeader()
             && !(kind.targetDependsOnLeader() && result.servers().reportLeaders());

@@ -27,7 +27,7 @@ import minos.untested.NotTested.Kind;
  * @param support the faults that its running cluster supports
  */
 public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan plan) {
-  /** From this cluster size on, a minority can contain the leader and another node. */
+  /** The smallest cluster whose minority can hold the leader plus another node. */
   private static final int LARGE_CLUSTER = 5;
 
   private static final String DURABILITY = "durability";
@@ -95,8 +95,8 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   }
 
   /**
-   * A few attempts may all fail by chance, so a described operation is required only after many
-   * attempts.
+   * An operation that never succeeded blocks a pass only after many attempts, since a few may fail
+   * by chance.
    */
   private Stream<NotTested> failedOperations(RunResult result) {
     return result.operations().counts().entrySet().stream()
@@ -131,7 +131,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
         result.faults().stream().filter(fault -> fault.fault().type().losesPower()).toList();
     List<FaultRecord> blackouts =
         losses.stream().filter(fault -> fault.isBlackout(run.test().roles())).toList();
-    if (losses.isEmpty() || !UntestedFaults.countedFaults(blackouts).isEmpty()) {
+    if (losses.isEmpty() || !UntestedFaults.testedFaults(blackouts).isEmpty()) {
       return Stream.empty();
     }
     if (blackouts.isEmpty()) {

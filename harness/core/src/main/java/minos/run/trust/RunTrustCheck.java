@@ -119,14 +119,15 @@ public final class RunTrustCheck {
 
   private static Stream<String> neverSucceeded(RunResult result) {
     SuccessRate rate = new SuccessRate(result.operations().counts(), result.operations().errors());
-    // Reads of an empty store show nothing, however few changes were tried.
+    // With no acknowledged write, reads prove nothing, so report even a few failed attempts.
     return hasNoAckedWrite(result)
         ? rate.noSuccessReasons(it -> it.begun() > 0)
         : rate.noSuccessReasons();
   }
 
   /**
-   * A few timed-out reads can use up a short run; a read-only workload would have more successes.
+   * Detects a short run spent on a few timed-out reads. A read-only workload would have more
+   * successes.
    */
   private static boolean endedBeforeFirstWrite(RunResult result) {
     Counts total = Counts.total(result.operations().counts().values());
@@ -159,8 +160,8 @@ public final class RunTrustCheck {
   }
 
   /**
-   * Requests sent before the takeover may legitimately wait for the former leader until they time
-   * out.
+   * Counts only requests sent after the failover time; earlier requests may time out at the old
+   * leader.
    */
   private static Stream<String> describeStalls(RunResult result) {
     return faultsWithOutage(result)

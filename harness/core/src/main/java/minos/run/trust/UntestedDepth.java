@@ -47,12 +47,12 @@ record UntestedDepth(
         .flatMap(entries -> entries);
   }
 
-  private Depth depth() {
+  private Depth background() {
     return result.operations().coverage().depth();
   }
 
   private Stream<NotTested> dataAssumedDurable() {
-    return depth().calls().spared().stream()
+    return background().calls().spared().stream()
         .sorted()
         .map(data ->
             new NotTested(
@@ -82,12 +82,12 @@ record UntestedDepth(
     boolean hasCallFaults =
         result.faultPlan().kinds().stream().anyMatch(kind -> kind.family() == Fault.Family.CRASH);
     return Stream.of(Situation.values())
-        .filter(
-            it -> !depth().situations().containsKey(it) && (hasCallFaults || !it.needsCallFault()))
+        .filter(it ->
+            !background().situations().containsKey(it) && (hasCallFaults || !it.needsCallFault()))
         // A missing snapshot install has its own entry.
         .filter(it ->
             it != Situation.LED_AFTER_SNAPSHOT
-                || depth().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0)
+                || background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) > 0)
         .map(it ->
             new NotTested(
                 Kind.FAULTS,
@@ -99,7 +99,7 @@ record UntestedDepth(
 
   private Stream<NotTested> ballastGaps() {
     BallastLimits limits = plan.ballast();
-    Depth.Ballast written = depth().ballast();
+    Depth.Ballast written = background().ballast();
     if (written.changes() == 0) {
       boolean isOff = limits.equals(BallastLimits.OFF);
       return Stream.of(
@@ -155,18 +155,19 @@ record UntestedDepth(
               "Minos looks for them only with ballast or dense faults",
               "use --fault-schedule dense"));
     }
-    long changes = depth().ballast().changes() + result.operations().coverage().total().changes();
+    long changes =
+        background().ballast().changes() + result.operations().coverage().total().changes();
     String noneSeenReason = String.format(Locale.ROOT, "none was seen in %,d changes", changes);
     // Damaging a snapshot proves that a snapshot existed.
     boolean hasSnapshot =
-        depth().eventCount(StoreEvent.Kind.SNAPSHOT) > 0
-            || UntestedFaults.countedFaults(result.faults()).stream()
+        background().eventCount(StoreEvent.Kind.SNAPSHOT) > 0
+            || UntestedFaults.testedFaults(result.faults()).stream()
                 .anyMatch(BugClass.DAMAGED_SNAPSHOTS.topic()::includes);
     List<NotTested> entries = new ArrayList<>();
     if (!hasSnapshot) {
       entries.add(entry(Importance.HIGH, "snapshots", noneSeenReason, LOWER_THRESHOLD_REMEDY));
     }
-    if (nodeCount > 1 && depth().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) == 0) {
+    if (nodeCount > 1 && background().eventCount(StoreEvent.Kind.SNAPSHOT_INSTALL) == 0) {
       entries.add(
           entry(
               hasSnapshot ? Importance.HIGH : Importance.LOW,
@@ -174,8 +175,8 @@ record UntestedDepth(
               "no node's output said that it received one",
               "let the store keep a shorter log, or log 'installed snapshot'"));
     }
-    if (depth().eventCount(StoreEvent.Kind.LOG_ROLL)
-            + depth().eventCount(StoreEvent.Kind.COMPACTION)
+    if (background().eventCount(StoreEvent.Kind.LOG_ROLL)
+            + background().eventCount(StoreEvent.Kind.COMPACTION)
         == 0) {
       entries.add(
           entry(
@@ -190,7 +191,7 @@ record UntestedDepth(
   private Stream<NotTested> replicaGaps() {
     return nodeCount == 1
             || plan.stateRequest() != StateRequest.NONE
-            || depth().agreeing().size() >= nodeCount
+            || background().agreeing().size() >= nodeCount
         ? Stream.empty()
         : Stream.of(
             new NotTested(

@@ -18,7 +18,7 @@ import minos.run.FaultPlan;
 import minos.untested.NotTested;
 
 /**
- * Finds the topics of faults that a run has not tested, and why.
+ * Finds the fault categories that a run has not tested, and why.
  *
  * @param describedStore empty unless the user has described the store
  */
@@ -37,17 +37,17 @@ record UntestedFaults(
 
   /** Lists all topics that the given faults did not test. */
   Stream<NotTested> notTestedBy(List<FaultRecord> faults) {
-    List<Fault> countedFaults = countedFaults(faults);
+    List<Fault> testedFaults = testedFaults(faults);
     return topics()
-        .filter(topic -> countedFaults.stream().noneMatch(topic::includes))
+        .filter(topic -> testedFaults.stream().noneMatch(topic::includes))
         .map(topic ->
             requiredIfExpected(
                 topic,
                 isSelected(topic) ? whyNoEffect(topic, faults) : whyNotSelected(topic),
-                countedFaults));
+                testedFaults));
   }
 
-  static List<Fault> countedFaults(List<FaultRecord> faults) {
+  static List<Fault> testedFaults(List<FaultRecord> faults) {
     return faults.stream()
         .filter(fault -> fault.effective() && fault.observed())
         .map(FaultRecord::fault)
@@ -79,7 +79,7 @@ record UntestedFaults(
    * damaged log substitutes for a damaged snapshot, since a short run may take no snapshot.
    */
   private NotTested requiredIfExpected(
-      FaultTopic topic, NotTested entry, List<Fault> countedFaults) {
+      FaultTopic topic, NotTested entry, List<Fault> testedFaults) {
     Fault.Family family = topic.family();
     if (plan.needsEachKind()
         || isExcluded(topic)
@@ -92,12 +92,12 @@ record UntestedFaults(
             && topic.types().getFirst().isSurvivable()
             && support.hasEnoughNodes(topic.types().getFirst())
             && (family == Fault.Family.CUSTOM
-                || countedFaults.stream().noneMatch(fault -> fault.family() == family));
+                || testedFaults.stream().noneMatch(fault -> fault.family() == family));
     boolean isExpected = isDescribed || topic.equals(BugClass.PARTITIONS.topic());
     return isExpected && !isTestedByOthers(topic) ? entry.asRequired() : entry;
   }
 
-  /** Any run of a suite may cover a family or a custom fault for the others. */
+  /** Whether another run of the suite has already tested this family or custom fault. */
   private boolean isTestedByOthers(FaultTopic topic) {
     return plan.kinds().stream().anyMatch(kind -> kind.family() == topic.family())
         && plan.skippableTypes().stream()

@@ -23,9 +23,9 @@ import minos.fault.Fault;
 import minos.fault.FaultSupport;
 import minos.fault.NamedFaults;
 import minos.fault.Situation;
+import minos.fault.schedule.SuccessionPlan.ExtraFault;
 import minos.fault.schedule.SuccessionPlan.Lag;
 import minos.fault.schedule.SuccessionPlan.Moment;
-import minos.fault.schedule.SuccessionPlan.Strike;
 import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -104,7 +104,7 @@ class SuccessionRoundTest {
             "partition,crash-at-call",
             3,
             new SuccessionPlan(
-                Lag.DIFF, Lag.DIFF, false, Map.of(Moment.CATCH_UP, Strike.AT_CALL), false))) {
+                Lag.DIFF, Lag.DIFF, false, Map.of(Moment.CATCH_UP, ExtraFault.AT_CALL), false))) {
       if (step instanceof RoundStep.Inject inject) {
         actions.add(
             inject.fault().apply(view(3), 1L).isArmed() && !inject.awaited() ? "arm" : "inject");
@@ -122,7 +122,11 @@ class SuccessionRoundTest {
       int takeoverSeconds, boolean isSuccessorNeeded, boolean strikesAgain) {
     SuccessionPlan plan =
         new SuccessionPlan(
-            Lag.DIFF, Lag.DIFF, isSuccessorNeeded, Map.of(Moment.CATCH_UP, Strike.AT_CALL), false);
+            Lag.DIFF,
+            Lag.DIFF,
+            isSuccessorNeeded,
+            Map.of(Moment.CATCH_UP, ExtraFault.AT_CALL),
+            false);
     StoreView view = view(3, takeoverSeconds * 1_000_000_000L);
 
     assertEquals(

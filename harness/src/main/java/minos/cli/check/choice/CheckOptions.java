@@ -44,7 +44,7 @@ public final class CheckOptions {
       description =
           "Model of the objects (default: that of the run, else inferred from the operations; see:"
               + " minos list).")
-  private @Nullable String model;
+  private @Nullable String modelName;
 
   @Option(
       names = "--model-jar",
@@ -113,7 +113,7 @@ public final class CheckOptions {
   }
 
   /** The model for {@code --follow}, and the checker to name in the report. */
-  public record StreamModel(Model<?> model, ChosenChecker choice) {}
+  public record StreamModel(Model<?> modelName, ChosenChecker choice) {}
 
   public Algorithm algorithm() {
     return algorithm;
@@ -145,13 +145,13 @@ public final class CheckOptions {
           modelJar == null && initial == null,
           "--model-program excludes --model-jar and --initial; the program decides what its first"
               + " state is");
-      model = Objects.requireNonNullElse(model, "own");
+      modelName = Objects.requireNonNullElse(modelName, "own");
     }
-    if (modelJar != null && model == null) {
+    if (modelJar != null && modelName == null) {
       throw new BadArguments("--model-jar needs --model NAME, to select one of its models");
     }
-    if (model != null) {
-      Model<?> unused = loadModel(requestedModel(model));
+    if (modelName != null) {
+      Model<?> unused = loadModel(requestedModel(modelName));
     }
     consistency.validate();
     if (usesKnossos() && !consistency.property().equals(InstalledExtensions.LINEARIZABLE)) {
@@ -167,14 +167,13 @@ public final class CheckOptions {
     return modelJar != null || modelProgram != null;
   }
 
-  /** Whether the user requested a different check from the one that the run used. */
+  /** Whether the options override the run's original check. */
   public boolean overridesRun() {
-    return model != null || consistency.isSet();
+    return modelName != null || consistency.isSet();
   }
 
   /**
-   * Returns checkers for a recorded history, one for each model that its operations fit, the most
-   * likely first.
+   * Returns a checker for each model that fits the history, the most likely first.
    *
    * @param file the file's name, for messages
    */
@@ -184,9 +183,9 @@ public final class CheckOptions {
   }
 
   /**
-   * Checkers for a run of Minos itself.
+   * Returns the checkers for a run recorded by Minos.
    *
-   * @param runChecker the checker that the run used; its model is the default
+   * @param runChecker the run's original checker, which supplies the default model
    */
   public List<ChosenChecker> checkersForRun(String folder, Columns columns, Checker runChecker)
       throws BadArguments {
@@ -198,15 +197,15 @@ public final class CheckOptions {
   }
 
   /** The checker for {@code --follow}, chosen before any operation is known. */
-  public StreamModel checkerForStream() throws BadArguments {
-    if (model == null
+  public StreamModel streamModel() throws BadArguments {
+    if (modelName == null
         || !consistency.property().equals(InstalledExtensions.LINEARIZABLE)
         || algorithm != Algorithm.AUTO) {
       throw new BadArguments(
           "--follow needs --model NAME, and checks linearizability only; drop --consistency,"
               + " --checks and --checker");
     }
-    AssumedModel assumed = requestedModel(model);
+    AssumedModel assumed = requestedModel(modelName);
     Model<?> objectModel = loadModel(assumed);
     return new StreamModel(
         objectModel,
@@ -219,7 +218,7 @@ public final class CheckOptions {
       Columns columns,
       JepsenTest test,
       Optional<String> runModel,
-      Function<Model<?>, Linearizability> linearizability)
+      Function<Model<?>, Linearizability> checkerFactory)
       throws BadArguments {
     if (!consistency.needsModel()) {
       return List.of(
@@ -228,7 +227,7 @@ public final class CheckOptions {
               new AssumedModel(consistency.label(), null, AssumedModel.Source.ASKED),
               consistency.property()));
     }
-    if (!columns.hasRealTime() && (model != null || consistency.needsRealTime())) {
+    if (!columns.hasRealTime() && (modelName != null || consistency.needsRealTime())) {
       throw new BadArguments(
           file
               + " has only the order of transactions within each session, not in real time; use"
@@ -242,7 +241,7 @@ public final class CheckOptions {
       List<ChosenChecker> choices = new ArrayList<>();
       for (AssumedModel assumed : assumedModels(columns, runModel)) {
         Model<?> objectModel = loadModel(assumed);
-        Checker linear = checkerChoice().fastest(linearizability.apply(objectModel), columns);
+        Checker linear = checkerChoice().fastest(checkerFactory.apply(objectModel), columns);
         choices.add(
             new ChosenChecker(
                 consistency.checker(objectModel, linear), assumed, consistency.property()));
@@ -255,11 +254,11 @@ public final class CheckOptions {
 
   private List<AssumedModel> assumedModels(Columns columns, Optional<String> runModel)
       throws UncheckableHistoryException {
-    if (model != null) {
+    if (modelName != null) {
       return List.of(
           hasCustomModel()
-              ? requestedModel(model)
-              : checkerChoice().assumedModel(model, columns, AssumedModel.Source.ASKED));
+              ? requestedModel(modelName)
+              : checkerChoice().assumedModel(modelName, columns, AssumedModel.Source.ASKED));
     }
     return runModel.isPresent()
         ? List.of(checkerChoice().assumedModel(runModel.get(), columns, AssumedModel.Source.RUN))

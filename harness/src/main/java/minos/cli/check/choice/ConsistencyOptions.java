@@ -61,7 +61,7 @@ final class ConsistencyOptions {
                   InstalledExtensions.STALENESS_PREFIX,
                   InstalledExtensions.STALENESS_PREFIX));
     }
-    if (consistency != null && !isObjectLevel() && isolation().isEmpty()) {
+    if (consistency != null && !isNonTransactional() && isolation().isEmpty()) {
       throw new BadArguments(
           ClosestMatch.unknownMessage(
               "consistency model", consistency, InstalledExtensions.consistencyModels().keySet()));
@@ -88,7 +88,7 @@ final class ConsistencyOptions {
 
   /** Whether the check needs a model of the objects. */
   boolean needsModel() {
-    return isObjectLevel() && (consistency != null || checks.isEmpty());
+    return isNonTransactional() && (consistency != null || checks.isEmpty());
   }
 
   /** Whether the check depends on the real-time order of operations across processes. */
@@ -96,10 +96,10 @@ final class ConsistencyOptions {
     String name = consistency == null ? "" : consistency;
     boolean isSessionLevel = name.startsWith("strong-session-");
     return (!isSessionLevel && (name.startsWith("strong-") || name.startsWith("strict-")))
-        || (consistency != null && isObjectLevel());
+        || (consistency != null && isNonTransactional());
   }
 
-  private boolean isObjectLevel() {
+  private boolean isNonTransactional() {
     return consistency == null
         || consistency.equals(InstalledExtensions.LINEARIZABLE)
         || consistency.equals(InstalledExtensions.SEQUENTIAL)
@@ -110,7 +110,7 @@ final class ConsistencyOptions {
     return consistency != null && consistency.startsWith(InstalledExtensions.STALENESS_PREFIX);
   }
 
-  /** Makes the checker for bounded staleness from the model; empty if the bound is malformed. */
+  /** Returns a factory of bounded-staleness checkers; empty if the bound is malformed. */
   private Optional<Function<Model<?>, Checker>> stalenessCheckerFactory() {
     String bound =
         consistency == null
@@ -139,7 +139,7 @@ final class ConsistencyOptions {
     return isSet() ? "valid" : InstalledExtensions.LINEARIZABLE;
   }
 
-  /** The name that reports show instead of a model if the check needs no model. */
+  /** Shown in reports in place of the model name, for checks without a model. */
   String label() {
     return checks.isEmpty() ? "transactions" : String.join(",", checks);
   }
@@ -156,7 +156,7 @@ final class ConsistencyOptions {
   /**
    * Returns the checker for these options and a model.
    *
-   * @param linear the checker to use if the user requested no other
+   * @param linear the linearizability checker, which is the default
    */
   Checker checker(Model<?> model, Checker linear) {
     if (InstalledExtensions.SEQUENTIAL.equals(consistency)) {
@@ -168,8 +168,8 @@ final class ConsistencyOptions {
             : Optional.of(linear));
   }
 
-  private Checker withAggregates(Optional<Checker> first) {
-    List<Checker> all = new ArrayList<>(first.stream().toList());
+  private Checker withAggregates(Optional<Checker> mainChecker) {
+    List<Checker> all = new ArrayList<>(mainChecker.stream().toList());
     checks.forEach(check -> AggregateChecks.named(check).ifPresent(all::add));
     return all.size() == 1 ? all.getFirst() : new ComposedChecker("all", all);
   }

@@ -1,6 +1,6 @@
 /**
- * Chooses the models and checkers for a history, from the options or else from its operations. Read
- * {@link minos.cli.check.choice.CheckOptions} first.
+ * Chooses the models and checkers for a history. Without options, infers them from the operations.
+ * Read {@link minos.cli.check.choice.CheckOptions} first.
  */
 @NullMarked
 package minos.cli.check.choice;

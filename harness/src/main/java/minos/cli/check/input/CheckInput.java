@@ -22,7 +22,7 @@ public sealed interface CheckInput {
   /** The argument {@code -}, and the name that messages use for standard input. */
   String STDIN_NAME = "-";
 
-  /** Matches the names of dbcop's files. */
+  /** Matches the history files of the dbcop checker. */
   String DBCOP_FILE_REGEX = ".*\\.(bincode|hist)";
 
   /** The name in messages. */

@@ -1,5 +1,5 @@
 /**
- * Finds the histories that the arguments of {@code minos check} name, and loads them. Read {@link
+ * Finds and loads the histories passed to {@code minos check}. Read {@link
  * minos.cli.check.input.CheckInput} first.
  */
 @NullMarked

@@ -25,17 +25,16 @@ import minos.run.TimedCheck;
 /**
  * Checks histories with Minos, Knossos, or both.
  *
- * @param knossos empty if only Minos checks
+ * @param knossos empty if Knossos is not used
  */
 public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
 
   /**
    * A verdict and the time it took.
    *
-   * @param checkerNote names other checkers and their verdicts, for reports; empty if only Minos
-   *     checked
+   * @param checkerNote a note on Knossos and its verdict; empty if Knossos did not run
    * @param jepsen the verdict that Jepsen stored beside the history, if any
-   * @param hints suggestions of options that make the history valid
+   * @param hints suggested options that would make the history valid
    */
   public record CheckResult(
       Verdict verdict,
@@ -60,7 +59,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
       return ViolationHints.prependReasons(hints, verdict);
     }
 
-    /** A copy with Jepsen's verdict, to compare with this one. */
+    /** A copy that includes Jepsen's verdict, for comparison. */
     public CheckResult withJepsenResults(Optional<JepsenResults> jepsenResults) {
       return new CheckResult(verdict, nanos, checkerNote, jepsenResults, hints);
     }
@@ -152,10 +151,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     }
   }
 
-  /**
-   * Combines two compatible verdicts: invalid if either is invalid, else unknown if either is
-   * unknown.
-   */
+  /** Combines two compatible verdicts into the worse one: invalid, then unknown, then valid. */
   private static CheckResult combine(String name, CheckResult minos, CheckResult knossos) {
     SecondOpinion opinion = new SecondOpinion(minos.verdict(), knossos.verdict());
     String note =
@@ -175,7 +171,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     return VerdictLine.verdict(verdict.validity()).toLowerCase(Locale.ROOT);
   }
 
-  /** Compares a verdict with that of Jepsen, for the verdict's line. */
+  /** Describes how a verdict compares with Jepsen's, for the verdict line. */
   private static String comparison(JepsenResults jepsenResults, Validity validity) {
     String checkers =
         jepsenResults.checkers().isEmpty()

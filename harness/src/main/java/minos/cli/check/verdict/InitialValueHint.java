@@ -31,11 +31,11 @@ import minos.report.picture.Contradiction;
 import minos.run.TimedCheck;
 
 /**
- * Suggests {@code --initial} if only a wrong initial value makes a history invalid: checks the
- * history again with a value that was read but never written.
+ * Suggests {@code --initial} if a wrong initial value may explain a violation. Rechecks the
+ * history, starting from a value that was read but never written.
  */
 record InitialValueHint(Columns columns, Checker checker, Limits limits) {
-  private static final int STEP_LENGTH = 3;
+  private static final int MICRO_OP_LENGTH = 3;
   private static final int LISTED_REGISTERS_MAX = 10;
 
   /** The anomaly of reading a value that no transaction wrote. */
@@ -61,8 +61,8 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
   }
 
   /**
-   * Tries the value of each register's first read as its initial value, unless a write to the
-   * register had completed before.
+   * Tries each register's first read as its initial value. Skips registers where a write completed
+   * before that read.
    */
   private Optional<Hint> perRegisterHint(Verdict verdict) {
     Map<String, Object> values = new TreeMap<>();
@@ -73,10 +73,10 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
         continue;
       }
       if ((columns.event(event) & 1) == 1) {
-        steps(columns.argument(operation), "w")
+        microOps(columns.argument(operation), "w")
             .forEach(write -> seenRegisters.add(String.valueOf(write.getFirst())));
       } else {
-        steps(columns.result(operation), "r")
+        microOps(columns.result(operation), "r")
             .filter(read ->
                 seenRegisters.add(String.valueOf(read.getFirst())) && read.getLast() != null)
             .forEach(read -> values.put(String.valueOf(read.getFirst()), read.getLast()));
@@ -91,39 +91,39 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     return !(checker instanceof Linearizability linear) || linear.model() instanceof MultiRegister;
   }
 
-  /** The unwritten value that was read from most objects. */
+  /** The value that the most counterexamples report as read but never written. */
   private static Optional<Object> mostFrequentUnexplained(Verdict verdict) {
     return mostFrequent(
         Verdicts.counterexamples(verdict)
             .flatMap(example -> unexplainedValue(example.certificate()).stream()));
   }
 
-  /** The value most often read from a register to which no transaction wrote it. */
+  /** The most common value among reads with no matching write to their register. */
   private Optional<Object> mostFrequentUnwritten() {
     if (!hasRegisters()) {
       return Optional.empty();
     }
     Set<Object> written = new HashSet<>();
     for (int operation = 0; operation < columns.size(); operation++) {
-      steps(columns.argument(operation), "w").forEach(written::add);
+      microOps(columns.argument(operation), "w").forEach(written::add);
     }
     return mostFrequent(
         IntStream.range(0, columns.size())
             .filter(columns::isOk)
             .boxed()
-            .flatMap(operation -> steps(columns.result(operation), "r"))
+            .flatMap(operation -> microOps(columns.result(operation), "r"))
             .filter(read -> read.getLast() != null && !written.contains(read))
             .map(List::getLast));
   }
 
   /** The [register, value] pairs of a transaction's reads ("r") or writes ("w"). */
-  private Stream<List<?>> steps(int transaction, String verb) {
-    return columns.values().get(transaction) instanceof List<?> steps
+  private Stream<List<?>> microOps(int valueId, String opType) {
+    return columns.values().get(valueId) instanceof List<?> steps
         ? steps.stream()
-            .filter(step -> step instanceof List<?> parts && parts.size() == STEP_LENGTH)
+            .filter(step -> step instanceof List<?> parts && parts.size() == MICRO_OP_LENGTH)
             .<List<?>>map(step -> (List<?>) step)
-            .filter(parts -> String.valueOf(parts.getFirst()).startsWith(verb))
-            .<List<?>>map(parts -> parts.subList(1, STEP_LENGTH))
+            .filter(parts -> String.valueOf(parts.getFirst()).startsWith(opType))
+            .<List<?>>map(parts -> parts.subList(1, MICRO_OP_LENGTH))
         : Stream.empty();
   }
 
@@ -168,21 +168,22 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
       case INVALID ->
           isImprovement(trial, before)
               ? Contradiction.of(trial)
-                  .map(rest ->
+                  .map(remaining ->
                       new Hint(
-                          Reason.of(hint, ", but this violation remains: ", rest.keyedSentence()),
+                          Reason.of(
+                              hint, ", but this violation remains: ", remaining.keyedSentence()),
                           false))
               : Optional.empty();
     };
   }
 
   /**
-   * Whether the trial beats the original check: no violation comes earlier, and some come later or
-   * disappear. For transactions: no garbage read remains.
+   * Whether the new initial value delays or removes some violations, and moves none earlier. If
+   * there were garbage reads, they must all disappear.
    */
   private static boolean isImprovement(Verdict trial, Verdict before) {
-    if (hasUnwrittenReads(before)) {
-      return !hasUnwrittenReads(trial);
+    if (hasGarbageReads(before)) {
+      return !hasGarbageReads(trial);
     }
     Map<Object, Long> violationsBefore = violationIndexes(before);
     Map<Object, Long> violationsAfter = violationIndexes(trial);
@@ -192,7 +193,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
                 entry.getValue() >= violationsBefore.getOrDefault(entry.getKey(), Long.MAX_VALUE));
   }
 
-  private static boolean hasUnwrittenReads(Verdict verdict) {
+  private static boolean hasGarbageReads(Verdict verdict) {
     return Verdicts.counterexamples(verdict)
         .anyMatch(example -> example.certificate().rule().equals(GARBAGE_READ_RULE));
   }
@@ -203,8 +204,8 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
         .map(Counterexample::refused)
         .collect(
             Collectors.toMap(
-                refused -> String.valueOf(refused.key()),
-                refused -> refused.invocation().index(),
+                operation -> String.valueOf(operation.key()),
+                operation -> operation.invocation().index(),
                 Math::min));
   }
 
@@ -213,7 +214,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
    */
   private static Optional<Checker> startingWith(Checker checker, Object value) {
     return switch (checker) {
-      case Linearizability one -> startingWith(one.model(), value).map(one::of);
+      case Linearizability original -> startingWith(original.model(), value).map(original::of);
       case IsolationChecker transactions -> Optional.of(transactions.withInitialValue(value));
       case FallbackChecker fallback -> {
         List<Checker> adjusted =
@@ -230,7 +231,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   private static Optional<Model<?>> startingWith(Model<?> model, Object value) {
     return switch (model) {
-      case OneValue one -> Optional.of(one.startingWith(value));
+      case OneValue original -> Optional.of(original.startingWith(value));
       case MultiRegister registers -> Optional.of(registers.startingWith(value));
       case Counter counter when value instanceof Long count -> Optional.of(new Counter(count));
       default -> Optional.empty();

@@ -27,9 +27,8 @@ import minos.recorded.infer.JepsenTest;
 import minos.run.TimedCheck;
 
 /**
- * Suggests the option that makes a violation disappear, if the violation depends on an assumption
- * of Minos: the initial value, the meaning of nil, or what the store promises. Each hint is tested
- * before it is shown.
+ * Suggests an option that makes a violation disappear. Minos may have wrongly assumed the initial
+ * value, the meaning of nil, or the store's guarantees. Each hint is tested before it is shown.
  */
 public record ViolationHints(
     Columns columns, ChosenChecker choice, JepsenTest jepsenTest, Limits limits) {
@@ -117,7 +116,7 @@ public record ViolationHints(
                 .formatted(check));
   }
 
-  /** Jepsen's results do not record the isolation level that a run was tested for. */
+  /** Tries weaker levels, since Jepsen's results do not record which level was tested. */
   private Optional<String> weakerIsolationHint() {
     if (!jepsenTest.passed()
         || choice.model().source() != AssumedModel.Source.OPERATIONS

@@ -16,14 +16,13 @@ public record ClockChart(List<ClockOffsets> lines, List<FaultPeriod> faults, Tim
   private static final double BOTTOM = 156;
   private static final double MARGIN = 8;
 
-  /** Readings come once a second; readings that are farther apart than this are not connected. */
+  /** Readings come once a second; a gap longer than this breaks the line. */
   private static final long GAP_NANOS = 2_500_000_000L;
 
   private static final double NAME_WIDTH = 18;
 
   /**
-   * A line that stays below this fraction of the largest offset gets no label, because labels would
-   * overlap.
+   * Label a line only if its peak exceeds this fraction of the largest offset, to avoid overlaps.
    */
   private static final double LABEL_THRESHOLD = 0.1;
 

@@ -13,8 +13,8 @@ import minos.report.picture.TimeAxis;
 import minos.time.Durations;
 
 /**
- * Draws the latency of each operation on a logarithmic scale: as dots, or as cells if there are
- * many.
+ * Draws operation latencies on a logarithmic scale. Many operations are binned into grid cells
+ * instead of dots.
  */
 record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double bottom) {
   private static final int DOTS_MAX = 5_000;
@@ -22,15 +22,15 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   private static final int ROWS = 60;
   private static final int RARE_OUTCOME_MAX = 1_000;
 
-  /** A cell shows a frequent non-ok outcome only if count &gt; cell total / this. */
+  /** If fail or info is frequent, it is drawn only where it makes up over 1/4 of a cell. */
   private static final int SHARE_DIVISOR = 4;
 
   void draw(MarkupWriter markup) {
-    List<OperationSpan> answered = spans.stream().filter(span -> span.latency() >= 0).toList();
-    Scale scale = Scale.of(answered, top, bottom);
+    List<OperationSpan> completed = spans.stream().filter(span -> span.latency() >= 0).toList();
+    Scale scale = Scale.of(completed, top, bottom);
     scale.draw(markup);
-    boolean binned = answered.size() > DOTS_MAX;
-    Map<Op.Type, StringBuilder> paths = binned ? cells(answered, scale) : dots(answered, scale);
+    boolean binned = completed.size() > DOTS_MAX;
+    Map<Op.Type, StringBuilder> paths = binned ? cells(completed, scale) : dots(completed, scale);
     String cssClass = binned ? "cells " : "dots ";
     paths.forEach((outcome, path) ->
         markup.emptyTag(
@@ -41,9 +41,9 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
    * Draws a circle for ok, a diagonal stroke for fail and a cross for info, so that colour is not
    * needed.
    */
-  private Map<Op.Type, StringBuilder> dots(List<OperationSpan> answered, Scale scale) {
+  private Map<Op.Type, StringBuilder> dots(List<OperationSpan> completed, Scale scale) {
     Map<Op.Type, StringBuilder> paths = new EnumMap<>(Op.Type.class);
-    for (OperationSpan span : answered) {
+    for (OperationSpan span : completed) {
       paths
           .computeIfAbsent(span.outcome(), outcome -> new StringBuilder())
           .append(mark(span.outcome(), axis.x(span.from()), scale.y(span.latency())));
@@ -61,15 +61,15 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
   }
 
   /**
-   * Bins operations into cells. Rare outcomes are always drawn; frequent non-ok outcomes only where
-   * their share is large.
+   * Bins operations into cells. Ok and rare outcomes are always drawn; for others, see {@link
+   * #SHARE_DIVISOR}.
    */
-  private Map<Op.Type, StringBuilder> cells(List<OperationSpan> answered, Scale scale) {
+  private Map<Op.Type, StringBuilder> cells(List<OperationSpan> completed, Scale scale) {
     Map<Op.Type, int[][]> grids = new EnumMap<>(Op.Type.class);
     double width = (ChartFrame.RIGHT - ChartFrame.LEFT) / COLUMNS;
     double height = (bottom - top) / ROWS;
     int[][] totals = new int[COLUMNS][ROWS];
-    for (OperationSpan span : answered) {
+    for (OperationSpan span : completed) {
       int column = (int) ((axis.x(span.from()) - ChartFrame.LEFT) / width);
       int row = (int) ((scale.y(span.latency()) - top) / height);
       int[][] grid = grids.computeIfAbsent(span.outcome(), outcome -> new int[COLUMNS][ROWS]);
@@ -78,7 +78,7 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     }
     Map<Op.Type, StringBuilder> paths = new EnumMap<>(Op.Type.class);
     grids.forEach((outcome, grid) -> {
-      long count = answered.stream().filter(span -> span.outcome() == outcome).count();
+      long count = completed.stream().filter(span -> span.outcome() == outcome).count();
       int shareDivisor =
           outcome == Op.Type.OK || count <= RARE_OUTCOME_MAX ? Integer.MAX_VALUE : SHARE_DIVISOR;
       paths.put(outcome, cellPath(grid, totals, shareDivisor, width, height));
@@ -104,9 +104,9 @@ record LatencyChart(List<OperationSpan> spans, TimeAxis axis, double top, double
 
   /** A logarithmic scale in powers of ten, from the lowest latency to the highest. */
   private record Scale(int minExponent, int maxExponent, double top, double bottom) {
-    static Scale of(List<OperationSpan> answered, double top, double bottom) {
-      long min = answered.stream().mapToLong(OperationSpan::latency).min().orElse(1_000_000);
-      long max = answered.stream().mapToLong(OperationSpan::latency).max().orElse(1_000_000);
+    static Scale of(List<OperationSpan> completed, double top, double bottom) {
+      long min = completed.stream().mapToLong(OperationSpan::latency).min().orElse(1_000_000);
+      long max = completed.stream().mapToLong(OperationSpan::latency).max().orElse(1_000_000);
       int minExponent = (int) Math.floor(Math.log10((double) Math.max(1, min)));
       return new Scale(
           minExponent,

@@ -60,9 +60,9 @@ record OutcomeChart(List<OperationSpan> spans, TimeAxis axis, double top, double
     return counts;
   }
 
-  private String columnPath(int number, double baseHeight, double height) {
+  private String columnPath(int column, double baseHeight, double height) {
     double width = (ChartFrame.RIGHT - ChartFrame.LEFT) / COLUMNS;
-    double x = ChartFrame.LEFT + number * width;
+    double x = ChartFrame.LEFT + column * width;
     double y = bottom - baseHeight;
     return String.format(
         Locale.ROOT, "M%.1f %.1fv%.1fh%.1fv%.1fz", x, y, -height, width - 0.6, height);

@@ -28,9 +28,9 @@ import minos.report.run.NodeStates;
 import minos.report.run.Timeline;
 
 /**
- * Draws node states, faults and the operations of each client on one object. The page also contains
- * the data near the visible window, with times in microseconds, so that its script can zoom and
- * scroll.
+ * Draws node states, faults and each client's operations on one object. Also embeds nearby
+ * off-screen data, so that the page's script can zoom and scroll. Embedded times are in
+ * microseconds.
  */
 public final class ZoomChart {
   /**
@@ -52,7 +52,8 @@ public final class ZoomChart {
   private final Map<Integer, Integer> laneByClient = new HashMap<>();
 
   /**
-   * The process that names each client's lane: in the contradiction, or else nearest to the window.
+   * The process number in each lane's label. Prefers a process in the contradiction, then the
+   * nearest to the window.
    */
   private final Map<Integer, Integer> processByClient = new HashMap<>();
 
@@ -76,17 +77,17 @@ public final class ZoomChart {
     axis = TimeAxis.uncut(window.from(), window.to());
     List<OperationSpan> spans = timeline.spansOf(window.key(timeline));
     operationsOnKey = spans.size();
-    List<OperationSpan> near = nearest(spans, window);
+    List<OperationSpan> nearbySpans = nearest(spans, window);
     TreeSet<Integer> clients =
-        near.stream()
+        nearbySpans.stream()
             .map(this::client)
             .distinct()
             .limit(LANES_MAX)
             .collect(Collectors.toCollection(TreeSet::new));
     clients.forEach(client -> laneByClient.put(client, laneByClient.size()));
-    near.forEach(span -> processByClient.putIfAbsent(client(span), span.process()));
+    nearbySpans.forEach(span -> processByClient.putIfAbsent(client(span), span.process()));
     drawnSpans =
-        near.stream()
+        nearbySpans.stream()
             .filter(span -> clients.contains(client(span)))
             .sorted(Comparator.comparingInt(this::layer).thenComparingLong(OperationSpan::from))
             .toList();
@@ -97,10 +98,7 @@ public final class ZoomChart {
     bottom = lanesTop + laneByClient.size() * LANE_HEIGHT;
   }
 
-  /**
-   * Selects the operations nearest to the window; those of the contradiction come first, so that
-   * they are never left out.
-   */
+  /** Selects the operations nearest to the window, always including the contradiction. */
   private List<OperationSpan> nearest(List<OperationSpan> spans, ZoomWindow window) {
     Set<Long> core =
         timeline.contradiction().stream()
@@ -116,11 +114,11 @@ public final class ZoomChart {
   }
 
   /**
-   * A client continues as a new process after an unknown outcome, but keeps its lane if the number
-   * of clients is known.
+   * Maps a process to its client, since an unknown outcome starts a new process. Needs the client
+   * count.
    */
   private int client(OperationSpan span) {
-    return timeline.clients() == 0 ? span.process() : span.process() % timeline.clients();
+    return timeline.clientCount() == 0 ? span.process() : span.process() % timeline.clientCount();
   }
 
   private int lane(OperationSpan span) {
@@ -153,14 +151,14 @@ public final class ZoomChart {
     Html.note(markup, caption());
   }
 
-  private void drawFault(int number) {
-    FaultPeriod fault = timeline.faultPeriods().get(number);
+  private void drawFault(int index) {
+    FaultPeriod fault = timeline.faultPeriods().get(index);
     openGroup(ChartFrame.cssClass(fault, faultRows), fault.from(), fault.to(), fault.label());
     markup.textTag("title", fault.label());
     if (faultRows.isEmpty()) {
       drawBar(fault.from(), fault.to(), 0, bottom);
     } else {
-      double top = LABEL_HEIGHT - 4 + faultRows.get(number) * ChartFrame.STRIP_HEIGHT;
+      double top = LABEL_HEIGHT - 4 + faultRows.get(index) * ChartFrame.STRIP_HEIGHT;
       drawBar(fault.from(), fault.to(), top, ChartFrame.STRIP_HEIGHT - 1);
     }
     double left = Math.max(axis.x(fault.from()), faultLabelsEnd);
@@ -204,8 +202,8 @@ public final class ZoomChart {
   }
 
   /**
-   * The drawing order: 0 outside the contradiction, 1 for the operation that fits no order
-   * (labelled first), 2 for the rest.
+   * The drawing order: 0 for background operations, 1 for the illegal operation, 2 for the rest of
+   * the contradiction. Lower layers get label space first.
    */
   private int layer(OperationSpan span) {
     String cssClass = cssClass(span);
@@ -224,12 +222,18 @@ public final class ZoomChart {
       return outcome;
     }
     Contradiction contradiction = timeline.contradiction().get();
-    boolean fitsNoOrder = contradiction.illegalIndex() == span.index();
-    boolean isCore = contradiction.core().stream().anyMatch(it -> it.index() == span.index());
-    return fitsNoOrder ? outcome + " core refused" : isCore ? outcome + " core" : outcome + " dim";
+    boolean isIllegal = contradiction.illegalIndex() == span.index();
+    boolean isInContradiction =
+        contradiction.core().stream().anyMatch(it -> it.index() == span.index());
+    return isIllegal
+        ? outcome + " core refused"
+        : isInContradiction ? outcome + " core" : outcome + " dim";
   }
 
-  /** Opens a group that the page's script can move; {@code data-b} is missing if it has no end. */
+  /**
+   * Opens a group that the page's script can move. Open-ended groups omit {@code data-b}, the end
+   * time.
+   */
   private void openGroup(String cssClass, long from, long to, String label) {
     List<Object> attributes = new ArrayList<>(List.of("class", cssClass, "data-a", from / 1_000));
     if (to != Long.MAX_VALUE) {
@@ -315,7 +319,7 @@ public final class ZoomChart {
             ? ""
             : " Nodes: solid while leader, hatched while down, dotted while paused, framed while"
                 + " cut off.")
-        + (timeline.clients() == 0
+        + (timeline.clientCount() == 0
             ? ""
             : " After an unknown outcome, a new process continues in the same lane.");
   }

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param to the end, on the same clock
  */
 public record ZoomWindow(long from, long to) {
-  private static final int FIRST_OPERATIONS = 24;
+  private static final int FALLBACK_OP_COUNT = 24;
   private static final long MARGIN_MIN_NANOS = 20_000_000;
   private static final long MARGIN_MAX_NANOS = 2_000_000_000;
 
-  /** Time to show before a fault was healed, and after the store had recovered from it. */
+  /** Padding on both sides of a recovery period. */
   private static final long RECOVERY_MARGIN_NANOS = 500_000_000;
 
   /** Whether the window shows a failure; otherwise it is only a sample of the run. */
@@ -65,7 +65,7 @@ public record ZoomWindow(long from, long to) {
 
   private static ZoomWindow firstOperations(Timeline timeline) {
     Object key = timeline.spans().isEmpty() ? null : timeline.spans().getFirst().invocation().key();
-    List<OperationSpan> first = timeline.spansOf(key).stream().limit(FIRST_OPERATIONS).toList();
+    List<OperationSpan> first = timeline.spansOf(key).stream().limit(FALLBACK_OP_COUNT).toList();
     long last = first.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(timeline.end());
     return new ZoomWindow(0, Math.clamp(last, 1_000_000, Math.max(1_000_000, timeline.end())));
   }
@@ -77,8 +77,8 @@ public record ZoomWindow(long from, long to) {
   }
 
   /**
-   * Returns the key to show: the contradiction's key, or else the key with the most operations in
-   * or nearest to this window. A workload may use each key only briefly.
+   * Returns the key to show, preferring the contradiction's. Otherwise picks the busiest key in or
+   * near this window, since keys may be short-lived.
    *
    * @return null if there is only one object
    */

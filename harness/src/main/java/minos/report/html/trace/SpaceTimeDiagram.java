@@ -44,7 +44,7 @@ final class SpaceTimeDiagram {
 
   private final TraceExcerpt excerpt;
   private final TraceFocus focus;
-  private final List<String> types;
+  private final List<String> messageTypes;
   private final MarkupWriter markup;
   private final TraceLanes lanes;
   private final List<FaultPeriod> faults;
@@ -54,17 +54,17 @@ final class SpaceTimeDiagram {
   /**
    * Lays out the diagram.
    *
-   * @param types the message types; the i-th has the CSS class {@code t<i>}
+   * @param messageTypes the message types, which get the CSS classes t0, t1 and so on
    */
   SpaceTimeDiagram(
       RunTrace trace,
       TraceExcerpt excerpt,
       TraceFocus focus,
-      List<String> types,
+      List<String> messageTypes,
       MarkupWriter markup) {
     this.excerpt = excerpt;
     this.focus = focus;
-    this.types = types;
+    this.messageTypes = messageTypes;
     this.markup = markup;
     lanes = TraceLanes.of(excerpt, LEFT);
     faults = trace.faults().stream().map(fault -> FaultPeriod.of(fault, trace.end())).toList();
@@ -83,7 +83,7 @@ final class SpaceTimeDiagram {
 
   void draw() {
     double width = lanes.right() + RIGHT_MARGIN;
-    double height = axis.end() + TOP;
+    double height = axis.bottom() + TOP;
     markup.open("div", "class", "space", "tabindex", 0);
     openSvg("heads", width, 26);
     for (String name : lanes.names()) {
@@ -132,7 +132,7 @@ final class SpaceTimeDiagram {
     markup.close();
     for (String name : lanes.names()) {
       double x = lanes.x(name);
-      markup.emptyTag("line", "x1", x, "x2", x, "y1", 0, "y2", axis.end() + 8, "class", "lane");
+      markup.emptyTag("line", "x1", x, "x2", x, "y1", 0, "y2", axis.bottom() + 8, "class", "lane");
     }
   }
 
@@ -173,7 +173,7 @@ final class SpaceTimeDiagram {
     double x2 = lanes.x(message.sent().to());
     double tipX = x2 + Math.signum(x1 - x2) * BAR_WIDTH / 2;
     openMessageGroup(message);
-    for (long received : message.received()) {
+    for (long received : message.receiveTimes()) {
       double y2 = axis.y(received);
       markup.emptyTag(
           "line", "x1", x1, "y1", y1, "x2", tipX, "y2", y2, "marker-end", "url(#arrow)");
@@ -210,13 +210,13 @@ final class SpaceTimeDiagram {
   }
 
   private void openMessageGroup(Message message) {
-    String cssClass = "m t" + types.indexOf(message.type());
+    String cssClass = "m t" + messageTypes.indexOf(message.type());
     markup.open("g", "class", message.lost().isPresent() ? cssClass + " lost" : cssClass);
   }
 
   /** Writes the name of a message at the end of its arrow. */
   private void drawMessageLabel(Message message) {
-    List<Long> ends = new ArrayList<>(message.received());
+    List<Long> ends = new ArrayList<>(message.receiveTimes());
     message.lost().ifPresent(lost -> ends.add(lost.nanos()));
     for (long end : ends) {
       if (excerpt.shows(end)) {
@@ -247,9 +247,11 @@ final class SpaceTimeDiagram {
     double bottom = axis.y(span.waitedUntil());
     String outcome = "op " + span.outcome().name().toLowerCase(Locale.ROOT);
     String cssClass =
-        focus.refusedIndices().contains(span.index())
+        focus.illegalIndices().contains(span.index())
             ? outcome + " refused"
-            : focus.core().isEmpty() || focus.isCore(span) ? outcome : outcome + " dim";
+            : focus.contradiction().isEmpty() || focus.isInContradiction(span)
+                ? outcome
+                : outcome + " dim";
     markup.open("g", "class", cssClass);
     markup.textTag("title", ContradictionChart.tooltip(span));
     double x = lanes.x(client);
@@ -293,7 +295,7 @@ final class SpaceTimeDiagram {
     markup.close();
   }
 
-  /** Shortens a label to the width of a lane, less a margin. */
+  /** Truncates a label to the lane width minus a margin. */
   private String shortened(String label, double margin) {
     return ChartFrame.truncate(label, (int) ((lanes.width() - margin) / CHARACTER_WIDTH));
   }
@@ -305,7 +307,7 @@ final class SpaceTimeDiagram {
             .filter(message ->
                 lanes.labelColumn(message.sent().from(), message.sent().to())
                     == lanes.indexOf(event.node()) + 1)
-            .flatMap(message -> message.received().stream())
+            .flatMap(message -> message.receiveTimes().stream())
             .filter(received -> received == event.nanos())
             .count();
   }

@@ -14,8 +14,8 @@ import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;
 
 /**
- * Shows the actions of clients, faults and nodes in a table, ordered by time; the column of each
- * node contains its log lines and its changes of leadership.
+ * A chronological table of client operations, faults and node events. Each node's column shows its
+ * log lines and leadership changes.
  */
 final class TimelineTable {
   private static final int OPERATIONS_MAX = 60;
@@ -73,16 +73,16 @@ final class TimelineTable {
    */
   private void addOperationRows() {
     List<OperationSpan> spans =
-        focus.core().isEmpty()
+        focus.contradiction().isEmpty()
             ? OperationSpan.of(trace.fullHistory()).stream()
                 .filter(span -> span.from() >= focus.from() && span.from() <= focus.to())
                 .filter(span -> span.outcome() != Op.Type.OK)
                 .limit(OPERATIONS_MAX)
                 .toList()
-            : focus.core();
+            : focus.contradiction();
     for (OperationSpan span : spans) {
       String client = "process " + span.process() + ": ";
-      String cssClass = focus.refusedIndices().contains(span.index()) ? "client refused" : "client";
+      String cssClass = focus.illegalIndices().contains(span.index()) ? "client refused" : "client";
       rows.add(new Row(span.from(), 0, client + span.callText() + " …", cssClass));
       if (span.waitedUntil() != Long.MAX_VALUE) {
         String completion = client + span.callText() + " → " + span.resultText();

@@ -23,12 +23,12 @@ import minos.trace.RunTrace;
 import minos.trace.TracedNodeEvent;
 
 /**
- * The part of a trace that is drawn: the clients involved in the contradiction, and the messages
- * nearest to its operations, as many as fit on a few screens.
+ * The part of a trace that is drawn, limited to a few screens. It has the contradiction's clients,
+ * and the messages closest in time to their operations.
  *
  * @param clients the processes that have a lane, sorted
  * @param nodes the nodes that have a lane
- * @param messages the messages, ordered by send time
+ * @param messages ordered by send time
  * @param operations the operations of these clients
  * @param nodeEvents the events of these nodes
  */
@@ -61,11 +61,11 @@ record TraceExcerpt(
   private static final int NODE_EVENTS_MAX = 60;
   private static final int CLIENTS_MAX = 4;
   private static final int NODES_MAX = 7;
-  private static final int FIRST_OPERATIONS = 3;
+  private static final int FALLBACK_OP_COUNT = 3;
 
   /** A message with its deliveries or its loss. */
   record Message(
-      Traced.Sent sent, String type, List<Long> received, Optional<Traced.Dropped> lost) {
+      Traced.Sent sent, String type, List<Long> receiveTimes, Optional<Traced.Dropped> lost) {
     String describe() {
       return "%s from %s to %s, sent at %s, %s%n%s"
           .formatted(
@@ -75,16 +75,16 @@ record TraceExcerpt(
               seconds(sent.nanos()),
               lost.map(drop -> "lost: " + drop.why())
                   .orElseGet(() ->
-                      received.isEmpty()
+                      receiveTimes.isEmpty()
                           ? "never received"
-                          : "received at " + seconds(received.getFirst())),
+                          : "received at " + seconds(receiveTimes.getFirst())),
               sent.body());
     }
 
-    Stream<Long> moments() {
+    Stream<Long> eventTimes() {
       return Stream.concat(
           Stream.of(sent.nanos()),
-          Stream.concat(received.stream(), lost.stream().map(Traced::nanos)));
+          Stream.concat(receiveTimes.stream(), lost.stream().map(Traced::nanos)));
     }
   }
 
@@ -102,13 +102,14 @@ record TraceExcerpt(
         OperationSpan.of(trace.fullHistory()).stream()
             .filter(span -> span.from() <= focus.to() && span.waitedUntil() >= focus.from())
             .toList();
-    List<OperationSpan> contradictionSpans = spans.stream().filter(focus::isCore).toList();
-    List<OperationSpan> core =
+    List<OperationSpan> contradictionSpans =
+        spans.stream().filter(focus::isInContradiction).toList();
+    List<OperationSpan> focusOps =
         contradictionSpans.isEmpty()
-            ? spans.stream().limit(FIRST_OPERATIONS).toList()
+            ? spans.stream().limit(FALLBACK_OP_COUNT).toList()
             : contradictionSpans;
-    Set<Integer> clients = clients(core, focus);
-    List<Long> anchors = anchors(trace, core, focus);
+    Set<Integer> clients = clients(focusOps, focus);
+    List<Long> anchors = anchors(trace, focusOps, focus);
     List<Message> nearest = sortedByDistance(collectMessages(trace, focus, clients), anchors);
     Set<String> nodes = nodes(trace, nearest);
     List<Message> eligible = nearest.stream().filter(message -> hasLanes(message, nodes)).toList();
@@ -117,15 +118,15 @@ record TraceExcerpt(
             .limit(MESSAGES_MAX)
             .sorted(Comparator.comparingLong(message -> message.sent().nanos()))
             .toList();
-    NavigableSet<Long> moments = new TreeSet<>(anchors);
-    moments.addAll(faultEdges(trace, moments));
-    drawn.forEach(message -> message.moments().filter(focus::contains).forEach(moments::add));
-    List<Cut> cuts = cuts(moments, eligible.subList(drawn.size(), eligible.size()));
+    NavigableSet<Long> eventTimes = new TreeSet<>(anchors);
+    eventTimes.addAll(faultBoundaries(trace, eventTimes));
+    drawn.forEach(message -> message.eventTimes().filter(focus::contains).forEach(eventTimes::add));
+    List<Cut> cuts = cuts(eventTimes, eligible.subList(drawn.size(), eligible.size()));
     Period period =
-        moments.isEmpty()
+        eventTimes.isEmpty()
             ? new Period(cuts, focus.from(), focus.from())
-            : new Period(cuts, moments.first(), moments.last());
-    LongPredicate isDrawn = nanos -> !moments.isEmpty() && period.shows(nanos);
+            : new Period(cuts, eventTimes.first(), eventTimes.last());
+    LongPredicate isDrawn = nanos -> !eventTimes.isEmpty() && period.shows(nanos);
     return new TraceExcerpt(
         clients.stream().sorted().toList(),
         trace.nodes().stream().filter(nodes::contains).toList(),
@@ -133,7 +134,7 @@ record TraceExcerpt(
         spans.stream()
             .filter(span -> clients.contains(span.process()))
             .filter(span ->
-                core.contains(span)
+                focusOps.contains(span)
                     || isDrawn.test(span.from())
                     || isDrawn.test(span.waitedUntil()))
             .toList(),
@@ -152,24 +153,25 @@ record TraceExcerpt(
     return period.shows(nanos);
   }
 
-  /** When faults began or ended between the first and the last moment. */
-  private static List<Long> faultEdges(RunTrace trace, NavigableSet<Long> moments) {
+  /** The start and end times of faults within the given time range. */
+  private static List<Long> faultBoundaries(RunTrace trace, NavigableSet<Long> eventTimes) {
     return trace.faults().stream()
         .flatMap(fault -> Stream.of(fault.appliedNanos(), fault.healedNanos()))
         .filter(Objects::nonNull)
-        .filter(nanos -> !moments.isEmpty() && nanos > moments.first() && nanos < moments.last())
+        .filter(nanos ->
+            !eventTimes.isEmpty() && nanos > eventTimes.first() && nanos < eventTimes.last())
         .toList();
   }
 
   /**
-   * Selects clients of the contradiction: first the client whose operation fits no order, then the
-   * clients with the latest operations.
+   * Selects the contradiction's clients: the client of the illegal operation first, then the most
+   * recently active.
    */
-  private static Set<Integer> clients(List<OperationSpan> core, TraceFocus focus) {
-    return core.stream()
+  private static Set<Integer> clients(List<OperationSpan> focusOps, TraceFocus focus) {
+    return focusOps.stream()
         .sorted(
             Comparator.comparing(
-                    (OperationSpan span) -> !focus.refusedIndices().contains(span.index()))
+                    (OperationSpan span) -> !focus.illegalIndices().contains(span.index()))
                 .thenComparing(Comparator.comparingLong(OperationSpan::from).reversed()))
         .map(OperationSpan::process)
         .distinct()
@@ -177,10 +179,11 @@ record TraceExcerpt(
         .collect(Collectors.toSet());
   }
 
-  /** The moments that matter: operations of the contradiction, and changes of the leader. */
-  private static List<Long> anchors(RunTrace trace, List<OperationSpan> core, TraceFocus focus) {
+  /** The times to focus on: the contradiction's operations and leader changes. */
+  private static List<Long> anchors(
+      RunTrace trace, List<OperationSpan> focusOps, TraceFocus focus) {
     List<Long> anchors = new ArrayList<>();
-    for (OperationSpan span : core) {
+    for (OperationSpan span : focusOps) {
       anchors.add(span.from());
       if (span.to() != Long.MAX_VALUE) {
         anchors.add(span.to());
@@ -241,7 +244,7 @@ record TraceExcerpt(
         .map(message ->
             new Ranked(
                 message,
-                message.moments().mapToLong(time -> distance(time, anchors)).min().orElse(0)))
+                message.eventTimes().mapToLong(time -> distance(time, anchors)).min().orElse(0)))
         .sorted(Comparator.comparingLong(Ranked::distance))
         .map(Ranked::message)
         .toList();
@@ -251,7 +254,7 @@ record TraceExcerpt(
     return anchors.stream().mapToLong(anchor -> Math.abs(anchor - nanos)).min().orElse(nanos);
   }
 
-  /** The nodes to draw: all of them or, if there are too many, those with the nearest messages. */
+  /** The nodes to draw. If there are too many, keeps the endpoints of the nearest messages. */
   private static Set<String> nodes(RunTrace trace, List<Message> nearest) {
     if (trace.nodes().size() <= NODES_MAX) {
       return Set.copyOf(trace.nodes());
@@ -269,11 +272,11 @@ record TraceExcerpt(
         .allMatch(endpoint -> endpoint.startsWith(CLIENT_PREFIX) || nodes.contains(endpoint));
   }
 
-  private static List<Cut> cuts(NavigableSet<Long> moments, List<Message> omitted) {
+  private static List<Cut> cuts(NavigableSet<Long> eventTimes, List<Message> omitted) {
     Map<Long, Cut> cuts = new TreeMap<>();
     for (Message message : omitted) {
-      Long from = moments.floor(message.sent().nanos());
-      Long to = moments.higher(message.sent().nanos());
+      Long from = eventTimes.floor(message.sent().nanos());
+      Long to = eventTimes.higher(message.sent().nanos());
       if (from != null && to != null) {
         cuts.merge(
             from, new Cut(from, to, 1), (cut, added) -> new Cut(from, to, cut.messages() + 1));

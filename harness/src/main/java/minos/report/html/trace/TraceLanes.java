@@ -14,7 +14,7 @@ record TraceLanes(List<String> names, double left, double width) {
   private static final double TOTAL_WIDTH_MAX = 970;
   private static final double WIDTH_MIN = 104;
 
-  /** Wider lanes would leave only clients on the screen of a phone. */
+  /** With wider lanes, a phone screen would show only the clients. */
   private static final double WIDTH_MAX = 140;
 
   /**
@@ -35,12 +35,12 @@ record TraceLanes(List<String> names, double left, double width) {
     return name.startsWith(TraceExcerpt.CLIENT_PREFIX);
   }
 
-  /** Clients are called processes, as in the sentences of the report. */
+  /** Labels clients "process N", to match the report's text. */
   String heading(String name) {
     return isClient(name) ? "process " + name.substring(TraceExcerpt.CLIENT_PREFIX.length()) : name;
   }
 
-  /** How the heading is aligned with the line of the lane. */
+  /** The SVG {@code text-anchor} of the lane's heading. */
   String anchor(String name) {
     return isClient(name) ? "end" : "middle";
   }
@@ -56,7 +56,7 @@ record TraceLanes(List<String> names, double left, double width) {
         : left + width * (indexOf(name) + 0.5);
   }
 
-  /** The index of the inter-lane gap that holds an arriving message's label. */
+  /** The column for a message's label: the gap on the sender's side of the receiver's lane. */
   int labelColumn(String from, String to) {
     return indexOf(to) + (x(from) <= x(to) ? 0 : 1);
   }

@@ -69,7 +69,7 @@ final class TraceLayout {
     }
   }
 
-  /** The position that follows from the time alone. */
+  /** The position by elapsed time, before making room for labels. */
   private double timeBasedY(long nanos, List<TraceExcerpt.Cut> cuts, double top) {
     Map.Entry<Long, Double> before = yByNanos.floorEntry(nanos);
     if (before == null) {
@@ -94,16 +94,16 @@ final class TraceLayout {
     return labelsAbove * LABEL_HEIGHT;
   }
 
-  double end() {
+  double bottom() {
     return yByNanos.isEmpty() ? 0 : yByNanos.lastEntry().getValue();
   }
 
-  /** The position of a time: interpolated between moments, and clamped outside. */
+  /** The position of a time, interpolated between marks and clamped to their range. */
   double y(long nanos) {
     Map.Entry<Long, Double> before = yByNanos.floorEntry(nanos);
     Map.Entry<Long, Double> after = yByNanos.ceilingEntry(nanos);
     if (before == null || after == null) {
-      return before == null ? (after == null ? 0 : after.getValue()) : end();
+      return before == null ? (after == null ? 0 : after.getValue()) : bottom();
     }
     long gap = after.getKey() - before.getKey();
     double fraction = gap == 0 ? 0 : (double) (nanos - before.getKey()) / gap;
@@ -131,7 +131,7 @@ final class TraceLayout {
       int column = lanes.labelColumn(message.sent().from(), message.sent().to());
       marks.add(new Mark(message.sent().nanos(), NO_COLUMN));
       message.lost().ifPresent(lost -> marks.add(new Mark(lost.nanos(), column)));
-      message.received().stream()
+      message.receiveTimes().stream()
           .filter(excerpt::shows)
           .forEach(nanos -> marks.add(new Mark(nanos, column)));
     }

@@ -107,10 +107,10 @@ public final class TracePage {
                 excerpt.messages().size(),
                 seconds(excerpt.period().from()),
                 seconds(excerpt.period().to()))
-        + (focus.core().isEmpty() ? "" : ", the nearest to the contradiction")
+        + (focus.contradiction().isEmpty() ? "" : ", the nearest to the contradiction")
         + (hiddenNodes == 0 ? "" : "; %d nodes are not shown".formatted(hiddenNodes))
         + ". Bars: operations of clients"
-        + (focus.core().isEmpty() ? "" : ", with a red outline if they fit no order")
+        + (focus.contradiction().isEmpty() ? "" : ", with a red outline if they fit no order")
         + "; leaders (solid), nodes that are down (hatched) or paused (dotted). Red arrows were"
         + " lost. Click an arrow for its content. --from and --to select another part of the run;"
         + " trace.ndjson has the other messages.";

@@ -36,7 +36,7 @@ class TraceLayoutTest {
 
     assertEquals(16, layout.y(2 * MILLI) - layout.y(0));
     assertEquals(8, layout.y(MILLI) - layout.y(0), "between two marks");
-    assertTrue(layout.end() - layout.y(2 * MILLI) < 50);
+    assertTrue(layout.bottom() - layout.y(2 * MILLI) < 50);
   }
 
   @Test
@@ -44,7 +44,7 @@ class TraceLayoutTest {
     List<Mark> marks =
         List.of(new Mark(1, TraceLayout.NO_COLUMN), new Mark(2, TraceLayout.NO_COLUMN));
 
-    assertEquals(44, new TraceLayout(marks, List.of(new Cut(1, 2, 5)), 0).end());
+    assertEquals(44, new TraceLayout(marks, List.of(new Cut(1, 2, 5)), 0).bottom());
   }
 
   private static TraceLayout layout(Mark... marks) {

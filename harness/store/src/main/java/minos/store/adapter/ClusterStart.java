@@ -31,11 +31,14 @@ import minos.store.request.TextTemplate;
 import minos.time.Polling;
 import minos.time.RealTime;
 
-/** Starts the servers of a described store in their order, and runs the steps of its setup. */
+/**
+ * Starts a store's servers in dependency order, and runs the {@code setup} steps of its
+ * description.
+ */
 final class ClusterStart {
   /**
-   * Services that Compose restarts often exit until the other services are up. A service that exits
-   * more often than this is broken.
+   * Compose services often crash-loop until their dependencies are up. More restarts than this mean
+   * a real failure.
    */
   private static final int RESTARTS_MAX = 5;
 
@@ -46,12 +49,12 @@ final class ClusterStart {
   private final ClusterReadiness readiness;
   private final StartProgress progress;
 
-  /** The nodes that are restarted if they exit, each with its restarts so far. */
+  /** The restart count of each node that is restarted on exit. */
   private final Map<String, Integer> restartCounts = new ConcurrentHashMap<>();
 
   ClusterStart(
       ServerProbe probe, ServerShell shell, ClusterReadiness readiness, StartProgress progress) {
-    this.store = probe.cluster().store();
+    this.store = probe.placeholders().store();
     this.servers = probe.servers();
     this.probe = probe;
     this.shell = shell;
@@ -69,7 +72,7 @@ final class ClusterStart {
         .forEach(node -> servers.node(node).keepDown(true));
     roles
         .nodes(role -> role.use() == NodeRole.Use.HELPER)
-        .forEach(node -> servers.node(node).allowToFinish());
+        .forEach(node -> servers.node(node).allowCleanExit());
     for (StartOrder.Stage stage : StartOrder.of(store)) {
       await(stage.awaitHealthy(), probe::isHealthy);
       await(stage.awaitReady(), probe::hasStarted);
@@ -90,11 +93,10 @@ final class ClusterStart {
         perform(step, node);
       }
     }
-    // Warm up: the first gRPC call loads libraries and queries server reflection, which would take
-    // seconds from the load.
+    // Warm up: the first gRPC call takes seconds to load libraries and query server reflection.
     if (store.clients().requests().values().stream()
         .anyMatch(it -> it.request() instanceof RequestTemplate.Grpc)) {
-      roles.nodes(NodeRole::servesClients).stream().limit(1).forEach(probe::sendAnyRequest);
+      roles.nodes(NodeRole::servesClients).stream().limit(1).forEach(probe::sendNoOpRequest);
     }
   }
 
@@ -126,7 +128,7 @@ final class ClusterStart {
     List<String> pendingNodes = new CopyOnWriteArrayList<>(nodes);
     Duration timeout =
         Collections.max(
-            nodes.stream().map(node -> store.roleOf(node).server().startLimit()).toList());
+            nodes.stream().map(node -> store.roleOf(node).server().startTimeout()).toList());
     String step =
         store.hasRoles() ? "waiting for " + roleNames(nodes) : "waiting until the nodes serve";
     Optional<String> timeoutMessage =
@@ -176,7 +178,7 @@ final class ClusterStart {
     RealTime clock = new RealTime();
     Optional<String> unused =
         readiness.await(
-            "setting up " + node + " (" + step.place() + ")",
+            "setting up " + node + " (" + step.location() + ")",
             step.retryTimeout(),
             () -> {
               problem.set(attempt(step, node));
@@ -184,19 +186,21 @@ final class ClusterStart {
             });
     if (!problem.get().isEmpty()) {
       throw new ClusterFailed(
-          "%s: this step of 'setup' failed on %s: %s".formatted(step.place(), node, problem.get()));
+          "%s: this step of 'setup' failed on %s: %s"
+              .formatted(step.location(), node, problem.get()));
     }
   }
 
-  /** Returns what went wrong; empty if nothing did. */
+  /** Runs the step once. Returns an error message, or "" on success. */
   private String attempt(SetupStep step, String node) {
     RequestDescription call = step.request();
     if (call.request() instanceof RequestTemplate.Command(List<TextTemplate> script)) {
-      Map<String, String> clusterValues = probe.cluster().ofServer(node).asStrings();
+      Map<String, String> clusterValues = probe.placeholders().ofServer(node).asStrings();
       clusterValues
           .keySet()
-          .removeAll(Placeholders.values(probe.cluster().internal(node)).keySet());
-      ServerShell.FinishedCommand finished = shell.run(script.getFirst().with(clusterValues), node);
+          .removeAll(Placeholders.values(probe.placeholders().internal(node)).keySet());
+      ServerShell.FinishedCommand finished =
+          shell.run(script.getFirst().fillPartially(clusterValues), node);
       return finished.succeeded() ? "" : finished.toString();
     }
     RequestResult result = probe.send(call, node, ServerShell.COMMAND_TIMEOUT);

@@ -45,15 +45,15 @@ import minos.store.world.StoreWorld;
 import minos.time.Polling;
 import minos.time.Time;
 
-/** Adapts a described store's servers to a run, in any world. */
+/** Connects a run to the servers of a store defined by a YAML description, wherever they run. */
 public final class DescribedStoreAdapter implements StoreAdapter {
-  /** How long to keep sending requests while clock faults are verified; an upper bound. */
+  /** The maximum time to send requests while clock faults are verified. */
   private static final Duration CLOCK_PROOF_TIMEOUT = Duration.ofMinutes(1);
 
   private final StoreDescription store;
   private final Setup setup;
   private final Servers servers;
-  private final ClusterPlaceholders cluster;
+  private final ClusterPlaceholders placeholders;
   private final Time time;
   private final RequestSender sender;
   private final ServerProbe probe;
@@ -69,13 +69,13 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   private final Optional<ClientPrograms> programs;
   private final Optional<ClientProgramPool> clientPool;
   private final UnaryOperator<Client> positionTracker;
-  private final UnaryOperator<Client> guard = AnswerGuard.wrapperForRun();
+  private final UnaryOperator<Client> answerGuard = AnswerGuard.wrapperForRun();
   private final RunKeys keys;
 
   /** The current roles: a spare moves to the role that it joins. */
   private volatile Roles roles;
 
-  /** The driver of the built-in client, which is created for the first client. */
+  /** The built-in client's driver, created lazily. */
   private Optional<StoreDriver> driver = Optional.empty();
 
   private volatile Optional<MaintenanceWatch> maintenance = Optional.empty();
@@ -93,22 +93,24 @@ public final class DescribedStoreAdapter implements StoreAdapter {
       Time time) {
     this.keys = keys;
     this.programs = programs;
-    this.cluster = prepared.placeholders();
-    this.store = cluster.store();
+    this.placeholders = prepared.placeholders();
+    this.store = placeholders.store();
     this.roles = store.nodeRoles();
     this.setup = setup;
     this.servers = prepared.servers();
     this.time = time;
     this.sender = new RequestSender(store.source().folder(), store.clients().connection().tls());
-    this.probe = new ServerProbe(cluster, servers, sender);
-    this.shell = new ServerShell(servers::host, cluster.internal(), cluster.external(), sender);
+    this.probe = new ServerProbe(placeholders, servers, sender);
+    this.shell =
+        new ServerShell(servers::host, placeholders.internal(), placeholders.external(), sender);
     this.faultInjector = new FaultCommandInjector(store, shell);
     this.versions = new RunningVersions(store, probe::isServing, prepared.upgrade());
     this.members =
         store.faultTargetRoles().stream()
             .filter(role -> role.requests().members().isPresent())
             .findFirst()
-            .map(role -> new DescribedStoreMembers(role, cluster, sender, new RoleServers(role)));
+            .map(role ->
+                new DescribedStoreMembers(role, placeholders, sender, new RoleServers(role)));
     this.outputWatch =
         new ServerOutputWatch(
             store.profile().logFormat(),
@@ -123,7 +125,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
                 role.name(), new LeaderWatch(store.nodesAndSpares(role), leaderQuery(role), time)));
     this.clientPool =
         programs.map(it ->
-            new ClientProgramPool(store.clients().program().orElseThrow(), cluster, it, time));
+            new ClientProgramPool(store.clients().program().orElseThrow(), placeholders, it, time));
     this.positionTracker = PositionedClient.of(setup.workload(), time);
   }
 
@@ -159,7 +161,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public String whyNotReady() {
-    return leaderlessRole().orElse(store.mainRole()).place("leads")
+    return leaderlessRole().orElse(store.mainRole()).sourceLine("leads")
         + ": the request 'leads' succeeds on no server";
   }
 
@@ -177,8 +179,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
   }
 
   /**
-   * Verifies the clock faults; sends requests meanwhile, because some servers read their clocks
-   * only then.
+   * Verifies that clock faults work. Sends requests meanwhile, since some servers read their clocks
+   * only to handle a request.
    */
   @Override
   public Map<Capability, String> lacks() {
@@ -199,7 +201,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
         Polling.until(
             CLOCK_PROOF_TIMEOUT,
             () -> {
-              faultTargetNodes().forEach(probe::sendAnyRequest);
+              faultTargetNodes().forEach(probe::sendNoOpRequest);
               return proven.get();
             });
   }
@@ -221,28 +223,26 @@ public final class DescribedStoreAdapter implements StoreAdapter {
             store
                 .clients()
                 .driver()
-                .map(
-                    it -> it.connect(cluster, cluster.clientFacingServers(), keys.prefix(), time)));
+                .map(it ->
+                    it.connect(
+                        placeholders, placeholders.clientFacingServers(), keys.prefix(), time)));
     Client client =
         driver
             .map(it -> it.open(process))
             .or(() -> clientPool.map(pool -> new ExternalProgramClient(pool, process)))
             .orElseGet(() ->
                 new DescribedStoreClient(
-                    store, cluster.clientFacingServers(), sender, process, time));
-    return positionTracker.apply(guard.apply(keys.wrap(withStateQuery(client, process))));
+                    store, placeholders.clientFacingServers(), sender, process, time));
+    return positionTracker.apply(answerGuard.apply(keys.wrap(withStateQuery(client, process))));
   }
 
-  /**
-   * Wraps a client so that Minos itself sends the request {@code state}, whatever kind of client
-   * the store has.
-   */
+  /** Wraps a client so that {@code state} requests bypass it and go directly to the server. */
   private Client withStateQuery(Client client, int process) {
     if (store.clients().state().isEmpty()) {
       return client;
     }
     Client stateClient =
-        new DescribedStoreClient(store, cluster.clientFacingServers(), sender, process, time);
+        new DescribedStoreClient(store, placeholders.clientFacingServers(), sender, process, time);
     return new Client() {
       @Override
       public void invoke(Op op, Consumer<Completion> done) {
@@ -270,7 +270,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Duration startLimit() {
-    return store.mainRole().server().startLimit();
+    return store.mainRole().server().startTimeout();
   }
 
   @Override
@@ -324,7 +324,8 @@ public final class DescribedStoreAdapter implements StoreAdapter {
       if (!files.globsByKind().isEmpty()
           && servers.host(node).isEmpty()
           && store.attachment().isEmpty()) {
-        watch.watchFiles(cluster.internal(node), files.kindMatcher(cluster.internal(node)));
+        watch.watchFiles(
+            placeholders.internal(node), files.kindMatcher(placeholders.internal(node)));
       }
     }
   }
@@ -359,7 +360,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     sender.close();
   }
 
-  /** The servers of the role whose members change. */
+  /** The servers of the role that supports membership changes. */
   private final class RoleServers implements DescribedStoreMembers.Servers {
     private final RoleDescription role;
 

@@ -20,10 +20,7 @@ import minos.store.request.RequestDescription;
 import minos.store.request.RequestSender;
 import minos.time.Polling;
 
-/**
- * Changes the members of a described store with the requests in its description, one after the
- * other.
- */
+/** Performs membership changes one at a time, using the requests in the store's description. */
 final class DescribedStoreMembers implements Members {
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -35,7 +32,9 @@ final class DescribedStoreMembers implements Members {
   /** The spare nodes that have not been started, in their order. */
   private final List<String> unstartedSpares = new ArrayList<>();
 
-  /** The nodes that may be learners: a request whose answer was lost may have succeeded. */
+  /**
+   * The nodes that may be learners. Includes failed requests, which may still have taken effect.
+   */
   private final Set<String> learners = new HashSet<>();
 
   /** The voters according to the requests that have succeeded. */
@@ -67,8 +66,8 @@ final class DescribedStoreMembers implements Members {
   }
 
   /**
-   * The voters that the store lists; if it has no request for that, the voters according to earlier
-   * changes.
+   * The voters reported by the store. Without a {@code list} request, they are inferred from
+   * earlier changes.
    */
   @Override
   public synchronized SortedSet<String> voters() throws FaultNotInjected {
@@ -103,28 +102,28 @@ final class DescribedStoreMembers implements Members {
    * @throws FaultNotInjected if the store has refused all changes
    */
   @Override
-  public synchronized List<String> ask(List<Wish> wishes) throws FaultNotInjected {
+  public synchronized List<String> ask(List<Wish> changes) throws FaultNotInjected {
     List<String> outcomes = new ArrayList<>();
-    boolean isAnyDone = requests.isAutoJoin();
-    for (Wish wish : wishes) {
-      switch (wish) {
-        case Wish.Add(String node) -> isAnyDone |= add(node, outcomes);
+    boolean anySucceeded = requests.isAutoJoin();
+    for (Wish change : changes) {
+      switch (change) {
+        case Wish.Add(String node) -> anySucceeded |= add(node, outcomes);
         case Wish.Remove(List<String> targets) -> {
           for (String node : targets) {
-            isAnyDone |= tryChange(node, Change.REMOVE, outcomes);
+            anySucceeded |= tryChange(node, Change.REMOVE, outcomes);
           }
         }
         case Wish.Learn(List<String> targets) -> {
           learners.addAll(targets);
           for (String node : targets) {
-            isAnyDone |= tryChange(node, Change.ADD_LEARNER, outcomes);
+            anySucceeded |= tryChange(node, Change.ADD_LEARNER, outcomes);
           }
         }
         case Wish.Transfer(String node) ->
-            isAnyDone |= tryChange(transferTarget(node), Change.TRANSFER, outcomes);
+            anySucceeded |= tryChange(transferTarget(node), Change.TRANSFER, outcomes);
       }
     }
-    if (!isAnyDone) {
+    if (!anySucceeded) {
       throw new FaultNotInjected(String.join("; ", outcomes));
     }
     return outcomes;
@@ -160,9 +159,9 @@ final class DescribedStoreMembers implements Members {
         case REMOVE -> {
           knownVoters.remove(node);
           learners.remove(node);
-          requireListed(node, false);
+          requireVoterStatus(node, false);
         }
-        case ADD_LEARNER -> requireListed(node, false);
+        case ADD_LEARNER -> requireVoterStatus(node, false);
         case TRANSFER -> {
           if (!Polling.until(CHANGE_TIMEOUT, () -> isLeader(node).orElse(true))) {
             throw new FaultNotInjected("accepted, but it does not lead");
@@ -178,22 +177,21 @@ final class DescribedStoreMembers implements Members {
   }
 
   /**
-   * Records a new voter. A spare is also started, and must appear in the member list. Other nodes
-   * may be down, as after a wipe, and appear later.
+   * Records a new voter. For a spare, also starts it and verifies that it is listed. Other nodes
+   * are not verified, since they may be down after a wipe.
    */
   private void completeAddition(String node) throws FaultNotInjected {
     knownVoters.add(node);
     if (unstartedSpares.remove(node)) {
       servers.start(node);
       sender.addServer(node);
-      // Until the node serves, it is a voter that cannot vote, which the next fault would not
-      // expect.
+      // Wait for the node: the next fault assumes that all voters can vote.
       boolean unused = Polling.untilAnswered(CHANGE_TIMEOUT, () -> servers.isServing(node));
-      requireListed(node, true);
+      requireVoterStatus(node, true);
     }
   }
 
-  private void requireListed(String node, boolean isVoter) throws FaultNotInjected {
+  private void requireVoterStatus(String node, boolean isVoter) throws FaultNotInjected {
     Predicate<Set<String>> isAsExpected = voters -> voters.contains(node) == isVoter;
     if (requests
         .listRequest()
@@ -206,9 +204,9 @@ final class DescribedStoreMembers implements Members {
   }
 
   /**
-   * Sends a membership change. A change may cause an election, which loses its answer and blocks
-   * the next change. So a change that no server accepts is retried once, unless the voter list
-   * shows that it took effect.
+   * Sends a membership change. If no server accepts it, retries once, unless the voter list shows
+   * that it took effect. A change can trigger an election, during which answers are lost and
+   * changes are refused.
    */
   private String sendChange(String node, Change change) throws FaultNotInjected {
     RequestDescription request = Objects.requireNonNull(requests.changes().get(change));
@@ -229,7 +227,7 @@ final class DescribedStoreMembers implements Members {
     }
   }
 
-  /** Such a restart is only available if the description promises that. */
+  /** Always true: restarts with an empty disk occur only if the description allows them. */
   @Override
   public boolean acceptsEmptyMember() {
     return true;

@@ -21,10 +21,7 @@ import minos.time.Polling;
  * evidence.
  */
 final class FaultCommandInjector implements CustomFaults {
-  /**
-   * The time limit for the proof of a fault, since many stores confirm a request at once and carry
-   * it out later.
-   */
+  /** How long to poll a fault's proof command, since many stores act on requests asynchronously. */
   private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(10);
 
   private static final MinosLog LOG = MinosLog.of(FaultCommandInjector.class);
@@ -40,10 +37,7 @@ final class FaultCommandInjector implements CustomFaults {
     this.shell = shell;
   }
 
-  /**
-   * Heals the faults that an aborted run has left, since a command may have changed things outside
-   * the server.
-   */
+  /** Heals the faults left by an aborted run, since their effects may outlive the server. */
   void healRemaining() {
     for (PendingHeal pending : List.copyOf(pendingHeals)) {
       try {

@@ -13,8 +13,8 @@ import minos.time.Polling;
 import minos.time.Time;
 
 /**
- * Tracks which servers claim to lead. Each server is polled on its own thread, so that neither a
- * slow request nor a paused server keeps a fault from finding the leader.
+ * Tracks which servers claim to be leader. Each server is polled on its own thread, so a slow or
+ * paused server cannot delay the lookup.
  */
 final class LeaderWatch implements AutoCloseable {
   private static final long PAUSE_MIN_NANOS = 100_000_000;
@@ -37,8 +37,8 @@ final class LeaderWatch implements AutoCloseable {
   /** Asks a server whether it leads; may block. */
   interface LeaderQuery {
     /**
-     * Returns the term in which the server leads, or 0 if it reports no term; empty if it does not
-     * lead.
+     * Returns the server's term if it is the leader, and empty otherwise. The term is 0 if
+     * unreported.
      */
     OptionalLong leaderTerm(String node);
   }

@@ -25,9 +25,8 @@ import minos.time.Polling;
 import minos.time.Time;
 
 /**
- * Detects when servers take or install snapshots, roll their logs, or compact. Looks for the usual
- * phrases in their output, and watches their {@code files} if these are on this machine.
- * Thread-safe.
+ * Detects when servers take or install snapshots, roll their logs, or compact. Scans their output
+ * for common phrases, and watches their data files if they are local. Thread-safe.
  */
 final class MaintenanceWatch implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -110,13 +109,13 @@ final class MaintenanceWatch implements AutoCloseable {
   }
 
   /** Polls the files of a server until this watch is closed. */
-  void watchFiles(ServerLocation server, BiPredicate<StoredFiles.Kind, String> layout) {
+  void watchFiles(ServerLocation server, BiPredicate<StoredFiles.Kind, String> fileMatcher) {
     Thread unused =
         Thread.startVirtualThread(() -> {
-          Optional<Listing> before = Listing.of(server.dataFolder(), layout);
+          Optional<Listing> before = Listing.of(server.dataFolder(), fileMatcher);
           while (!closed) {
             Polling.pause(POLL_INTERVAL);
-            Optional<Listing> current = Listing.of(server.dataFolder(), layout);
+            Optional<Listing> current = Listing.of(server.dataFolder(), fileMatcher);
             if (before.isPresent() && current.isPresent()) {
               current
                   .get()
@@ -128,17 +127,15 @@ final class MaintenanceWatch implements AutoCloseable {
         });
   }
 
-  /**
-   * A server's files with their file keys (inodes): a store may rename a new file over the old one.
-   */
+  /** A server's files with their inodes, to detect a file replaced by a rename. */
   record Listing(Map<Path, String> logs, Map<Path, String> snapshots) {
     /** Lists the files in a folder; empty if a file vanishes during the listing. */
-    static Optional<Listing> of(Path folder, BiPredicate<StoredFiles.Kind, String> layout) {
+    static Optional<Listing> of(Path folder, BiPredicate<StoredFiles.Kind, String> fileMatcher) {
       Listing listing = new Listing(new HashMap<>(), new HashMap<>());
       try (Stream<Path> all = Files.walk(folder)) {
         for (Path file : all.toList()) {
-          boolean isLog = layout.test(StoredFiles.Kind.LOG, file.toString());
-          if (isLog || layout.test(StoredFiles.Kind.SNAPSHOT, file.toString())) {
+          boolean isLog = fileMatcher.test(StoredFiles.Kind.LOG, file.toString());
+          if (isLog || fileMatcher.test(StoredFiles.Kind.SNAPSHOT, file.toString())) {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
             (isLog ? listing.logs : listing.snapshots)
                 .put(file, String.valueOf(attributes.fileKey()));

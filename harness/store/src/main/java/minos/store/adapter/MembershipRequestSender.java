@@ -27,7 +27,7 @@ import minos.time.Polling;
 final class MembershipRequestSender {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final ClusterPlaceholders cluster;
+  private final ClusterPlaceholders placeholders;
   private final RequestSender sender;
 
   /** For each node, the name that its server has in the store. */
@@ -41,14 +41,15 @@ final class MembershipRequestSender {
 
   private record Accepted(String node, String text) {}
 
-  MembershipRequestSender(RoleDescription role, ClusterPlaceholders cluster, RequestSender sender) {
-    this.cluster = cluster;
+  MembershipRequestSender(
+      RoleDescription role, ClusterPlaceholders placeholders, RequestSender sender) {
+    this.placeholders = placeholders;
     this.sender = sender;
     this.serverOrder = new ArrayList<>(role.nodes());
-    cluster
+    placeholders
         .store()
         .nodesAndSpares(role)
-        .forEach(node -> memberNames.put(node, cluster.memberName(node)));
+        .forEach(node -> memberNames.put(node, placeholders.memberName(node)));
   }
 
   /** Adds a spare to the servers that receive requests. */
@@ -57,11 +58,11 @@ final class MembershipRequestSender {
   }
 
   /**
-   * Sends a membership change. The affected server is tried last, for later requests too: once
-   * removed, it may keep its old member list.
+   * Sends a membership change. Moves the affected server to the end of {@link #serverOrder}, since
+   * a removed server may have a stale member list.
    *
    * @return the node that accepted the request
-   * @throws FaultNotInjected with the distinct refusals, if no server accepts
+   * @throws FaultNotInjected with the distinct errors, if no server accepts
    */
   String sendChange(RequestDescription request, String node) throws FaultNotInjected {
     String member = memberNames.getOrDefault(node, node);
@@ -88,7 +89,7 @@ final class MembershipRequestSender {
   }
 
   /**
-   * Polls the member list until it meets a condition, even across an election.
+   * Polls the member list until it meets a condition, ignoring errors during elections.
    *
    * @return the last answer; empty if none arrived in time
    */
@@ -114,7 +115,7 @@ final class MembershipRequestSender {
     Set<String> refusals = new LinkedHashSet<>();
     for (String node : List.copyOf(serverOrder)) {
       Map<String, String> values =
-          Placeholders.clientValues(cluster.external(node), request.request().destination());
+          Placeholders.clientValues(placeholders.external(node), request.request().destination());
       values.putAll(extraValues);
       RequestResult result = sender.sendOnce(request.request(), values, TIMEOUT);
       if (request.isOk(result) && result instanceof RequestResult.Answer answer) {

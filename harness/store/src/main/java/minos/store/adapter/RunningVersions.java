@@ -19,7 +19,7 @@ import minos.time.Polling;
 final class RunningVersions implements NodeVersions {
   private final StoreDescription store;
   private final Predicate<String> isServing;
-  private final StoreWorld.Upgrade preparation;
+  private final StoreWorld.Upgrade upgrader;
   private final Map<String, StoreVersion> upgraded = new ConcurrentHashMap<>();
 
   /**
@@ -28,10 +28,10 @@ final class RunningVersions implements NodeVersions {
    * @param isServing tests whether a node answers now
    */
   RunningVersions(
-      StoreDescription store, Predicate<String> isServing, StoreWorld.Upgrade preparation) {
+      StoreDescription store, Predicate<String> isServing, StoreWorld.Upgrade upgrader) {
     this.store = store;
     this.isServing = isServing;
-    this.preparation = preparation;
+    this.upgrader = upgrader;
   }
 
   /** All versioned roles use the same version names. */
@@ -65,7 +65,7 @@ final class RunningVersions implements NodeVersions {
   @Override
   public void choose(String node, String version) throws FaultNotInjected {
     StoreVersion chosen = store.roleOf(node).versions().named(version);
-    preparation.prepare(node, chosen);
+    upgrader.prepare(node, chosen);
     upgraded.put(node, chosen);
   }
 
@@ -73,7 +73,7 @@ final class RunningVersions implements NodeVersions {
   public void awaitService(Node node) throws FaultNotInjected {
     boolean ready =
         Polling.until(
-            version(node.name()).server().startLimit(),
+            version(node.name()).server().startTimeout(),
             () -> node.state().isGone() || isServing.test(node.name()));
     if (!ready || node.state().isGone()) {
       throw new FaultNotInjected(

@@ -22,11 +22,11 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
   private static final Predicate<String> VOTE = new KeywordFilter("vote", "voting", "candidate");
 
   private final Optional<ServerLogFormat> format;
-  private final Predicate<String> mayHaveState;
+  private final Predicate<String> statePrefilter;
   private final Predicate<String> isTrigger;
   private final List<Node> nodes;
 
-  /** The term of each server that leads, according to its latest line about its role. */
+  /** The term of each server whose latest logged role is leader. */
   private final Map<String, Long> leaderTerms = new ConcurrentHashMap<>();
 
   private final AtomicBoolean hasStarted = new AtomicBoolean();
@@ -40,7 +40,7 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
    */
   ServerOutputWatch(Optional<ServerLogFormat> format, List<Pattern> triggers, List<Node> nodes) {
     this.format = format;
-    this.mayHaveState = format.map(ServerOutputWatch::stateLineFilter).orElse(line -> false);
+    this.statePrefilter = format.map(ServerOutputWatch::stateLineFilter).orElse(line -> false);
     this.isTrigger =
         KeywordFilter.prefilterFor(triggers)
             .and(line -> triggers.stream().anyMatch(trigger -> trigger.matcher(line).find()));
@@ -77,7 +77,7 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
 
   private void handleLine(String node, String line) {
     Map<String, String> state =
-        mayHaveState.test(line) ? LogLineState.of(format.orElseThrow(), line) : Map.of();
+        statePrefilter.test(line) ? LogLineState.of(format.orElseThrow(), line) : Map.of();
     String role = state.get(ServerLogFormat.ROLE);
     if (role != null && state.getOrDefault(ServerLogFormat.NODE, node).equals(node)) {
       if (format.orElseThrow().leader().matcher(role).find()) {
@@ -96,7 +96,7 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
     }
   }
 
-  /** Derives the term from the server's output, for stores without the request {@code leads}. */
+  /** Derives the term from the server's output, for stores without a {@code leads} request. */
   @Override
   public OptionalLong leaderTerm(String name) {
     ensureStarted();

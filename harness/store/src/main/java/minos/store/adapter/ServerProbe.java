@@ -23,23 +23,19 @@ import minos.store.request.RequestResult;
 import minos.store.request.RequestSender;
 import minos.store.request.RequestTemplate;
 
-/**
- * Asks the servers of a described store whether they serve and whether they lead. Its methods
- * block.
- */
-record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender sender) {
+/** Blocking readiness and leadership checks for the servers of a store description. */
+record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSender sender) {
   /** A server that takes longer is down or paused. */
   private static final Duration TIMEOUT = Duration.ofMillis(400);
 
   /** Time limit during the start, when answers may be slow. */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(2);
 
-  /** Time limit for a command during the start, when the busy machine is slow to launch it. */
+  /** The startup timeout for shell commands, which launch slowly on a busy machine. */
   private static final Duration START_COMMAND_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration HEALTH_CHECK_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Whether a server serves now. */
   boolean isServing(String node) {
     return isServing(node, call -> TIMEOUT);
   }
@@ -47,12 +43,12 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
   /** Whether a server has started; its first answer may be slow. */
   boolean hasStarted(String node) {
     return hasFinished(node)
-        || (!role(node).start().isJob() && isServing(node, ServerProbe::startTimeout));
+        || (!role(node).startup().isJob() && isServing(node, ServerProbe::startTimeout));
   }
 
   /** Whether a server meets the condition that {@code depends_on} in a compose file waits for. */
   boolean isHealthy(String node) {
-    return hasFinished(node) || (!role(node).start().isJob() && passesHealthCheck(node));
+    return hasFinished(node) || (!role(node).startup().isJob() && passesHealthCheck(node));
   }
 
   private boolean hasFinished(String node) {
@@ -65,8 +61,7 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
   }
 
   /**
-   * If the request {@code ready} is not defined, the server must accept connections and pass its
-   * health check.
+   * Without a {@code ready} request, the server must accept connections and pass its health check.
    */
   private boolean isServing(String node, Function<RequestDescription, Duration> timeout) {
     return role(node)
@@ -77,53 +72,54 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
   }
 
   /**
-   * Returns the ports that accept no connection. A helper need not listen on ports that only its
-   * compose service names.
+   * Returns the ports that refuse connections. For a helper service, ignores ports that come only
+   * from the compose file.
    */
   private List<String> closedPorts(String node) {
     return role(node).role().use() == NodeRole.Use.HELPER
             && role(node).yaml().node("ports").isEmpty()
         ? List.of()
-        : servers.silentPorts(cluster.internal(node), cluster.external(node));
+        : servers.silentPorts(placeholders.internal(node), placeholders.external(node));
   }
 
   private boolean passesHealthCheck(String node) {
     List<String> check =
-        role(node).service(node).map(it -> it.start().healthCheck()).orElse(List.of());
+        role(node).service(node).map(it -> it.startup().healthCheck()).orElse(List.of());
     return check.isEmpty()
         || servers
             .host(node)
             .map(host ->
-                host.runBesideServer(HEALTH_CHECK_TIMEOUT, check.toArray(String[]::new))
-                    .succeeded())
+                host.runInServerEnv(HEALTH_CHECK_TIMEOUT, check.toArray(String[]::new)).succeeded())
             .orElse(true);
   }
 
-  /** Why a server has not started, with the place in the description to correct. */
+  /** Explains why a server has not started, pointing to the line of the description to fix. */
   String whyNotStarted(String node) {
     RoleDescription role = role(node);
-    if (role.start().isJob()) {
-      return "%s: %s has not finished".formatted(role.placeOfServer(node), node);
+    if (role.startup().isJob()) {
+      return "%s: %s has not finished".formatted(role.serverSourceLine(node), node);
     }
     List<String> closed = closedPorts(node);
-    if (!closed.isEmpty() && role.start().attached().isPresent()) {
+    if (!closed.isEmpty() && role.startup().attached().isPresent()) {
       return "%s: %s accepts no connection at port %s; start it, or correct its address"
-          .formatted(role.place("attach"), cluster.internal(node).address(), closed.getFirst());
+          .formatted(
+              role.sourceLine("attach"), placeholders.internal(node).address(), closed.getFirst());
     }
     if (closed.isEmpty()) {
       return role.requests().readyCheck().isPresent()
           ? "%s: %s accepts connections, but the request 'ready' does not succeed"
-              .formatted(role.place("ready"), node)
-          : "%s: the health check of %s does not succeed".formatted(role.placeOfServer(node), node);
+              .formatted(role.sourceLine("ready"), node)
+          : "%s: the health check of %s does not succeed"
+              .formatted(role.serverSourceLine(node), node);
     }
     return servers
             .host(node)
-            .filter(host -> listensOnLoopback(host, cluster.internal(node)))
+            .filter(host -> listensOnLoopback(host, placeholders.internal(node)))
             .isPresent()
         ? "%s: %s listens only at 127.0.0.1, which no other node reaches; let the server listen on 0.0.0.0 or {address}"
-            .formatted(role.placeOfServer(node), node)
+            .formatted(role.serverSourceLine(node), node)
         : "%s: nothing in %s listens on port %s; correct the port"
-            .formatted(role.place("ports"), node, closed.getFirst());
+            .formatted(role.sourceLine("ports"), node, closed.getFirst());
   }
 
   /**
@@ -142,15 +138,15 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
   }
 
   /**
-   * Sends the request {@code leads}, from the server's own host if a partition separates Minos from
-   * the server.
+   * Sends the {@code leads} request. If Minos is partitioned from the server, sends it from the
+   * server's own host.
    */
   OptionalLong leaderTerm(RequestDescription leaderQuery, String node) {
     Optional<Host> partitionedHost =
         servers.host(node).filter(host -> servers.keepsClientsFrom(node));
     return leaderQuery.leaderTerm(
         leaderQuery.request() instanceof RequestTemplate.Http request && partitionedHost.isPresent()
-            ? sendFrom(partitionedHost.get(), request, cluster.internal(node))
+            ? sendFrom(partitionedHost.get(), request, placeholders.internal(node))
             : send(leaderQuery, node, startTimeout(leaderQuery)));
   }
 
@@ -181,11 +177,11 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
   }
 
   /** Sends a request that changes nothing, so that the server does some work. */
-  void sendAnyRequest(String node) {
+  void sendNoOpRequest(String node) {
     Optional<RequestDescription> read =
-        Optional.ofNullable(cluster.store().clients().requests().get("read"))
+        Optional.ofNullable(placeholders.store().clients().requests().get("read"))
             .filter(any -> role(node).role().servesClients())
-            .filter(any -> cluster.store().attachment().isEmpty()); // Key 0 may be others' data.
+            .filter(any -> placeholders.store().attachment().isEmpty()); // Key 0 may be real data.
     role(node)
         .requests()
         .readyCheck()
@@ -208,10 +204,10 @@ record ServerProbe(ClusterPlaceholders cluster, Servers servers, RequestSender s
   }
 
   private Map<String, String> values(RequestTemplate request, String node) {
-    return cluster.ofClient(node, request.destination()).asStrings();
+    return placeholders.ofClient(node, request.destination()).asStrings();
   }
 
   private RoleDescription role(String node) {
-    return cluster.store().roleOf(node);
+    return placeholders.store().roleOf(node);
   }
 }

@@ -15,12 +15,11 @@ import minos.store.request.RequestSender;
 import minos.store.request.TextTemplate;
 
 /**
- * Runs the shell commands of a store description for a server. They run on the server's host, where
- * its data and tools are. If the server has no host of its own, or no shell there, they run on this
- * machine in the folder of the description.
+ * Runs a store description's shell commands on the server's host, where its data and tools are.
+ * Without a separate host or a shell there, runs them locally in the description's folder.
  *
- * @param internalLocations the servers with the addresses at which they reach one another
- * @param externalLocations the servers with the addresses at which this machine reaches them
+ * @param internalLocations the servers' addresses as seen by their peers
+ * @param externalLocations the servers' addresses as seen from this machine
  */
 record ServerShell(
     Function<String, Optional<Host>> hosts,
@@ -30,7 +29,7 @@ record ServerShell(
   /** The time limit of a command; long enough to compact or copy much data. */
   static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Runs a command with placeholders for a server, and waits for its end. */
+  /** Fills in a command's placeholders for a server, and runs it to completion. */
   FinishedCommand run(TextTemplate command, String node) {
     Optional<Host> host = hosts.apply(node);
     if (host.isEmpty()) {
@@ -38,13 +37,13 @@ record ServerShell(
     }
     String text = script(command, node);
     // Check for the shell first, since a failing command can look like a missing shell.
-    if (host.get().runBesideServer(COMMAND_TIMEOUT, "sh", "-c", ":").isProgramMissing()) {
+    if (host.get().runInServerEnv(COMMAND_TIMEOUT, "sh", "-c", ":").isProgramMissing()) {
       return command.placeholders().contains(Placeholders.DATA)
           ? new FinishedCommand(
               text, "the command uses {data}, so it needs 'sh' in the image, which has none", "")
           : runLocally(command, node);
     }
-    CommandResult result = host.get().runBesideServer(COMMAND_TIMEOUT, "sh", "-c", text);
+    CommandResult result = host.get().runInServerEnv(COMMAND_TIMEOUT, "sh", "-c", text);
     return FinishedCommand.exited(text, result.exitCode(), result.output());
   }
 

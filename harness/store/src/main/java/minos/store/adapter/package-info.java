@@ -1,5 +1,5 @@
 /**
- * Readiness, leaders, members, versions and faults of a described store, the same in every world.
+ * Readiness, leaders, membership, versions and faults of a YAML-described store, wherever it runs.
  * Read {@link minos.store.adapter.DescribedStoreAdapter} first.
  */
 @NullMarked

@@ -57,7 +57,7 @@ public final class AnswerGuard implements Client {
 
   private void complete(Op op, Completion completion, Consumer<Completion> done) {
     Map<String, Object> extra = new TreeMap<>(completion.extra());
-    // Unreadable answers that arrive after the first must not interrupt the healing of the faults.
+    // Do not throw after close: more unreadable answers would interrupt fault healing.
     boolean endsRun = extra.remove(UnreadableAnswerException.FIELD) != null && !closed;
     extra.computeIfPresent("error", (name, error) -> shortened(error.toString()));
     Object result =
@@ -78,8 +78,8 @@ public final class AnswerGuard implements Client {
   }
 
   /**
-   * Returns the value to record for a read that found nothing. The models of sets, lists and
-   * counters treat null as an unknown result, so a store that had lost such an object would pass.
+   * Maps a null read result to an empty set, empty list or zero. Those models treat null as
+   * unknown, so a lost object would go undetected.
    */
   private static @Nullable Object absentKeyValue(Op op) {
     return switch (op.f() + " " + StoreOperations.objectKind(op)) {
@@ -91,8 +91,7 @@ public final class AnswerGuard implements Client {
   }
 
   /**
-   * Whether any long string in the result must be wrong, so that truncating it cannot change the
-   * verdict.
+   * Whether truncation cannot change the verdict, because a long string is never a valid result.
    */
   private boolean mayShorten(Op op) {
     return StoreOperations.resultKind(op).isRequired()

@@ -14,10 +14,10 @@ import minos.store.description.ClusterPlaceholders;
 import minos.time.Time;
 
 /**
- * Manages the client programs of a run. Runs on the event loop.
+ * Pools the client programs of a run. Runs on the event loop.
  *
- * <p>Programs are reused: each unknown outcome starts a new process in the history, but a client
- * program may be slow to start.
+ * <p>Each unknown outcome starts a new logical process, but programs are reused because they may be
+ * slow to start.
  */
 public final class ClientProgramPool {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
@@ -26,7 +26,7 @@ public final class ClientProgramPool {
   private static final int FAILED_STARTS_MAX = 3;
 
   private final ClientProgramDescription command;
-  private final ClusterPlaceholders cluster;
+  private final ClusterPlaceholders placeholders;
   private final List<ServerLocation> servers;
   private final Time time;
   private final ClientPrograms programs;
@@ -38,12 +38,12 @@ public final class ClientProgramPool {
 
   public ClientProgramPool(
       ClientProgramDescription command,
-      ClusterPlaceholders cluster,
+      ClusterPlaceholders placeholders,
       ClientPrograms programs,
       Time time) {
     this.command = command;
-    this.cluster = cluster;
-    this.servers = cluster.clientFacingServers();
+    this.placeholders = placeholders;
+    this.servers = placeholders.clientFacingServers();
     this.time = time;
     this.programs = programs;
   }
@@ -55,7 +55,7 @@ public final class ClientProgramPool {
    */
   void requireUsable() {
     if (!protocolViolation.isEmpty()) {
-      throw new ClientContractViolationException(command.place() + ": " + protocolViolation);
+      throw new ClientContractViolationException(command.location() + ": " + protocolViolation);
     }
   }
 
@@ -69,7 +69,7 @@ public final class ClientProgramPool {
     int serverIndex = server % servers.size();
     for (Iterator<ClientProgramSession> iterator = idle.iterator(); iterator.hasNext(); ) {
       ClientProgramSession session = iterator.next();
-      if (session.server() == serverIndex) {
+      if (session.serverIndex() == serverIndex) {
         iterator.remove();
         if (!session.hasEnded()) {
           return session;
@@ -84,7 +84,7 @@ public final class ClientProgramPool {
     ClientProgramSession session = new ClientProgramSession(serverIndex, server.node(), time, this);
     String name = "client-" + startedCount++;
     try {
-      session.attach(programs.start(name, command.command(server.node(), cluster), session));
+      session.attach(programs.start(name, command.command(server.node(), placeholders), session));
     } catch (IOException e) {
       recordViolation("does not start: " + e.getMessage());
       requireUsable();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * loop.
  */
 final class ClientProgramSession implements ClientProgram.Listener {
-  private final int server;
+  private final int serverIndex;
   private final String node;
   private final Time time;
   private final ClientProgramPool pool;
@@ -33,11 +33,11 @@ final class ClientProgramSession implements ClientProgram.Listener {
   /**
    * Creates a session that has no program yet.
    *
-   * @param server the index of the server
+   * @param serverIndex the index of the server
    * @param node the name of the server
    */
-  ClientProgramSession(int server, String node, Time time, ClientProgramPool pool) {
-    this.server = server;
+  ClientProgramSession(int serverIndex, String node, Time time, ClientProgramPool pool) {
+    this.serverIndex = serverIndex;
     this.node = node;
     this.time = time;
     this.pool = pool;
@@ -48,8 +48,8 @@ final class ClientProgramSession implements ClientProgram.Listener {
     program = startedProgram;
   }
 
-  int server() {
-    return server;
+  int serverIndex() {
+    return serverIndex;
   }
 
   String node() {
@@ -64,8 +64,8 @@ final class ClientProgramSession implements ClientProgram.Listener {
    * Whether the program is ready for another request. A program with an unanswered request is
    * reusable only while it is starting, which may take seconds.
    */
-  boolean isReusable(long startNanosMax) {
-    boolean isStarting = !hasAnswered && time.nanos() - startedAt < startNanosMax;
+  boolean isReusable(long startupMaxNanos) {
+    boolean isStarting = !hasAnswered && time.nanos() - startedAt < startupMaxNanos;
     return !ended && (unanswered.isEmpty() || isStarting);
   }
 
@@ -77,7 +77,7 @@ final class ClientProgramSession implements ClientProgram.Listener {
     }
   }
 
-  /** Gives up all requests; their results are ignored if they still arrive. */
+  /** Abandons all pending requests; late results are ignored. */
   void abandonRequests() {
     unanswered.replaceAll((id, request) -> new Request(request.op, result -> {}));
   }

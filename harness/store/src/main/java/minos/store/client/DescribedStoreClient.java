@@ -18,10 +18,9 @@ import minos.store.request.RequestTemplate;
 import minos.time.Time;
 
 /**
- * A client that sends the requests of a store description, one for each operation.
+ * A client that maps each operation to a request from the store description.
  *
- * <p>It retries a request only if the request contains an id by which the store detects duplicates.
- * The second attempt goes to the next server.
+ * <p>It retries only requests that carry a deduplication id. The retry goes to the next server.
  */
 public final class DescribedStoreClient implements Client {
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(2);
@@ -32,7 +31,7 @@ public final class DescribedStoreClient implements Client {
    */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(4);
 
-  /** With more attempts, an operation could take longer than the run waits for it. */
+  /** More attempts could exceed the run's operation timeout. */
   private static final int ATTEMPTS_MAX = 2;
 
   /** How much of a request or an answer the history keeps. */
@@ -81,7 +80,7 @@ public final class DescribedStoreClient implements Client {
             .connection()
             .timeout()
             .orElse(call.mayChangeState() ? CHANGE_TIMEOUT : READ_TIMEOUT);
-    // Parses the answer off the event loop, since a large answer takes long.
+    // Parse off the event loop, since large answers are slow to parse.
     time.offload(
         () ->
             call.completion(
@@ -92,9 +91,8 @@ public final class DescribedStoreClient implements Client {
   }
 
   /**
-   * Completes an operation, or retries it if its outcome is unknown and the store detects
-   * duplicates. After an unknown outcome, only a success is conclusive: the first request may still
-   * take effect after the second was refused.
+   * Completes an operation, or retries it if its outcome is unknown and the store deduplicates. A
+   * failed retry leaves the outcome unknown, since the first attempt may still take effect.
    */
   private void completeOrRetry(
       Op op,

@@ -9,26 +9,26 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that passes each operation to the user's client program, even while earlier operations
- * are pending. It keeps the same program as long as its operations go to the same server.
+ * A client that pipelines operations to the user's client program. It switches to another program
+ * instance when the target server changes.
  */
 public final class ExternalProgramClient implements Client {
 
   private final ClientProgramPool pool;
-  private int server;
+  private int serverIndex;
 
   private @Nullable ClientProgramSession session;
 
   /**
    * Creates a client and takes a program from the pool.
    *
-   * @param server the index of the server to use first
+   * @param serverIndex the index of the server to use first
    */
-  public ExternalProgramClient(ClientProgramPool pool, int server) {
+  public ExternalProgramClient(ClientProgramPool pool, int serverIndex) {
     this.pool = pool;
-    this.server = server % pool.nodes().size();
+    this.serverIndex = serverIndex % pool.nodes().size();
     // Connect now, since a driver may need seconds to load.
-    this.session = pool.acquire(this.server);
+    this.session = pool.acquire(this.serverIndex);
   }
 
   @Override
@@ -43,13 +43,13 @@ public final class ExternalProgramClient implements Client {
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     pool.requireUsable();
-    int targetServer = Client.position(invocation, pool.nodes(), server);
-    if (targetServer != server) {
+    int targetServer = Client.position(invocation, pool.nodes(), serverIndex);
+    if (targetServer != serverIndex) {
       releaseWhenIdle();
-      server = targetServer;
+      serverIndex = targetServer;
     }
     if (session == null || session.hasEnded()) {
-      session = pool.acquire(server);
+      session = pool.acquire(serverIndex);
     }
     ClientProgramSession currentSession = session;
     currentSession.send(
@@ -67,7 +67,7 @@ public final class ExternalProgramClient implements Client {
     return StoreOperations.errorCompletion(type, op, error, node);
   }
 
-  /** Returns the program to the pool once it has answered the requests of all processes. */
+  /** Returns the program to the pool once all pending requests are answered. */
   private void releaseWhenIdle() {
     if (session != null) {
       ClientProgramSession oldSession = session;

@@ -10,28 +10,29 @@ import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
-import minos.store.request.ReaderPositions;
+import minos.store.request.PositionedRequests;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/** A client for the workload {@code kafka}: keeps its offset in each log that it was assigned. */
+/** A client for the {@code kafka} workload. Tracks its offset in each assigned log. */
 final class LogClient extends PositionedClient {
   private static final String FORMAT_HINT =
       "a poll returns pairs of offset and message by log: {\"3\": [[0, 7]]}";
 
-  /** For each log that any client has sent to, the offset after its last acknowledged message. */
+  /** For each log, the offset after the last acknowledged message. Shared by all clients. */
   private final Map<String, Long> endOffsets;
 
   private Map<String, Long> positions = new TreeMap<>();
 
-  LogClient(Client store, Time time, Map<String, Long> endOffsets) {
-    super(store, time);
+  LogClient(Client delegate, Time time, Map<String, Long> endOffsets) {
+    super(delegate, time);
     this.endOffsets = endOffsets;
   }
 
   @Override
   public void prepare(Op read, Runnable ready) {
-    delegate.prepare(ReaderPositions.exampleRequest(read, ReaderPositions.LOG_WORKLOAD), ready);
+    delegate.prepare(
+        PositionedRequests.exampleRequest(read, PositionedRequests.LOG_WORKLOAD), ready);
   }
 
   @Override
@@ -113,7 +114,7 @@ final class LogClient extends PositionedClient {
 
     @Override
     public Op request() {
-      return ReaderPositions.poll(invocation, offsets);
+      return PositionedRequests.poll(invocation, offsets);
     }
 
     @Override

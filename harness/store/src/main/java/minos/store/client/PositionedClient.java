@@ -12,23 +12,20 @@ import minos.cluster.Client.Completion;
 import minos.cluster.ClientContractViolationException;
 import minos.history.Op;
 import minos.store.request.ClientProgramProtocol;
-import minos.store.request.ReaderPositions;
+import minos.store.request.PositionedRequests;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that remembers how far it has read and sends that position with each request, so that
- * the store's own client needs no state.
+ * A wrapper that tracks a read position and adds it to each request, so the underlying client can
+ * be stateless.
  *
- * @see ReaderPositions
+ * @see PositionedRequests
  */
 public abstract class PositionedClient implements Client {
   private static final long RETRY_PAUSE_NANOS = 100_000_000;
 
-  /**
-   * A server may lag behind; after this many answers without new data, whatever is still missing
-   * counts as lost.
-   */
+  /** Empty answers to tolerate from a lagging server before missing data counts as lost. */
   private static final int EMPTY_ANSWERS_MAX = 20;
 
   final Client delegate;
@@ -47,9 +44,9 @@ public abstract class PositionedClient implements Client {
         new WatchClient.SharedState(new HashSet<>(), new AtomicLong());
     return client ->
         switch (workload) {
-          case ReaderPositions.LOG_WORKLOAD, ReaderPositions.LOG_TXN_WORKLOAD ->
+          case PositionedRequests.LOG_WORKLOAD, PositionedRequests.LOG_TXN_WORKLOAD ->
               new LogClient(client, time, logEnds);
-          case ReaderPositions.WATCH_WORKLOAD -> new WatchClient(client, time, watchState);
+          case PositionedRequests.WATCH_WORKLOAD -> new WatchClient(client, time, watchState);
           default -> client;
         };
   }

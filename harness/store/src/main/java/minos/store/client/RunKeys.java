@@ -15,23 +15,20 @@ import minos.cluster.Client.Completion;
 import minos.history.Op;
 import minos.local.UniqueNumber;
 import minos.store.description.StoreDescription;
-import minos.store.request.KeysInValues;
+import minos.store.request.EmbeddedKeys;
 import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the data of a run apart from all other data of an attached store. Built-in clients prefix
- * their keys and tables. For other clients, whose stores may accept only numbers, a large offset is
- * added to each key. The history contains the original keys. Operations that would reach the store
- * without such a key are refused.
+ * Isolates a run's data in an attached (already running) store. Built-in clients prefix their keys
+ * and tables. Other clients add a large offset to each key, since some stores accept only numbers.
+ * The history keeps the original keys. Operations that cannot be isolated are rejected.
  */
 public final class RunKeys {
   /** Keeps keys below 2^53, so that JavaScript reads them exactly. */
   private static final long KEYS_PER_RUN = 10_000_000;
 
-  /**
-   * A key in [0, this) maps to offset + key; any other key gets the next free slot from here on.
-   */
+  /** Keys in [0, limit) map to offset + key. Other keys get sequential slots above the limit. */
   private static final long DIRECT_KEY_LIMIT = KEYS_PER_RUN / 2;
 
   private static final Set<String> KEYLESS_OPERATIONS =
@@ -118,23 +115,23 @@ public final class RunKeys {
    * Translates the keys of an operation for the store. An operation without a key, as in the bank
    * workload, gets the run's first key.
    *
-   * @throws IllegalArgumentException if the operation could touch other data. Workloads are checked
-   *     before the run, but only by a sample that may miss a rare operation
+   * @throws IllegalArgumentException if the operation could touch other data. The check before the
+   *     run only samples operations, and may miss it
    */
   public Op toStore(Op op) {
     if (offset == 0) {
       return op;
     }
-    Optional<String> obstacle = store.whyUnconfined(op);
+    Optional<String> obstacle = store.whyUnsafe(op);
     if (obstacle.isPresent()) {
       throw new IllegalArgumentException(obstacle.get());
     }
     Object key = op.key();
     Object defaultKey =
-        KEYLESS_OPERATIONS.contains(op.f()) && KeysInValues.hasKeysInValue(op)
+        KEYLESS_OPERATIONS.contains(op.f()) && EmbeddedKeys.hasKeysInValue(op)
             ? null
             : (Object) offset;
-    Op sent =
+    Op storeOp =
         new Op(
             op.index(),
             op.time(),
@@ -142,12 +139,12 @@ public final class RunKeys {
             op.type(),
             op.f(),
             key == null ? defaultKey : toStoreKey(key),
-            KeysInValues.replace(op, op.value(), this::toStoreKey),
+            EmbeddedKeys.replace(op, op.value(), this::toStoreKey),
             op.extra());
     if (StoreOperations.mayChangeState(op.f())) {
-      trackForDelete(sent);
+      trackForDelete(storeOp);
     }
-    return sent;
+    return storeOp;
   }
 
   /**
@@ -164,7 +161,7 @@ public final class RunKeys {
     if (!Objects.equals(runData, completion.value())) {
       extra.remove(Op.EXCHANGE); // The raw answer contains data from outside the run.
     }
-    Object value = KeysInValues.replace(op, runData, key -> toHistoryKey(key).orElse(key));
+    Object value = EmbeddedKeys.replace(op, runData, key -> toHistoryKey(key).orElse(key));
     return new Client.Completion(completion.type(), value, extra);
   }
 
@@ -174,8 +171,8 @@ public final class RunKeys {
    */
   private @Nullable Object withoutForeignData(Op op, @Nullable Object result) {
     boolean readsByKey =
-        KeysInValues.readsAllAccounts(op)
-            || (KeysInValues.hasKeysInValue(op) && !StoreOperations.mayChangeState(op.f()));
+        EmbeddedKeys.readsAllAccounts(op)
+            || (EmbeddedKeys.hasKeysInValue(op) && !StoreOperations.mayChangeState(op.f()));
     if (!readsByKey || !(result instanceof Map<?, ?> byKey)) {
       return result;
     }
@@ -185,8 +182,9 @@ public final class RunKeys {
     return runData;
   }
 
-  private void trackForDelete(Op sent) {
-    if (StoreOperations.objectKind(sent).equals("register") && sent.key() instanceof Long key) {
+  private void trackForDelete(Op storeOp) {
+    if (StoreOperations.objectKind(storeOp).equals("register")
+        && storeOp.key() instanceof Long key) {
       deletesByKey.computeIfAbsent(key, RunKeys::deleteOp);
     } else {
       hasUndeletables = true;
@@ -206,7 +204,7 @@ public final class RunKeys {
         : offset + "-" + name;
   }
 
-  /** The reverse of {@link #toStoreKey}; empty for a key that is not the run's. */
+  /** The inverse of {@link #toStoreKey}; empty for a key outside the run's range. */
   private synchronized Optional<Object> toHistoryKey(Object key) {
     if (key instanceof Long number) {
       long slot = number - offset;

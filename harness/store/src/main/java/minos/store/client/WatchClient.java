@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
-import minos.store.request.ReaderPositions;
+import minos.store.request.PositionedRequests;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +31,16 @@ final class WatchClient extends PositionedClient {
    */
   record SharedState(Set<Object> acknowledged, AtomicLong latestRevision) {}
 
-  WatchClient(Client store, Time time, SharedState shared) {
-    super(store, time);
+  WatchClient(Client delegate, Time time, SharedState shared) {
+    super(delegate, time);
     this.shared = shared;
     this.position = shared.latestRevision.get();
   }
 
   @Override
   public void prepare(Op read, Runnable ready) {
-    delegate.prepare(ReaderPositions.exampleRequest(read, ReaderPositions.WATCH_WORKLOAD), ready);
+    delegate.prepare(
+        PositionedRequests.exampleRequest(read, PositionedRequests.WATCH_WORKLOAD), ready);
   }
 
   @Override
@@ -82,7 +83,7 @@ final class WatchClient extends PositionedClient {
 
     @Override
     public Op request() {
-      return ReaderPositions.watch(invocation, lastRevision);
+      return PositionedRequests.watch(invocation, lastRevision);
     }
 
     @Override

@@ -1,5 +1,5 @@
 /**
- * The clients that send the requests of a description, or use its client program. Read {@link
+ * Clients that send a store description's requests, or delegate to its client program. Read {@link
  * minos.store.client.DescribedStoreClient} first.
  */
 @NullMarked

@@ -23,8 +23,8 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
   private static final long COPIED_BYTES_MAX = 4L << 20;
 
   /**
-   * The entry point and the arguments; if the service sets its own entry point, the arguments of
-   * the image do not apply.
+   * The entry point and its arguments. Overriding the entry point also discards the image's
+   * arguments.
    */
   public List<String> command() {
     List<String> argv = new ArrayList<>(service.program().entrypoint().orElse(image.entrypoint()));
@@ -40,8 +40,8 @@ public record ComposeContainer(ComposeService service, ImageDefaults image) {
   }
 
   /**
-   * The folders that may hold the container's data: its volumes, its writable mounts of empty local
-   * folders, and the volumes of its image. Each run replaces them with empty volumes.
+   * The folders that may hold data: service volumes, image volumes, and writable mounts of empty
+   * local folders. Each run replaces them with empty volumes.
    */
   public List<String> volumes() {
     List<ComposeService.Mount> writable =

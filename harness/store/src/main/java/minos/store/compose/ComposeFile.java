@@ -31,15 +31,15 @@ import minos.yaml.YamlParser;
  * @param project the prefix of the container names
  * @param services in the order of the file
  * @param profiles the profiles that the environment selects
- * @param ignored the file-level features that Minos does not apply
+ * @param ignoredFeatures the file-level features that Minos does not apply
  */
 public record ComposeFile(
     String file,
     String project,
     Map<String, ComposeService> services,
     List<String> profiles,
-    List<String> ignored) {
-  /** The names under which Compose finds a file, the preferred one first. */
+    List<String> ignoredFeatures) {
+  /** Compose's default file names, in order of preference. */
   public static final List<String> STANDARD_FILE_NAMES =
       List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
 
@@ -53,7 +53,7 @@ public record ComposeFile(
    * @throws MalformedYamlException with a one-line message that names the mistake and its line
    */
   public static ComposeFile read(Path path, Map<String, String> overrides) throws IOException {
-    // Parse before calling Compose, since this parser rejects files whose aliases expand too much.
+    // Parse before calling Compose, to reject YAML alias bombs.
     YamlNode sourceTree =
         YamlParser.readWithAliases(
             path.toString(), TextFiles.read(path), "a compose file needs 'services'");
@@ -68,7 +68,7 @@ public record ComposeFile(
     YamlNode resolved =
         new ComposeVariables(path.toString(), Map.of())
             .resolve(YamlParser.readWithAliases(path.toString(), model, ""));
-    return parse(path, inOrderOf(sourceTree, resolved), variables(path, overrides), List.of());
+    return parse(path, restoreOrder(sourceTree, resolved), variables(path, overrides), List.of());
   }
 
   /** Reads a file without Compose. */
@@ -104,12 +104,12 @@ public record ComposeFile(
   }
 
   private static ComposeFile parse(
-      Path path, YamlNode tree, Map<String, String> variables, List<String> ignored) {
+      Path path, YamlNode tree, Map<String, String> variables, List<String> ignoredFeatures) {
     YamlFields root = fields(path, tree);
     if (root.sections(SERVICES).isEmpty()) {
       throw root.error(
           "has no 'services'"
-              + ignored.stream()
+              + ignoredFeatures.stream()
                   .map(feature -> " without " + feature)
                   .collect(Collectors.joining()));
     }
@@ -131,7 +131,7 @@ public record ComposeFile(
         services.values().stream()
             .filter(it -> it.image().build().isPresent() && it.image().name().isPresent())
             .toList();
-    // One service may build the image that others name.
+    // One service may build an image that other services use.
     services.replaceAll((name, service) ->
         built.stream()
             .map(ComposeService::image)
@@ -149,12 +149,13 @@ public record ComposeFile(
         services,
         List.of(variables.getOrDefault("COMPOSE_PROFILES", "").split(",", -1)),
         Stream.concat(
-                ignored.stream(), Stream.of("separate networks").filter(any -> hasDisjointNetworks))
+                ignoredFeatures.stream(),
+                Stream.of("separate networks").filter(any -> hasDisjointNetworks))
             .toList());
   }
 
   /** Restores the source file's order and line numbers on the resolved services. */
-  private static YamlNode inOrderOf(YamlNode sourceTree, YamlNode resolved) {
+  private static YamlNode restoreOrder(YamlNode sourceTree, YamlNode resolved) {
     Map<String, YamlNode.Entry> model = new LinkedHashMap<>(entries(resolved));
     Map<String, YamlNode.Entry> unordered = entriesUnder(resolved, SERVICES);
     Map<String, YamlNode.Entry> services = new LinkedHashMap<>();
@@ -228,36 +229,35 @@ public record ComposeFile(
    */
   public List<ComposeService> startedServices(List<String> extraProfiles) {
     return services.values().stream()
-        .filter(it -> it.start().replicas() > 0)
+        .filter(it -> it.startup().replicas() > 0)
         .filter(it ->
-            it.start().profiles().isEmpty()
-                || it.start().profiles().stream()
+            it.startup().profiles().isEmpty()
+                || it.startup().profiles().stream()
                     .anyMatch(
                         profile -> extraProfiles.contains(profile) || profiles.contains(profile)))
         .toList();
   }
 
   /** The Compose features that Minos ignores for these services. */
-  public List<String> ignored(List<ComposeService> started) {
+  public List<String> ignoredFeatures(List<ComposeService> started) {
     return Stream.of(
-            ignored.stream(),
-            started.stream().flatMap(it -> it.ignored().stream()).sorted(),
+            ignoredFeatures.stream(),
+            started.stream().flatMap(it -> it.ignoredKeys().stream()).sorted(),
             SharedMounts.describe(started).stream())
         .flatMap(features -> features)
         .distinct()
         .toList();
   }
 
-  /** Whether another service waits until this one has finished. */
+  /** Whether another service waits for the given service to finish. */
   public boolean isAwaitedJob(String service) {
     return services.values().stream()
         .anyMatch(
-            it -> it.start().dependencies().get(service) == ComposeService.Condition.FINISHED);
+            it -> it.startup().dependencies().get(service) == ComposeService.Condition.FINISHED);
   }
 
   /**
-   * The services that are most likely the nodes of a cluster: the largest group with the same
-   * image. Empty if there are several such groups.
+   * Guesses the cluster's nodes: the largest group of services with the same image. Empty on a tie.
    */
   public List<String> likelyNodes(List<String> chosenProfiles) {
     Collection<List<ComposeService>> groups =
@@ -275,7 +275,7 @@ public record ComposeFile(
   }
 
   public static int containerCount(List<ComposeService> group) {
-    return group.stream().mapToInt(it -> it.start().replicas()).sum();
+    return group.stream().mapToInt(it -> it.startup().replicas()).sum();
   }
 
   /** The names of all services, for messages. */

@@ -8,24 +8,24 @@ import java.util.stream.IntStream;
 import minos.docker.ImageBuild;
 
 /**
- * A service of a {@link ComposeFile}, with everything that a node needs.
+ * A service of a {@link ComposeFile}, with the settings needed to run it as a node.
  *
- * @param place where the service's name appears in the file, for messages
- * @param mounts its volumes and folders
- * @param ignored keys that Minos does not apply, although they may matter
+ * @param location the service's file and line, for messages
+ * @param mounts its volumes and bind mounts
+ * @param ignoredKeys unsupported keys that may affect behavior
  */
 public record ComposeService(
     String name,
-    Place place,
+    SourceLocation location,
     Image image,
     Program program,
     List<Mount> mounts,
     Network network,
-    Start start,
-    List<String> ignored) {
+    Startup startup,
+    List<String> ignoredKeys) {
 
   /** A line of a compose file. */
-  public record Place(String file, int line) {
+  public record SourceLocation(String file, int line) {
     @Override
     public String toString() {
       return file + ":" + line;
@@ -39,7 +39,7 @@ public record ComposeService(
    */
   public record Image(Optional<String> name, Optional<ImageBuild> build) {}
 
-  /** The start settings with which the service overrides the defaults of its image. */
+  /** The service's overrides of its image's defaults. */
   public record Program(
       Optional<List<String>> entrypoint,
       Optional<List<String>> command,
@@ -65,7 +65,7 @@ public record ComposeService(
    * @param profiles the service starts only if one of these profiles is selected; empty if it
    *     always starts
    */
-  public record Start(
+  public record Startup(
       List<String> healthCheck,
       Map<String, Condition> dependencies,
       boolean restarts,
@@ -99,18 +99,19 @@ public record ComposeService(
           names.add(count > 1 ? 0 : names.size(), "%s-%s-%d".formatted(project, name, number));
           return new ComposeService(
               name,
-              place,
+              location,
               image,
               program,
               mounts,
               new Network(network.ports, names, network.address.filter(any -> number == 1)),
-              start,
-              ignored);
+              startup,
+              ignoredKeys);
         })
         .toList();
   }
 
   ComposeService with(Image other) {
-    return new ComposeService(name, place, other, program, mounts, network, start, ignored);
+    return new ComposeService(
+        name, location, other, program, mounts, network, startup, ignoredKeys);
   }
 }

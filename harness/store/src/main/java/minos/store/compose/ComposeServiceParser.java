@@ -26,7 +26,7 @@ import minos.yaml.YamlNode;
  */
 record ComposeServiceParser(
     String name, int line, YamlFields service, Path folder, Map<String, String> hostVariables) {
-  /** The keys that Minos applies, and those that change nothing for a server. */
+  /** The keys that Minos either applies or can safely ignore. */
   private static final Set<String> SUPPORTED_KEYS =
       Set.of(
           "annotations",
@@ -61,7 +61,7 @@ record ComposeServiceParser(
   ComposeService parse() {
     return new ComposeService(
         name,
-        new ComposeService.Place(service.file(), line),
+        new ComposeService.SourceLocation(service.file(), line),
         new ComposeService.Image(
             service.string("image"), service.node("build").map(this::parseBuild)),
         new ComposeService.Program(
@@ -95,7 +95,7 @@ record ComposeServiceParser(
     return ignored;
   }
 
-  private ComposeService.Start parseStart() {
+  private ComposeService.Startup parseStart() {
     Optional<String> replicas = service.string("scale");
     for (YamlFields deploy : mappings(service, "deploy")) {
       replicas = replicas.isPresent() ? replicas : deploy.string("replicas");
@@ -104,7 +104,7 @@ record ComposeServiceParser(
       throw service.error(
           "deploy", "has '" + replicas.orElseThrow() + "' replicas; use a number up to 99");
     }
-    return new ComposeService.Start(
+    return new ComposeService.Startup(
         healthCheck(),
         dependencies(),
         scalars(service, "restart").stream()
@@ -149,7 +149,7 @@ record ComposeServiceParser(
     return Optional.empty();
   }
 
-  /** The names under a key, whose value is a list of names or a mapping by name. */
+  /** The names under a key: its list elements, or its mapping's keys. */
   private List<String> names(String key) {
     return service.hasMapping(key)
         ? List.copyOf(service.section(key).keys())
@@ -342,7 +342,7 @@ record ComposeServiceParser(
     };
   }
 
-  /** Returns the host names of the service; the one that its container itself uses comes first. */
+  /** Returns the service's host names, the container's own hostname first. */
   private List<String> hostNames() {
     Set<String> names = new LinkedHashSet<>();
     service.string("hostname").ifPresent(names::add);

@@ -9,14 +9,14 @@ import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlNode;
 
 /**
- * Replaces variables such as {@code ${PORT:-6379}} by their values, and merges the mappings that
- * {@code <<} refers to, as Compose does.
+ * Expands variables such as {@code ${PORT:-6379}} and YAML merge keys ({@code <<}), as Compose
+ * does.
  *
  * @param file the file name for error messages
  */
 record ComposeVariables(String file, Map<String, String> values) {
   /**
-   * Matches a whole variable, or only up to its operator, since the operand may contain nested
+   * Matches a variable, but stops after an operator such as {@code :-}, since the operand may nest
    * variables.
    */
   private static final Pattern VARIABLE =
@@ -76,7 +76,7 @@ record ComposeVariables(String file, Map<String, String> values) {
   }
 
   /**
-   * The index of the brace that closes the brace still open at {@code from}; -1 if there is none.
+   * The index of the first unmatched closing brace at or after {@code from}; -1 if there is none.
    */
   private static int closingBrace(String text, int from) {
     int depth = 1;

@@ -46,7 +46,7 @@ final class EnvironmentFile {
     }
   }
 
-  /** Adds the variables of a file with {@code format: raw}, whose values stay as they are. */
+  /** Adds the variables of a {@code format: raw} file verbatim. */
   static void readRawInto(Map<String, String> variables, Path file) throws IOException {
     for (String line : TextFiles.read(file).lines().toList()) {
       String[] parts = line.stripLeading().split("=", 2);

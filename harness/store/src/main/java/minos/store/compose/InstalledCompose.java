@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import minos.local.CommandResult;
 import minos.local.LocalProgram;
 
-/** Docker Compose on this machine, which resolves a file without an engine. */
+/** Calls the locally installed Docker Compose to resolve a file. Needs no Docker engine. */
 public final class InstalledCompose {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -25,10 +25,7 @@ public final class InstalledCompose {
     }
   }
 
-  /**
-   * Holder that delays the search for Compose until a compose file is read. Skips Compose version
-   * 1, which cannot print JSON.
-   */
+  /** Lazily locates Compose. Skips version 1, which cannot print JSON. */
   private static final class ProgramHolder {
     static final Optional<LocalProgram> PROGRAM =
         Stream.of(LocalProgram.of("docker", "compose"), LocalProgram.of("docker-compose"))

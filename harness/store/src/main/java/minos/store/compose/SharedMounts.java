@@ -15,7 +15,7 @@ import java.util.TreeMap;
 final class SharedMounts {
   private SharedMounts() {}
 
-  /** Describes the mounts that several containers share and at least one of them may write to. */
+  /** Describes the shared mounts that at least one container can write to. */
   static List<String> describe(List<ComposeService> services) {
     Map<String, Integer> containerCounts = new TreeMap<>();
     Set<String> writable = new HashSet<>();
@@ -26,7 +26,7 @@ final class SharedMounts {
         name(mount).filter(any -> !mount.readOnly()).ifPresent(writable::add);
       }
       mounted.forEach(
-          name -> containerCounts.merge(name, service.start().replicas(), Integer::sum));
+          name -> containerCounts.merge(name, service.startup().replicas(), Integer::sum));
     }
     return containerCounts.entrySet().stream()
         .filter(entry -> entry.getValue() > 1 && writable.contains(entry.getKey()))

@@ -1,5 +1,5 @@
 /**
- * Reads files of Docker Compose: what each service needs to run as a node. Read {@link
+ * Reads Docker Compose files, to run their services as nodes. Read {@link
  * minos.store.compose.ComposeFile} first.
  */
 @NullMarked

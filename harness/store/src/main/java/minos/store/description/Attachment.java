@@ -2,7 +2,7 @@ package minos.store.description;
 
 import java.util.List;
 
-/** The location of a role's already running servers. */
+/** Where to find a role's servers if they are already running, so Minos only attaches to them. */
 public sealed interface Attachment {
   int count();
 
@@ -24,8 +24,7 @@ public sealed interface Attachment {
    * Kubernetes pods, chosen by a selector.
    *
    * @param namespace empty for the namespace of the current context
-   * @param count how many pods the selector must match, so that a wrong selector affects no other
-   *     pods
+   * @param count the expected number of pods, as a guard against a wrong selector
    */
   record SelectedPods(String namespace, String selector, int count) implements Attachment {}
 }

@@ -17,14 +17,14 @@ import minos.time.Time;
 /**
  * The built-in client that a store description selects.
  *
- * @param place the file and line that name the protocol, for error messages
+ * @param location the file and line that name the protocol, for error messages
  * @param address the template for a server's address
  * @param user empty if the store needs no login
  * @param operations the operations that the store supports; empty for all operations of the
  *     protocol
  */
 public record BuiltInClientDescription(
-    String place,
+    String location,
     StoreProtocol protocol,
     TextTemplate address,
     String user,
@@ -49,7 +49,7 @@ public record BuiltInClientDescription(
             : name.matches("address|ip") ? "127.0.0.1" : defaultValue);
     Optional<String> obstacle = protocol.addressProblem(address.fill(example));
     if (obstacle.isPresent()) {
-      throw new ClusterFailed(place + ": " + obstacle.get());
+      throw new ClusterFailed(location + ": " + obstacle.get());
     }
   }
 

@@ -11,11 +11,11 @@ import minos.store.request.TextTemplate;
 /**
  * Describes a client program: its command, and the operations that it supports.
  *
- * @param place file and line of the command, for error messages
+ * @param location file and line of the command, for error messages
  * @param folder working directory
  */
 public record ClientProgramDescription(
-    String place, Path folder, List<TextTemplate> argv, Set<String> operations) {
+    String location, Path folder, List<TextTemplate> argv, Set<String> operations) {
 
   /** The command that starts a client of one server. */
   public LocalProgram command(String node, ClusterPlaceholders cluster) {

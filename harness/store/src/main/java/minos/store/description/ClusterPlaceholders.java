@@ -10,10 +10,10 @@ import minos.store.request.Placeholders;
 import minos.store.request.TextTemplate;
 
 /**
- * The values of the placeholders in a running cluster.
+ * The values of placeholders such as {@code {address}} in a running cluster.
  *
- * @param internal all servers, with the addresses at which they reach one another
- * @param external all servers, with the addresses at which this machine reaches them
+ * @param internal all servers, as seen by their peers
+ * @param external all servers, as seen from this machine
  */
 public record ClusterPlaceholders(
     StoreDescription store, List<ServerLocation> internal, List<ServerLocation> external) {
@@ -29,13 +29,13 @@ public record ClusterPlaceholders(
         .forEach(port ->
             values
                 .lists()
-                .put(port + Placeholders.ALL_SUFFIX, linkAddresses(initialMembers(node), port)));
+                .put(port + Placeholders.ALL_SUFFIX, relayAddresses(initialMembers(node), port)));
     return values;
   }
 
   /**
-   * Returns the values for a request or a client program on this machine. Member lists and other
-   * roles keep the addresses that the servers use.
+   * Returns the values for a request or a client program on this machine. Member lists and
+   * references to other roles still use internal addresses.
    *
    * @param templates see {@link Placeholders#clientValues}
    */
@@ -88,7 +88,7 @@ public record ClusterPlaceholders(
           .forEach(port ->
               lists.put(
                   prefix + port.name() + Placeholders.ALL_SUFFIX,
-                  linkAddresses(role.nodes(), port.name())));
+                  relayAddresses(role.nodes(), port.name())));
       role.nodes().stream()
           .findFirst()
           .map(this::internal)
@@ -128,14 +128,14 @@ public record ClusterPlaceholders(
    */
   private List<String> initialMembers(String node) {
     RoleDescription role = store.roleOf(node);
-    return role.start()
+    return role.startup()
         .spareFor()
         .map(targetRole -> store.nodesAndSpares(store.role(targetRole)))
         .map(all -> all.subList(0, all.indexOf(node) + 1))
         .orElse(role.nodes());
   }
 
-  private List<String> linkAddresses(List<String> nodes, String port) {
+  private List<String> relayAddresses(List<String> nodes, String port) {
     return nodes.stream()
         .map(this::internal)
         .map(server -> server.address() + ":" + server.relayPorts().get(port))

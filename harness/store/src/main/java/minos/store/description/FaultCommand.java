@@ -4,11 +4,10 @@ import java.util.Optional;
 import minos.store.request.TextTemplate;
 
 /**
- * A fault that a store description defines by shell commands, which run for one server.
+ * A custom fault, defined by shell commands that target one server.
  *
  * @param command injects the fault
- * @param proof succeeds as soon as the fault has taken effect; empty if the exit code of the
- *     command is proof enough
+ * @param proof succeeds once the fault has taken effect; if empty, the command's exit code suffices
  * @param heal ends the fault; empty if it ends by itself
  * @param mayCrashServer whether the fault may make the server exit
  */

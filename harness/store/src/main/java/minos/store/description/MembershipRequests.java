@@ -32,12 +32,12 @@ public record MembershipRequests(
     REMOVE,
     /** Adds the server as a non-voting member. */
     ADD_LEARNER,
-    /** Gives a learner its vote, if {@link #ADD} does not. */
+    /** Makes a learner a voter, for stores where {@link #ADD} does not. */
     PROMOTE,
     /** Makes the server the leader. */
     TRANSFER;
 
-    /** Its key in a description. */
+    /** The YAML key for this change. */
     public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -17,14 +17,14 @@ import minos.yaml.YamlFields;
  * at-least-once}}.
  *
  * @param isolation the isolation level
- * @param queue checks of the workload {@code queue}; empty for a linearizable FIFO queue
+ * @param queueChecks checks of the workload {@code queue}; empty for a linearizable FIFO queue
  * @param staleReads {@code stale} or {@code sequential}; empty if reads are linearizable
  * @param faults the fault families that the store tolerates
  * @param survivesEmptyDisk whether a node may rejoin under its old name without any of its files
  */
 public record Promises(
     Isolation isolation,
-    Optional<String> queue,
+    Optional<String> queueChecks,
     Optional<String> staleReads,
     List<String> faults,
     boolean survivesEmptyDisk) {
@@ -49,10 +49,10 @@ public record Promises(
           "at-least-once,queue:strict");
 
   /**
-   * Parses the key {@code promises}.
+   * Parses the {@code promises} key.
    *
-   * @param isAttached whether Minos attaches to running servers; then only the description's custom
-   *     faults are allowed, unless it lists other families
+   * @param isAttached whether the servers are already running. If so, only custom faults are
+   *     allowed by default
    */
   public static Promises parse(YamlFields root, boolean isAttached) {
     List<String> defaultFamilies = isAttached ? List.of(Fault.Family.CUSTOM.label()) : FAMILIES;
@@ -76,7 +76,7 @@ public record Promises(
 
   /** See {@link minos.cluster.SystemUnderTest#promisedChecks}. */
   public Optional<String> checks(String workload) {
-    return workload.equals(QUEUE) ? queue : Optional.empty();
+    return workload.equals(QUEUE) ? queueChecks : Optional.empty();
   }
 
   private static Optional<String> queue(YamlFields section) {

@@ -25,7 +25,7 @@ import minos.yaml.YamlFields;
 public record RoleDescription(
     NodeRole role,
     YamlFields yaml,
-    Start start,
+    Startup startup,
     StoreVersions versions,
     List<ComposeService> services,
     Requests requests) {
@@ -38,7 +38,7 @@ public record RoleDescription(
    * @param isJob whether the programs exit when they have done their work
    * @param attached where the servers are already running; empty if Minos starts them
    */
-  public record Start(
+  public record Startup(
       List<String> after,
       Optional<String> spareFor,
       boolean isJob,
@@ -67,11 +67,11 @@ public record RoleDescription(
   }
 
   /** The file and line of a key, or of the role if the key is missing. */
-  public String place(String key) {
+  public String sourceLine(String key) {
     return yaml.location(key);
   }
 
-  /** How to start a server, in the initial version of the role's first server. */
+  /** The server settings of the version that the role's first node starts with. */
   public ServerDescription server() {
     return versions.initial(1).server();
   }
@@ -105,21 +105,22 @@ public record RoleDescription(
 
   public boolean autoRestarts(String node) {
     return server().autoRestarts()
-        || (!yaml.has("restart") && service(node).filter(it -> it.start().restarts()).isPresent());
+        || (!yaml.has("restart")
+            && service(node).filter(it -> it.startup().restarts()).isPresent());
   }
 
   /** The file and the line that define what a node runs, for messages. */
-  public String placeOfServer(String node) {
-    if (start.attached().isPresent()) {
-      return place("attach");
+  public String serverSourceLine(String node) {
+    if (startup.attached().isPresent()) {
+      return sourceLine("attach");
     }
     return hasCommand()
-        ? place("command")
-        : image(node, initialVersion(node), "").orElseThrow().place();
+        ? sourceLine("command")
+        : image(node, initialVersion(node), "").orElseThrow().location();
   }
 
   boolean hasPeers() {
-    return start.attached().isPresent()
+    return startup.attached().isPresent()
         || server().hasPeers()
         || services.size() > 1
         || requests.readyCheck().stream()
@@ -130,21 +131,20 @@ public record RoleDescription(
     return new RoleDescription(
         new NodeRole(name(), nodes, role.use(), role.servesClients(), role.hasLeader()),
         yaml,
-        start,
+        startup,
         versions,
         services,
         requests);
   }
 
   RoleDescription withImage(StoreImage image) {
-    return new RoleDescription(role, yaml, start, versions.withImage(image), services, requests);
+    return new RoleDescription(role, yaml, startup, versions.withImage(image), services, requests);
   }
 
   /**
    * The port numbers of a node, by port name.
    *
-   * @param firstPort the number for the first port if the description gives none; further ports
-   *     count up from it
+   * @param firstPort the base from which unspecified ports are numbered
    */
   public Map<String, Integer> portNumbers(String node, int firstPort) {
     Map<String, Integer> numbers = new LinkedHashMap<>();

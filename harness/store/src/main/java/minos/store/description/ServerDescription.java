@@ -23,19 +23,18 @@ import minos.store.request.TextTemplate;
 /**
  * Describes how to start the servers of a role.
  *
- * @param member how the command line names another server
- * @param startLimit how long a server may take to start
- * @param headStart how long the first server, and each server with its own command, runs before the
- *     next starts
+ * @param memberTemplate the template for a server's entry in member lists
+ * @param startTimeout how long a server may take to start
+ * @param headStart the delay after starting the first server, or a server with its own command
  * @param autoRestarts whether to restart a server that exits by itself
  * @param expectedExit matches the exits that are not failures
  */
 public record ServerDescription(
     Program program,
     List<ServerPort> ports,
-    Optional<TextTemplate> member,
+    Optional<TextTemplate> memberTemplate,
     ServerFiles files,
-    Duration startLimit,
+    Duration startTimeout,
     Duration headStart,
     boolean autoRestarts,
     Optional<Pattern> expectedExit,
@@ -50,10 +49,10 @@ public record ServerDescription(
    *
    * @param folder the working directory of commands
    * @param serverFolder the working directory of a plain server process, if it differs
-   * @param commands one for each server; further servers use the last command
-   * @param arguments further words of the command; in a container they follow its entry point
-   * @param environment the server's environment variables, in addition to those of Minos
-   * @param prepare a script that runs before a server starts with an empty data folder
+   * @param commands one per server; remaining servers use the last command
+   * @param arguments extra arguments; in a container, they follow the entry point
+   * @param environment variables added to Minos's own environment
+   * @param prepare a script that initializes an empty data folder before the server starts
    * @param refusesRoot whether the program refuses to run as root
    */
   public record Program(
@@ -70,25 +69,25 @@ public record ServerDescription(
     }
   }
 
-  /** Whether Minos relays connections between servers, including those to other roles' ports. */
+  /** Whether servers connect to their peers, or to other roles, through Minos's relays. */
   public boolean usesRelays() {
-    return Stream.concat(member.stream(), templates())
+    return Stream.concat(memberTemplate.stream(), templates())
         .flatMap(it -> it.placeholders().stream())
         .anyMatch(name -> name.matches("(?!n\\d+\\.).*\\.(?!members|address|ip$)\\w.*"));
   }
 
   /** Whether the command line or the files of a server name the other servers. */
   boolean hasPeers() {
-    return templates().anyMatch(this::namesPeers);
+    return templates().anyMatch(this::refersToPeers);
   }
 
-  boolean namesPeers(TextTemplate template) {
+  boolean refersToPeers(TextTemplate template) {
     return template.placeholders().stream()
         .anyMatch(placeholder ->
             placeholder.startsWith(Placeholders.MEMBERS)
                 || placeholder.startsWith(Placeholders.OTHERS)
                 || placeholder.contains(Placeholders.ALL_SUFFIX)
-                || (placeholder.equals(Placeholders.FIRST) && member.isPresent()));
+                || (placeholder.equals(Placeholders.FIRST) && memberTemplate.isPresent()));
   }
 
   private Stream<TextTemplate> templates() {
@@ -120,8 +119,7 @@ public record ServerDescription(
   }
 
   /**
-   * Makes a file name absolute, so that {@code ./store} still means the file beside the description
-   * in another working directory.
+   * Makes a file name absolute, so that {@code ./store} still works from another working directory.
    */
   private String absoluteIfFile(String argument) {
     File file = new File(program.folder.toAbsolutePath().toFile(), argument);
@@ -147,7 +145,7 @@ public record ServerDescription(
   /**
    * Wraps a command so that the {@code prepare} script, if any, runs first.
    *
-   * @param needsSync whether the data folder has a file system of its own, which may lose power
+   * @param needsSync whether to sync afterwards, because the data folder is subject to power loss
    */
   public List<String> withPrepareScript(
       List<String> command, PlaceholderValues values, boolean needsSync) {
@@ -183,6 +181,6 @@ public record ServerDescription(
    * one.
    */
   String member(ServerLocation server) {
-    return member.map(it -> it.fill(Placeholders.values(server))).orElse(server.address());
+    return memberTemplate.map(it -> it.fill(Placeholders.values(server))).orElse(server.address());
   }
 }

@@ -6,13 +6,13 @@ import minos.store.request.RequestDescription;
 /**
  * A request that is sent once, when all servers are ready.
  *
- * @param place file and line, for messages
+ * @param location file and line, for messages
  * @param onEachServer whether every server of the role gets the request, not only the first
  * @param request if this is a command, it consists of a single shell script
  * @param retryTimeout how long the request is retried until it succeeds; zero for one attempt
  */
 public record SetupStep(
-    String place,
+    String location,
     String role,
     boolean onEachServer,
     RequestDescription request,

@@ -13,19 +13,17 @@ import minos.store.compose.ComposeService;
 import minos.store.compose.ComposeService.Condition;
 
 /**
- * Sorts the nodes of a store into the stages of its start, by {@code after} and by {@code
- * depends_on} of a compose file.
+ * Sorts a store's nodes into startup stages, using {@code after} and Compose's {@code depends_on}.
  */
 public final class StartOrder {
   private final StoreDescription store;
   private final List<String> nodes;
-  private final Map<String, Integer> levels = new HashMap<>();
+  private final Map<String, Integer> stageByNode = new HashMap<>();
 
   /**
    * Nodes that start together.
    *
-   * @param awaitHealthy the nodes that must pass their health checks first, or have finished if
-   *     they are jobs
+   * @param awaitHealthy the nodes that must be healthy first; one-off jobs must have finished
    * @param awaitReady the nodes that must be ready first
    */
   public record Stage(List<String> nodes, List<String> awaitHealthy, List<String> awaitReady) {}
@@ -45,7 +43,7 @@ public final class StartOrder {
     return order.nodes.stream()
         .collect(
             Collectors.groupingBy(
-                node -> order.level(node, List.of()), TreeMap::new, Collectors.toList()))
+                node -> order.stageIndex(node, List.of()), TreeMap::new, Collectors.toList()))
         .values()
         .stream()
         .map(order::stage)
@@ -67,38 +65,38 @@ public final class StartOrder {
    *
    * @param dependents the chain of nodes that wait for this node, to detect cycles
    */
-  private int level(String node, List<String> dependents) {
+  private int stageIndex(String node, List<String> dependents) {
     List<String> path = Stream.concat(dependents.stream(), Stream.of(node)).toList();
     if (dependents.contains(node)) {
       throw new IllegalArgumentException(
           "%s: %s; remove one of these"
               .formatted(
-                  place(node),
+                  sourceLine(node),
                   path.stream()
                       .skip(path.indexOf(node))
                       .map(this::title)
                       .collect(Collectors.joining(" starts after "))));
     }
-    if (!levels.containsKey(node)) {
-      int level =
+    if (!stageByNode.containsKey(node)) {
+      int stageIndex =
           Stream.concat(predecessors(node), dependencies(node, any -> true))
-              .mapToInt(earlier -> level(earlier, path) + 1)
+              .mapToInt(earlier -> stageIndex(earlier, path) + 1)
               .max()
               .orElse(0);
-      levels.put(node, level);
+      stageByNode.put(node, stageIndex);
     }
-    return levels.getOrDefault(node, 0);
+    return stageByNode.getOrDefault(node, 0);
   }
 
   private Stream<String> predecessors(String node) {
-    return store.roleOf(node).start().after().stream()
+    return store.roleOf(node).startup().after().stream()
         .flatMap(role -> store.role(role).nodes().stream())
         .filter(nodes::contains);
   }
 
   private Stream<String> dependencies(String node, Predicate<Condition> conditionFilter) {
     Map<String, Condition> services =
-        service(node).map(it -> it.start().dependencies()).orElse(Map.of());
+        service(node).map(it -> it.startup().dependencies()).orElse(Map.of());
     return nodes.stream()
         .filter(other ->
             service(other).map(it -> services.get(it.name())).filter(conditionFilter).isPresent());
@@ -112,10 +110,10 @@ public final class StartOrder {
     return service(node).map(ComposeService::name).orElse(store.roleOf(node).name());
   }
 
-  private String place(String node) {
+  private String sourceLine(String node) {
     RoleDescription role = store.roleOf(node);
-    return role.start().after().isEmpty()
-        ? service(node).orElseThrow().place().toString()
-        : role.place("after");
+    return role.startup().after().isEmpty()
+        ? service(node).orElseThrow().location().toString()
+        : role.sourceLine("after");
   }
 }

@@ -9,7 +9,7 @@ import minos.cluster.StateRequest;
 import minos.history.Op;
 import minos.run.Workload;
 import minos.store.http.ConnectionSettings;
-import minos.store.request.KeysInValues;
+import minos.store.request.EmbeddedKeys;
 import minos.store.request.RequestDescription;
 import minos.store.request.RequestTemplate;
 import minos.store.request.StoreOperations;
@@ -32,7 +32,7 @@ public record StoreClients(
     Optional<RequestDescription> state) {
   public StateRequest stateRequest() {
     return state
-        .map(call -> call.request().sends("key") ? StateRequest.BY_KEY : StateRequest.WHOLE)
+        .map(call -> call.request().sendsArgument("key") ? StateRequest.BY_KEY : StateRequest.WHOLE)
         .orElse(StateRequest.NONE);
   }
 
@@ -71,10 +71,7 @@ public record StoreClients(
                     .formatted(op.f())));
   }
 
-  /**
-   * Returns why the store would not receive the keys that Minos chooses for an operation; empty if
-   * it would.
-   */
+  /** Checks that the operation's keys reach the store. Returns the reason if they do not. */
   Optional<String> whyKeyNotSent(Op op) {
     if (driver.isPresent() || op.f().equals(Client.STATE)) {
       return Optional.empty(); // Drivers prefix all keys, and the state request is read-only.
@@ -84,18 +81,18 @@ public record StoreClients(
     if (key != null && !(key instanceof Long || key instanceof String)) {
       return Optional.of("the key of '%s' is neither a whole number nor a text".formatted(name));
     }
-    boolean isInValue = KeysInValues.hasKeysInValue(op);
+    boolean isInValue = EmbeddedKeys.hasKeysInValue(op);
     RequestDescription call = requests.get(name);
     if (call == null) {
-      // A client program expects no key for a keyless operation, and would ignore the key that
-      // Minos adds.
-      return key != null || isInValue || KeysInValues.readsAllAccounts(op)
+      // A client program would ignore a key that Minos adds to a keyless operation.
+      return key != null || isInValue || EmbeddedKeys.readsAllAccounts(op)
           ? Optional.empty()
           : Optional.of("the operation '%s' has no key".formatted(name));
     }
     String placeholder = isInValue ? "value" : "key";
     // A read may also be a range scan from the run's first key.
-    return call.request().sends(placeholder) || (name.equals("read") && call.request().sends("key"))
+    return call.request().sendsArgument(placeholder)
+            || (name.equals("read") && call.request().sendsArgument("key"))
         ? Optional.empty()
         : Optional.of("the request '%s' has no {%s}".formatted(name, placeholder));
   }

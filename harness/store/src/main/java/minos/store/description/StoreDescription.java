@@ -19,10 +19,10 @@ import minos.untested.NotTested;
  * Describes a store: how to start its servers, and how to read and write.
  *
  * @param name the name of the store in reports
- * @param roles in the order of the nodes; a single unnamed role if all servers are alike
- * @param promises the guarantees that the store is checked for
- * @param profile the keys that runs and checks read
- * @param failoverTime how long clients may wait for answers after the leader was lost
+ * @param roles in node order; a single unnamed role if all servers are alike
+ * @param promises the guarantees to check
+ * @param profile the settings that runs and checkers need
+ * @param failoverTime how long the store may be unavailable after losing its leader
  * @param unusedParts the parts of a compose file that a run does not use
  */
 public record StoreDescription(
@@ -75,15 +75,15 @@ public record StoreDescription(
   }
 
   /**
-   * Where the servers of the first role are running; empty if Minos starts them. The other roles
-   * are attached in the same way.
+   * Where the first role's servers are already running; empty if Minos starts them. All roles
+   * attach the same way.
    */
   public Optional<Attachment> attachment() {
-    return roles.getFirst().start().attached();
+    return roles.getFirst().startup().attached();
   }
 
-  /** Why an operation could touch data outside the run; empty if it cannot. */
-  public Optional<String> whyUnconfined(Op op) {
+  /** Why an operation could touch existing data in an attached store; empty if it is safe. */
+  public Optional<String> whyUnsafe(Op op) {
     return attachment()
         .flatMap(any ->
             op.f().equals("compact")
@@ -123,7 +123,7 @@ public record StoreDescription(
     return Stream.concat(
             Stream.of(role),
             roles.stream()
-                .filter(other -> other.start().spareFor().equals(Optional.of(role.name()))))
+                .filter(other -> other.startup().spareFor().equals(Optional.of(role.name()))))
         .flatMap(each -> each.nodes().stream())
         .toList();
   }
@@ -136,10 +136,10 @@ public record StoreDescription(
             || setup.stream()
                 .anyMatch(step ->
                     step.request().request().templates().stream()
-                        .anyMatch(mainRole().server()::namesPeers));
+                        .anyMatch(mainRole().server()::refersToPeers));
   }
 
-  /** A copy in which the roles that faults hit use another image. */
+  /** A copy in which all roles except helpers use the given image. */
   public StoreDescription withImage(String imageName) {
     StoreImage chosen = new StoreImage(imageName, Optional.empty(), "--image " + imageName);
     return with(

@@ -20,23 +20,23 @@ import minos.store.compose.ComposeService;
  *
  * @param name the name of the image
  * @param build how to build it; empty if it is pulled
- * @param place the file and line that name it, for errors
+ * @param location the file and line that name it, for errors
  */
-public record StoreImage(String name, Optional<ImageBuild> build, String place) {
+public record StoreImage(String name, Optional<ImageBuild> build, String location) {
   private static final MinosLog LOG = MinosLog.of(StoreImage.class);
 
   /**
    * Creates an image that has to be built. Its name combines the store's name with a hash of the
    * build folder, since other projects may have a store with the same name.
    */
-  public static StoreImage fromBuild(String store, ImageBuild build, String place) {
+  public static StoreImage fromBuild(String store, ImageBuild build, String location) {
     String name =
         "minos-store-%s-%06x"
             .formatted(
                 store.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"),
                 (build.context().toAbsolutePath().normalize().hashCode() + optionsHash(build))
                     & 0xffffff);
-    return new StoreImage(name, Optional.of(build), place);
+    return new StoreImage(name, Optional.of(build), location);
   }
 
   /** A hash of the build options, since services may build different images from one folder. */
@@ -47,13 +47,13 @@ public record StoreImage(String name, Optional<ImageBuild> build, String place) 
   }
 
   static StoreImage of(ComposeService service, String store) {
-    String place = service.place().toString();
+    String location = service.location().toString();
     return service
         .image()
         .build()
-        .map(build -> fromBuild(store, build, place))
+        .map(build -> fromBuild(store, build, location))
         .orElseGet(
-            () -> new StoreImage(service.image().name().orElseThrow(), Optional.empty(), place));
+            () -> new StoreImage(service.image().name().orElseThrow(), Optional.empty(), location));
   }
 
   /** Builds or pulls the image, unless the engine has it. */
@@ -75,7 +75,7 @@ public record StoreImage(String name, Optional<ImageBuild> build, String place) 
         ImagePuller.ensure(engine, name, progress);
       }
     } catch (ClusterFailed e) {
-      throw new ClusterFailed(place + ": " + e.getMessage(), e);
+      throw new ClusterFailed(location + ": " + e.getMessage(), e);
     }
     return ImageDefaults.of(engine, name);
   }

@@ -15,24 +15,24 @@ import minos.generate.Generator;
 import minos.history.Op;
 import minos.run.Workload;
 import minos.run.WorkloadSource;
-import minos.store.request.ReaderPositions;
+import minos.store.request.PositionedRequests;
 import minos.store.request.StoreOperations;
 
 /**
- * Finds the workloads that a store can run: those on the class path whose operations the store
- * supports, and those that its description defines.
+ * Finds the workloads that a store can run: its custom workloads, plus installed workloads whose
+ * operations it supports.
  */
 public record StoreWorkloads(StoreDescription store) {
   /** The default workload of all systems. */
   public static final String REGISTER = "register";
 
-  /** Large enough that the sample includes an operation with a share of 5 %. */
+  /** Enough to sample an operation that makes up only 5% of a workload. */
   private static final int SAMPLE_STEPS = 200;
 
   private static final int PROCESSES = 6;
   private static final Map<String, List<Op>> SAMPLES = new ConcurrentHashMap<>();
 
-  /** Delays loading the workloads until a store is described. */
+  /** Lazy holder for the installed workloads. */
   private static final class Installed {
     static final Map<String, Workload> BY_NAME =
         WorkloadSource.withBuiltIns(ServiceLoader.load(Workload.class)).stream()
@@ -60,22 +60,22 @@ public record StoreWorkloads(StoreDescription store) {
   }
 
   public boolean canRun(String workload) {
-    return isSupported(workload) && whyUnconfined(workload).isEmpty();
+    return isSupported(workload) && whyUnsafe(workload).isEmpty();
   }
 
-  /** Why otherwise supported workloads are unsafe on an attached store, without duplicates. */
-  public Stream<String> unconfinedReasons() {
+  /** The distinct reasons why supported workloads are unsafe on an attached store. */
+  public Stream<String> unsafeReasons() {
     return candidates()
         .filter(this::isSupported)
-        .flatMap(workload -> whyUnconfined(workload).stream())
+        .flatMap(workload -> whyUnsafe(workload).stream())
         .distinct();
   }
 
-  private Optional<String> whyUnconfined(String workload) {
+  private Optional<String> whyUnsafe(String workload) {
     try {
       return store.attachment().stream()
           .flatMap(any -> sampleOps(workload).stream())
-          .flatMap(op -> store.whyUnconfined(op).stream())
+          .flatMap(op -> store.whyUnsafe(op).stream())
           .findFirst();
     } catch (ClientContractViolationException e) {
       return Optional.empty(); // The generator failed; its first real use reports that.
@@ -90,9 +90,9 @@ public record StoreWorkloads(StoreDescription store) {
   }
 
   /**
-   * The default workload: the first that the description defines, or else the workload that uses
-   * most of the description's register operations. Never {@code long-fork}, which finds less than
-   * the other transaction workloads.
+   * The default workload. Prefers the first custom workload, then the workload that covers the most
+   * register operations. Never picks {@code long-fork}, which finds fewer bugs than other
+   * transaction workloads.
    */
   public Optional<String> defaultWorkload() {
     Stream<String> registerWorkloads =
@@ -108,11 +108,11 @@ public record StoreWorkloads(StoreDescription store) {
         .findFirst();
   }
 
-  /** Why the store cannot run a workload, as the end of a sentence. */
+  /** Why the store cannot run a workload, phrased to follow "because". */
   public String whyCannotRun(String workload) {
     String file = store.source().file();
     if (isSupported(workload)) {
-      return whyUnconfined(workload).orElseThrow();
+      return whyUnsafe(workload).orElseThrow();
     }
     if (hasOperations(workload)) {
       return "%s promises only %s".formatted(file, store.isolation().name());
@@ -139,7 +139,7 @@ public record StoreWorkloads(StoreDescription store) {
                     workload,
                     name ->
                         sample(Objects.requireNonNull(Installed.BY_NAME.get(name))).stream()
-                            .map(op -> ReaderPositions.exampleRequest(op, name))
+                            .map(op -> PositionedRequests.exampleRequest(op, name))
                             .toList())
                 : List.of());
   }

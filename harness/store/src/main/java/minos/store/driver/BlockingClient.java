@@ -15,7 +15,7 @@ import minos.store.driver.ServerSession.Answer;
 import minos.time.Time;
 
 /**
- * A client with a blocking connection to each server that it has used, and a thread for each open
+ * A client with one blocking connection per server, opened on demand, and one thread per pending
  * operation.
  */
 public final class BlockingClient implements Client {
@@ -26,7 +26,7 @@ public final class BlockingClient implements Client {
   private final StoreConnection.Opener opener;
   private final Time time;
 
-  /** Platform threads: many database drivers would block all virtual threads before JDK 24. */
+  /** Platform threads, since before JDK 24 many database drivers pin virtual threads. */
   private final ExecutorService threads;
 
   /** The index of the server for operations that name no node. */
@@ -52,7 +52,7 @@ public final class BlockingClient implements Client {
             Thread.ofPlatform().daemon().name("client " + process).factory());
   }
 
-  /** Performs a read, which connects and creates the tables of a SQL database. */
+  /** Performs a read to open the connection and, for SQL, to create the tables. */
   @Override
   public void prepare(Op read, Runnable ready) {
     invoke(read, completion -> ready.run());
@@ -107,8 +107,8 @@ public final class BlockingClient implements Client {
   }
 
   /**
-   * Finds the server that a redirect names: by its port if no other server has that port, since the
-   * host may have several addresses, otherwise by the whole address.
+   * Finds a redirect's target. Matches by port if the port is unique, since a host may have several
+   * addresses. Otherwise matches the whole address.
    */
   private Optional<Integer> serverAt(String address) {
     String port = address.substring(address.lastIndexOf(':') + 1);

@@ -15,7 +15,8 @@ public final class DefiniteFailureException extends Exception {
   }
 
   /**
-   * Creates a failure that is due to the state of the object, which is the same on every server.
+   * Creates a failure caused by the object's state, such as a CAS mismatch. Other servers would
+   * fail, too.
    */
   public static DefiniteFailureException dueToState(String message) {
     return new DefiniteFailureException(message, false, Optional.empty());

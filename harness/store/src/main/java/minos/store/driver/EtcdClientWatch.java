@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The watch of one client in the workload {@code watch}. It stays open while the client uses the
- * same server, since most watch bugs need a watch that has survived a fault.
+ * One client's etcd watch in the {@code watch} workload. It stays open until the client switches
+ * servers, since most watch bugs need a watch that survives a fault.
  */
 final class EtcdClientWatch implements AutoCloseable {
   static final String PREFIX = "watched/";
@@ -24,15 +24,15 @@ final class EtcdClientWatch implements AutoCloseable {
   }
 
   /**
-   * Returns the received changes after a revision, as pairs of revision and value; blocks. An empty
-   * result means that the server has no such changes.
+   * Blocks for the changes after a revision, and returns [revision, value] pairs. Empty only if the
+   * server has none.
    */
   synchronized List<List<?>> receiveChanges(DriverSettings.Server server, long afterRevision)
       throws IOException, InterruptedException {
     Optional<EtcdWatch> reusable =
         current.filter(
             it -> node.equals(server.node()) && it.position() == afterRevision && !it.hasEnded());
-    // Ask the server, since a watch on a paused server is as silent as a watch without changes.
+    // Ask the server: a silent watch could mean either no changes or a paused server.
     boolean expectsChanges =
         reusable.filter(EtcdWatch::hasResponses).isPresent() || hasChanges(server, afterRevision);
     EtcdWatch watch = reusable.isPresent() ? reusable.get() : open(server, afterRevision);

@@ -17,19 +17,18 @@ import minos.text.Base64Text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates an operation into a request to etcd, and the answer into the outcome.
+ * Translates an operation into an etcd request, and the response into a completion. Does no I/O.
  *
- * <p>Uses the JSON gateway of API v3, with keys and values in base64. Reads are linearizable, which
- * is etcd's default. A register is one key. A set is all keys with a common prefix, one per
- * element. Pure.
+ * <p>Uses the v3 JSON gateway, with keys and values in base64. Reads are linearizable, which is
+ * etcd's default. A register is one key. A set has one key per element, under a common prefix.
  *
- * @param mayTakeEffect whether the operation may take effect once the request is sent
+ * @param isMutation whether the request can change state
  */
 record EtcdOperationTranslator(
     Op op,
     String path,
     String body,
-    boolean mayTakeEffect,
+    boolean isMutation,
     Function<JsonNode, @Nullable Object> resultParser) {
   private static final String RANGE_PATH = "/v3/kv/range";
   private static final int OK = 200;
@@ -163,13 +162,9 @@ record EtcdOperationTranslator(
     }
   }
 
-  /**
-   * Returns the outcome of an operation without a clear answer: a read has failed, but a change may
-   * have taken effect.
-   */
+  /** The outcome after an ambiguous error: fail for a read, info for a write. */
   Completion unclearOutcome(String why, String node) {
-    return StoreOperations.errorCompletion(
-        mayTakeEffect ? Op.Type.INFO : Op.Type.FAIL, op, why, node);
+    return StoreOperations.errorCompletion(isMutation ? Op.Type.INFO : Op.Type.FAIL, op, why, node);
   }
 
   Completion unreadableOutcome(String why, String node) {

@@ -11,8 +11,8 @@ import minos.text.Base64Text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the ranges and transactions of the model {@code etcd} into requests, and the answers
- * into results. Pure.
+ * Translates the {@code etcd} model's range reads and transactions into requests, and responses
+ * into results. Does no I/O.
  *
  * @param prefix the prefix of all keys
  */
@@ -105,8 +105,8 @@ record EtcdRevisionRequests(String prefix) {
   }
 
   /**
-   * Parses a value as a number, as clients write it. Anything else stays a string, which the
-   * checker reports as never written.
+   * Parses a value. Clients write only numbers, so anything else stays a string for the checker to
+   * flag.
    */
   static Object value(JsonNode entry) {
     String text = Base64Text.decode(entry.path("value").asText());

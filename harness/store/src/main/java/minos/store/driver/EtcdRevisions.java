@@ -18,11 +18,13 @@ import minos.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs the workload {@code revisions} for all clients of a run. Its methods block; thread-safe.
+ * Executes the {@code revisions} workload for all clients of a run. Blocking and thread-safe.
  *
- * <p>An operation's revision is the latest revision that any client has seen, minus {@code "back"};
- * a negative value names a future revision. Watches belong to a server, not a client: clients leave
- * a partitioned server, but its watch must survive the partition.
+ * <p>An operation targets revision {@code latest - back}, where {@code latest} is the highest
+ * revision seen by any client. A negative {@code "back"} argument targets a future revision.
+ *
+ * <p>Watches are kept per server, not per client. They must survive a partition, during which
+ * clients move to other servers.
  */
 final class EtcdRevisions implements AutoCloseable {
   static final String OBJECT = "revisions";
@@ -68,8 +70,8 @@ final class EtcdRevisions implements AutoCloseable {
   }
 
   /**
-   * Returns max(compacted revision, latest - {@code "back"}): stores tend to have bugs at the
-   * oldest remaining revision.
+   * Returns {@code max(compacted, latest - back)}. This favors the oldest remaining revision, where
+   * bugs are common.
    */
   private long resolveRevision(JsonNode argument) {
     return Math.max(compactedRevision.get(), latestRevision.get() - argument.path("back").asLong());
@@ -109,8 +111,8 @@ final class EtcdRevisions implements AutoCloseable {
   }
 
   /**
-   * With {@code "back"} the watch restarts; otherwise it continues, on a new stream if the old
-   * stream has ended.
+   * Restarts the watch if the argument has {@code "back"}. Otherwise resumes it, reconnecting if
+   * needed.
    */
   private Object watch(DriverSettings.Server server, JsonNode argument)
       throws IOException, InterruptedException {
@@ -151,8 +153,8 @@ final class EtcdRevisions implements AutoCloseable {
   }
 
   /**
-   * Returns the revision at which a watch starts. A reconnecting client does not know about
-   * compactions, so the store may have to cancel its watches.
+   * Returns a watch's first revision. With {@code "others"}, mimics a reconnecting client that is
+   * unaware of compactions, so the store may have to cancel its watches.
    */
   private long startRevision(JsonNode watch) {
     return watch.has("others")

@@ -33,9 +33,9 @@ final class EtcdWatch implements AutoCloseable {
    * Opens the watch.
    *
    * @param afterRevision the watch reports only changes after this revision
-   * @param notifiesProgress whether to request progress notifications: one at once, and then the
-   *     periodic ones
-   * @param extraWatches how many extra watches of an unused key to open on the same stream
+   * @param notifiesProgress whether to request an immediate progress notification, plus periodic
+   *     ones
+   * @param extraWatches the number of idle watches to add to the same stream
    */
   EtcdWatch(
       EtcdGateway gateway,
@@ -72,7 +72,7 @@ final class EtcdWatch implements AutoCloseable {
     return startRevision;
   }
 
-  /** The revision of the last consumed change, or else the start revision. */
+  /** The revision of the last consumed change; initially the start revision. */
   long position() {
     return position;
   }
@@ -89,9 +89,8 @@ final class EtcdWatch implements AutoCloseable {
   }
 
   /**
-   * Waits for the first response, then removes and returns everything that has arrived: changes as
-   * {@code [revision, value, key]}, with a null value for a deletion, and progress notifications as
-   * {@code [revision]}.
+   * Waits for a response, then drains the queue. A change is {@code [revision, value, key]}, with a
+   * null value for a deletion. A progress notification is {@code [revision]}.
    */
   List<List<?>> drain(Duration timeout) throws InterruptedException {
     List<List<?>> events = new ArrayList<>();
@@ -107,14 +106,13 @@ final class EtcdWatch implements AutoCloseable {
   }
 
   private void readLoop() {
-    // A progress notification for the whole stream may arrive before this watch is created, and
-    // then does not apply to it.
+    // Ignore stream-wide progress notifications that arrive before this watch is created.
     boolean isCreated = false;
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         JsonNode result = JsonTrees.parse(line).path("result");
-        // The first watch of a stream has the id 0, and a notification for all watches has -1.
+        // Skip the extra watches. Id 0 is this watch, and -1 means all watches.
         if (result.path("watch_id").asLong() > 0) {
           continue;
         }

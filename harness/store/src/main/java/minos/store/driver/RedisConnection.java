@@ -21,8 +21,8 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs operations in a store that supports the protocol of Redis. Each object is one key, such
- * as {@code register:3}. Compare-and-set and transactions use MULTI, which needs no scripts.
+ * Performs operations over the Redis protocol. Each object is one key, such as {@code register:3}.
+ * Compare-and-set and transactions use MULTI, so Lua support is not required.
  */
 final class RedisConnection implements StoreConnection {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
@@ -46,19 +46,19 @@ final class RedisConnection implements StoreConnection {
           "TRYAGAIN",
           "WRONGPASS");
 
-  /** Puts all keys of transactions into one slot of a cluster, as MULTI demands. */
+  /** Puts all transaction keys into one Redis Cluster slot, as MULTI requires. */
   private static final String HASH_TAG = "{minos}";
 
-  private final RespConnection stream;
+  private final RespConnection resp;
 
   private final String prefix;
   private final boolean asksRole;
   private volatile boolean lacksRoleCommand;
 
-  private RedisConnection(RespConnection stream, String prefix, boolean asksRole) {
+  private RedisConnection(RespConnection resp, String prefix, boolean asksRole) {
     this.asksRole = asksRole;
     this.prefix = prefix;
-    this.stream = stream;
+    this.resp = resp;
   }
 
   static RedisConnection open(DriverSettings.Server server, DriverSettings settings)
@@ -71,9 +71,8 @@ final class RedisConnection implements StoreConnection {
       throws IOException, DefiniteFailureException {
     String user = settings.user();
     String password = settings.password();
-    RespConnection stream =
-        new RespConnection(address(server.address()), CONNECT_TIMEOUT, settings);
-    RedisConnection connection = new RedisConnection(stream, settings.prefix(), asksRole);
+    RespConnection resp = new RespConnection(address(server.address()), CONNECT_TIMEOUT, settings);
+    RedisConnection connection = new RedisConnection(resp, settings.prefix(), asksRole);
     try {
       if (!password.isEmpty() || !user.isEmpty()) {
         connection.call(
@@ -82,7 +81,7 @@ final class RedisConnection implements StoreConnection {
       connection.requireMaster();
       return connection;
     } catch (IOException | DefiniteFailureException e) {
-      stream.close();
+      resp.close();
       if (connection.lacksRoleCommand
           && (e instanceof EOFException || e instanceof SocketException)) {
         return open(server, settings, /* asksRole= */ false); // Some servers hang up on ROLE.
@@ -92,14 +91,14 @@ final class RedisConnection implements StoreConnection {
   }
 
   /**
-   * Fails unless this server is a master, since replicas return stale values. A user may be denied
-   * ROLE, but HELLO also reports the role. A store that knows neither command has no replicas.
+   * Fails unless this server is a master, since replicas return stale values. Falls back to HELLO
+   * if ROLE is denied. A store with neither command is assumed to have no replicas.
    */
   private void requireMaster() throws IOException, DefiniteFailureException {
     if (!asksRole) {
       return;
     }
-    Object reply = stream.send(List.of(List.of("ROLE"))).getFirst();
+    Object reply = resp.send(List.of(List.of("ROLE"))).getFirst();
     lacksRoleCommand = reply instanceof RespConnection.ErrorReply it && it.code().equals("ERR");
     Object role =
         reply instanceof List<?> parts && !parts.isEmpty() ? parts.getFirst() : roleInHello();
@@ -116,7 +115,7 @@ final class RedisConnection implements StoreConnection {
   }
 
   private @Nullable Object roleInHello() throws IOException {
-    return stream.send(List.of(List.of("HELLO", "2"))).getFirst() instanceof List<?> fields
+    return resp.send(List.of(List.of("HELLO", "2"))).getFirst() instanceof List<?> fields
             && fields.contains("role")
             && fields.indexOf("role") + 1 < fields.size()
         ? fields.get(fields.indexOf("role") + 1)
@@ -176,7 +175,7 @@ final class RedisConnection implements StoreConnection {
           Collections.singletonMap(
               OperationArguments.stringValue(op),
               call(List.of("HINCRBY", key, OperationArguments.stringValue(op), "1")));
-      case "monotonic read" -> ResultShapes.requestedCounters(op, readHash(key));
+      case "monotonic read" -> MapValuedOps.requestedCounters(op, readHash(key));
       case "id generate" -> call(List.of("INCR", key));
       case "log send" -> {
         List<?> message = OperationArguments.casPair(op);
@@ -193,13 +192,13 @@ final class RedisConnection implements StoreConnection {
 
   private @Nullable Object transfer(Op op, String key)
       throws IOException, DefiniteFailureException {
-    long amount = ResultShapes.longField(op, "amount");
+    long amount = MapValuedOps.longField(op, "amount");
     Object ignored = call(List.of("MULTI"));
     List<?> unused =
         execTransaction(
                 List.of(
-                    List.of("HINCRBY", key, "" + ResultShapes.longField(op, "from"), "" + -amount),
-                    List.of("HINCRBY", key, "" + ResultShapes.longField(op, "to"), "" + amount)))
+                    List.of("HINCRBY", key, "" + MapValuedOps.longField(op, "from"), "" + -amount),
+                    List.of("HINCRBY", key, "" + MapValuedOps.longField(op, "to"), "" + amount)))
             .orElseThrow(() -> new IOException("EXEC returned nothing"));
     return op.value();
   }
@@ -216,7 +215,7 @@ final class RedisConnection implements StoreConnection {
 
   private Object poll(Op op) throws IOException, DefiniteFailureException {
     List<List<String>> commands =
-        ResultShapes.fields(op).entrySet().stream()
+        MapValuedOps.fields(op).entrySet().stream()
             .map(log ->
                 List.of(
                     "LRANGE",
@@ -226,7 +225,7 @@ final class RedisConnection implements StoreConnection {
             .toList();
     Iterator<@Nullable Object> replies =
         (commands.isEmpty() ? List.<@Nullable Object>of() : pipeline(commands)).iterator();
-    return ResultShapes.pollResult(op, (log, from) -> parseValues(replies.next()));
+    return MapValuedOps.pollResult(op, (log, from) -> parseValues(replies.next()));
   }
 
   /**
@@ -235,13 +234,13 @@ final class RedisConnection implements StoreConnection {
    */
   private @Nullable Object runExclusively(Exchange exchange)
       throws IOException, DefiniteFailureException {
-    synchronized (stream) {
+    synchronized (resp) {
       try {
         return exchange.perform();
       } catch (IOException | DefiniteFailureException e) {
         if (!(e instanceof DefiniteFailureException failure) || failure.mayWorkElsewhere()) {
           // The transaction may still be open, and the server would only queue further commands.
-          stream.close();
+          resp.close();
         }
         throw e;
       }
@@ -259,8 +258,8 @@ final class RedisConnection implements StoreConnection {
   }
 
   /**
-   * Performs a compare-and-set; sends SET only after the answer to MULTI, because a store without
-   * MULTI would execute SET at once.
+   * Performs a compare-and-set. Waits for MULTI's reply before sending SET, which a store without
+   * MULTI would execute at once.
    */
   private @Nullable Object compareAndSet(Op op, String key)
       throws IOException, DefiniteFailureException {
@@ -308,10 +307,10 @@ final class RedisConnection implements StoreConnection {
   }
 
   /**
-   * Executes the commands of a transaction that {@code MULTI} has begun.
+   * Sends the commands and {@code EXEC}, after an earlier {@code MULTI}.
    *
-   * @return their replies; empty if a watched key has changed, so that nothing was executed
-   * @throws IOException also if a single command failed: the others were executed
+   * @return their replies; empty if a change to a watched key aborted the transaction
+   * @throws IOException if any command failed, since the others still took effect
    */
   private Optional<List<?>> execTransaction(List<List<String>> commands)
       throws IOException, DefiniteFailureException {
@@ -339,7 +338,7 @@ final class RedisConnection implements StoreConnection {
   /** Sends commands together; fails with the first error among the replies. */
   private List<@Nullable Object> pipeline(List<List<String>> commands)
       throws IOException, DefiniteFailureException {
-    List<@Nullable Object> replies = stream.send(commands);
+    List<@Nullable Object> replies = resp.send(commands);
     for (Object reply : replies) {
       if (reply instanceof RespConnection.ErrorReply error) {
         if (replies.getLast() instanceof List<?>) {
@@ -389,6 +388,6 @@ final class RedisConnection implements StoreConnection {
 
   @Override
   public void close() throws IOException {
-    stream.close();
+    resp.close();
   }
 }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Sends commands in the Redis serialization protocol (RESP2) and reads the replies: a {@code
  * String}, a {@code Long}, a {@code List}, an {@link ErrorReply}, or null.
  *
- * <p>Thread-safe: a thread sends its commands without waiting for other threads' replies, and the
- * threads read their replies in the order in which they sent.
+ * <p>Thread-safe. Commands from different threads are pipelined, and each thread reads its replies
+ * in send order.
  */
 final class RespConnection implements AutoCloseable {
   private final Socket socket;
@@ -66,8 +66,8 @@ final class RespConnection implements AutoCloseable {
   }
 
   /**
-   * Sends several commands together, and returns their replies. No other thread sends anything
-   * while the caller holds the lock of this object.
+   * Sends several commands together, and returns their replies. Synchronize on this object to block
+   * other senders.
    */
   List<@Nullable Object> send(List<List<String>> commands) throws IOException {
     CompletableFuture<Boolean> ownRepliesRead = new CompletableFuture<>();
@@ -113,7 +113,7 @@ final class RespConnection implements AutoCloseable {
     return switch (line.isEmpty() ? ' ' : line.charAt(0)) {
       case '+' -> payload;
       case '-' -> new ErrorReply(payload);
-      case ':' -> number(payload);
+      case ':' -> parseLong(payload);
       case '$' -> readBulkString(parseSize(payload));
       case '*' -> parseSize(payload) < 0 ? null : readReplies(parseSize(payload));
       default -> throw new IOException("not a reply of the Redis protocol: " + line);
@@ -142,14 +142,14 @@ final class RespConnection implements AutoCloseable {
   }
 
   private static int parseSize(String text) throws IOException {
-    long size = number(text);
+    long size = parseLong(text);
     if (size > AnswerBuffer.BYTES_MAX) {
       throw new UnreadableAnswerException(AnswerBuffer.TOO_LARGE);
     }
     return (int) size;
   }
 
-  private static long number(String text) throws IOException {
+  private static long parseLong(String text) throws IOException {
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException e) {

@@ -10,16 +10,14 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's session with one server. The first operation opens the connection, which is closed
- * when the client has left and its last operation has ended. Thread-safe.
+ * A client's reference-counted connection to one server. It opens on first use, and closes once the
+ * client and all its operations have released it. Thread-safe.
  */
 final class ServerSession {
   private final DriverSettings.Server server;
   private final StoreConnection.Opener opener;
 
-  /**
-   * The reference count: one for the client until it leaves, and one for each running operation.
-   */
+  /** One for the client, plus one per running operation. */
   private final AtomicInteger referenceCount = new AtomicInteger(1);
 
   private @Nullable StoreConnection connection;
@@ -27,8 +25,8 @@ final class ServerSession {
   /**
    * The outcome of an operation at this server.
    *
-   * @param shouldDisconnect whether the connection is of no further use
-   * @param redirect the address of the server that has the object, if this one named it
+   * @param shouldDisconnect whether to discard the connection
+   * @param redirect the address that the server redirected to, if any
    */
   record Answer(Completion completion, boolean shouldDisconnect, Optional<String> redirect) {}
 

@@ -15,10 +15,10 @@ import minos.store.http.TlsSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs operations in an SQL database, each as a transaction.
+ * Performs each operation as an SQL transaction.
  *
- * <p>An error before the commit is a definite failure only if nothing was written, or the server
- * confirmed a full rollback: some tables, such as MyISAM's, apply each statement at once.
+ * <p>An error before the commit is a definite failure only if nothing was written or a full
+ * rollback is confirmed. Engines such as MyISAM apply each statement at once.
  */
 final class SqlConnection implements StoreConnection {
 
@@ -176,8 +176,8 @@ final class SqlConnection implements StoreConnection {
   }
 
   /**
-   * Rolls back, and returns whether the connection is still usable; if it is broken, the server
-   * rolls back by itself.
+   * Rolls back, and returns false if the connection is broken. The server then rolls back by
+   * itself.
    */
   private boolean rollBack() {
     try {

@@ -18,14 +18,13 @@ import minos.store.request.StoreOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs operations within an open transaction, with SQL statements that PostgreSQL, MariaDB and
- * H2 have in common.
+ * Performs operations within an open transaction, using SQL common to PostgreSQL, MariaDB and H2.
  *
- * <p>A list is one string such as {@code 1,2,3} in one row, so that all appends to it write the
- * same row.
+ * <p>A list is stored in one row as a string such as {@code 1,2,3}, so all appends write the same
+ * row.
  *
- * <p>Operations vary in how they access a row, since each way has its own code in a database: by
- * its key, within a range of keys, or through a secondary index; by an update, or by an upsert.
+ * <p>Statements vary, to exercise different code paths in the database. Reads use the primary key,
+ * a key range, or a secondary index. Writes use an update or an upsert.
  */
 final class SqlStatements {
   private static final int VARIANT_COUNT = 6;
@@ -69,7 +68,7 @@ final class SqlStatements {
       case "bank read" -> readCounters();
       case "monotonic inc" ->
           Map.of(OperationArguments.stringValue(op), addToCounter(op.value(), 1));
-      case "monotonic read" -> ResultShapes.requestedCounters(op, readCounters());
+      case "monotonic read" -> MapValuedOps.requestedCounters(op, readCounters());
       case "rows insert" -> insertIfAbsent(op);
       case "id generate" -> {
         updateOrInsert("minos_counter", "val + ?", 0L, 1L);
@@ -81,13 +80,13 @@ final class SqlStatements {
         yield readList(message.getFirst()).size() - 1L;
       }
       case "log poll" ->
-          ResultShapes.pollResult(
+          MapValuedOps.pollResult(
               op, (log, from) -> readList(Long.valueOf(log)).stream().skip(from).toList());
       default -> mutate(op, object);
     };
   }
 
-  /** Performs a write, and returns the operation's own value. */
+  /** Performs a write, and returns {@code op.value()}. */
   private @Nullable Object mutate(Op op, String object) throws SQLException {
     Object key = op.key();
     switch (object + " " + op.f()) {
@@ -114,14 +113,14 @@ final class SqlStatements {
   }
 
   private @Nullable Object transfer(Op op) throws SQLException {
-    long amount = ResultShapes.longField(op, "amount");
+    long amount = MapValuedOps.longField(op, "amount");
     // Update the accounts in ascending order, so that transfers never deadlock.
     for (Map.Entry<Long, Long> change :
         new TreeMap<>(
                 Map.of(
-                    ResultShapes.longField(op, "from"),
+                    MapValuedOps.longField(op, "from"),
                     -amount,
-                    ResultShapes.longField(op, "to"),
+                    MapValuedOps.longField(op, "to"),
                     amount))
             .entrySet()) {
       long unused = addToCounter(change.getKey(), change.getValue());
@@ -247,8 +246,8 @@ final class SqlStatements {
   }
 
   /**
-   * Reads a ballast value. Some drivers return a TEXT column as a handle, unless they are asked for
-   * a string.
+   * Reads a ballast (background load) value. Uses {@code getString}, since some drivers otherwise
+   * return a handle for TEXT.
    */
   private @Nullable String readBallast(@Nullable Object key) throws SQLException {
     try (PreparedStatement statement = prepare("SELECT val FROM minos_ballast WHERE id = ?", key);

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Creates the tables that a run needs, once on each server, before the first operation there. A
- * replica that gets the tables from another server may refuse to create them.
+ * Creates a run's tables on each server before its first operation. Tolerates errors from replicas,
+ * which receive the tables by replication.
  */
 final class SqlTables {
   /**
@@ -37,7 +37,7 @@ final class SqlTables {
   /**
    * Does not create any table yet.
    *
-   * @param prefix replaces {@code minos_} in the names of the tables, unless it is empty
+   * @param prefix the table name prefix; empty for {@code minos_}
    */
   SqlTables(String prefix) {
     this.prefix = prefix.isEmpty() ? DEFAULT_PREFIX : prefix;
@@ -76,8 +76,7 @@ final class SqlTables {
         boolean ignored = statement.execute(withRunPrefix(isSqlServer ? forSqlServer(sql) : sql));
       }
       created = true;
-      // The ballast table comes last, since a database without long strings can still run all
-      // workloads.
+      // Create the optional ballast table last: all workloads can run without TEXT support.
       String ballast =
           product.matches("MySQL|MariaDB")
               ? CREATE_BALLAST_TABLE.replace("TEXT", "MEDIUMTEXT")

@@ -18,11 +18,11 @@ import minos.time.Time;
 public record StoreDriver(
     List<DriverSettings.Server> servers,
     IntFunction<Client> clientFactory,
-    Removal removal,
+    DataRemover dataRemover,
     Runnable onClose)
     implements AutoCloseable {
   /** Removes all keys or tables with the prefix of the run. */
-  public interface Removal {
+  public interface DataRemover {
     void removeAt(DriverSettings.Server server) throws Exception;
   }
 
@@ -44,7 +44,8 @@ public record StoreDriver(
   }
 
   /**
-   * Removes the run's data on every server, since each may hold some of the keys; replicas refuse.
+   * Removes the run's data on every server, since keys may be sharded. Replicas are expected to
+   * refuse.
    *
    * @return the last error if no server succeeded
    */
@@ -52,7 +53,7 @@ public record StoreDriver(
     List<String> errors = new ArrayList<>();
     for (DriverSettings.Server server : servers) {
       try {
-        removal.removeAt(server);
+        dataRemover.removeAt(server);
       } catch (Exception e) {
         errors.add(server.node() + ": " + e.getMessage());
       }

@@ -49,8 +49,8 @@ public enum StoreProtocol {
     return exampleAddress;
   }
 
-  public boolean supports(String object, String name) {
-    return List.of(operations.split(", ", -1)).contains(object + " " + name);
+  public boolean supports(String objectKind, String name) {
+    return List.of(operations.split(", ", -1)).contains(objectKind + " " + name);
   }
 
   /** Why the client cannot use these TLS settings, as a sentence fragment; empty if it can. */
@@ -71,7 +71,7 @@ public enum StoreProtocol {
     };
   }
 
-  /** Whether the client sends requests on a connection before earlier ones were answered. */
+  /** Whether the client pipelines requests on one connection. */
   public boolean pipelinesRequests() {
     return this == REDIS;
   }

@@ -28,8 +28,7 @@ public final class GrpcClient implements AutoCloseable {
    * A gRPC call to send.
    *
    * @param definition the method's definition; empty to look it up by server reflection
-   * @param mayChangeState whether the call may change something; then even a stream must end with
-   *     {@code OK}
+   * @param mayChangeState if true, even a streaming call waits for the final status
    */
   public record Call(
       String server,
@@ -69,7 +68,7 @@ public final class GrpcClient implements AutoCloseable {
     try {
       return send(call, connection, timeout);
     } catch (IOException e) {
-      // After a fault, the old connection would wait for the backoff of gRPC or of TCP.
+      // Discard the connection: after a fault, it would be stuck in gRPC or TCP backoff.
       connections.remove(call.server(), connection);
       connection.shutDownGracefully();
       throw e;

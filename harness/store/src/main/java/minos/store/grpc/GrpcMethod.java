@@ -8,7 +8,7 @@ import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.util.JsonFormat;
 import java.util.List;
 
-/** A method of a service, which converts its messages from and to protobuf's JSON. */
+/** A gRPC method. Converts its messages between JSON and protobuf. */
 public final class GrpcMethod {
   private final Descriptors.MethodDescriptor method;
   private final JsonFormat.Parser parser;

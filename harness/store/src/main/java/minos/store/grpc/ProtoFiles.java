@@ -16,7 +16,7 @@ import minos.local.Folders;
 import minos.text.ClosestMatch;
 import minos.text.TextFiles;
 
-/** The {@code .proto} files of a store. Only those that a method needs must be correct. */
+/** The {@code .proto} files of a store. Errors in unneeded files are ignored. */
 public final class ProtoFiles {
   private final List<Path> files = new ArrayList<>();
   private final Map<Path, FileDescriptorProto> parsed = new HashMap<>();
@@ -66,9 +66,9 @@ public final class ProtoFiles {
   }
 
   /**
-   * Finds an imported file. Import paths are relative to a root that only the store's build knows,
-   * so this tries each folder above the importer, and then the given files. It then repeats the
-   * search with leading path segments removed, as {@code github.com/me/kv/api/types.proto} needs.
+   * Finds an imported file without knowing the import root. Tries each folder above the importer,
+   * and then the given files. On a miss, drops the first path segment and retries, so {@code
+   * github.com/me/kv/api/types.proto} can match {@code api/types.proto}.
    */
   private Optional<FileDescriptorProto> resolveImport(String name, FileDescriptorProto importer) {
     Path importerPath = Path.of(importer.getName());
@@ -86,7 +86,7 @@ public final class ProtoFiles {
   }
 
   private FileDescriptorProto parse(Path file) {
-    return parsed.computeIfAbsent(file, any -> ProtoText.parse(file.toString(), text(file)));
+    return parsed.computeIfAbsent(file, any -> ProtoFileParser.parse(file.toString(), text(file)));
   }
 
   private static String text(Path file) {

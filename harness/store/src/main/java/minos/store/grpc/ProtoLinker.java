@@ -105,7 +105,7 @@ final class ProtoLinker {
     }
   }
 
-  /** All message types linked so far, which a field of the type {@code Any} may hold. */
+  /** All message types linked so far, for resolving {@code Any} fields. */
   TypeRegistry types() {
     TypeRegistry.Builder all = TypeRegistry.newBuilder();
     linked.values().forEach(file -> all.add(file.getMessageTypes()));

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Asks a server for the definition of a method. This needs only the four protocol fields below,
- * which avoids depending on the generated classes of grpc-services.
+ * Fetches a method's definition by gRPC server reflection. Hand-encodes the four fields it needs,
+ * to avoid depending on grpc-services.
  */
 record ServerReflection(GrpcConnection server, Map<String, String> headers, Duration timeout) {
   private static final List<String> VERSIONS = List.of("v1", "v1alpha");

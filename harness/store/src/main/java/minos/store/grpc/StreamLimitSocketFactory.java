@@ -42,10 +42,7 @@ final class StreamLimitSocketFactory extends SocketFactory {
     return frame.array();
   }
 
-  /**
-   * Waits for the server's first frame only on the first read, since a server may wait for the
-   * client's first frame.
-   */
+  /** Patches the first frame lazily, since the server may wait for the client to send first. */
   private static final class PatchingInputStream extends FilterInputStream {
     private boolean hasReadFirstFrame;
 

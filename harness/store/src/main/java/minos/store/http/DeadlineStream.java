@@ -8,7 +8,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import minos.time.RealTime;
 
-/** Reads a response from a socket, with one time limit for all of it. */
+/** A socket input stream with one deadline for the whole response. */
 final class DeadlineStream extends FilterInputStream {
   private static final long RECENT_READ_NANOS = 10_000_000;
 
@@ -60,7 +60,7 @@ final class DeadlineStream extends FilterInputStream {
    */
   @Override
   public int read(byte[] bytes, int from, int length) throws IOException {
-    // One read past the deadline is allowed, since it may be Minos that is late.
+    // Allow one read past the deadline, in case Minos itself was slow.
     if (lastReadNanos > deadlineNanos) {
       throw new SocketTimeoutException("Read timed out");
     }

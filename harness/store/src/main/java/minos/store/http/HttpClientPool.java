@@ -14,11 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
- * Sends HTTP/1.1 requests over keep-alive connections, and never retries. Its methods block;
- * thread-safe.
+ * Sends HTTP/1.1 requests over keep-alive connections, and never retries. Blocking and thread-safe.
  *
- * <p>The JDK's client needs several times as much CPU time, at the expense of the servers under
- * test.
+ * <p>The JDK's client uses several times as much CPU, which would slow the servers under test.
  */
 public final class HttpClientPool implements AutoCloseable {
   private final Map<String, Deque<HttpServerConnection>> idleByServer = new ConcurrentHashMap<>();
@@ -41,7 +39,8 @@ public final class HttpClientPool implements AutoCloseable {
   /**
    * An HTTP response.
    *
-   * @param isFramed whether the response stated its length, so that it cannot have been cut off
+   * @param isFramed whether the body was chunked or had a known length, which rules out silent
+   *     truncation
    * @param location the {@code Location} header
    */
   public record Response(int status, String text, boolean isFramed, Optional<String> location) {}
@@ -61,7 +60,7 @@ public final class HttpClientPool implements AutoCloseable {
     HttpServerConnection connection = acquireConnection(idleConnections, request.uri());
     boolean isReusable = false;
     try {
-      Response response = connection.exchange(request, timeout);
+      Response response = connection.send(request, timeout);
       isReusable = connection.isReusable() && !closed;
       return response;
     } finally {

@@ -98,10 +98,10 @@ final class HttpServerConnection implements AutoCloseable {
     }
   }
 
-  Response exchange(Request request, Duration timeout) throws IOException {
+  Response send(Request request, Duration timeout) throws IOException {
     isReusable = false;
     in.expectHeaderWithin(timeout);
-    ClassicHttpRequest sent = encoded(request);
+    ClassicHttpRequest sent = toHttpRequest(request);
     HttpCoreContext context = HttpCoreContext.create();
     try {
       ClassicHttpResponse response = EXECUTOR.execute(sent, http, context);
@@ -124,7 +124,7 @@ final class HttpServerConnection implements AutoCloseable {
     in.expectHeaderWithin(timeout);
     try {
       ClassicHttpResponse response =
-          EXECUTOR.execute(encoded(request), http, HttpCoreContext.create());
+          EXECUTOR.execute(toHttpRequest(request), http, HttpCoreContext.create());
       if (response.getCode() != HttpStatus.SC_OK || response.getEntity() == null) {
         throw new IOException("HTTP " + response.getCode());
       }
@@ -140,7 +140,7 @@ final class HttpServerConnection implements AutoCloseable {
     }
   }
 
-  private static ClassicHttpRequest encoded(Request request) {
+  private static ClassicHttpRequest toHttpRequest(Request request) {
     URI uri = request.uri();
     ClassicHttpRequest encoded =
         new BasicClassicHttpRequest(
@@ -165,8 +165,7 @@ final class HttpServerConnection implements AutoCloseable {
   }
 
   /**
-   * Whether the connection is still open. A write sent on a killed server's stale connection would
-   * have an unknown outcome.
+   * Detects a stale connection to a killed server. Using it would give a write an unknown outcome.
    */
   boolean isStillOpen() {
     return in.hasJustRead() || in.probeIdle();

@@ -1,4 +1,4 @@
-/** An HTTP client for stores that never retries and uses little CPU. */
+/** A low-CPU HTTP client that never retries. */
 @NullMarked
 package minos.store.http;
 

@@ -24,7 +24,8 @@ final class AttachmentParser {
   /**
    * Returns the attachment; empty if the key is missing.
    *
-   * @param ports the ports of the servers; an address supplies the number of the first port
+   * @param ports the servers' ports; the first port takes its number from each {@code host:port}
+   *     address
    */
   static Optional<Attachment> parse(YamlFields fields, List<ServerPort> ports) {
     if (!fields.has(KEY)) {

@@ -34,10 +34,10 @@ import minos.store.request.TextTemplate;
 import minos.yaml.YamlFields;
 
 /**
- * Parses how operations reach a store: requests, the command of a client program, or a protocol for
- * which Minos has a client, such as {@code {redis: "{address}:{client}"}}.
+ * Parses a store's client settings: request templates, a client program, or a built-in client such
+ * as {@code {redis: "{address}:{client}"}}.
  *
- * @param placeholders the placeholders of the servers that clients talk to
+ * @param placeholders the placeholders of the client-facing servers
  */
 record ClientDescriptionParser(
     YamlFields root, DescriptionContext context, Placeholders placeholders) {

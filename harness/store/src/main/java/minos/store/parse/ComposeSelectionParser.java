@@ -46,7 +46,7 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
     }
     List<String> knownProfiles =
         file.services().values().stream()
-            .flatMap(it -> it.start().profiles().stream())
+            .flatMap(it -> it.startup().profiles().stream())
             .distinct()
             .toList();
     return new ComposeSelectionParser(
@@ -55,10 +55,9 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
   }
 
   /**
-   * The services of a role: those listed in {@code nodes}, or else the service named like the role.
+   * The services listed in a role's {@code nodes}. Defaults to the service with the role's name.
    *
-   * @param role empty in a description without roles, where the largest group of services is the
-   *     default
+   * @param role empty if there are no roles; the default is then the largest group of services
    */
   List<ComposeService> services(YamlFields fields, String role) {
     List<String> names = fields.strings(NODES);
@@ -97,7 +96,9 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
       }
       if (service.image().build().isEmpty() && service.image().name().isEmpty()) {
         throw new MalformedYamlException(
-            file.file(), service.place().line(), "'" + name + "' has neither 'image' nor 'build'");
+            file.file(),
+            service.location().line(),
+            "'" + name + "' has neither 'image' nor 'build'");
       }
       services.add(service);
     }
@@ -105,10 +106,10 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
   }
 
   /**
-   * Returns one service instance per node: the requested number, or else the replicas in the file.
-   * Only a single service can be scaled to any number.
+   * Returns one service instance per node. The count defaults to the file's replicas. A single
+   * service scales to any requested count.
    *
-   * @return fewer than requested if the file has no more replicas
+   * @return fewer than requested if several services have too few replicas
    */
   List<ComposeService> instances(List<ComposeService> services, OptionalInt requestedCount) {
     String project = compose.map(ComposeFile::project).orElse("");
@@ -117,8 +118,8 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
             it
                 .instances(
                     services.size() == 1
-                        ? requestedCount.orElse(it.start().replicas())
-                        : it.start().replicas(),
+                        ? requestedCount.orElse(it.startup().replicas())
+                        : it.startup().replicas(),
                     project)
                 .stream())
         .limit(requestedCount.orElse(Integer.MAX_VALUE))
@@ -146,7 +147,7 @@ record ComposeSelectionParser(Optional<ComposeFile> compose, List<String> profil
       String why = "in " + file + ", but not started";
       entries.add(notTested("the service " + service, why, "with 'roles', all are started"));
     }
-    List<String> ignored = compose.get().ignored(started);
+    List<String> ignored = compose.get().ignoredFeatures(started);
     if (!ignored.isEmpty()) {
       entries.add(
           notTested(

@@ -3,7 +3,7 @@ package minos.store.parse;
 import java.nio.file.Path;
 
 /**
- * What all parts of a store description share.
+ * State shared by the parsers of a store description.
  *
  * @param storeName the name of the store
  * @param folder the folder of the description, in which commands run

@@ -17,8 +17,8 @@ import minos.yaml.YamlNode;
  * The variables of a store description, such as {@code variables: {sync: [always, never]}}.
  *
  * @param values the chosen value of each variable
- * @param variedVariables all values of each variable that is marked as in {@code cache: {vary: [64,
- *     1]}}
+ * @param variedVariables the candidate values of each {@code vary} variable: {@code cache: {vary:
+ *     [64, 1]}}
  */
 record DescriptionVariables(Map<String, String> values, Map<String, List<String>> variedVariables) {
   static final String KEY = "variables";
@@ -89,26 +89,27 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
                 (first, second) -> first));
   }
 
-  YamlNode fill(String file, YamlNode node) {
+  YamlNode substitute(String file, YamlNode node) {
     return switch (node) {
       case YamlNode.Scalar(int line, String text, boolean isNull) ->
-          new YamlNode.Scalar(line, fill(file, line, text), isNull);
+          new YamlNode.Scalar(line, substitute(file, line, text), isNull);
       case YamlNode.Sequence(int line, List<YamlNode> elements) ->
-          new YamlNode.Sequence(line, elements.stream().map(each -> fill(file, each)).toList());
+          new YamlNode.Sequence(
+              line, elements.stream().map(each -> substitute(file, each)).toList());
       // YAML parses an unquoted {var.sync} as a mapping.
       case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> entries)
           when entries.size() == 1 && entries.keySet().iterator().next().startsWith("var.") ->
           new YamlNode.Scalar(
-              line, fill(file, line, "{" + entries.keySet().iterator().next() + "}"));
+              line, substitute(file, line, "{" + entries.keySet().iterator().next() + "}"));
       case YamlNode.Mapping(int line, Map<String, YamlNode.Entry> entries) -> {
         Map<String, YamlNode.Entry> filled = new LinkedHashMap<>(entries);
-        filled.replaceAll((key, it) -> new YamlNode.Entry(it.line(), fill(file, it.value())));
+        filled.replaceAll((key, it) -> new YamlNode.Entry(it.line(), substitute(file, it.value())));
         yield new YamlNode.Mapping(line, filled);
       }
     };
   }
 
-  String fill(String file, int line, String text) {
+  String substitute(String file, int line, String text) {
     Matcher reference = REFERENCE.matcher(text);
     StringBuilder filled = new StringBuilder();
     while (reference.find()) {

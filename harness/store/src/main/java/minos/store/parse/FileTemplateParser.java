@@ -14,8 +14,7 @@ import minos.yaml.MalformedYamlException;
 import minos.yaml.YamlFields;
 
 /**
- * Parses {@code templates}: the name of each file that a server gets, with its source file or its
- * inline content.
+ * Parses {@code templates}, which maps each server file name to a source file or inline content.
  */
 record FileTemplateParser(DescriptionContext context, List<String> knownPlaceholders) {
   static final String KEY = "templates";
@@ -25,7 +24,7 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
   /**
    * Parses the templates of a role.
    *
-   * @param hasImage whether the servers may run in containers, where files may be anywhere
+   * @param hasImage whether the servers may run in containers, which allows absolute paths
    */
   List<FileTemplate> parse(YamlFields role, boolean hasImage) {
     List<FileTemplate> templates = new ArrayList<>();
@@ -73,7 +72,7 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
     List<String> lines = new ArrayList<>();
     for (String rawLine : text.split("\r?\n", -1)) {
       int lineNumber = firstLine + lines.size();
-      String line = context.variables().fill(file, lineNumber, rawLine);
+      String line = context.variables().substitute(file, lineNumber, rawLine);
       for (TextTemplate placeholder : FileTemplate.placeholders(line)) {
         Optional<String> mistake = Placeholders.findError(placeholder, knownPlaceholders);
         if (mistake.isPresent()) {

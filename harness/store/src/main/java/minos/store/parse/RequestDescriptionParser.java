@@ -29,7 +29,7 @@ import minos.yaml.YamlNode;
 /**
  * Parses the requests in a store description, with the rules for interpreting their answers.
  *
- * @param protos empty if gRPC methods come from the reflection of the servers
+ * @param protos the {@code .proto} files; empty to use gRPC server reflection
  */
 record RequestDescriptionParser(Optional<ProtoFiles> protos) {
   static final String MEMBERS = "members";
@@ -75,9 +75,7 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
         StoreOperations.mayHaveResult(name));
   }
 
-  /**
-   * Parses a request for the state of a server, such as {@code leads}; empty if the file has none.
-   */
+  /** Parses a status query such as {@code leads}; empty if the file has none. */
   Optional<RequestDescription> statusRequest(
       YamlFields root, String key, List<String> knownPlaceholders) {
     return parseDescription(root, key, knownPlaceholders, false, true);
@@ -114,8 +112,8 @@ record RequestDescriptionParser(Optional<ProtoFiles> protos) {
   }
 
   /**
-   * Parses a step of {@code setup}. A command is run as a shell script that stops at the first
-   * failing command, since the exit code of the last command alone would hide that failure.
+   * Parses a {@code setup} step. Commands run with {@code set -e}, so that an early failure is not
+   * hidden.
    */
   RequestDescription setupStep(YamlFields section, List<String> knownPlaceholders) {
     Optional<TextTemplate> script =

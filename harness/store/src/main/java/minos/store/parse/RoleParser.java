@@ -23,14 +23,14 @@ import minos.yaml.YamlNode;
 /**
  * Parses the roles of a store description; a file without {@code roles} has a single unnamed role.
  *
- * @param counts the node counts that the user has chosen, see {@link
+ * @param nodeCounts the node counts that the user has chosen, see {@link
  *     minos.cluster.StoreChoices#counts}
  */
 record RoleParser(
     YamlFields root,
     DescriptionContext context,
     ComposeSelectionParser compose,
-    Map<String, Integer> counts) {
+    Map<String, Integer> nodeCounts) {
   static final String KEY = "roles";
   static final String CLIENTS = "clients";
 
@@ -56,10 +56,7 @@ record RoleParser(
   private static final List<String> ROLE_ONLY_KEYS =
       List.of(COUNT, AFTER, JOINS, ONCE, ComposeSelectionParser.NODES);
 
-  /**
-   * The keys that a helper inherits from the top level; the other top-level keys are meant for the
-   * store's servers.
-   */
+  /** The only top-level keys that a helper role inherits. The rest apply to the store's servers. */
   private static final List<String> HELPER_INHERITED_KEYS = List.of("image", "build", "start");
 
   private static final int NODES_MAX = 99;
@@ -80,7 +77,7 @@ record RoleParser(
             : drafts();
     List<String> roleNames =
         drafts.stream().map(Draft::name).filter(name -> !name.isEmpty()).toList();
-    for (String name : counts.keySet()) {
+    for (String name : nodeCounts.keySet()) {
       if (!name.isEmpty() && !roleNames.contains(name)) {
         throw new IllegalArgumentException(
             "--nodes: %s: %s"
@@ -197,10 +194,7 @@ record RoleParser(
         compose.services(merged, name));
   }
 
-  /**
-   * The keys that a role sets itself. A role that runs the compose service of the same name needs
-   * no keys.
-   */
+  /** A role's own, non-inherited keys. May be empty if a compose service has the role's name. */
   private static YamlFields ownFields(YamlFields rolesSection, String name) {
     YamlNode node = rolesSection.node(name).orElseThrow();
     YamlFields keys =
@@ -243,9 +237,9 @@ record RoleParser(
   }
 
   /**
-   * Returns the node count of a role, if one is specified.
+   * Returns the node count of a role, if specified.
    *
-   * @param isDefault whether a count given without a role name applies to this role
+   * @param isDefault whether a plain {@code --nodes N} applies to this role
    */
   private OptionalInt nodeCount(Draft draft, boolean isDefault) {
     Optional<Attachment> attached =
@@ -256,8 +250,8 @@ record RoleParser(
     Optional<String> countInFile =
         draft.fields.stringMatching(COUNT, "\\d{1,2}", "use a number up to " + NODES_MAX);
     Optional<Integer> count =
-        Optional.ofNullable(counts.get(draft.name))
-            .or(() -> Optional.ofNullable(counts.get("")).filter(any -> isDefault))
+        Optional.ofNullable(nodeCounts.get(draft.name))
+            .or(() -> Optional.ofNullable(nodeCounts.get("")).filter(any -> isDefault))
             .or(() -> countInFile.map(Integer::valueOf));
     if (draft.name.isEmpty() || count.isEmpty()) {
       return OptionalInt.empty();
@@ -310,7 +304,7 @@ record RoleParser(
     return new RoleDescription(
         role,
         fields,
-        new RoleDescription.Start(
+        new RoleDescription.Startup(
             StoreDescriptionParser.validatedNames(fields, AFTER, "role", roleNames),
             fields.string(JOINS),
             isJob && draft.use == NodeRole.Use.HELPER,
@@ -321,8 +315,8 @@ record RoleParser(
   }
 
   /**
-   * Parses the request {@code ready}, which may also appear under {@code start}. It may list all
-   * members, to create the cluster.
+   * Parses the {@code ready} request, which may also appear under {@code start}. It may use member
+   * lists, to bootstrap the cluster.
    */
   private Optional<RequestDescription> readyRequest(YamlFields fields, Placeholders placeholders) {
     for (YamlFields start : fields.sections("start")) {

@@ -16,8 +16,8 @@ import minos.store.request.TextTemplate;
 import minos.yaml.YamlNode;
 
 /**
- * Finds the secrets of a store description: the values of {@code {env.NAME}}, and literals whose
- * context shows that they are passwords or tokens.
+ * Finds the secrets in a store description: {@code {env.NAME}} values, and literals that look like
+ * passwords or tokens in context.
  */
 final class SecretFinder {
   /**
@@ -50,7 +50,7 @@ final class SecretFinder {
           .map(Pattern::compile)
           .toList();
 
-  /** Switches such as {@code ALLOW_EMPTY_PASSWORD: yes}, variables of a shell, and placeholders. */
+  /** Matches flags such as {@code ALLOW_EMPTY_PASSWORD: yes}, shell variables, and placeholders. */
   private static final Pattern NOT_A_SECRET =
       Pattern.compile(
           "(?i)\\d{1,3}|true|false|yes|no|on|off|none|null|bearer|basic|[$>|][-{(\\w]*[})]?|.*\\{[a-z][\\w.|-]*(\\}.*)?");
@@ -62,7 +62,7 @@ final class SecretFinder {
   /**
    * Collects the secrets of a description, its compose services and its templates.
    *
-   * @param text the whole file; its comments are searched, since they are stored, too
+   * @param text the raw file, whose comments also end up in the results
    */
   static Secrets findIn(
       String text, YamlNode root, List<ComposeService> services, List<FileTemplate> templates) {
@@ -77,7 +77,7 @@ final class SecretFinder {
       Stream.of(
               service.program().command().orElse(List.of()),
               service.program().entrypoint().orElse(List.of()),
-              service.start().healthCheck())
+              service.startup().healthCheck())
           .forEach(argv -> finder.search("", String.join(" ", argv)));
     }
     return new Secrets(finder.secrets);

@@ -61,8 +61,7 @@ final class ServerDescriptionParser {
   /**
    * Parses the ports, which determine the placeholders.
    *
-   * @param services the compose services; their first port is the client port if the description
-   *     lists no ports
+   * @param services the compose services, whose first port is the default client port
    * @param rolePlaceholders see {@link Placeholders#rolePlaceholders}
    */
   ServerDescriptionParser(
@@ -119,7 +118,7 @@ final class ServerDescriptionParser {
                 root, "arguments", root.string("arguments").orElse(""), knownPlaceholders),
             environment(knownPlaceholders),
             Placeholders.template(root, "prepare", knownPlaceholders),
-            !isAlways(root, "as-root", "always")),
+            !parseAlwaysFlag(root, "as-root", "always")),
         ports,
         member,
         new ServerFiles(
@@ -129,7 +128,7 @@ final class ServerDescriptionParser {
             new FileTemplateParser(context, knownPlaceholders).parse(root, hasImage)),
         startDuration("within", isAttached() ? DEFAULT_ATTACH_TIMEOUT : DEFAULT_START_TIMEOUT),
         startDuration("head-start", Duration.ZERO),
-        expectedExit().isPresent() || isAlways(root, "restart", "never"),
+        expectedExit().isPresent() || parseAlwaysFlag(root, "restart", "never"),
         expectedExit(),
         machine(context));
   }
@@ -296,7 +295,7 @@ final class ServerDescriptionParser {
     }
   }
 
-  static boolean isAlways(YamlFields section, String key, String defaultValue) {
+  static boolean parseAlwaysFlag(YamlFields section, String key, String defaultValue) {
     return section
         .stringMatching(key, "always|never", "use 'always' or 'never'")
         .orElse(defaultValue)

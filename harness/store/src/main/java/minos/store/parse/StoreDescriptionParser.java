@@ -58,7 +58,8 @@ public final class StoreDescriptionParser {
   private StoreDescriptionParser(YamlFields rawFields, Path folder, StoreChoices choices) {
     rawFields.requireKnownKeys(KEYS);
     DescriptionVariables variables = DescriptionVariables.parse(rawFields, choices.variables());
-    root = rawFields.section("the file", variables.fill(rawFields.file(), rawFields.mapping()));
+    root =
+        rawFields.section("the file", variables.substitute(rawFields.file(), rawFields.mapping()));
     context =
         new DescriptionContext(
             name(root), folder, variables, RequestDescriptionParser.of(root, folder));
@@ -159,7 +160,7 @@ public final class StoreDescriptionParser {
             ServerDescriptionParser.duration(root, "takeover", Cluster.USUAL_TAKEOVER),
             compose.unusedParts(services),
             new StoreDescription.SuiteSettings(
-                Quarantine.inDescription(root, context.storeName()),
+                Quarantine.parseFromStore(root, context.storeName()),
                 context.variables().variedVariables()));
     requireWorkload(store);
     requireConsistentRoles();
@@ -180,7 +181,9 @@ public final class StoreDescriptionParser {
             .flatMap(role -> {
               Placeholders rolePlaceholders = new Placeholders(ports(role), List.of());
               return Stream.concat(
-                  rolePlaceholders.ofRole(role.name(), role.server().member().isPresent()).stream(),
+                  rolePlaceholders
+                      .ofRole(role.name(), role.server().memberTemplate().isPresent())
+                      .stream(),
                   role.nodes().stream().flatMap(rolePlaceholders::ofNode));
             })
             .toList());
@@ -194,7 +197,7 @@ public final class StoreDescriptionParser {
     List<SetupStep> steps = new ArrayList<>();
     List<String> runningRoles =
         roles.stream()
-            .filter(role -> role.role().use() != NodeRole.Use.SPARE && !role.start().isJob())
+            .filter(role -> role.role().use() != NodeRole.Use.SPARE && !role.startup().isJob())
             .map(RoleDescription::name)
             .toList();
     for (YamlFields step : root.sections(SETUP)) {
@@ -214,7 +217,8 @@ public final class StoreDescriptionParser {
                   .name();
       boolean hasMembers =
           roles.stream()
-              .anyMatch(role -> role.name().equals(name) && role.server().member().isPresent());
+              .anyMatch(
+                  role -> role.name().equals(name) && role.server().memberTemplate().isPresent());
       steps.add(
           new SetupStep(
               step.location(),
@@ -235,9 +239,9 @@ public final class StoreDescriptionParser {
     if (workloads.canRun("read-write") || workloads.runnableNames().findAny().isPresent()) {
       return;
     }
-    Optional<String> unconfined = workloads.unconfinedReasons().findFirst();
-    if (unconfined.isPresent()) {
-      throw root.error(unconfined.get() + "; add it, or let Minos start the servers");
+    Optional<String> unsafeReason = workloads.unsafeReasons().findFirst();
+    if (unsafeReason.isPresent()) {
+      throw root.error(unsafeReason.get() + "; add it, or let Minos start the servers");
     }
     if (root.has(ClientDescriptionParser.OPERATIONS)) {
       throw root.error(
@@ -252,11 +256,14 @@ public final class StoreDescriptionParser {
   }
 
   private boolean isAttached() {
-    return roles.getFirst().start().attached().isPresent();
+    return roles.getFirst().startup().attached().isPresent();
   }
 
   private void requireConsistentRoles() {
-    if (roles.stream().map(role -> role.start().attached().map(Object::getClass)).distinct().count()
+    if (roles.stream()
+            .map(role -> role.startup().attached().map(Object::getClass))
+            .distinct()
+            .count()
         > 1) {
       throw root.error(
           RoleParser.KEY,
@@ -287,9 +294,9 @@ public final class StoreDescriptionParser {
           RoleParser.KEY, "has roles with different 'versions'; give them the same names");
     }
     for (RoleDescription role : roles) {
-      if (role.start().spareFor().isPresent()
+      if (role.startup().spareFor().isPresent()
           && rolesWithMembers.stream()
-              .noneMatch(it -> role.start().spareFor().get().equals(it.name()))) {
+              .noneMatch(it -> role.startup().spareFor().get().equals(it.name()))) {
         throw role.yaml()
             .error(
                 "joins", "names a role without 'members', which says how a node joins; add that");

@@ -17,11 +17,10 @@ import minos.yaml.YamlFields;
 import minos.yaml.YamlNode;
 
 /**
- * Parses the versions of a store. Each version inherits the keys of the file, except for those that
- * it sets itself.
+ * Parses the versions of a store. Each version inherits the enclosing keys, and may override them.
  *
  * @param root the keys of a role
- * @param services the compose services, whose image a version uses unless it sets its own
+ * @param services the compose services, which supply the default image
  */
 record StoreVersionParser(
     YamlFields root,
@@ -63,7 +62,7 @@ record StoreVersionParser(
     return new StoreVersions(
         versions,
         initialVersions(versions),
-        ServerDescriptionParser.isAlways(root, "downgrade", "always"));
+        ServerDescriptionParser.parseAlwaysFlag(root, "downgrade", "always"));
   }
 
   private StoreVersion version(String name, YamlFields fields, String image) {
@@ -113,7 +112,7 @@ record StoreVersionParser(
         root.unknownKeyMessage());
   }
 
-  /** The list {@code versions} below {@code start}, or the first version for all. */
+  /** Parses {@code start.versions}. By default, all nodes start with the first version. */
   private List<String> initialVersions(List<StoreVersion> versions) {
     List<String> known = versions.stream().map(StoreVersion::name).toList();
     return root.sections("start").stream()
@@ -125,10 +124,10 @@ record StoreVersionParser(
   }
 
   /**
-   * Returns the image that {@code build} or {@code image} defines; both may name a folder with a
+   * Returns the image defined by {@code build} or {@code image}; either may name a folder with a
    * Dockerfile.
    *
-   * @param store the name of the store, from which the name of a built image is derived
+   * @param store the store's name, used to name a built image
    */
   private static Optional<StoreImage> image(YamlFields root, String store, Path folder) {
     Optional<String> image = root.string("image");

@@ -32,7 +32,7 @@ public final class ClientProgramProtocol {
    * @param value missing if the line has no value, which is not the same as null
    */
   public record Result(long id, Op.Type type, JsonNode value, String error) {
-    /** Rejects the result of a read without a value, because it would look like a missing key. */
+    /** Rejects an ok read with no {@code value} field, which would look like an absent key. */
     public void requireValidFor(Op op) throws Malformed {
       if (type == Op.Type.OK
           && StoreOperations.resultKind(op).isRequired()
@@ -44,8 +44,7 @@ public final class ClientProgramProtocol {
     }
 
     /**
-     * The value of the operation's completion. Where Minos expects numbers, it also accepts them as
-     * strings.
+     * The value to record in the history. Numeric strings are accepted where numbers are expected.
      */
     public @Nullable Object historyValue(Op op) {
       return switch (StoreOperations.resultKind(op)) {

@@ -42,7 +42,7 @@ record CommandRunner(Path folder) {
       CompletableFuture<String> stderr = readAsync(process.getErrorStream());
       if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         if (stdout.isCompletedExceptionally()) {
-          return failure(stdout.exceptionNow()); // The command ignored its closed stdout.
+          return failure(stdout.exceptionNow()); // It outlived its closed stdout.
         }
         return new RequestResult.NoAnswer(RequestSender.timeoutMessage(timeout));
       }

@@ -51,8 +51,8 @@ public final class ExchangeLog {
   }
 
   /**
-   * Truncates a string. The appended dots let {@link minos.cluster.Secrets} recognize a secret that
-   * was cut in two.
+   * Truncates a string. {@link minos.cluster.Secrets} relies on the appended dots to mask a
+   * truncated secret.
    */
   static String shortened(String text, int lengthMax) {
     if (text.length() <= lengthMax) {

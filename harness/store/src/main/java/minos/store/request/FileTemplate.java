@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import minos.host.ServerFile;
 
 /**
- * A file with placeholders that each server gets. Shell variables such as <code>${home}</code> are
- * left alone, and <code>{{name}}</code> becomes <code>{name}</code>.
+ * A template for a per-server file. Shell variables such as <code>${home}</code> are left alone,
+ * and <code>{{name}}</code> becomes <code>{name}</code>.
  *
  * @param target a path in the data folder, or an absolute path in a container
  */

@@ -38,10 +38,10 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
   /** The placeholder for an id that stays the same across retries. */
   public static final String REQUEST_ID = "request-id";
 
-  /** The suffix for ports through which Minos relays the connections of other servers. */
+  /** The suffix for the relay that Minos puts in front of a port, as in {@code {peer.link}}. */
   public static final String LINK_SUFFIX = ".link";
 
-  /** The suffix for the addresses of a port on all servers of a role. */
+  /** The suffix that lists a port on all servers of a role, as in {@code {client.all}}. */
   public static final String ALL_SUFFIX = ".all";
 
   public static final String IP = "ip";
@@ -73,7 +73,7 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
     return new Placeholders(ports, roles);
   }
 
-  /** The placeholders by which other servers refer to a role with these ports. */
+  /** The placeholders for a role, such as {@code etcd.address}. */
   public List<String> ofRole(String role, boolean hasMembers) {
     List<String> names = new ArrayList<>(List.of("address", IP));
     ports.forEach(
@@ -84,7 +84,7 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
     return names.stream().map(placeholder -> role + "." + placeholder).toList();
   }
 
-  /** The placeholders by which others refer to a certain node, such as {@code n2.peer}. */
+  /** The placeholders for a specific node, such as {@code n2.peer}. */
   public Stream<String> ofNode(String node) {
     return Stream.concat(Stream.of("address"), ports.stream())
         .map(placeholder -> node + "." + placeholder);
@@ -116,10 +116,9 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
   }
 
   /**
-   * Returns the values of the placeholders for a client on this machine.
+   * Returns the placeholder values for a client on this machine.
    *
-   * @param templates the templates to fill; {@code {address}} becomes the address at which the
-   *     ports in these templates are reached
+   * @param templates the templates to fill; the ports that they use determine {@code {address}}
    */
   public static Map<String, String> clientValues(
       ServerLocation server, Collection<TextTemplate> templates) {
@@ -173,7 +172,7 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
   /** Replaces {@code {env.NAME}} in a string that has no other placeholders, such as a password. */
   public static String withEnvironment(YamlFields section, String key, String text) {
     TextTemplate template = new TextTemplate(text);
-    Optional<String> missing = template.missingVariable();
+    Optional<String> missing = template.missingEnvError();
     if (missing.isPresent()) {
       throw section.error(key, missing.get());
     }
@@ -192,11 +191,12 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
   }
 
   /**
-   * Describes what is wrong with the placeholders of a template, as a phrase to append to its name.
+   * Returns an error fragment such as "has the unknown placeholder ..."; empty if the template is
+   * valid.
    */
   public static Optional<String> findError(TextTemplate template, List<String> knownNames) {
     return template
-        .missingVariable()
+        .missingEnvError()
         .or(() ->
             template.placeholders().stream()
                 .filter(placeholder ->
@@ -208,8 +208,8 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
   }
 
   /**
-   * Whether a dotted name shares no segment with any placeholder, like {@code {sys.argv}} in a
-   * script.
+   * Whether a dotted name is plain text, like {@code {sys.argv}}: none of its segments occurs in a
+   * known placeholder.
    */
   private static boolean isLiteral(String placeholder, List<String> knownNames) {
     List<String> parts = List.of(placeholder.split("\\."));

@@ -21,14 +21,14 @@ import minos.text.Base64Text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the request for one kind of operation, and how to interpret the answers. Pure.
+ * Describes the request for one kind of operation, and how to interpret the answers. Does no I/O.
  *
  * @param mayChangeState whether the operation may take effect once the request is sent
  * @param returnsValue whether the answer contains the result
- * @param ok answers that mean success (default: HTTP 2xx, gRPC's OK, or exit code 0)
- * @param fail answers that mean that the operation had no effect
- * @param absent answers that mean that the key does not exist
- * @param valueLocator where the answer has the value (default: all of it)
+ * @param ok patterns for success (default: HTTP 2xx, gRPC's OK, or exit code 0)
+ * @param fail patterns for a definite failure
+ * @param absent patterns for a missing key
+ * @param valueLocator extracts the value (default: the whole answer)
  */
 public record RequestDescription(
     RequestTemplate request,
@@ -40,21 +40,21 @@ public record RequestDescription(
     Optional<ValueLocator> valueLocator) {
 
   /**
-   * Locates a value in an answer: by a JSON pointer, or by the text around {@link #VALUE}. Either
-   * may contain the placeholder of the key.
+   * Locates a value in an answer, by a JSON pointer or by the text around {@link #VALUE}. Either
+   * may contain {@code {key}}.
    */
   public record ValueLocator(TextTemplate pointer, boolean base64) {
     public static final String VALUE = "{value}";
 
     /**
-     * Extracts the value from a raw answer. With {@code (is {value})}, the answer {@code key 1 (is
-     * 7), n2} has the value 7.
+     * Extracts the value from a raw answer. Example: {@code (is {value})} extracts 7 from {@code
+     * key 1 (is 7)}.
      */
     JsonNode findInText(String answer, @Nullable Object key) throws JsonProcessingException {
       if (!pointer.text().contains(VALUE)) {
         return findInJson(JSON.readTree(answer), key);
       }
-      String template = pointer.with(Map.of("key", String.valueOf(key))).text();
+      String template = pointer.fillPartially(Map.of("key", String.valueOf(key))).text();
       String group = template.endsWith(VALUE) ? "\\E(.*)\\Q" : "\\E(.*?)\\Q";
       Matcher matcher =
           Pattern.compile(Pattern.quote(template).replace(VALUE, group)).matcher(answer);
@@ -99,8 +99,7 @@ public record RequestDescription(
 
   private Completion interpret(Op op, RequestResult.Answer answer, String node) {
     if (anyMatches(absent, answer) && !(returnsValue && isAmbiguous(answer))) {
-      // Reading or deleting an absent key succeeds; any other operation had nothing to change, and
-      // fails.
+      // On an absent key, reads and deletes succeed. Other operations fail.
       return returnsValue || op.f().equals("delete")
           ? new Completion(Op.Type.OK, null, Map.of("node", node))
           : StoreOperations.errorCompletion(Op.Type.FAIL, op, answer.toString(), node);
@@ -119,13 +118,16 @@ public record RequestDescription(
     }
   }
 
-  /** Whether the answer matches {@code fail}, and matches {@code absent} only by its status. */
+  /**
+   * Whether an {@code absent} answer may really be an error: it also matches {@code fail}, and no
+   * {@code absent} body pattern confirms it.
+   */
   private boolean isAmbiguous(RequestResult.Answer answer) {
     return anyMatches(fail, answer)
         && absent.stream().noneMatch(it -> it.needsBody() && it.matches(answer));
   }
 
-  /** Whether the store gives the same answer for an absent key as when it cannot serve. */
+  /** Whether an absent key is indistinguishable from a failure. */
   public boolean failsIfAbsent() {
     return absent.stream().anyMatch(fail::contains);
   }
@@ -158,8 +160,8 @@ public record RequestDescription(
   }
 
   /**
-   * Parses a JSON result. An answer that is not JSON, such as {@code OK}, becomes a string, unless
-   * {@code value} names a part of it.
+   * Parses a JSON result. Without a value locator, a non-JSON answer such as {@code OK} becomes a
+   * string.
    */
   private @Nullable Object parseJson(Op op, String text) throws JsonProcessingException {
     JsonNode root;
@@ -176,7 +178,7 @@ public record RequestDescription(
       throw new IllegalArgumentException("no value");
     }
     return valueLocator.filter(ValueLocator::base64).isPresent()
-        ? number(Base64Text.decode(located.asText()))
+        ? tryParseNumber(Base64Text.decode(located.asText()))
         : UserProgram.toValue(located);
   }
 
@@ -193,18 +195,18 @@ public record RequestDescription(
   }
 
   /**
-   * Reads the value of an answer.
+   * Extracts the value from an answer.
    *
-   * <p>A missing field may be a mistake in the store description. If it counted as a missing key,
-   * every read of a correct store would be wrong.
+   * <p>A missing field is an error, not an absent key. Otherwise a typo in the description would
+   * make every read look wrong.
    *
    * @throws IllegalArgumentException if the answer has no value
    */
   private @Nullable Object parseScalar(@Nullable Object key, String text)
       throws JsonProcessingException {
     String body = unquoted(text.strip());
-    if (valueLocator.isEmpty() || number(body) == null) {
-      return number(body);
+    if (valueLocator.isEmpty() || tryParseNumber(body) == null) {
+      return tryParseNumber(body);
     }
     JsonNode located = valueLocator.get().findInText(text, key);
     if (located.isMissingNode() || located.isContainerNode()) {
@@ -212,13 +214,13 @@ public record RequestDescription(
     }
     return located.isNull()
         ? null
-        : number(
+        : tryParseNumber(
             valueLocator.get().base64() ? Base64Text.decode(located.asText()) : located.asText());
   }
 
-  /** The term that the request {@code leads} shows; empty if the server does not lead. */
+  /** The term in the answer to a {@code leads} request; empty if the server is not the leader. */
   public OptionalLong leaderTerm(RequestResult response) {
-    return isOk(response) ? OptionalLong.of(number(response)) : OptionalLong.empty();
+    return isOk(response) ? OptionalLong.of(tryParseNumber(response)) : OptionalLong.empty();
   }
 
   /** Whether the outcome of an operation depends on more than the status of the answer. */
@@ -228,7 +230,7 @@ public record RequestDescription(
   }
 
   /** Returns the number at {@code value} in the answer; 0 if there is none. */
-  private long number(RequestResult response) {
+  private long tryParseNumber(RequestResult response) {
     try {
       return response instanceof RequestResult.Answer answer
               && valueLocator.isPresent()
@@ -246,10 +248,10 @@ public record RequestDescription(
   }
 
   /**
-   * Converts a string to a number if possible; returns any other string unchanged, and null if it
-   * is empty or {@code null}.
+   * Parses a string as a number if possible. Returns null for "" and "null", and other strings
+   * unchanged.
    */
-  private static @Nullable Object number(String text) {
+  private static @Nullable Object tryParseNumber(String text) {
     if (text.isEmpty() || text.equals("null")) {
       return null;
     }

@@ -23,21 +23,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends HTTP requests and gRPC calls, and runs client commands.
  *
- * <p>It never repeats a change: the history would not show the retry, and a correct store would
- * look wrong. Its methods block, so they must not run on the event loop.
+ * <p>It never retries a write: the history would not show the retry, and a correct store would look
+ * wrong. Its methods block, so they must not run on the event loop.
  */
 public final class RequestSender implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
-  /**
-   * The shortest time limit for a client command, which is long enough for languages that start
-   * slowly.
-   */
+  /** The minimum timeout of a client command, to allow for slow-starting runtimes. */
   private static final Duration COMMAND_TIMEOUT_MIN = Duration.ofSeconds(5);
 
   private static final int REDIRECTS_MAX = 3;
 
-  /** The time in which a dying server closes all its sockets, once it has closed one. */
+  /** How long a dying server takes to close its remaining sockets. */
   private static final Duration SERVER_EXIT_TIME = Duration.ofMillis(20);
 
   private final CommandRunner commands;
@@ -90,11 +87,14 @@ public final class RequestSender implements AutoCloseable {
   }
 
   /**
-   * Sends an operation's request, and verifies that the answer is complete. An answer without a
-   * length ends at EOF, so a kill can truncate {@code 123} to {@code 12}, or to nothing, which
-   * looks like an absent key. Such an answer counts as complete if the server is still up
-   * afterwards. A read tests that by repeating itself; the two answers are not compared, since the
-   * first may be the violation.
+   * Sends an operation's request, and verifies that the answer is complete.
+   *
+   * <p>An answer without a length ends at EOF. A kill can thus truncate {@code 123} to {@code 12},
+   * or to an empty body that looks like an absent key. Such an answer is trusted only if the server
+   * is still up afterwards.
+   *
+   * <p>For a read, the check is a second read. Its value is ignored, since the first may be the
+   * violation.
    */
   public RequestResult sendAndVerify(
       RequestDescription call,
@@ -107,7 +107,7 @@ public final class RequestSender implements AutoCloseable {
       return result;
     }
     log.recordAnswer(answer);
-    // Programs such as curl treat a response that ends within its header as an empty response.
+    // Programs such as curl print nothing if the response is cut off in its header.
     boolean isEmptyCommandRead =
         call.request() instanceof RequestTemplate.Command
             && !call.mayChangeState()
@@ -239,13 +239,12 @@ public final class RequestSender implements AutoCloseable {
     return filled;
   }
 
-  /** Returns the redirect target if resending is safe, because the first server did nothing. */
+  /** Returns the redirect target, but only if the first server did not execute the request. */
   private static Optional<URI> redirectTarget(
       HttpClientPool.Response response, URI from, IntPredicate followsRedirect) {
     return switch (response.status()) {
       case 307, 308 -> response.location().map(from::resolve);
-      // These statuses may also point to the result of a completed change, but then the path
-      // differs.
+      // Require the same path: a different path may point to the result of a completed write.
       case 301, 302 ->
           response
               .location()

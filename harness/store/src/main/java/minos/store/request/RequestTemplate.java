@@ -25,10 +25,10 @@ public sealed interface RequestTemplate {
   }
 
   /**
-   * Whether the request passes this argument of an operation to the server; headers cannot contain
+   * Whether the destination or body contains this placeholder. Headers cannot carry operation
    * arguments.
    */
-  default boolean sends(String argument) {
+  default boolean sendsArgument(String argument) {
     return Stream.concat(destination().stream(), body().stream())
         .anyMatch(text -> text.placeholders().contains(argument));
   }
@@ -59,7 +59,7 @@ public sealed interface RequestTemplate {
         .toList();
   }
 
-  /** Whether a status means success if the description does not say. */
+  /** The default test for success, used if the description has no {@code ok} patterns. */
   default boolean isSuccess(int status) {
     return status == 0;
   }
@@ -79,8 +79,8 @@ public sealed interface RequestTemplate {
     }
 
     /**
-     * Returns all headers of a request with this body, including the content type of JSON, which
-     * many servers need.
+     * Returns the headers. Adds a JSON content type if the body looks like JSON, since many servers
+     * need it.
      */
     public Map<String, String> headersForBody(String text) {
       Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -112,7 +112,7 @@ public sealed interface RequestTemplate {
     }
   }
 
-  /** A request that is a command line of the store's own client. */
+  /** A request that runs the store's command-line client. */
   record Command(List<TextTemplate> argv) implements RequestTemplate {
     @Override
     public List<TextTemplate> destination() {

@@ -24,8 +24,8 @@ final class ShellQuoting {
   }
 
   /**
-   * Quotes a value for its place: {@code a b} becomes {@code 'a b'} after {@code ls }, but stays as
-   * it is after {@code ls "}.
+   * Quotes a value for its position in a script: {@code a b} becomes {@code 'a b'}, unless it is
+   * already inside quotes.
    *
    * @param before the script up to the value
    */
@@ -42,8 +42,7 @@ final class ShellQuoting {
   }
 
   /**
-   * The quotation mark that is open at the end of a script; quoting begins anew inside {@code $(
-   * )}.
+   * The unclosed quote character at the end of a script. {@code $( )} starts a new quoting context.
    */
   private static char openQuote(String script) {
     Deque<Character> enclosingQuotes = new ArrayDeque<>();

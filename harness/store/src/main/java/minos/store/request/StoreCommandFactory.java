@@ -34,7 +34,7 @@ public final class StoreCommandFactory {
     Map<String, String> variables = new TreeMap<>();
     variables.put(PATH, programs + File.pathSeparator + System.getenv().getOrDefault(PATH, ""));
     variables.putAll(environment);
-    // Java looks for a program on its own PATH, not on that of the new process.
+    // Java resolves programs with its own PATH, not the child's.
     List<String> resolvedArgv = new ArrayList<>(argv);
     if (!argv.isEmpty() && !argv.getFirst().contains("/")) {
       Path program = programs.resolve(argv.getFirst());

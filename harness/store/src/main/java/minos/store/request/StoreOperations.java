@@ -9,7 +9,7 @@ import minos.cluster.Client.Completion;
 import minos.history.Op;
 import minos.run.OperationEffect;
 
-/** Classifies operations by name for the clients of a described store. Any name is allowed. */
+/** Classifies operations by name, for store clients. Custom operation names are allowed. */
 public final class StoreOperations {
   /** The operations whose requests may appear at the top level of a description. */
   public static final List<String> TOP_LEVEL =
@@ -130,7 +130,7 @@ public final class StoreOperations {
     };
   }
 
-  /** The placeholders of a request besides those of the server. */
+  /** The operation-specific placeholders of a request. */
   public static List<String> placeholders(String name) {
     return switch (name) {
       case "cas" -> List.of("key", "old", "new");
@@ -140,7 +140,7 @@ public final class StoreOperations {
     };
   }
 
-  /** The outcome of an operation that has failed or is in doubt. */
+  /** A fail or info completion with an error message. */
   public static Completion errorCompletion(Op.Type type, Op op, String why, String node) {
     return new Completion(type, op.value(), new TreeMap<>(Map.of("error", why, "node", node)));
   }

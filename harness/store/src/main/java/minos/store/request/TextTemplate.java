@@ -15,9 +15,10 @@ import minos.text.Base64Text;
 
 /**
  * A string with placeholders such as {@code {id}}, or {@code {env.NAME}} for an environment
- * variable. A JSON object never looks like a placeholder. A modifier after {@code |} converts the
- * value: {@code {key|base64}} encodes it, {@code {number|-1}} adds to a number, and {@code
- * {members|;}} gives a list another separator.
+ * variable. JSON braces need no escaping.
+ *
+ * <p>A modifier converts the value: {@code {key|base64}} encodes it, {@code {number|-1}} subtracts
+ * one, and {@code {members|;}} joins a list with semicolons.
  *
  * @param isScript whether a shell reads the string, so that values need quoting
  */
@@ -28,8 +29,8 @@ public record TextTemplate(String text, boolean isScript) {
   private static final String ENVIRONMENT_PREFIX = "env.";
 
   /**
-   * Matches a placeholder. A dotted name such as {@code {env.HOME}} after a dollar sign is left for
-   * the program that receives the string.
+   * Matches a placeholder. Skips dotted names after a dollar sign, which the receiving program
+   * expands.
    */
   private static final Pattern PLACEHOLDER =
       Pattern.compile(
@@ -38,8 +39,8 @@ public record TextTemplate(String text, boolean isScript) {
               + "])?\\}");
 
   /**
-   * The names of lists of servers. The user wrote their elements, and may want the shell to split
-   * them.
+   * Placeholders for server lists. They stay unquoted, since the user may rely on shell word
+   * splitting.
    */
   private static final Pattern SERVER_LIST_NAME =
       Pattern.compile("member|first|(.*\\.)?(members|others|all)(\\.\\.\\.)?");
@@ -76,7 +77,7 @@ public record TextTemplate(String text, boolean isScript) {
   }
 
   /** An error fragment that names the first unset environment variable. */
-  Optional<String> missingVariable() {
+  Optional<String> missingEnvError() {
     return variables()
         .filter(name -> System.getenv(name) == null)
         .findFirst()
@@ -122,7 +123,7 @@ public record TextTemplate(String text, boolean isScript) {
   }
 
   /** A copy with only the given placeholders filled in. */
-  public TextTemplate with(Map<String, String> values) {
+  public TextTemplate fillPartially(Map<String, String> values) {
     return new TextTemplate(fillOnly(values::containsKey, values), isScript);
   }
 

@@ -52,7 +52,7 @@ record AttachedServers(List<ServerLocation> locations) implements Servers, Netwo
     public void keepDown(boolean down) {}
 
     @Override
-    public void allowToFinish() {}
+    public void allowCleanExit() {}
 
     @Override
     public void expectExits(Pattern pattern) {}

@@ -61,7 +61,7 @@ public final class AttachedWorld implements StoreWorld {
     for (String node : setup.nodes()) {
       RoleDescription role = store.roleOf(node);
       Attachment.Address address =
-          ((Attachment.Addresses) role.start().attached().orElseThrow())
+          ((Attachment.Addresses) role.startup().attached().orElseThrow())
               .all()
               .get(role.index(node) - 1);
       Map<String, Integer> ports = role.portNumbers(node, address.port());

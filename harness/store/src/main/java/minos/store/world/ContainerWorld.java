@@ -58,7 +58,9 @@ public final class ContainerWorld implements StoreWorld {
     EngineFaultLimits.markUnavailable(
         missing,
         clockLibraryObstacle.flatMap(why ->
-            VolumeAccessCheck.obstacle().or(VdsoClock::obstacle).map(more -> why + "; " + more)),
+            VolumeAccessCheck.whyUnsupported()
+                .or(VdsoClock::whyUnsupported)
+                .map(more -> why + "; " + more)),
         Capability.CLOCK_WALL);
     Optional<String> diskObstacle = Containers.diskObstacle();
     EngineFaultLimits.markUnavailable(
@@ -72,7 +74,7 @@ public final class ContainerWorld implements StoreWorld {
     missing.remove(Capability.SYSTEM_CALLS);
     EngineFaultLimits.markUnavailable(
         missing,
-        diskObstacle.or(() -> SupervisorProbe.local().filesObstacle()),
+        diskObstacle.or(() -> SupervisorProbe.local().whyCannotWatch()),
         Capability.SYSTEM_CALLS);
     return missing;
   }
@@ -87,7 +89,7 @@ public final class ContainerWorld implements StoreWorld {
     return ContainerCluster.removeLeftovers(abandonedRuns);
   }
 
-  /** Only without fixed addresses, since an address can be in only one network at a time. */
+  /** False with fixed IP addresses, which two Docker networks cannot share. */
   @Override
   public boolean canRunInParallel(StoreDescription store) {
     return store.roles().stream()
@@ -135,7 +137,7 @@ public final class ContainerWorld implements StoreWorld {
           && role.services().isEmpty()
           && !images.defaultsOf(node, role.initialVersion(node)).startsServer()) {
         throw new ClusterFailed(
-            role.placeOfServer(node) + ": the image starts no server; add 'command'");
+            role.serverSourceLine(node) + ": the image starts no server; add 'command'");
       }
     }
     return images;
@@ -147,7 +149,7 @@ public final class ContainerWorld implements StoreWorld {
     Matcher matcher = NODE_FAILED.matcher(message);
     return matcher.lookingAt() && setup.nodes().contains(matcher.group(1))
         ? new ClusterFailed(
-            store.roleOf(matcher.group(1)).placeOfServer(matcher.group(1)) + ": " + message,
+            store.roleOf(matcher.group(1)).serverSourceLine(matcher.group(1)) + ": " + message,
             failure)
         : failure;
   }

@@ -34,8 +34,8 @@ import minos.store.request.TextTemplate;
 import minos.time.Time;
 
 /**
- * Runs the servers of a described store on machines, or injects faults into attached servers
- * through their machines.
+ * Runs a store's servers on machines reached by ssh. Can also inject faults into servers that
+ * already run there.
  */
 public final class MachineWorld implements StoreWorld {
 
@@ -100,7 +100,7 @@ public final class MachineWorld implements StoreWorld {
         throw new ClusterFailed(
             "%s: %s is not an address of %s; give --hosts in the order of 'attach'"
                 .formatted(
-                    store.roleOf(server.node()).place("attach"),
+                    store.roleOf(server.node()).sourceLine("attach"),
                     server.address(),
                     machines.destination(server.node())));
       }
@@ -163,7 +163,7 @@ public final class MachineWorld implements StoreWorld {
     } catch (IOException | UncheckedIOException e) {
       throw new ClusterFailed(
           "%s: cannot copy the files of the store: %s; name what the servers need in 'copy'"
-              .formatted(role.place("copy"), e.getMessage()),
+              .formatted(role.sourceLine("copy"), e.getMessage()),
           e);
     }
   }

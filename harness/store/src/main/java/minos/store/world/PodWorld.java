@@ -37,8 +37,7 @@ import minos.store.description.StoreVersion;
 import minos.time.Time;
 
 /**
- * Runs the servers of a described store in pods, as they would run in containers; or injects faults
- * into attached pods.
+ * Runs a store's container images as Kubernetes pods. Can also inject faults into existing pods.
  */
 public final class PodWorld implements StoreWorld {
 
@@ -175,7 +174,7 @@ public final class PodWorld implements StoreWorld {
     List<Pods.Selection> selections = new ArrayList<>();
     for (RoleDescription role : store.roles()) {
       Attachment.SelectedPods selected =
-          (Attachment.SelectedPods) role.start().attached().orElseThrow();
+          (Attachment.SelectedPods) role.startup().attached().orElseThrow();
       selections.add(
           new Pods.Selection(
               selected.namespace(),

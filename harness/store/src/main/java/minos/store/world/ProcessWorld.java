@@ -70,11 +70,11 @@ public final class ProcessWorld implements StoreWorld {
     missing.remove(Capability.WIPE_RESTART);
     missing.remove(Capability.HELD_DATA);
     missing.remove(Capability.CLOCK_WALL);
-    VdsoClock.obstacle().ifPresent(why -> missing.put(Capability.CLOCK_WALL, why));
+    VdsoClock.whyUnsupported().ifPresent(why -> missing.put(Capability.CLOCK_WALL, why));
     missing.put(Capability.CLOCK_RATE, "the rate of a clock can be changed only in containers");
     missing.keySet().removeAll(ServerSupervisors.FILE_FAULTS);
     SupervisorProbe.local()
-        .filesObstacle()
+        .whyCannotWatch()
         .ifPresent(why -> ServerSupervisors.FILE_FAULTS.forEach(fault -> missing.put(fault, why)));
     missing.put(Capability.PACKETS_DUPLICATE, "TCP discards duplicates");
     missing.put(
@@ -83,7 +83,7 @@ public final class ProcessWorld implements StoreWorld {
         .filter(it -> it.roles().stream().noneMatch(role -> role.server().usesRelays()))
         .flatMap(it ->
             (it.hasPeers()
-                    ? SupervisorProbe.local().connectObstacle()
+                    ? SupervisorProbe.local().whyCannotRedirect()
                     : Optional.of("its servers do not know one another"))
                 .map(why -> it.source().file() + " has no {PORT.link}, and " + why))
         .or(RelayedServers::whyUnsupported)
@@ -119,7 +119,7 @@ public final class ProcessWorld implements StoreWorld {
                           new ClusterPlaceholders(store, locations, locations).ofServer(node)),
                   server::logs,
                   server.files()::kindMatcher,
-                  server.startLimit(),
+                  server.startTimeout(),
                   server.autoRestarts(),
                   server.usesRelays());
             });
@@ -157,10 +157,7 @@ public final class ProcessWorld implements StoreWorld {
     return server.command(values);
   }
 
-  /**
-   * False for compatibility: existing descriptions may be of stores that elect a leader only on the
-   * first request.
-   */
+  /** False for backward compatibility: some stores elect a leader only on the first request. */
   @Override
   public boolean waitsForLeader() {
     return false;

@@ -28,7 +28,7 @@ import minos.store.description.StoreVersion;
 import minos.store.request.PlaceholderValues;
 import minos.store.request.TextTemplate;
 
-/** Creates the specifications of the containers for the servers of a described store. */
+/** Builds the container specs for a store's servers. */
 record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages images) {
   private static final String DEFAULT_DATA_FOLDER = "/data";
   static final int FIRST_PORT = 7001;
@@ -104,7 +104,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             .orElse(ContainerSettings.NONE)
             .withMoreData(dataPaths.subList(1, dataPaths.size()))
             .withImage(images.image(node, version).name());
-    // With --keep, the cluster would outlive its supervisors, and its writes would fail.
+    // With --keep, the servers would outlive the syscall supervisors, and their writes would fail.
     boolean watchesSyscalls = needs(node, Capability.SYSTEM_CALLS) && !setup.keep();
     settings = watchesSyscalls ? settings.withWatchedCalls() : settings;
     boolean hasOwnDisk =
@@ -138,8 +138,8 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   /**
-   * Chooses the command of a container. In order of precedence, it comes from the role, the compose
-   * file, the image, or the description.
+   * Chooses a container's command. Precedence: the role, the compose file, the image, the top-level
+   * {@code command}.
    */
   private List<String> command(
       Optional<ComposeContainer> composeContainer,
@@ -210,8 +210,8 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   /**
-   * Maps a port of the role's first service (as given in the description) to the port at the same
-   * index in another service.
+   * Maps the first service's nth port to another service's nth port. The description lists only the
+   * first service's ports.
    */
   private static int correspondingPort(int port, ComposeService first, ComposeService service) {
     int index = first.network().ports().indexOf(port);
@@ -228,7 +228,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   /** The servers, with the addresses at which this machine reaches them. */
   List<ServerLocation> externalLocations(Containers containers) {
     return setup.nodes().stream()
-        .map(node -> location(node, "/").reachedBy(containers::address))
+        .map(node -> location(node, "/").toExternal(containers::address))
         .toList();
   }
 }

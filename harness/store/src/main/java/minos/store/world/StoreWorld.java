@@ -16,12 +16,15 @@ import minos.store.description.StoreDescription;
 import minos.store.description.StoreVersion;
 import minos.time.Time;
 
-/** A world in which the servers of a described store can run. Found by {@link ServiceLoader}. */
+/**
+ * An environment that can run a store's servers, such as containers or pods. Found by {@link
+ * ServiceLoader}.
+ */
 public interface StoreWorld {
   /** The servers that a world has prepared; none has been started yet. */
   record PreparedServers(Servers servers, ClusterPlaceholders placeholders, Upgrade upgrade) {}
 
-  /** Prepares a server, which must be down, for its start with another version. */
+  /** Prepares a stopped server to restart with another version. */
   interface Upgrade {
     Upgrade NONE =
         (node, version) -> {
@@ -69,8 +72,8 @@ public interface StoreWorld {
   }
 
   /**
-   * The faults that cannot be injected in this world, with the reasons; omits faults that the
-   * description itself defines.
+   * The faults that cannot be injected here, with the reasons. Ignores the description's custom
+   * faults.
    *
    * @param store empty for the limits that apply to every store
    */
@@ -94,7 +97,7 @@ public interface StoreWorld {
     return Optional.empty();
   }
 
-  /** Whether readiness requires the store's {@code leads} request, if defined, to succeed. */
+  /** Whether startup waits for a leader, if the store defines a {@code leads} request. */
   default boolean waitsForLeader() {
     return true;
   }

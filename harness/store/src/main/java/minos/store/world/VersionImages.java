@@ -42,9 +42,9 @@ record VersionImages(StoreDescription store, Map<String, ImageDefaults> defaults
   }
 
   /**
-   * Looks up the images for pods, which need no Docker engine on this machine. Without an engine,
-   * or if only the cluster can pull an image, the entry point is unknown, and the description must
-   * give the whole command.
+   * Like {@link #ensure}, but for pods, where a local Docker engine is optional. If the image
+   * cannot be inspected locally, its entry point is unknown. The description must then give the
+   * full command.
    */
   static VersionImages ensureIfPossible(StoreDescription store, Setup setup) throws ClusterFailed {
     try (Engine engine = Engine.connect()) {

@@ -1,6 +1,6 @@
 /**
- * Starts the servers of a description in each world. Read {@link minos.store.world.StoreWorld}
- * first.
+ * Starts a store's servers in each environment: processes, containers, machines or pods. Read
+ * {@link minos.store.world.StoreWorld} first.
  */
 @NullMarked
 package minos.store.world;

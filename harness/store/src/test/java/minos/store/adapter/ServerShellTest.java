@@ -81,7 +81,7 @@ class ServerShellTest {
   /** A host on which every program ends with the same exit code. */
   private record ExitingHost(String name, int exit) implements Host {
     @Override
-    public CommandResult runBesideServer(Duration limit, String... words) {
+    public CommandResult runInServerEnv(Duration limit, String... words) {
       return new CommandResult(exit, "in " + name);
     }
 

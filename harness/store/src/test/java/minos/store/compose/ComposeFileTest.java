@@ -164,8 +164,9 @@ class ComposeFileTest {
         container("healthcheck: {test: curl -f localhost || exit 1}\n    privileged: true")
             .service();
 
-    assertEquals(List.of("/bin/sh", "-c", "curl -f localhost || exit 1"), db.start().healthCheck());
-    assertEquals(List.of("privileged"), db.ignored());
+    assertEquals(
+        List.of("/bin/sh", "-c", "curl -f localhost || exit 1"), db.startup().healthCheck());
+    assertEquals(List.of("privileged"), db.ignoredKeys());
   }
 
   @Test
@@ -187,7 +188,7 @@ class ComposeFileTest {
             "sharing of the folder " + folder.resolve("keys"),
             "sharing of the volume certs",
             "sharing of the volume pool"),
-        file.ignored(file.startedServices(List.of())));
+        file.ignoredFeatures(file.startedServices(List.of())));
   }
 
   @Test
@@ -270,7 +271,7 @@ class ComposeFileTest {
 
     assertEquals(
         List.of("docker-compose.override.yml (it is missing)", "include (it is missing)"),
-        read("include: [more.yml]\nservices: {db: {image: a}}").ignored());
+        read("include: [more.yml]\nservices: {db: {image: a}}").ignoredFeatures());
   }
 
   @Test
@@ -296,11 +297,11 @@ class ComposeFileTest {
     assertEquals(
         Map.of("SYNC", "never", "PRICE", "$5", "SIZE", "9"),
         service(file, "db").program().environment());
-    assertEquals(3, service(file, "copy").start().replicas());
+    assertEquals(3, service(file, "copy").startup().replicas());
     assertEquals(List.of(), service(file, "copy").network().ports());
-    assertEquals(4, service(file, "copy").place().line());
+    assertEquals(4, service(file, "copy").location().line());
     assertTrue(file.isAwaitedJob("init"));
-    assertEquals(List.of(), file.ignored(file.startedServices(List.of("debug"))));
+    assertEquals(List.of(), file.ignoredFeatures(file.startedServices(List.of("debug"))));
   }
 
   private void writeSeveralFiles() throws IOException {

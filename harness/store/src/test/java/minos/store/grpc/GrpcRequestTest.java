@@ -86,7 +86,8 @@ class GrpcRequestTest {
                 service(
                     "grpc.reflection.v1alpha.ServerReflection",
                     List.of("ServerReflectionInfo"),
-                    any -> field(4, field(1, ProtoText.parse("kv.proto", PROTO).toByteArray()))))
+                    any ->
+                        field(4, field(1, ProtoFileParser.parse("kv.proto", PROTO).toByteArray()))))
             .build()
             .start();
   }

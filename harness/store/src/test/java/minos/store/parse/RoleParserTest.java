@@ -119,7 +119,7 @@ class RoleParserTest {
             new StoreChoices(Map.of(), Map.of("", 3)));
 
     assertEquals("db n1 n2 n3 · init n4 (helper) · ui n5 (helper)", store.nodeRoles().describe());
-    assertTrue(store.role("init").start().isJob());
+    assertTrue(store.role("init").startup().isJob());
     assertEquals(
         List.of(List.of(), List.of("n4"), List.of()),
         StartOrder.of(store).stream().map(StartOrder.Stage::awaitHealthy).toList());

@@ -118,7 +118,7 @@ class StoreDescriptionParserTest {
             .server()
             .command(values(store, 1, List.of(site(1), site(2))))
             .environment());
-    assertEquals(Duration.ofSeconds(90), store.mainRole().server().startLimit());
+    assertEquals(Duration.ofSeconds(90), store.mainRole().server().startTimeout());
     assertTrue(store.mainRole().server().autoRestarts());
     assertTrue(store.mainRole().requests().readyCheck().isPresent());
     assertEquals(

@@ -63,10 +63,7 @@ public final class ContainerLogs {
         });
   }
 
-  /**
-   * The last {@code TAIL_LENGTH} lines of output; {@link #lastOutput} needs only that many
-   * characters.
-   */
+  /** The last {@code TAIL_LENGTH} lines of output, which is enough for {@link #lastOutput}. */
   public static String tail(Engine engine, String container) {
     ByteArrayOutputStream tail = new ByteArrayOutputStream();
     copy(engine.client().logContainerCmd(container).withTail(TAIL_LENGTH), tail::writeBytes);

@@ -22,8 +22,8 @@ public final class DockerLabels {
   public static final String DISK_FILE = "minos.disk-file";
 
   /**
-   * Marks nodes whose image has no tools for network faults; the value is the id of the sidecar
-   * that owns their network namespace.
+   * Marks nodes whose image lacks network fault tools. The value is the id of the sidecar that owns
+   * the network namespace.
    */
   public static final String NETWORK = "minos.network";
 

@@ -19,10 +19,10 @@ import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
- * Finds the engine from the Testcontainers settings, and from the Docker settings that the Java
- * client handles differently from the docker command.
+ * Finds the engine from the Testcontainers and Docker settings. Covers the cases where the Java
+ * client differs from the docker CLI.
  *
- * @param environment the environment variables, by name
+ * @param environment the environment variables
  */
 public record DockerSettings(Map<String, String> environment) {
   private static final int PORT = 2375;
@@ -39,8 +39,8 @@ public record DockerSettings(Map<String, String> environment) {
   }
 
   /**
-   * The engines to try: the first choice of Testcontainers and, unless the user has named an
-   * engine, any other sockets that exist.
+   * The engines to try: Testcontainers' first choice, then all other existing sockets. If the user
+   * configured an engine, only that engine is tried.
    */
   public List<TransportConfig> engines() {
     if (envVariable("DOCKER_HOST").startsWith(SshTunnel.SCHEME + ":")) {
@@ -97,8 +97,8 @@ public record DockerSettings(Map<String, String> environment) {
   }
 
   /**
-   * The name of the selected Docker context if it does not exist; empty if DOCKER_HOST overrides
-   * it.
+   * Returns the selected Docker context's name if no such context exists. Empty if DOCKER_HOST is
+   * set.
    */
   public Optional<String> missingContext() {
     if (!envVariable("DOCKER_HOST").isEmpty()) {

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Checks within a millisecond whether an engine responds on a socket. Docker's client would take
- * long to load, and has no timeout for such sockets.
+ * Pings an engine's Unix socket in about a millisecond. Docker's client is slow to load and has no
+ * timeout for Unix sockets.
  */
 public final class EnginePing {
   private static final ByteBuffer PING =
@@ -24,10 +24,9 @@ public final class EnginePing {
   private EnginePing() {}
 
   /**
-   * Why no engine responds at this endpoint; empty if one does, or if the endpoint is a TCP
-   * address.
+   * Why the endpoint does not respond; empty if it responds. TCP endpoints are not checked.
    *
-   * @param timeout time limit for a response, since a busy engine may be slow
+   * @param timeout how long to wait for a busy engine
    */
   public static Optional<String> whyUnreachable(URI endpoint, Duration timeout) {
     String scheme = String.valueOf(endpoint.getScheme());

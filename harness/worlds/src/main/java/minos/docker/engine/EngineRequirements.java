@@ -4,15 +4,15 @@ import com.github.dockerjava.api.exception.DockerException;
 import java.util.Optional;
 import minos.docker.Engine;
 
-/** What Minos needs from an engine besides containers. */
+/** Checks that an engine has the features that Minos needs. */
 public final class EngineRequirements {
   private EngineRequirements() {}
 
   /**
    * Why Minos cannot use this engine; empty if it can.
    *
-   * <p>A rootless engine on a machine with cgroup v1 has no control groups. It starts containers,
-   * but can neither list nor pause their processes, so that no kill or pause can be proven.
+   * <p>Under cgroup v1, a rootless engine runs containers without cgroups. It cannot list or pause
+   * their processes, so kills and pauses cannot be verified.
    */
   public static Optional<String> whyUnusable(Engine engine) {
     return whyUnusable(cgroupDriver(engine));

@@ -25,14 +25,13 @@ import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds and removes the containers, volumes and networks that killed runs of Minos left in an
- * engine. Identifies them by labels; never touches the resources of running Minos processes, or
- * clusters that a user wants to keep.
+ * Removes the containers, volumes and networks left behind by killed runs. Finds them by label.
+ * Never touches kept clusters or the resources of running Minos processes.
  */
 public final class LeftoverRemover {
   private static final MinosLog LOG = MinosLog.of(LeftoverRemover.class);
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(3);
-  private static final String OWN_LABEL_FILTER = DockerLabels.MINOS + "=1";
+  private static final String MINOS_LABEL_FILTER = DockerLabels.MINOS + "=1";
 
   private LeftoverRemover() {}
 
@@ -64,8 +63,10 @@ public final class LeftoverRemover {
     return List.copyOf(leftovers);
   }
 
-  /** The commands that remove the kept clusters, including those of running Minos processes. */
-  public static List<String> keptClusterRemovals(Engine engine) throws ClusterFailed {
+  /**
+   * The shell commands that remove all kept clusters, even if their Minos process is still running.
+   */
+  public static List<String> keptRemovalCommands(Engine engine) throws ClusterFailed {
     return findByLabels(engine, labels -> labels.containsKey(DockerLabels.KEPT)).stream()
         .map(Leftover::run)
         .distinct()
@@ -153,7 +154,7 @@ public final class LeftoverRemover {
               .client()
               .listContainersCmd()
               .withShowAll(true)
-              .withLabelFilter(List.of(OWN_LABEL_FILTER))
+              .withLabelFilter(List.of(MINOS_LABEL_FILTER))
               .exec()) {
         String name = container.getNames()[0].replaceFirst("^/", "");
         addIfMatching(leftovers, labelFilter, Kind.CONTAINER, name, container.getLabels());
@@ -162,7 +163,7 @@ public final class LeftoverRemover {
           engine
               .client()
               .listVolumesCmd()
-              .withFilter("label", List.of(OWN_LABEL_FILTER))
+              .withFilter("label", List.of(MINOS_LABEL_FILTER))
               .exec()
               .getVolumes();
       if (volumes != null) {
@@ -173,7 +174,7 @@ public final class LeftoverRemover {
       engine
           .client()
           .listNetworksCmd()
-          .withFilter("label", List.of(OWN_LABEL_FILTER))
+          .withFilter("label", List.of(MINOS_LABEL_FILTER))
           .exec()
           .forEach(network ->
               addIfMatching(

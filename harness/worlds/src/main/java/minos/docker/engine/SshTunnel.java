@@ -29,10 +29,10 @@ public record SshTunnel(Process ssh, URI socket, String host) {
   private static final Map<URI, SshTunnel> OPEN_TUNNELS = new HashMap<>();
 
   /**
-   * Opens a tunnel, or returns the open one.
+   * Opens a tunnel, or reuses an open tunnel.
    *
    * @param endpoint {@code ssh://[user@]host[:port][/path/to/docker.sock]}
-   * @throws IOException if ssh is missing or fails; the message is its last output
+   * @throws IOException with ssh's last output line, if ssh is missing or fails
    */
   public static synchronized SshTunnel to(URI endpoint) throws IOException {
     SshTunnel tunnel = OPEN_TUNNELS.get(endpoint);
@@ -64,7 +64,7 @@ public record SshTunnel(Process ssh, URI socket, String host) {
         outputLines.isEmpty() ? "ssh exited without any output" : outputLines.getLast());
   }
 
-  /** Resolves an alias of the user's ssh settings. */
+  /** Resolves a host alias through the user's ssh config. */
   private static String host(URI endpoint) {
     String destination = SCHEME + "://" + endpoint.getRawAuthority();
     return LocalProgram.of("ssh", "-G", destination)

@@ -20,7 +20,7 @@ public final class TemporaryFolders {
 
   private TemporaryFolders() {}
 
-  /** Creates a folder of this process. */
+  /** Creates a folder owned by this process. */
   public static Path create(String prefix) throws ClusterFailed {
     try {
       return Files.createTempDirectory(prefix + OwnerProcess.self().label() + SUFFIX_SEPARATOR);

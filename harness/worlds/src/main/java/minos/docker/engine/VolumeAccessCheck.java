@@ -11,7 +11,7 @@ public final class VolumeAccessCheck {
   private VolumeAccessCheck() {}
 
   /** Why files in volumes cannot be changed, in one line; empty if they can. */
-  public static Optional<String> obstacle() {
+  public static Optional<String> whyUnsupported() {
     if (!"root".equals(System.getProperty("user.name"))) {
       return Optional.of("changing files of a container needs root");
     }

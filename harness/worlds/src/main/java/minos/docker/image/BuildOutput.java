@@ -13,7 +13,7 @@ public final class BuildOutput {
   private final StringBuilder stdout = new StringBuilder();
   private final StringBuilder stderr = new StringBuilder();
 
-  /** Adds output: a line, a part of one, or several. */
+  /** Appends a chunk of output, which need not end at a line break. */
   public void add(String chunk) {
     if (chunk.startsWith("Step ")) {
       stdout.setLength(0);
@@ -22,7 +22,9 @@ public final class BuildOutput {
     (chunk.startsWith(RED) ? stderr : stdout).append(stripColours(chunk));
   }
 
-  /** The last stderr lines of the last step, joined, or else its last stdout line; may be empty. */
+  /**
+   * The last step's final stderr lines, joined. Falls back to its final stdout line. May be empty.
+   */
   public String lastOutput() {
     List<String> lines = lines(stderr).toList();
     if (lines.isEmpty()) {

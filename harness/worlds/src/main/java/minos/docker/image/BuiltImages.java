@@ -15,9 +15,8 @@ import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
 
 /**
- * Builds each image only once in this process, as long as its files stay the same. The engine
- * caches build steps, too, but must first receive the whole folder. For a large folder that takes
- * minutes, in every case of a suite.
+ * Builds each image once per process, unless its files change. Docker's build cache is not enough,
+ * because each build first uploads the whole context. That can take minutes per suite case.
  */
 public final class BuiltImages {
   private static final Map<String, AtomicReference<BuildState>> BY_NAME = new ConcurrentHashMap<>();

@@ -37,8 +37,8 @@ public record ImageDefaults(List<String> entrypoint, List<String> arguments, Lis
   }
 
   /**
-   * A copy with extra arguments; if the image has an entry point, they replace its default
-   * arguments, as in {@code docker run}. They are ignored if the image starts no server.
+   * A copy with extra arguments. If the image has an ENTRYPOINT, they replace its CMD, as in {@code
+   * docker run}. They are ignored if the image starts no server.
    */
   public ImageDefaults withArguments(List<String> extraArguments) {
     if (extraArguments.isEmpty() || !startsServer()) {

@@ -21,14 +21,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The program that a container of an image starts, read from the image without running it.
+ * Reads an image's server executable without running the image.
  *
  * @param engine the engine that has the image
  * @param container a container created from the image, and never started
  * @param searchPath the folders in the image's PATH
  */
 public record ImageProgram(Engine engine, String container, List<String> searchPath) {
-  private static final Map<String, Optional<String>> OBSTACLE_CACHE = new ConcurrentHashMap<>();
+  private static final Map<String, Optional<String>> REASON_CACHE = new ConcurrentHashMap<>();
   private static final int SYMLINKS_MAX = 8;
   private static final int BYTES_MAX = 1 << 29;
 
@@ -43,7 +43,7 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
    *
    * @param command the server's command, used if its image has none
    */
-  public static Optional<String> clockObstacle(String image, List<String> command) {
+  public static Optional<String> whyNoClockFaults(String image, List<String> command) {
     try (Engine engine = Engine.connect()) {
       Optional<String> id = Images.id(engine, image);
       if (id.isEmpty()) {
@@ -52,11 +52,11 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
       ImageDefaults defaults = ImageDefaults.of(engine, image);
       List<String> argv = defaults.startsServer() ? defaults.command() : command;
       List<String> argvPrefix = argv.stream().limit(2).toList();
-      return OBSTACLE_CACHE.computeIfAbsent(
+      return REASON_CACHE.computeIfAbsent(
           id.get() + " " + argvPrefix,
           unused ->
               serverExecutable(argvPrefix, name -> readProgram(engine, image, name))
-                  .flatMap(ImageProgram::obstacle));
+                  .flatMap(ImageProgram::whyNoFaketime));
     } catch (ClusterFailed | DockerException e) {
       return Optional.empty(); // starting the cluster reports the error
     }
@@ -74,8 +74,8 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
         .or(() -> firstFile.flatMap(script -> fileReader.apply(command.get(1))));
   }
 
-  /** Why libfaketime cannot work with this executable, judged by its content; may be empty. */
-  static Optional<String> obstacle(String content) {
+  /** Why libfaketime cannot work with this executable; empty if its content shows no problem. */
+  static Optional<String> whyNoFaketime(String content) {
     if (!content.startsWith(ELF_MAGIC)) {
       return Optional.empty(); // a script
     }
@@ -88,7 +88,7 @@ public record ImageProgram(Engine engine, String container, List<String> searchP
           "its server uses the C library musl, with which libfaketime does not work");
     }
     if (content.contains("tcmalloc_internal") || content.contains("tcmalloc/internal/")) {
-      // TCMalloc's first allocation calls poll, in which libfaketime allocates.
+      // TCMalloc's first allocation calls poll, and libfaketime's poll allocates again.
       return Optional.of("its server has TCMalloc, which libfaketime deadlocks");
     }
     return content.contains("/ld-linux")

@@ -27,10 +27,10 @@ public final class ImagePuller {
   private ImagePuller() {}
 
   /**
-   * Why the engine cannot pull an image, in a few words; empty if it can. Starts to pull it, and
-   * stops when the registry responds.
+   * Why the engine cannot pull an image; empty if it can. Starts a pull and cancels it once the
+   * registry responds.
    */
-  public static Optional<String> obstacle(Engine engine, String image) {
+  public static Optional<String> whyCannotPull(Engine engine, String image) {
     return pull(engine, image, new PullCallback("", StartProgress.NONE), Duration.ZERO);
   }
 
@@ -46,13 +46,12 @@ public final class ImagePuller {
     }
     String step = "pulling " + image;
     progress.at(step, "");
-    Optional<String> obstacle = pull(engine, image, new PullCallback(step, progress), PULL_TIMEOUT);
+    Optional<String> error = pull(engine, image, new PullCallback(step, progress), PULL_TIMEOUT);
     if (Images.id(engine, image).isEmpty()) {
       throw new ClusterFailed(
           "cannot pull image %s: %s"
               .formatted(
-                  image,
-                  obstacle.orElse("not finished after " + PULL_TIMEOUT.toMinutes() + " min")));
+                  image, error.orElse("not finished after " + PULL_TIMEOUT.toMinutes() + " min")));
     }
   }
 

@@ -12,8 +12,8 @@ import minos.host.clock.ServerClocks;
 import minos.text.BundledText;
 
 /**
- * The image of every sidecar, with only the tools that faults need, and with a folder that can be
- * mounted into any container.
+ * The sidecar image. It contains the fault injection tools, and a tools folder that can be mounted
+ * into any container.
  */
 public final class ToolsImage {
   public static final String NAME = "minos-tools";
@@ -40,7 +40,7 @@ public final class ToolsImage {
       """
           .formatted(
               Images.BASE,
-              ServerClocks.FOLDER,
+              ServerClocks.TOOLS_FOLDER,
               ServerClocks.LAUNCHER,
               ServerClocks.PRINT_CLOCKS_SCRIPT);
 

@@ -34,9 +34,9 @@ import minos.local.OwnerProcess;
 import minos.time.Polling;
 
 /**
- * Finds out how this machine can reach containers. Creates a network: if its bridge is an interface
- * of this machine, its containers can be reached directly. Otherwise starts a server in a container
- * and tries all addresses concurrently.
+ * Determines how this machine can reach containers. It first creates a test network. If the bridge
+ * is a local interface, containers are directly reachable. Otherwise it starts a test server and
+ * tries all candidate addresses concurrently.
  */
 public final class ContainerAddressingProbe {
   private static final int PORT = 7000;
@@ -79,8 +79,8 @@ public final class ContainerAddressingProbe {
   }
 
   /**
-   * Whether the gateway belongs to the bridge of this very network. Networks of other engines on
-   * this machine may have the same addresses.
+   * Whether the test network's bridge is a local interface. Also checks the device name, because
+   * another local engine may use the same addresses.
    */
   private boolean isBridgeLocal(String gateway) {
     String id = engine.client().inspectNetworkCmd().withNetworkId(name).exec().getId();
@@ -186,8 +186,8 @@ public final class ContainerAddressingProbe {
   }
 
   /**
-   * Possible hosts of published ports: this machine or, if Minos runs in a container of that
-   * engine, the gateway of its network.
+   * The hosts where published ports may be reachable. Normally loopback; the network's gateways if
+   * Minos itself runs in one of the engine's containers.
    */
   private List<String> candidateHosts() {
     try {

@@ -21,9 +21,9 @@ import minos.docker.network.BridgeNetworks;
 import minos.docker.network.Subnet;
 
 /**
- * Lets containers keep their addresses across restarts, in a network without fixed addresses. The
- * engine gives a starting container the lowest free address, so two containers that restart in a
- * different order would swap addresses, which neither their peers nor the partition rules expect.
+ * Preserves container addresses across restarts in a network without fixed addresses. Docker gives
+ * a starting container the lowest free address. Two restarting containers could therefore swap
+ * addresses, which would break their peers and the partition rules.
  */
 public final class AddressKeeper {
   private static final int PLACEHOLDERS_MAX = 16;
@@ -60,7 +60,6 @@ public final class AddressKeeper {
     containers.forEach(id -> addresses.put(id, addressIn(network, id)));
   }
 
-  /** The address that a container had at first. */
   public String originalAddress(String container) {
     return Objects.requireNonNull(addresses.get(container));
   }
@@ -96,7 +95,7 @@ public final class AddressKeeper {
     }
   }
 
-  /** Whether the container's creator has chosen its address, as compose files can. */
+  /** Whether the container has a static IP address, for example from a compose file. */
   private boolean hasFixedAddress(String container) {
     return Optional.ofNullable(networks(container).get(network))
         .map(ContainerNetwork::getIpamConfig)

@@ -68,7 +68,7 @@ public final class AdoptedContainer implements ServerProcess {
    */
   @Override
   public void start() throws FaultNotInjected {
-    // A restarted container has a new network namespace, and the tools are still in the old one.
+    // A restarted container has a new network namespace, so the tools container must rejoin it.
     if (!host.tools().hasEnded()) {
       host.tools().signal(Signal.KILL);
       Polling.until(EXIT_TIMEOUT, host.tools()::hasEnded);

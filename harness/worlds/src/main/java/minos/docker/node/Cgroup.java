@@ -21,10 +21,10 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   private static final long NO_LIMIT = -1;
 
   /**
-   * A value of a cgroup.
+   * The files that hold one cgroup value.
    *
-   * @param v1File its file in cgroup v1
-   * @param v2File its file in cgroup v2, where the value is the first word
+   * @param v1File the file in cgroup v1
+   * @param v2File the file in cgroup v2; its first field is the value
    */
   private record CgroupFile(String v1File, String v2File) {}
 
@@ -35,33 +35,34 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   private static final CgroupFile MEMORY_USAGE =
       new CgroupFile("memory/memory.usage_in_bytes", "memory.current");
 
-  /** cgroup v1 reports a larger value if there is no limit. */
+  /** In cgroup v1, a value above this threshold means unlimited. */
   private static final long UNLIMITED_THRESHOLD = 1L << 60;
 
   /**
-   * The largest limit in whole pages, which means no limit; the engine rejects -1 for memory, and
-   * ignores it for swap.
+   * The largest page-aligned limit, used for "unlimited". The engine rejects -1 for memory and
+   * ignores -1 for swap.
    */
-  private static final long ALL_MEMORY = Long.MAX_VALUE - 4095;
+  private static final long UNLIMITED_BYTES = Long.MAX_VALUE - 4095;
 
   /**
    * Why an engine cannot change the limits of running containers; empty if it can. Tries to update
    * a container that does not exist: only an engine that supports the request answers "no such
    * container".
    */
-  public static Optional<String> obstacle(Engine engine) {
+  public static Optional<String> whyUnsupported(Engine engine) {
     try {
       engine.client().updateContainerCmd("minos-none").withCpuPeriod(PERIOD_MICROS).exec();
       return Optional.empty();
     } catch (RuntimeException e) {
-      return obstacle(Engine.reason(e));
+      return whyUnsupported(Engine.reason(e));
     }
   }
 
-  public static Optional<String> obstacle(String answer) {
-    return answer.toLowerCase(Locale.ROOT).contains("no such container")
+  public static Optional<String> whyUnsupported(String engineError) {
+    return engineError.toLowerCase(Locale.ROOT).contains("no such container")
         ? Optional.empty()
-        : Optional.of("the engine cannot change the limits of running containers (" + answer + ")");
+        : Optional.of(
+            "the engine cannot change the limits of running containers (" + engineError + ")");
   }
 
   @Override
@@ -90,7 +91,7 @@ public record Cgroup(Engine engine, ContainerNode node) implements Resources {
   @Override
   public Evidence limitMemory(long bytes) throws FaultNotInjected {
     long limit = bytes < 0 ? NO_LIMIT : parseLimit(readValue(MEMORY_USAGE)) + bytes;
-    long allowed = limit == NO_LIMIT ? ALL_MEMORY : limit;
+    long allowed = limit == NO_LIMIT ? UNLIMITED_BYTES : limit;
     update("memory", update -> update.withMemory(allowed).withMemorySwap(allowed));
     if (limit == NO_LIMIT && isDown()) {
       return evidenceWhileDown();

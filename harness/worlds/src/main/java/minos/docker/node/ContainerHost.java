@@ -18,10 +18,10 @@ import minos.host.ServerFile;
 import minos.local.CommandResult;
 
 /**
- * A container as the host of its server.
+ * A {@link Host} backed by a container.
  *
- * @param tools the container with bash and iptables: the server's own, a long-lived sidecar that
- *     owns its network namespace, or a container that joins that namespace
+ * @param tools the container with bash and iptables. This is the server's container, or a sidecar
+ *     that owns or joins the server's network namespace
  */
 record ContainerHost(
     Engine engine,
@@ -32,9 +32,10 @@ record ContainerHost(
     ContainerProcesses tools)
     implements Host {
   /**
-   * Creates the host for a container that Minos has created.
+   * Creates the host for a container that Minos created.
    *
-   * @param sidecar the id of the container that holds its network; empty if it has its own network
+   * @param sidecar the id of the container that owns the network namespace; empty if there is no
+   *     sidecar
    */
   static ContainerHost of(
       Engine engine,
@@ -51,12 +52,12 @@ record ContainerHost(
   }
 
   /**
-   * Only adopted containers can be in several networks. They are recognized by a tools container
-   * that joins their network.
+   * Only adopted containers can be in several networks. A container is adopted if its tools
+   * container joins the server's network.
    */
   @Override
   public Set<String> allAddresses() {
-    if (tools.equals(server) || server.joinsNetwork()) {
+    if (tools.equals(server) || server.hasNetworkOwner()) {
       return Set.of();
     }
     return BridgeNetworks.settingsOf(engine, server.id()).getNetworks().values().stream()
@@ -76,7 +77,7 @@ record ContainerHost(
   }
 
   @Override
-  public CommandResult runBesideServer(Duration timeout, String... command) {
+  public CommandResult runInServerEnv(Duration timeout, String... command) {
     return ContainerCommand.run(engine, server.id(), timeout, command);
   }
 
@@ -103,6 +104,6 @@ record ContainerHost(
 
   @Override
   public boolean outlivesServer() {
-    return server.joinsNetwork();
+    return server.hasNetworkOwner();
   }
 }

@@ -12,21 +12,21 @@ import minos.docker.network.Subnet;
 import minos.host.ServerFile;
 
 /**
- * The containers of a cluster whose commands and files may name one another's addresses.
+ * Describes a cluster's containers, whose commands and files may depend on the nodes' addresses.
  *
- * @param spec supplies the names of the nodes; its containers are not created directly
- * @param fixedAddresses the fixed address of each node that has one; other nodes get free addresses
- * @param containerFactory creates the container of a node from the addresses of all nodes
+ * @param spec the node specs, which serve as input to {@code containerFactory}
+ * @param fixedAddresses static addresses by node; other nodes get free addresses
+ * @param containerFactory creates a node's container from the addresses of all nodes
  */
 public record ContainerLayout(
     ContainerSpec spec,
     Map<String, String> fixedAddresses,
     BiFunction<NodeSpec, Map<String, String>, Container> containerFactory) {
 
-  /** The specification of a container, and the files that it gets. */
+  /** A container's spec and the files to copy into it. */
   public record Container(NodeSpec spec, List<ServerFile> files) {}
 
-  /** A layout that uses the containers of the specification unchanged, at any addresses. */
+  /** A layout that uses the node specs unchanged, with no fixed addresses. */
   public static ContainerLayout of(ContainerSpec spec) {
     return new ContainerLayout(spec, Map.of(), (node, addresses) -> new Container(node, List.of()));
   }

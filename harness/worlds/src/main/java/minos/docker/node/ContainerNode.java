@@ -19,8 +19,8 @@ import minos.docker.engine.ContainerLogs;
 import minos.host.HostNode;
 import minos.host.ServerFile;
 import minos.host.cluster.FileGlob;
+import minos.host.syscall.CallFaultInjector;
 import minos.host.syscall.CallKinds;
-import minos.host.syscall.CallStriker;
 import minos.host.syscall.ContainerSupervisor;
 import minos.host.syscall.Supervisor;
 
@@ -50,8 +50,8 @@ public final class ContainerNode extends HostNode {
   }
 
   /**
-   * On the first start, the node's files replace those of the image; later starts restore only
-   * files that a fault has deleted.
+   * The first start copies all of the node's files over the image's files. Later starts restore
+   * only files that a fault deleted.
    */
   @Override
   public synchronized void start() throws FaultNotInjected {
@@ -75,9 +75,7 @@ public final class ContainerNode extends HostNode {
     super.start();
   }
 
-  /**
-   * Enables faults at system calls, before the first start, if the container was created for them.
-   */
+  /** Enables system call faults if the spec requests them. Call before the first start. */
   public void watchSyscalls(CallKinds kinds) {
     if (spec.settings().watchedCalls()) {
       List<PathMatcher> logs =
@@ -88,13 +86,13 @@ public final class ContainerNode extends HostNode {
                   Path.of(spec.dataPath()),
                   file -> logs.stream().anyMatch(log -> log.matches(file)),
                   kinds));
-      syscalls = supervisor.map(it -> new CallStriker(this, it, this::losePower));
+      syscalls = supervisor.map(it -> new CallFaultInjector(this, it, this::losePower));
     }
   }
 
   /**
-   * Makes the supervisor listen in the tools folder. Goes through the sidecar, which mounts the
-   * same folder under a path that is short enough for a Unix socket.
+   * Opens the supervisor's socket in the tools folder. Uses the sidecar's mount of that folder,
+   * whose path is short enough for a Unix socket.
    */
   private void listen(Supervisor callSupervisor) throws FaultNotInjected {
     if (tools.hasEnded()) {
@@ -134,7 +132,7 @@ public final class ContainerNode extends HostNode {
     spec = newSpec;
   }
 
-  /** Enables disk faults, if the container was created with disks of its own and is running. */
+  /** Enables disk faults if the node has dedicated disks. The container must be running. */
   public void enableDiskFaults() throws FaultNotInjected {
     if (spec.diskMegabytes() > 0) {
       useDisks(HostDataFolders.of(engine, this));

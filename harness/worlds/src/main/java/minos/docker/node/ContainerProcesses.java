@@ -66,7 +66,7 @@ final class ContainerProcesses implements ServerProcess {
     return id;
   }
 
-  boolean joinsNetwork() {
+  boolean hasNetworkOwner() {
     return networkOwner.isPresent();
   }
 
@@ -118,7 +118,7 @@ final class ContainerProcesses implements ServerProcess {
       return OptionalLong.of(
           RealTime.systemNanos() - Duration.between(ended, WallClock.now()).toNanos());
     } catch (DockerException | DateTimeParseException | ArithmeticException e) {
-      return OptionalLong.empty(); // the engine has not recorded its end yet
+      return OptionalLong.empty(); // the engine has not recorded the exit yet
     }
   }
 
@@ -159,10 +159,7 @@ final class ContainerProcesses implements ServerProcess {
     return pid;
   }
 
-  /**
-   * Whether the engine has noticed that the processes have ended; it can restart the container only
-   * then.
-   */
+  /** Whether the engine has noticed the exit. The container cannot be restarted until then. */
   @Override
   public boolean hasEnded() throws FaultNotInjected {
     return pidFromEngine() == 0;
@@ -201,8 +198,8 @@ final class ContainerProcesses implements ServerProcess {
   }
 
   /**
-   * The states of a process of this machine and its descendants, as letters of proc(5): R running,
-   * S sleeping, T stopped; omits processes that have ended.
+   * The proc(5) state codes (R running, S sleeping, T stopped) of a local process and its
+   * descendants. Omits exited processes.
    */
   private static List<Character> statesFromProc(long pid) {
     Stream<Long> descendants =
@@ -262,7 +259,7 @@ final class ContainerProcesses implements ServerProcess {
     try {
       engine.client().killContainerCmd(id).withSignal(signal.name()).exec();
     } catch (ConflictException e) {
-      // It is down already; the caller checks the state.
+      // The container is already down; the caller checks the state.
     } catch (RuntimeException e) {
       throw new FaultNotInjected(name + ": SIG" + signal + ": " + Engine.reason(e), e);
     }

@@ -9,8 +9,8 @@ import minos.docker.Engine;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * The uid and gid of a container's server. The engine can resolve them when it copies a file, but
- * uses the Docker host's users instead of the container's.
+ * The uid and gid of a container's server. Minos resolves them itself, because Docker's file copy
+ * would look the user up on the Docker host.
  */
 record ContainerUser(long uid, long gid) {
   static final ContainerUser ROOT = new ContainerUser(0, 0);

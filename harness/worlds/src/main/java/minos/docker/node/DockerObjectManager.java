@@ -44,8 +44,8 @@ import minos.host.clock.ServerClocks;
 import minos.host.disk.LoopDisk;
 
 /**
- * Creates the network, volumes and containers of a cluster, and removes them again, also after a
- * partial failure.
+ * Creates and removes a cluster's network, volumes and containers. Cleans up even after a partial
+ * failure.
  */
 public final class DockerObjectManager {
   private final Engine engine;
@@ -59,10 +59,7 @@ public final class DockerObjectManager {
   private final Collection<String> networks = new ConcurrentLinkedQueue<>();
   private final DockerObjectRemover remover;
 
-  /**
-   * Threads that create something hold the read lock; the thread that removes everything holds the
-   * write lock.
-   */
+  /** Creation holds the read lock; {@link #remove} holds the write lock. */
   private final ReadWriteLock creationLock = new ReentrantReadWriteLock();
 
   private final AtomicInteger replacements = new AtomicInteger();
@@ -162,8 +159,8 @@ public final class DockerObjectManager {
   }
 
   /**
-   * Creates an empty volume for the tools that start a server; the engine fills it from the first
-   * container that mounts it, which is the sidecar of the node.
+   * Creates an empty volume for the server's launch tools. Docker populates it from the node's
+   * sidecar, which mounts it first.
    */
   private List<Bind> createToolsVolume(NodeSpec node, String name, Map<String, String> nodeLabels)
       throws ClusterFailed {
@@ -174,7 +171,7 @@ public final class DockerObjectManager {
     CreateVolumeCmd command =
         engine.client().createVolumeCmd().withName(tools).withLabels(nodeLabels);
     createTracked(volumes, () -> command.exec().getName());
-    return List.of(new Bind(tools, new Volume(ServerClocks.FOLDER)));
+    return List.of(new Bind(tools, new Volume(ServerClocks.TOOLS_FOLDER)));
   }
 
   private String image(NodeSpec node) {
@@ -183,8 +180,8 @@ public final class DockerObjectManager {
   }
 
   /**
-   * Creates another container for a node that is down. It has the same network and the same
-   * volumes, with the data at the path that its spec names.
+   * Creates a new container for a stopped node, with the same network and volumes. Mounts the data
+   * at the new spec's data path.
    */
   public void replace(ContainerNode node, NodeSpec newSpec) throws ClusterFailed {
     try {

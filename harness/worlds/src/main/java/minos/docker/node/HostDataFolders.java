@@ -13,14 +13,13 @@ import minos.docker.Engine;
 import minos.host.clock.ServerClocks;
 import minos.host.disk.DataFolderFiles;
 
-/** Finds the folders with the data of a node on the Docker host. */
+/** Locates a node's data folders on the Docker host. */
 public final class HostDataFolders {
   private HostDataFolders() {}
 
   /**
-   * Returns the folders on the Docker host, by their paths in the container. If the data folders
-   * are unknown, as in a kept cluster, all of the node's Minos volumes count except the tools
-   * volume.
+   * Maps each data folder's container path to its Docker host path. If the spec lists no data
+   * folders, as in a kept cluster, uses all Minos volumes except the tools volume.
    */
   public static SequencedMap<String, Path> of(Engine engine, ContainerNode node)
       throws FaultNotInjected {
@@ -45,7 +44,7 @@ public final class HostDataFolders {
 
   private static boolean isMinosDataVolume(Mount mount) {
     return String.valueOf(mount.getName()).startsWith("minos-")
-        && !containerPath(mount).equals(Path.of(ServerClocks.FOLDER));
+        && !containerPath(mount).equals(Path.of(ServerClocks.TOOLS_FOLDER));
   }
 
   private static Path containerPath(Mount mount) {
@@ -62,7 +61,7 @@ public final class HostDataFolders {
       of(engine, node)
           .forEach((containerPath, path) ->
               folders.put(folders.isEmpty() ? "" : containerPath + "/", path));
-      return new DataFolderFiles(folders, node.spec().layout()::is, node.ownDisk().isPresent());
+      return new DataFolderFiles(folders, node.spec().layout()::is, node.loopDisk().isPresent());
     } catch (RuntimeException e) {
       throw new FaultNotInjected(node.name() + ": its volume: " + Engine.reason(e), e);
     }

@@ -21,8 +21,7 @@ import minos.host.clock.ServerClocks;
 import minos.host.net.HostNetwork;
 
 /**
- * Heals the faults that were active in a kept cluster when its Minos process was killed; changes
- * nothing else.
+ * Heals the faults that a killed Minos process left active in a kept cluster. Changes nothing else.
  */
 public record KeptClusterHealer(Engine engine, BrokenOff run) {
   /**
@@ -49,8 +48,7 @@ public record KeptClusterHealer(Engine engine, BrokenOff run) {
   }
 
   /**
-   * The containers of each node, oldest first. An upgraded node has several, of which only the last
-   * one is in use.
+   * Each node's containers, oldest first. An upgraded node has several and uses only the newest.
    */
   private Map<String, List<Container>> containersByNode() {
     return engine

@@ -13,8 +13,8 @@ import minos.local.LocalProgram;
 
 /** Configures how the server of a container is started. */
 final class ServerStartConfigurer {
-  /** Where a server in its container finds the supervisor of its system calls. */
-  static final Path SUPERVISOR_SOCKET = Path.of(ServerClocks.FOLDER, "calls");
+  /** The system call supervisor's socket, as seen inside the container. */
+  static final Path SUPERVISOR_SOCKET = Path.of(ServerClocks.TOOLS_FOLDER, "calls");
 
   private ServerStartConfigurer() {}
 
@@ -25,7 +25,7 @@ final class ServerStartConfigurer {
     if (!command.isEmpty() && node.settings().settableClocks()) {
       command =
           tool("sh")
-              .withArguments(ServerClocks.FOLDER + "/" + ServerClocks.LAUNCHER)
+              .withArguments(ServerClocks.TOOLS_FOLDER + "/" + ServerClocks.LAUNCHER)
               .withArguments(command)
               .commandLine();
     }
@@ -52,10 +52,11 @@ final class ServerStartConfigurer {
   }
 
   /**
-   * The command of a program that is mounted into the container, with the libraries that it needs.
+   * The command that runs a program from the tools folder, using that folder's loader and
+   * libraries.
    */
   private static LocalProgram tool(String name) {
-    String folder = ServerClocks.FOLDER;
+    String folder = ServerClocks.TOOLS_FOLDER;
     return LocalProgram.of(
         folder + "/ld.so", "--library-path", folder + "/lib", folder + "/" + name);
   }

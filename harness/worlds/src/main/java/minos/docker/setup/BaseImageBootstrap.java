@@ -47,7 +47,7 @@ record BaseImageBootstrap(Path log, Consumer<String> progress) {
     List<String> argv =
         new ArrayList<>(List.of("debootstrap", "--variant=minbase", "--include=" + PACKAGES));
     argv.addAll(List.of(DEBIAN_RELEASE, root.toString()));
-    // Without a mirror, as on other distributions, debootstrap uses its default.
+    // Non-Debian hosts may have no mirror; debootstrap then uses its default.
     mirror().ifPresent(argv::add);
     progress.accept(String.join(" ", argv) + ", log file " + log);
     LocalProgram command = LocalProgram.of(argv);

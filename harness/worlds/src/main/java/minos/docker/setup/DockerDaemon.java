@@ -36,7 +36,7 @@ record DockerDaemon(Time time, Consumer<String> progress, Path log) {
     }
     AtomicReference<Optional<Engine>> engine = new AtomicReference<>(Optional.empty());
     if (!Polling.until(
-        START_TIMEOUT, () -> engine.updateAndGet(none -> tryConnect()).isPresent())) {
+        START_TIMEOUT, () -> engine.updateAndGet(previous -> tryConnect()).isPresent())) {
       throw new ClusterFailed(
           "dockerd does not respond after %d s, see %s"
               .formatted((time.nanos() - startNanos) / 1_000_000_000, log));

@@ -38,9 +38,9 @@ public final class DockerInstaller {
   }
 
   /**
-   * Installs what is missing.
+   * Installs any missing components.
    *
-   * @throws ClusterFailed at the first step that fails, with one line that names it
+   * @throws ClusterFailed naming the first step that fails
    */
   public void run() throws ClusterFailed {
     try (Engine engine = ensureEngine()) {

@@ -58,12 +58,12 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
                   .formatted(
                       engine.version(), engine.apiVersion(), engine.kernel(), engine.endpoint())));
       checkLeftovers(engine);
-      Optional<String> obstacle = EngineRequirements.whyUnusable(engine);
-      obstacle.ifPresent(why ->
+      Optional<String> problem = EngineRequirements.whyUnusable(engine);
+      problem.ifPresent(why ->
           listener.accept(
               DoctorFinding.missing(
                   "processes", why, "use cgroup v2, or a Docker engine that runs as root")));
-      return checkImages(engine) && obstacle.isEmpty();
+      return checkImages(engine) && problem.isEmpty();
     } catch (ClusterFailed e) {
       listener.accept(
           DoctorFinding.missing("Docker engine", String.valueOf(e.getMessage()), FIX_COMMAND));
@@ -80,7 +80,7 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
 
   private void checkLeftovers(Engine engine) throws ClusterFailed {
     listener.accept(removeLeftovers());
-    for (String removal : LeftoverRemover.keptClusterRemovals(engine)) {
+    for (String removal : LeftoverRemover.keptRemovalCommands(engine)) {
       listener.accept(
           DoctorFinding.ok("kept cluster", "kept as requested; to remove it: " + removal));
     }
@@ -123,7 +123,7 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
   }
 
   private static DoctorFinding missingBaseImage(Engine engine) {
-    return ImagePuller.obstacle(engine, Images.BASE)
+    return ImagePuller.whyCannotPull(engine, Images.BASE)
         .map(why ->
             DoctorFinding.missing(
                 "base image",

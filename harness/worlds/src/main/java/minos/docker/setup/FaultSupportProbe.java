@@ -46,16 +46,16 @@ final class FaultSupportProbe {
   private FaultSupportProbe() {}
 
   /**
-   * Tests one image after another until one supports partitions, because a user's image may have no
-   * shell.
+   * Probes images in order until an image supports partitions. A user's image may fail because it
+   * has no shell.
    *
-   * @param images at least one
-   * @return the findings for the first image that supports partitions, or else for the last image
+   * @param images must not be empty
+   * @return the findings for the last image probed
    */
   static List<DoctorFinding> probeFirstUsable(Engine engine, List<String> images) {
     List<DoctorFinding> findings = List.of();
     for (String image : images) {
-      findings = of(engine, image);
+      findings = probeImage(engine, image);
       if (supportsPartitions(findings)) {
         break;
       }
@@ -63,7 +63,7 @@ final class FaultSupportProbe {
     return findings;
   }
 
-  static List<DoctorFinding> of(Engine engine, String image) {
+  static List<DoctorFinding> probeImage(Engine engine, String image) {
     try {
       return parse(OneShotContainer.run(engine, image, script()), image);
     } catch (ClusterFailed e) {

@@ -2,20 +2,20 @@ package minos.host.clock;
 
 import minos.cluster.FaultNotInjected;
 
-/** Reads the clocks of a node from inside, and compares them with the true time. */
+/** Reads the clocks as a node sees them, and compares them with the true time. */
 public interface ClockProbe {
   /**
-   * Reads the clocks, then waits by the node's own clock, and reads them again.
+   * Reads the clocks before and after a wait.
    *
-   * @param waitMillis 0 to read them only once
+   * @param waitMillis the wait, measured by the node's clock; 0 to read only once
    */
   Reading read(long waitMillis) throws FaultNotInjected;
 
   /**
-   * Verifies that the server itself, and not only this probe, sees the changed clocks.
+   * Verifies that clock changes reach the server, not just this probe.
    *
-   * @param setter sets the node's clocks once more, to the true time
-   * @throws FaultNotInjected with the reason why the clocks cannot be changed
+   * @param setter resets the node's clocks to the true time
+   * @throws FaultNotInjected if the clocks cannot be changed
    */
   default void requireEffect(ClockSetter setter) throws FaultNotInjected {}
 

@@ -42,7 +42,7 @@ final class ClockShiftCode {
     return code.array();
   }
 
-  /** The addresses of the replacements, by the names of the functions. */
+  /** The address of each replacement, by function name. */
   Map<String, Long> functions() {
     return functions;
   }
@@ -56,7 +56,7 @@ final class ClockShiftCode {
         .array();
   }
 
-  /** Returns seconds in rax and nanoseconds in rdx; keeps r8. */
+  /** Emits a routine that returns seconds in rax and nanoseconds in rdx. It preserves r8. */
   private void emitShiftedTime(long readingAddress) {
     emit("488d7424f0"); // lea rsi, [rsp-16]
     emit("31ff"); // xor edi, edi: CLOCK_REALTIME
@@ -74,7 +74,7 @@ final class ClockShiftCode {
     functions.put("__vdso_clock_gettime", currentAddress());
     emit("85ff 740d"); // if the clock is CLOCK_REALTIME,
     emit("83ff05 7408"); // or CLOCK_REALTIME_COARSE, skip the next line
-    emit("b8e4000000 0f05 c3"); // return the system call clock_gettime
+    emit("b8e4000000 0f05 c3"); // other clocks: make the clock_gettime system call and return
     emit("4989f0"); // mov r8, rsi
     callShiftedTime();
     emit("498900 49895008"); // mov [r8], rax; mov [r8+8], rdx

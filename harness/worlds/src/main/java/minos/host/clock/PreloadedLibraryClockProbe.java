@@ -9,27 +9,28 @@ import minos.host.Host;
 import minos.time.Polling;
 
 /**
- * Reads the clocks as a server started by {@code launch.sh} sees them, from a second process with
- * the same preloaded library and setting.
+ * Reads the clocks of a server started by {@code launch.sh}. Runs a second process with the same
+ * preloaded library and clock setting.
  */
 public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
   private static final Duration EFFECT_TIMEOUT = Duration.ofSeconds(5);
 
   private static final String READ_CLOCKS_COMMAND =
       "sh %1$s/%2$s sh %1$s/%3$s "
-          .formatted(ServerClocks.FOLDER, ServerClocks.LAUNCHER, ServerClocks.PRINT_CLOCKS_SCRIPT);
+          .formatted(
+              ServerClocks.TOOLS_FOLDER, ServerClocks.LAUNCHER, ServerClocks.PRINT_CLOCKS_SCRIPT);
 
   private static final Pattern CLOCKS = Pattern.compile("clocks (\\d+) (\\d+) (\\d+)");
   private static final Pattern RATE = Pattern.compile("rate ([\\d.]+) ([\\d.]+)");
   private static final Pattern TIMER = Pattern.compile("timer (\\d+) (\\d+)");
 
   /**
-   * Tests whether the clock file was read after it was last written; every reading of the clock
-   * reads this file.
+   * Tests whether the clock file's atime is after its mtime. libfaketime reads the file on every
+   * clock call.
    */
   private static final String WAS_READ_SCRIPT =
       "test \"$(stat -c %%x %1$s/clock)\" '>' \"$(stat -c %%y %1$s/clock)\""
-          .formatted(ServerClocks.FOLDER);
+          .formatted(ServerClocks.TOOLS_FOLDER);
 
   @Override
   public Reading read(long waitMillis) throws FaultNotInjected {
@@ -61,7 +62,7 @@ public record PreloadedLibraryClockProbe(Host node) implements ClockProbe {
   @Override
   public void requireEffect(ClockSetter setter) throws FaultNotInjected {
     String refusalReason =
-        node.run("cat " + ServerClocks.FOLDER + "/refused 2>/dev/null").output().strip();
+        node.run("cat " + ServerClocks.TOOLS_FOLDER + "/refused 2>/dev/null").output().strip();
     if (!refusalReason.isEmpty()) {
       throw new FaultNotInjected(
           node.name() + ": its clocks cannot be changed, because " + refusalReason);

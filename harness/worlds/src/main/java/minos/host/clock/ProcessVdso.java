@@ -14,9 +14,8 @@ import java.util.Map;
 import minos.local.ProcFolder;
 
 /**
- * The vDSO of a process of this machine: the library that the kernel maps into each process, and
- * through which programs in any language read the time. Writing to it changes only that process's
- * copy.
+ * The vDSO of a local process. The kernel maps this library into each process, and programs in any
+ * language read the time through it. A write changes only that process's copy.
  */
 final class ProcessVdso implements AutoCloseable {
   private static final int ELF_MAGIC = 0x464c457f;
@@ -75,7 +74,7 @@ final class ProcessVdso implements AutoCloseable {
     write(codeAddress, nanos);
   }
 
-  /** The latest time that the process has read since the last call, in nanoseconds; 0 if none. */
+  /** Returns and clears the process's latest clock reading, in nanoseconds; 0 if there is none. */
   long consumeReading() throws IOException {
     if (!isPatched()) {
       return 0;
@@ -99,9 +98,8 @@ final class ProcessVdso implements AutoCloseable {
   }
 
   /**
-   * Patches the vDSO while the process keeps running, since stopping it would interfere with a
-   * pause fault. So the code is complete before anything jumps to it, and each jump is one aligned
-   * write of 8 bytes.
+   * Patches the vDSO of the running process; stopping it would interfere with pause faults. To be
+   * safe, writes the code first, then installs each jump with one aligned 8-byte write.
    */
   private void patch() throws IOException {
     requirePatchable();

@@ -15,16 +15,16 @@ import minos.local.CommandResult;
 import minos.time.Polling;
 
 /**
- * Changes the clocks of a node with libfaketime, which intercepts calls to the C library and reads
- * the current setting from a file on the host. Whether it also changes the monotonic clock is fixed
- * when the process starts, so changing the rate restarts the node.
+ * Changes a node's clocks with libfaketime, which intercepts C library calls and reads its setting
+ * from a file on the host. Faking the monotonic clock can only be enabled at process start, so a
+ * rate change restarts the node.
  */
 public final class ServerClocks implements NodeClock {
   /**
-   * The folder that is mounted into servers whose clocks can be set; it has a shell, since their
-   * images may have none.
+   * The tools folder, mounted into servers that support clock faults. It includes a shell, which
+   * their images may lack.
    */
-  public static final String FOLDER = "/opt/minos";
+  public static final String TOOLS_FOLDER = "/opt/minos";
 
   /** The script that starts a command so that its clocks can be set. */
   public static final String LAUNCHER = "launch.sh";
@@ -49,19 +49,16 @@ public final class ServerClocks implements NodeClock {
       esac
       exec "$@"
       """
-          .formatted(FOLDER + "/" + CLOCK_FILE);
+          .formatted(TOOLS_FOLDER + "/" + CLOCK_FILE);
 
-  /** Responses of a busy machine may be this late, which distorts the measured offset. */
+  /** The allowed measurement error, since a busy machine responds late. */
   private static final long TOLERANCE_MILLIS = 100;
 
   private static final double RATE_TOLERANCE = 0.1;
   private static final long PROBE_MILLIS = 200;
   private static final int MEASUREMENT_ATTEMPTS = 5;
 
-  /**
-   * How many timers to try: a broken clock breaks all of them, whereas on a busy machine at least
-   * one expires in time.
-   */
+  /** A broken clock fails every attempt, while a merely busy machine passes at least once. */
   private static final int TIMER_ATTEMPTS = 20;
 
   private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(30);
@@ -86,7 +83,7 @@ public final class ServerClocks implements NodeClock {
   /** Resets the clocks of a node that is down, for its next start. */
   public static void resetForNextStart(HostNode node) throws FaultNotInjected {
     if (node.state() == Node.State.GONE) {
-      node.host().writeFile(FOLDER, CLOCK_FILE, "+0\n");
+      node.host().writeFile(TOOLS_FOLDER, CLOCK_FILE, "+0\n");
     }
   }
 
@@ -127,10 +124,7 @@ public final class ServerClocks implements NodeClock {
     return verifyOffset(0);
   }
 
-  /**
-   * Sets the wall clock; restarts the node if it was started with a changed rate, since its clock
-   * cannot jump then.
-   */
+  /** Sets the wall clock. A node that runs at a changed rate cannot jump, so it is restarted. */
   private void jump(long millis) throws FaultNotInjected {
     if (hasChangedRate) {
       restart(formatOffset(millis));
@@ -146,7 +140,7 @@ public final class ServerClocks implements NodeClock {
 
   private void writeOffset(long millis) throws FaultNotInjected {
     String faketimeSpec = formatOffset(millis);
-    String file = FOLDER + "/" + CLOCK_FILE;
+    String file = TOOLS_FOLDER + "/" + CLOCK_FILE;
     CommandResult result =
         node.host()
             .run("echo '" + faketimeSpec + "' > " + file + ".new && mv " + file + ".new " + file);
@@ -160,7 +154,7 @@ public final class ServerClocks implements NodeClock {
     if (node.state() != Node.State.GONE) {
       node.kill();
     }
-    node.host().writeFile(FOLDER, CLOCK_FILE, faketimeSpec + "\n");
+    node.host().writeFile(TOOLS_FOLDER, CLOCK_FILE, faketimeSpec + "\n");
     node.start();
     if (!Polling.until(RESTART_TIMEOUT, this::isResponsive)) {
       throw new FaultNotInjected(node.name() + " does not respond since its clock was set");

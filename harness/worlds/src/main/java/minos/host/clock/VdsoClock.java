@@ -18,8 +18,8 @@ import minos.time.Polling;
 import minos.time.WallClock;
 
 /**
- * Shifts the wall clock of a server on this machine through its {@link ProcessVdso}. That also
- * reaches programs that cannot load libfaketime, such as those in Go; it cannot change the rate.
+ * Shifts a local server's wall clock by patching its {@link ProcessVdso}. Works even for programs
+ * that cannot load libfaketime, such as Go programs. Cannot change the clock rate.
  */
 public final class VdsoClock implements NodeClock {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
@@ -34,23 +34,23 @@ public final class VdsoClock implements NodeClock {
   private static final int FUTEX_CLOCK_REALTIME = 256;
 
   private final String node;
-  private final Processes processes;
+  private final PidSource processes;
   private Optional<PeriodicShift> periodicShift = Optional.empty();
   private volatile String lastError = "";
 
   /** Finds the processes of a server. */
-  public interface Processes {
-    /** Their ids on this machine; empty if the server is down, or runs on another machine. */
+  public interface PidSource {
+    /** The local pids; empty if the server is down or runs on another machine. */
     List<Long> pids() throws FaultNotInjected;
   }
 
-  public VdsoClock(String node, Processes processes) {
+  public VdsoClock(String node, PidSource processes) {
     this.node = node;
     this.processes = processes;
   }
 
-  /** Why no clock can be shifted on this machine, in one line; empty if one can. */
-  public static Optional<String> obstacle() {
+  /** Why this machine cannot shift clocks, in one line; empty if it can. */
+  public static Optional<String> whyUnsupported() {
     try (ProcessVdso vdso = new ProcessVdso(ProcessHandle.current().pid())) {
       vdso.requirePatchable();
       return Optional.empty();
@@ -143,8 +143,8 @@ public final class VdsoClock implements NodeClock {
   }
 
   /**
-   * Whether any process of the server is patched. A server that was restarted without a clock fault
-   * is not, and has the true time.
+   * Whether any server process is patched. A server restarted outside a clock fault is unpatched
+   * and sees the true time.
    */
   private boolean isPatched() throws FaultNotInjected {
     for (long pid : processes.pids()) {
@@ -198,8 +198,8 @@ public final class VdsoClock implements NodeClock {
   }
 
   /**
-   * Remembers an error for later messages. Processes may end at any time, so an error matters only
-   * if no other process reads the clock.
+   * Saves an error for a later timeout message. Does not throw, because any single process may exit
+   * at any time.
    */
   private void recordError(IOException error) {
     lastError = "; last error: " + error.getMessage();

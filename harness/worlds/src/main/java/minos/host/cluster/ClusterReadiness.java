@@ -18,15 +18,15 @@ import minos.time.Time;
 /** Waits until running servers are ready for clients. */
 public record ClusterReadiness(Servers servers, Time time, StartProgress progress) {
   /**
-   * Caps the extra wait on an overloaded machine, as a multiple of the timeout, so that a timeout
-   * of a second does not become minutes.
+   * The extra wait on an overloaded machine is at most this many timeouts, so a one-second timeout
+   * never becomes minutes.
    */
   private static final int SLOWDOWN_MAX = 5;
 
-  /** Waits for something during the start. */
+  /** A wait for a startup condition. */
   public interface Wait {
     /** Returns false on timeout. */
-    boolean atMost(Duration timeout) throws ClusterFailed;
+    boolean awaitAtMost(Duration timeout) throws ClusterFailed;
   }
 
   /**
@@ -36,7 +36,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
    */
   public static Optional<String> awaitAllowingForLoad(
       Duration timeout, Supplier<Optional<MachineLoad>> load, Wait wait) throws ClusterFailed {
-    if (wait.atMost(timeout)) {
+    if (wait.awaitAtMost(timeout)) {
       return Optional.empty();
     }
     Optional<MachineLoad> heavyLoad = load.get().filter(MachineLoad::isHeavy);
@@ -45,7 +45,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
             .map(it ->
                 Collections.min(List.of(it.extraStartTime(), timeout.multipliedBy(SLOWDOWN_MAX))))
             .orElse(Duration.ZERO);
-    return wait.atMost(extraTime)
+    return wait.awaitAtMost(extraTime)
         ? Optional.empty()
         : Optional.of(
             "%d s after the start%s"
@@ -71,9 +71,9 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
   }
 
   /**
-   * Waits for a step of the start; fails at once if a server exits.
+   * Waits for a startup step; fails immediately if a server exits.
    *
-   * @param step describes the step to the user, who may have to wait long
+   * @param step the progress text shown during the wait
    * @param isDone may block
    * @return see {@link #awaitAllowingForLoad}
    */

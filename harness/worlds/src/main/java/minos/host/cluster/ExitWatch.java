@@ -8,13 +8,13 @@ import minos.time.Attempt;
 import minos.time.Time;
 
 /**
- * Polls once a second for nodes that exited without an injected fault, and restarts them if the
- * store's supervisor would.
+ * Polls once a second for servers that exited without an injected fault. Restarts them if the store
+ * normally runs under a process supervisor.
  */
 final class ExitWatch {
   private static final long POLL_INTERVAL_NANOS = 1_000_000_000;
 
-  /** A server that exits more often is broken, and would only fill its log. */
+  /** A server that keeps exiting is broken; more restarts would only fill its log. */
   private static final int RESTARTS_MAX = 100;
 
   private final List<HostNode> nodes;

@@ -4,12 +4,9 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 
-/**
- * A pattern for absolute paths of files; {@code *}, {@code ?} and <code>{a,b}</code> match parts of
- * names.
- */
+/** A glob for absolute file paths; supports {@code *}, {@code ?} and <code>{a,b}</code>. */
 public record FileGlob(String text) {
-  /** The innermost folder that contains all matching files, or the file itself. */
+  /** The longest path prefix without wildcards. */
   public Path root() {
     Path root = Path.of("/");
     for (Path part : Path.of(text)) {
@@ -29,7 +26,7 @@ public record FileGlob(String text) {
     return FileSystems.getDefault().getPathMatcher("glob:" + Path.of(text));
   }
 
-  /** A file's path relative to the innermost folder that contains all matching files. */
+  /** A file's path relative to {@link #root}; just its name if the glob has no wildcards. */
   public Path relativeCopyPath(Path file) {
     return root().equals(file) ? file.getFileName() : root().relativize(file);
   }

@@ -29,8 +29,8 @@ import minos.local.MachineLoad;
 import minos.time.Time;
 
 /**
- * Servers that each run on a {@link Host}, with process, network and clock faults. Subclasses add
- * description and removal.
+ * Servers that each run on a {@link Host}, with process, network and clock faults. Subclasses
+ * describe the servers and remove them.
  *
  * @param <N> the world's node type
  */
@@ -60,7 +60,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
           names,
           FaultNotInjected.class,
           name -> {
-            node(name).startFirst();
+            node(name).startInitially();
             progress.at("starting nodes", startedCount.incrementAndGet() + " of " + names.size());
           });
     } catch (FaultNotInjected e) {
@@ -116,9 +116,9 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   @Override
-  public void ready(Predicate<String> restarts) {
-    nodes.forEach(node -> node.ownDisk().ifPresent(LoopDiskSaboteur::startCountingWrites));
-    exitWatch = Optional.of(new ExitWatch(List.copyOf(nodes), time, restarts));
+  public void ready(Predicate<String> shouldRestart) {
+    nodes.forEach(node -> node.loopDisk().ifPresent(LoopDiskSaboteur::startCountingWrites));
+    exitWatch = Optional.of(new ExitWatch(List.copyOf(nodes), time, shouldRestart));
     exitWatch.get().schedulePoll();
   }
 
@@ -193,7 +193,8 @@ public abstract class HostServers<N extends HostNode> implements Servers {
   }
 
   /**
-   * Finds a node that has exited while the cluster starts, and describes it with its last output.
+   * Describes the first node that exited unexpectedly, with its last output; empty if there is
+   * none.
    */
   public Optional<String> fallen() throws FaultNotInjected {
     for (HostNode node : nodes) {

@@ -35,21 +35,21 @@ public class ServerCluster implements Cluster {
   /**
    * Waits until the servers are ready; removes them if that fails.
    *
-   * @param adapter creates the adapter; called at once, possibly before the servers serve
+   * @param adapter creates the adapter; called immediately, when the servers may not be ready yet
    */
   public ServerCluster(
       Servers servers, Supplier<? extends StoreAdapter> adapter, Time time, StartProgress progress)
       throws ClusterFailed {
     this.servers = servers;
-    Optional<StoreAdapter> opened = Optional.empty();
+    Optional<StoreAdapter> createdAdapter = Optional.empty();
     try {
       store = adapter.get();
-      opened = Optional.of(store);
+      createdAdapter = Optional.of(store);
       new ClusterReadiness(servers, time, progress).await(store);
       unavailableFaults.putAll(store.lacks());
       unavailableFaults.putAll(servers.lacks());
     } catch (ClusterFailed | RuntimeException e) {
-      opened.ifPresent(StoreAdapter::close);
+      createdAdapter.ifPresent(StoreAdapter::close);
       servers.remove();
       throw e;
     }

@@ -17,17 +17,16 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The address, ports and data folder of one server.
  *
- * @param number from 1, in the order of the nodes
- * @param address the server's address; on this machine a loopback address, different for each
- *     server if the operating system allows that
- * @param ip the numeric form of the address, which may be a host name
+ * @param number the 1-based node number
+ * @param address the server's address; each local server gets its own loopback address if the OS
+ *     allows
+ * @param ip the IP address, since {@code address} may be a host name
  * @param dataFolder the data folder, initially empty; kept across restarts
- * @param ports the ports on which the server listens, by name; unique to this node
- * @param relayPorts the ports, on this address and on 127.0.0.1, through which Minos relays other
- *     nodes to the server's ports
- * @param optionalPorts the names of the ports on which the server need not listen
- * @param localhostOnlyPorts the names of the ports on which it listens only at 127.0.0.1; known
- *     once it has started
+ * @param ports the listening ports, by name; unique to this node
+ * @param relayPorts the relay ports through which other nodes reach this server; bound on {@code
+ *     address} and 127.0.0.1
+ * @param optionalPorts the names of ports that the server need not open
+ * @param localhostOnlyPorts the names of ports bound only to 127.0.0.1; known after the start
  */
 public record ServerLocation(
     String node,
@@ -85,7 +84,10 @@ public record ServerLocation(
     return names.stream().anyMatch(localhostOnlyPorts::contains) ? LOCALHOST : address;
   }
 
-  /** Records where the server listens after each start; an upgrade may change that. */
+  /**
+   * Records where the server listens. Called after each start, since an upgrade may change the
+   * bindings.
+   */
   public void recordListeningPorts(ListeningPorts listening) {
     ports.forEach((name, port) -> {
       boolean isLocal = listening.accepts(LOCALHOST, port) && !listening.accepts(address, port);
@@ -139,7 +141,7 @@ public record ServerLocation(
     try {
       return connect(sourceAddress, address, port);
     } catch (IOException e) {
-      // Only a server behind the relay may have ignored the address that it was given.
+      // A server behind the relay may ignore its assigned address and bind 127.0.0.1.
       if (address.startsWith("127.")
           && !relayPorts.equals(ports)
           && !(e instanceof SocketTimeoutException)) {
@@ -166,13 +168,13 @@ public record ServerLocation(
     }
   }
 
-  /** Finds where clients on this machine reach a port of a node. */
+  /** Maps a node's port to the address that local clients connect to. */
   public interface Route<E extends Exception> {
     InetSocketAddress resolve(String node, int port) throws E;
   }
 
-  /** The same server, as this machine reaches it. */
-  public <E extends Exception> ServerLocation reachedBy(Route<E> route) throws E {
+  /** Returns this location with the address and ports that local clients use. */
+  public <E extends Exception> ServerLocation toExternal(Route<E> route) throws E {
     Map<String, Integer> externalPorts = new LinkedHashMap<>();
     String host = address;
     for (Map.Entry<String, Integer> port : ports.entrySet()) {

@@ -7,17 +7,14 @@ import java.util.OptionalInt;
 /**
  * A port on which servers listen.
  *
- * @param optional whether some servers never listen on it, or only later
- * @param number the fixed port number, or the offset from the base; if empty, Minos chooses a free
- *     port
- * @param base the name of an earlier port, or {@link #NODE_NUMBER_BASE}, to which the number is
- *     added; empty for none
- * @param numbersByNode explicit port numbers for the first nodes, if they follow no rule; otherwise
- *     empty
+ * @param optional whether a server may open the port late or never
+ * @param number the fixed port, or the offset from {@code base}; if empty, Minos picks a free port
+ * @param base an earlier port's name, or {@link #NODE_NUMBER_BASE}; empty for no base
+ * @param numbersByNode explicit ports in node order, which override {@code number}; may be empty
  */
 public record ServerPort(
     String name, boolean optional, OptionalInt number, String base, List<Integer> numbersByNode) {
-  /** The base of a port that is derived from the node's number. */
+  /** With this base, port = node number + offset. */
   public static final String NODE_NUMBER_BASE = "number";
 
   public ServerPort(String name, boolean optional, OptionalInt number, String base) {

@@ -58,7 +58,7 @@ public interface Servers extends ServerHealth, AutoCloseable {
     return Map.of();
   }
 
-  /** The load of the machine of the servers; empty if it is unknown. */
+  /** The load of the servers' machine; empty if unknown. */
   Optional<MachineLoad> load();
 
   @Override
@@ -81,14 +81,14 @@ public interface Servers extends ServerHealth, AutoCloseable {
   /**
    * Called once when the store is ready.
    *
-   * @param shouldRestart the nodes that are restarted from now on if they exit by themselves
+   * @param shouldRestart selects the nodes to restart after an unexpected exit
    */
   default void ready(Predicate<String> shouldRestart) {}
 
   /**
-   * Tests the clocks of some nodes and their timers, while clients send requests.
+   * Self-tests the given nodes' clocks and timers while clients send requests.
    *
-   * @return the clock faults that turn out to be unavailable, with the reasons
+   * @return the unavailable clock faults, with reasons
    */
   Map<Capability, String> prepareClocks(List<String> nodes);
 

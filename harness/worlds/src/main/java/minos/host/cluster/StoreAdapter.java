@@ -19,12 +19,12 @@ import minos.cluster.capability.StoreFaults;
 /** The store-specific logic for using {@link Servers}, in any world. */
 public interface StoreAdapter
     extends ClientSource, LeaderSource, EventSource, StoreFaults, AutoCloseable {
-  /** Whether a supervisor of the store restarts a server that exits. */
+  /** Whether a server that exits is restarted, as under a process supervisor. */
   default boolean restarts() {
     return false;
   }
 
-  /** Whether a supervisor of the store restarts this node if it exits. */
+  /** Whether this node is restarted when it exits. */
   default boolean restarts(String node) {
     return restarts();
   }
@@ -58,7 +58,7 @@ public interface StoreAdapter
   /** Called when the cluster is ready; throws if a fault that the run needs is not available. */
   default void proveReady() throws FaultNotInjected {}
 
-  /** What to add to {@link Cluster#description()}. */
+  /** Extra entries for {@link Cluster#description()}. */
   default Map<String, String> description() {
     return Map.of();
   }

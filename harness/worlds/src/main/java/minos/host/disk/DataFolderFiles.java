@@ -11,11 +11,11 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
 
 /**
- * The files in all data folders of a node.
+ * The files in all of a node's data folders.
  *
- * @param folders the folders on this machine, keyed by the prefix of their file names; one folder
- *     has the empty prefix
- * @param areLoopDisks whether each folder is a {@link LoopDisk}, which every access mounts while
+ * @param folders the local folders, keyed by the prefix added to their file names; one prefix is
+ *     empty
+ * @param areLoopDisks whether the folders are {@link LoopDisk}s, which need a temporary mount while
  *     the node is down
  */
 public record DataFolderFiles(
@@ -38,7 +38,7 @@ public record DataFolderFiles(
             .filter(name::startsWith)
             .max(Comparator.comparingInt(String::length))
             .orElseThrow();
-    LoopDisk.Access<T> access =
+    LoopDisk.MountedAction<T> access =
         folder ->
             action.apply(
                 new VolumeFiles(folder, (kind, file) -> layout.test(kind, prefix + file)),
@@ -53,7 +53,7 @@ public record DataFolderFiles(
   public List<String> list(Kind kind) throws FaultNotInjected {
     List<String> names = new ArrayList<>();
     for (String prefix : folders.keySet()) {
-      inFolderOf(prefix, (files, none) -> files.list(kind))
+      inFolderOf(prefix, (files, unusedName) -> files.list(kind))
           .forEach(name -> names.add(prefix + name));
     }
     return names;
@@ -88,7 +88,7 @@ public record DataFolderFiles(
   public int wipe() throws FaultNotInjected {
     int removed = 0;
     for (String prefix : folders.keySet()) {
-      removed += inFolderOf(prefix, (files, none) -> files.wipe());
+      removed += inFolderOf(prefix, (files, unusedName) -> files.wipe());
     }
     return removed;
   }

@@ -15,9 +15,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Checksums of the files in a folder at one moment, to count how many bytes a server has written
- * there, and how many of them were lost in a power loss. Sizes alone would not do, since stores
- * preallocate their files.
+ * Block checksums of a folder's files at one moment. Used to count the bytes that a server wrote,
+ * and the bytes lost in a power loss. File sizes are not enough, since stores preallocate files.
  */
 record DiskContent(Map<Path, Checksums> files) {
   static final DiskContent EMPTY = new DiskContent(Map.of());

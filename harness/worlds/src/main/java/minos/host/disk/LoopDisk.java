@@ -15,14 +15,14 @@ import minos.local.LocalProgram;
 import minos.time.Polling;
 
 /**
- * A file system for one node, stored in a file on the Docker host, so that faults can affect it
- * alone. Faults can fill it, or shut it down so that all writes not yet fsynced are lost, without
- * support of the node. Docker mounts it only while the node's container is running.
+ * One node's private file system, backed by a file on the Docker host. Faults can fill it, or shut
+ * it down to lose all unsynced writes. Neither needs server support. Docker mounts it only while
+ * the node's container runs.
  *
  * @param folder mount point
  */
 public record LoopDisk(Path folder) {
-  /** Suffix of the name of the volume that holds the disk image. */
+  /** The name suffix of the volume that holds the disk image. */
   public static final String IMAGE_VOLUME_SUFFIX = "-disk";
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(20);
@@ -60,8 +60,7 @@ public record LoopDisk(Path folder) {
     String image = folder.resolve(IMAGE_FILE).toString();
     runOrFail("truncate", "-s", megabytes + "M", image);
     runOrFail("mkfs.ext4", "-q", "-m", "0", image);
-    // Some stores start only with an empty folder; the engine then makes the store's user its
-    // owner.
+    // Some stores need an empty folder. Docker also chowns an empty volume to the store's user.
     runOrFail("debugfs", "-w", "-R", "rmdir lost+found", image);
     return runOrFail("losetup", "--find", "--show", image).strip();
   }
@@ -115,7 +114,7 @@ public record LoopDisk(Path folder) {
     Path filler = folder.resolve(FILLER_FILE);
     try (OutputStream out = Files.newOutputStream(filler)) {
       long freeBytes = Files.getFileStore(folder).getUsableSpace() / BLOCK_BYTES * BLOCK_BYTES;
-      // Some space remains, which is then filled block by block.
+      // fallocate leaves a little space; the loop below fills it.
       CommandResult ignored =
           LocalProgram.of("fallocate", "-l", String.valueOf(freeBytes), filler.toString())
               .run(COMMAND_TIMEOUT);
@@ -129,16 +128,16 @@ public record LoopDisk(Path folder) {
   }
 
   /** Accesses the file system while the node is down. */
-  interface Access<T> {
+  interface MountedAction<T> {
     T apply(Path folder) throws FaultNotInjected;
   }
 
   /** Mounts the file system of a node that is down, runs the action on it, and unmounts it. */
-  <T> T withTemporaryMount(Access<T> access) throws FaultNotInjected {
+  <T> T withTemporaryMount(MountedAction<T> action) throws FaultNotInjected {
     try {
       runOrFail("mount", device(), folder.toString());
       try {
-        return access.apply(folder);
+        return action.apply(folder);
       } finally {
         unmount();
       }
@@ -148,9 +147,9 @@ public record LoopDisk(Path folder) {
   }
 
   /**
-   * Unmounts the file system, and retries while it is busy. A child process that another thread
-   * starts inherits our open files, and holds them until it is scheduled and closes them. A lazy
-   * unmount is not enough: it returns before the changes have reached the disk.
+   * Unmounts the file system, retrying while it is busy. It can be busy because a child process
+   * forked by another thread briefly inherits our open files. A lazy unmount would return before
+   * the changes reach the disk.
    */
   private void unmount() throws ClusterFailed {
     LocalProgram umount =
@@ -176,7 +175,7 @@ public record LoopDisk(Path folder) {
   }
 
   /**
-   * Returns the loop device of this disk's file, which is in a volume of its own (see {@link
+   * Returns the loop device of the disk image, which has a separate volume (see {@link
    * #IMAGE_VOLUME_SUFFIX}).
    */
   private String device() throws ClusterFailed {

@@ -132,7 +132,8 @@ public final class LoopDiskSaboteur implements Saboteur {
   }
 
   /**
-   * Restores a part of the bytes that the files lost in the power loss; the server must be down.
+   * Simulates torn writes by restoring some of the bytes lost in the power loss. The server must be
+   * down.
    */
   public synchronized void tearWrites() throws FaultNotInjected {
     for (Map.Entry<LoopDisk, UnsyncedTails> each : tails.entrySet()) {
@@ -142,8 +143,8 @@ public final class LoopDiskSaboteur implements Saboteur {
   }
 
   /**
-   * Shuts the file systems down, and ends the processes that slow them down. If a process kept a
-   * file system open, the node would restart with the same broken file system.
+   * Shuts the file systems down and stops the slow-disk helpers. A running helper would keep the
+   * broken file system open across the node's restart.
    */
   private void shutDown() throws FaultNotInjected {
     for (LoopDisk disk : disks) {
@@ -166,14 +167,14 @@ public final class LoopDiskSaboteur implements Saboteur {
 
   @Override
   public synchronized Report slowForces(long millis) throws FaultNotInjected {
-    endSlowness();
+    stopSlowDisks();
     for (LoopDisk disk : disks) {
       slowDisks.add(disk.slowDown(millis));
     }
     return report();
   }
 
-  private void endSlowness() throws FaultNotInjected {
+  private void stopSlowDisks() throws FaultNotInjected {
     while (!slowDisks.isEmpty()) {
       slowDisks.getLast().close();
       slowDisks.removeLast();
@@ -197,11 +198,11 @@ public final class LoopDiskSaboteur implements Saboteur {
   }
 
   /**
-   * Ends all disk faults; restarts the node if its disks were shut down, because only that mounts
-   * them again.
+   * Heals all disk faults. Restarts the node if its disks were shut down, because only a restart
+   * remounts them.
    */
   private void heal() throws FaultNotInjected {
-    endSlowness();
+    stopSlowDisks();
     full = false;
     if (node.state() == Node.State.GONE) {
       for (LoopDisk disk : disks) {

@@ -52,11 +52,10 @@ public final class SlowDisk implements AutoCloseable {
   }
 
   /**
-   * Measures whether a write is slow now. The helper process may exit after it has had an effect,
-   * when a power loss shuts down and remounts the file system.
+   * Times a probe write and returns whether it was slow. The helper process may legitimately exit
+   * when a power loss remounts the file system.
    *
-   * @throws FaultNotInjected if the helper exited without any effect, so that it cannot explain a
-   *     slow write
+   * @throws FaultNotInjected if the helper exited before any probe was slow
    */
   boolean probeSlowness() throws FaultNotInjected {
     if (!process.isAlive() && !hadEffect) {

@@ -17,9 +17,9 @@ import minos.cluster.StoredFiles;
 import minos.time.WallClock;
 
 /**
- * A copy of a disk's files from just before a power loss, used to restore a part of their lost
- * tails. Only bytes that were really lost are restored, so a store that syncs before it
- * acknowledges must survive this.
+ * A copy of a disk's files from just before a power loss, used to partly restore their lost tails
+ * (torn writes). Only lost bytes are restored, so a store that syncs before acknowledging must
+ * survive this.
  */
 record UnsyncedTails(Map<Path, byte[]> files) {
   private static final int PAGE_BYTES = 4096;
@@ -78,17 +78,17 @@ record UnsyncedTails(Map<Path, byte[]> files) {
     int keptBytes = StoredFiles.written(after);
     int lostBytes = StoredFiles.written(before) - keptBytes;
     if (lostBytes < 2 || !Arrays.equals(before, 0, keptBytes, after, 0, keptBytes)) {
-      return 0; // the file has lost nothing, or more than its tail
+      return 0; // nothing was lost, or the loss is not confined to the tail
     }
     // Linux writes whole pages.
-    int boundaries = (keptBytes + lostBytes - 1) / PAGE_BYTES - keptBytes / PAGE_BYTES;
-    if (boundaries == 0) {
+    int pageBoundaries = (keptBytes + lostBytes - 1) / PAGE_BYTES - keptBytes / PAGE_BYTES;
+    if (pageBoundaries == 0) {
       return 0;
     }
     int boundaryIndex =
         Math.floorMod(
             Arrays.hashCode(Arrays.copyOfRange(before, keptBytes, keptBytes + lostBytes)),
-            boundaries);
+            pageBoundaries);
     int restoredLength = (keptBytes / PAGE_BYTES + 1 + boundaryIndex) * PAGE_BYTES - keptBytes;
     try (RandomAccessFile torn = new RandomAccessFile(file.toFile(), "rw")) {
       torn.seek(keptBytes);

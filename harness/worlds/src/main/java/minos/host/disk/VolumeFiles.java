@@ -11,7 +11,7 @@ import minos.cluster.FaultNotInjected;
 import minos.cluster.StoredFiles;
 import minos.local.Folders;
 
-/** The files in the data folder of a node, on the machine that has them. */
+/** The files in a node's data folder, accessed through the local file system. */
 public final class VolumeFiles implements StoredFiles {
   private static final long MAX_FILE_BYTES = 256L << 20;
 

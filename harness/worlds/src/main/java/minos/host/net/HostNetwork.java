@@ -27,15 +27,14 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Partitions the network between hosts, with iptables on them.
+ * Partitions the network between hosts, using iptables on each host.
  *
- * <p>A restarted node has no rules. While a partition is active, they are set again a few
- * milliseconds after its process has restarted, long before the process opens a socket. The
- * evidence says how long that took.
+ * <p>A node loses its rules when it restarts. During a partition, the rules are reapplied within
+ * milliseconds, long before the server opens a socket. The evidence records the delay.
  */
 public final class HostNetwork implements Network, HostNode.StartListener {
   private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(3);
-  private static final long SHELLS_START_MICROS = 100_000;
+  private static final long SHELL_STARTUP_MICROS = 100_000;
 
   private final Peers cluster;
   private final List<Host> nodes;
@@ -63,9 +62,12 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     return host.run(PacketFaultScripts.tryNetem()).succeeded();
   }
 
-  /** A script that removes all rules, queues and relays of Minos, and prints those that remain. */
+  /**
+   * A script that removes all Minos rules, qdiscs and relays, then lists the remaining rules and
+   * qdiscs.
+   */
   public static String removalScript() {
-    // Discard the early listings: they show rules that a later script removes.
+    // Silence the first two scripts: they would list rules that the next script removes.
     return "{\n"
         + PartitionScripts.remove()
         + PacketFaultScripts.remove()
@@ -230,7 +232,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
     List<Long> readyTimes =
         Peers.mapInParallel(alive, node -> runWithTimestamp(node, PartitionScripts.activate()));
     String barrierScript =
-        HostClock.sleepUntilScript(HostClock.latest(readyTimes) + SHELLS_START_MICROS);
+        HostClock.sleepUntilScript(HostClock.latest(readyTimes) + SHELL_STARTUP_MICROS);
     List<Long> doneTimes =
         Peers.mapInParallel(
             alive, node -> runWithTimestamp(node, barrierScript + rulesScript(node)));
@@ -275,7 +277,7 @@ public final class HostNetwork implements Network, HostNode.StartListener {
             PROOF_TIMEOUT,
             () -> {
               probe(alive);
-              last[0] = PartitionVerifier.of(names(alive), sources(), readCounters(alive));
+              last[0] = PartitionVerifier.of(names(alive), sourceAddresses(), readCounters(alive));
               return last[0].unprovenLinks(activeGrudge).isEmpty();
             });
     if (!proven) {
@@ -305,14 +307,15 @@ public final class HostNetwork implements Network, HostNode.StartListener {
       InetAddress address = InetAddress.getByName(node.address());
       socket.send(new DatagramPacket(new byte[] {'m'}, 1, address, PartitionScripts.PROBE_PORT));
     } catch (IOException e) {
-      // The probe has not arrived, so nothing is proven.
+      // The counters will show the probe as missing.
     }
   }
 
   /**
-   * Sources whose packets are counted, by name: the nodes, and clients if the grudge names them.
+   * The addresses whose packets are counted, by name: all nodes, plus the clients if the grudge
+   * includes them.
    */
-  private Map<String, String> sources() {
+  private Map<String, String> sourceAddresses() {
     Map<String, String> sources = new TreeMap<>(addresses);
     if (activeGrudge.namesClients()) {
       sources.put(Grudge.CLIENTS, nodes.getFirst().clientAddress());
@@ -337,14 +340,14 @@ public final class HostNetwork implements Network, HostNode.StartListener {
   }
 
   private List<String> peerAddresses(Host node) {
-    return sources().entrySet().stream()
+    return sourceAddresses().entrySet().stream()
         .filter(source -> !source.getKey().equals(node.name()))
         .map(Map.Entry::getValue)
         .toList();
   }
 
   private String address(String node) {
-    return sources().getOrDefault(node, "");
+    return sourceAddresses().getOrDefault(node, "");
   }
 
   private static List<String> names(List<Host> nodes) {

@@ -46,7 +46,7 @@ final class HostPacketFaults {
             Peers.run(
                 node,
                 PacketFaultScripts.probe(
-                    disturbance.trouble(), amountsByPeer(node, alive).keySet())));
+                    disturbance.trouble(), strengthByPeer(node, alive).keySet())));
     List<String> effects = new ArrayList<>();
     for (Host node : alive) {
       effects.addAll(verifyEffect(node, alive, disturbance.trouble()));
@@ -79,7 +79,7 @@ final class HostPacketFaults {
     relay.startRelay(node);
   }
 
-  /** Tries netem inside one of the nodes. */
+  /** Whether netem is available, probed once on one node. */
   private boolean hasNetem(List<Host> alive) throws FaultNotInjected {
     if (netemSupport.isEmpty() && !alive.isEmpty()) {
       netemSupport = Optional.of(HostNetwork.hasNetem(alive.getFirst()));
@@ -88,10 +88,11 @@ final class HostPacketFaults {
   }
 
   private String applyRules(Host node) throws FaultNotInjected {
-    Map<String, Long> amounts = cluster.byDestination(amountsByPeer(node, nodes));
-    return activeDisturbance.isEmpty() || amounts.isEmpty()
+    Map<String, Long> strengths = cluster.expandAddresses(strengthByPeer(node, nodes));
+    return activeDisturbance.isEmpty() || strengths.isEmpty()
         ? ""
-        : Peers.run(node, PacketFaultScripts.setRules(activeDisturbance.get().trouble(), amounts));
+        : Peers.run(
+            node, PacketFaultScripts.setRules(activeDisturbance.get().trouble(), strengths));
   }
 
   private void requireKnownNodes(Disturbance disturbance) throws FaultNotInjected {
@@ -112,23 +113,23 @@ final class HostPacketFaults {
   }
 
   /** The fault's strength for each peer address; omits unaffected peers. */
-  private Map<String, Long> amountsByPeer(Host node, List<Host> peers) {
-    Map<String, Long> amounts = new TreeMap<>();
+  private Map<String, Long> strengthByPeer(Host node, List<Host> peers) {
+    Map<String, Long> strengths = new TreeMap<>();
     for (Host peer : peers) {
-      long amount =
+      long strength =
           activeDisturbance.map(disturbance -> disturbance.on(node.name(), peer.name())).orElse(0L);
-      if (amount > 0 && !peer.equals(node)) {
-        amounts.put(peer.address(), amount);
+      if (strength > 0 && !peer.equals(node)) {
+        strengths.put(peer.address(), strength);
       }
     }
-    return amounts;
+    return strengths;
   }
 
   /** Reads how many probes were affected; only running nodes receive probes. */
   private List<String> verifyEffect(Host node, List<Host> alive, Trouble faultType)
       throws FaultNotInjected {
-    Map<String, Long> amounts = amountsByPeer(node, alive);
-    if (amounts.isEmpty()) {
+    Map<String, Long> strengths = strengthByPeer(node, alive);
+    if (strengths.isEmpty()) {
       return List.of();
     }
     String output = Peers.run(node, PacketFaultScripts.readCounters());
@@ -155,8 +156,8 @@ final class HostPacketFaults {
       lines.addAll(
           cluster.measureDelays(
               node,
-              PacketFaultScripts.roundTrips(amounts.keySet()),
-              peer -> amounts.getOrDefault(peer, 0L)));
+              PacketFaultScripts.roundTrips(strengths.keySet()),
+              peer -> strengths.getOrDefault(peer, 0L)));
     }
     return lines;
   }
@@ -167,7 +168,7 @@ final class HostPacketFaults {
         .forEach((peer, loss) ->
             lines.add(
                 "%s to %s: %d of %d packets lost"
-                    .formatted(cluster.name(peer), node.name(), loss.dropped(), loss.arrived())));
+                    .formatted(cluster.nameOf(peer), node.name(), loss.dropped(), loss.arrived())));
     PacketFaultScripts.QueueStats queue = PacketFaultScripts.parseQueue(output);
     if (!queue.kind().isEmpty()) {
       lines.add(

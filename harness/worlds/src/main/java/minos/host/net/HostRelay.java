@@ -9,7 +9,7 @@ import minos.cluster.Disturbance;
 import minos.cluster.FaultNotInjected;
 import minos.cluster.Trouble;
 import minos.host.Host;
-import minos.host.net.RelayInsertionScripts.LinkAmounts;
+import minos.host.net.RelayInsertionScripts.LinkStrength;
 import minos.text.BundledText;
 
 /**
@@ -18,13 +18,13 @@ import minos.text.BundledText;
  * its server.
  */
 public final class HostRelay {
-  /** The name of the relay's process, which does not count as part of the node. */
+  /** The relay's process name. Node state checks ignore this process. */
   public static final String PROCESS_NAME = "minos-relay";
 
   /** Enough connections that at least one is affected. */
   private static final int PROBE_CONNECTIONS = 40;
 
-  /** Time limits of a probe in seconds; the longer ones are for busy machines. */
+  /** Timeouts of successive probe attempts; they grow to allow for busy machines. */
   private static final List<String> PROBE_TIMEOUTS_SECONDS = List.of("0.5", "2", "8");
 
   private final Peers cluster;
@@ -67,7 +67,7 @@ public final class HostRelay {
       return lines;
     }
     for (Host node : alive) {
-      if (!amountsByPeer(node, nodes).isEmpty()) {
+      if (!strengthByPeer(node, nodes).isEmpty()) {
         lines.addAll(describeStats(node, Peers.run(node, RelayInsertionScripts.readStats())));
       }
     }
@@ -78,18 +78,18 @@ public final class HostRelay {
 
   /** Starts the relay of a node that the active disturbance affects. */
   String startRelay(Host node) throws FaultNotInjected {
-    Map<String, LinkAmounts> amounts = cluster.byDestination(amountsByPeer(node, nodes));
-    if (activeDisturbance.isEmpty() || amounts.isEmpty()) {
+    Map<String, LinkStrength> strengths = cluster.expandAddresses(strengthByPeer(node, nodes));
+    if (activeDisturbance.isEmpty() || strengths.isEmpty()) {
       return "";
     }
     node.launch(
         RelayInsertionScripts.command(
             BundledText.of(HostRelay.class, "relay.pl"),
             activeDisturbance.get().trouble(),
-            amounts,
-            amounts.hashCode()));
+            strengths,
+            strengths.hashCode()));
     Peers.run(node, RelayInsertionScripts.awaitRelay());
-    return Peers.run(node, RelayInsertionScripts.setRules(amounts.keySet()));
+    return Peers.run(node, RelayInsertionScripts.setRules(strengths.keySet()));
   }
 
   private static List<String> removeFrom(List<Host> alive) throws FaultNotInjected {
@@ -106,30 +106,30 @@ public final class HostRelay {
   }
 
   /** The fault's strength on each of the node's links, by peer address; omits unaffected links. */
-  private Map<String, LinkAmounts> amountsByPeer(Host node, List<Host> peers) {
-    Map<String, LinkAmounts> amounts = new TreeMap<>();
+  private Map<String, LinkStrength> strengthByPeer(Host node, List<Host> peers) {
+    Map<String, LinkStrength> strengths = new TreeMap<>();
     for (Host peer : peers) {
       long outbound = activeDisturbance.map(fault -> fault.on(node.name(), peer.name())).orElse(0L);
       long inbound = activeDisturbance.map(fault -> fault.on(peer.name(), node.name())).orElse(0L);
       if (outbound + inbound > 0 && !peer.equals(node)) {
-        amounts.put(peer.address(), new LinkAmounts(outbound, inbound));
+        strengths.put(peer.address(), new LinkStrength(outbound, inbound));
       }
     }
-    return amounts;
+    return strengths;
   }
 
   /** Probes the connections to running peers. */
   private List<String> verifyEffect(Host node, List<Host> alive, Disturbance disturbance)
       throws FaultNotInjected {
-    Map<String, LinkAmounts> amounts = amountsByPeer(node, alive);
-    if (amounts.isEmpty()) {
+    Map<String, LinkStrength> strengths = strengthByPeer(node, alive);
+    if (strengths.isEmpty()) {
       return List.of();
     }
     if (disturbance.trouble() == Trouble.DELAY) {
       return cluster.measureDelays(
           node,
-          RelayInsertionScripts.roundTrips(amounts.keySet()),
-          peer -> amounts.getOrDefault(peer, new LinkAmounts(0, 0)).outbound());
+          RelayInsertionScripts.roundTrips(strengths.keySet()),
+          peer -> strengths.getOrDefault(peer, new LinkStrength(0, 0)).outbound());
     }
     String output = "";
     for (String seconds : PROBE_TIMEOUTS_SECONDS) {
@@ -137,8 +137,8 @@ public final class HostRelay {
           node,
           RelayInsertionScripts.probe(
               BundledText.of(HostRelay.class, "probe.pl"),
-              amounts.keySet(),
-              PROBE_CONNECTIONS / amounts.size(),
+              strengths.keySet(),
+              PROBE_CONNECTIONS / strengths.size(),
               seconds));
       output = Peers.run(node, RelayInsertionScripts.readStats());
       if (RelayInsertionScripts.parseStats(output).values().stream()
@@ -159,7 +159,7 @@ public final class HostRelay {
     return RelayInsertionScripts.parseStats(output).entrySet().stream()
         .map(entry ->
             "%s to %s, by relay: %s"
-                .formatted(node.name(), cluster.name(entry.getKey()), entry.getValue()))
+                .formatted(node.name(), cluster.nameOf(entry.getKey()), entry.getValue()))
         .toList();
   }
 }

@@ -9,20 +9,16 @@ import java.util.stream.Collectors;
 import minos.cluster.Trouble;
 
 /**
- * Shell scripts that disturb the packets between a node and some peers, and the parser of their
+ * Builds the shell scripts for packet faults between a node and some peers, and parses their
  * output. Pure.
  *
- * <p>Loss affects received packets, by iptables in a chain of Minos; TCP would notice if they were
- * dropped at the sender. Everything else affects sent packets, by a tc(8) queue for these peers
- * only.
+ * <p>Packet loss uses iptables at the receiver, because TCP would notice a drop at the sender. All
+ * other faults use a tc(8) qdisc at the sender, limited to those peers.
  */
 final class PacketFaultScripts {
   static final String CHAIN = "MINOS-LOSS";
 
-  /**
-   * Minos removes every qdisc with these handles, so they are values that nobody else is likely to
-   * use.
-   */
+  /** Deliberately unusual handles, because Minos removes every qdisc that uses them. */
   private static final String ROOT_HANDLE = "6d69:";
 
   private static final String LEAF_HANDLE = "6d6a:";
@@ -47,13 +43,13 @@ final class PacketFaultScripts {
   record QueueStats(String kind, long packets, long dropped, long overlimits) {}
 
   /**
-   * Disturbs the packets; replaces the earlier disturbance.
+   * Injects a packet fault, replacing the previous fault.
    *
-   * @param amounts the strength of the fault for each peer address, in the fault's unit
+   * @param strengths the fault's strength for each peer address, in the fault's unit
    */
-  static String setRules(Trouble faultType, Map<String, Long> amounts) {
+  static String setRules(Trouble faultType, Map<String, Long> strengths) {
     return "set -e\n"
-        + (faultType == Trouble.LOSS ? lossScript(amounts) : qdiscScript(faultType, amounts));
+        + (faultType == Trouble.LOSS ? lossScript(strengths) : qdiscScript(faultType, strengths));
   }
 
   private static String lossScript(Map<String, Long> permille) {
@@ -74,16 +70,16 @@ final class PacketFaultScripts {
         .formatted(CHAIN, rules);
   }
 
-  private static String qdiscScript(Trouble faultType, Map<String, Long> amounts) {
-    long amount = amounts.values().stream().mapToLong(Long::longValue).max().orElse(0);
+  private static String qdiscScript(Trouble faultType, Map<String, Long> strengths) {
+    long strength = strengths.values().stream().mapToLong(Long::longValue).max().orElse(0);
     String filters =
-        amounts.keySet().stream()
+        strengths.keySet().stream()
             .map(peer ->
                 "tc filter add dev $dev parent %s protocol ip prio 1 u32 match ip dst %s/32 flowid %1$s20\n"
                     .formatted(ROOT_HANDLE, peer))
             .collect(Collectors.joining());
-    // Only the kernel's default qdisc, with handle 0, is restored automatically when ours is
-    // removed.
+    // Replace only the kernel's default qdisc (handle 0). Any other qdisc would not come back when
+    // ours is removed.
     return """
     route=$(ip route get %1$s); route=${route#* dev }; dev=${route%%%% *}
     case $(tc qdisc show dev $dev root) in
@@ -98,10 +94,10 @@ final class PacketFaultScripts {
     %5$s\
     """
         .formatted(
-            amounts.keySet().iterator().next(),
+            strengths.keySet().iterator().next(),
             ROOT_HANDLE,
             LEAF_HANDLE,
-            leafQdisc(faultType, amount),
+            leafQdisc(faultType, strength),
             filters);
   }
 
@@ -110,27 +106,27 @@ final class PacketFaultScripts {
     return "tc qdisc add dev lo root netem delay 0ms && tc qdisc del dev lo root\n";
   }
 
-  private static String leafQdisc(Trouble faultType, long amount) {
+  private static String leafQdisc(Trouble faultType, long strength) {
     return switch (faultType) {
-      case LOSS -> "netem loss random " + percent(amount);
-      case DELAY -> "netem delay %dms %dms".formatted(amount, amount / 5);
-      case DUPLICATE -> "netem duplicate " + percent(amount);
-      case REORDER -> "netem delay 20ms reorder " + percent(amount);
-      case CORRUPT -> "netem corrupt " + percent(amount);
+      case LOSS -> "netem loss random " + percent(strength);
+      case DELAY -> "netem delay %dms %dms".formatted(strength, strength / 5);
+      case DUPLICATE -> "netem duplicate " + percent(strength);
+      case REORDER -> "netem delay 20ms reorder " + percent(strength);
+      case CORRUPT -> "netem corrupt " + percent(strength);
       case HALF_OPEN, HOLD ->
           throw new IllegalArgumentException(faultType.label() + " needs a relay");
-      case RATE -> "tbf rate %dkbit burst 4kb latency 400ms".formatted(amount);
+      case RATE -> "tbf rate %dkbit burst 4kb latency 400ms".formatted(strength);
     };
   }
 
-  /** Sends 100 datagrams to each peer; 1 kB each for a rate limit. */
+  /** Sends 100 datagrams to each peer. For a rate limit, each datagram is 1 kB. */
   static String probe(Trouble faultType, Iterable<String> peers) {
     String format = faultType == Trouble.RATE ? "'%01000d' 0" : "m";
     return "for peer in %s; do for i in {1..100}; do printf %s >/dev/udp/$peer/%d; done; done 2>/dev/null || true\n"
         .formatted(String.join(" ", peers), format, PartitionScripts.PROBE_PORT);
   }
 
-  /** Prints for each peer how many microseconds a refused connection takes. */
+  /** Prints each peer's round-trip time in microseconds, measured with a refused connection. */
   static String roundTrips(Iterable<String> peers) {
     return """
     for peer in %s; do

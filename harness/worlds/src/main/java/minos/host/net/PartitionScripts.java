@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import minos.cluster.Grudge.Manner;
 
 /**
- * Shell scripts with iptables rules for partitions, and the parser of their output. Pure.
+ * Builds the iptables scripts for partitions, and parses their output. Pure.
  *
- * <p>Minos has chains of its own with one rule for each peer, which drops or only counts the peer's
- * packets. So one packet proves each direction of each link, without waiting for a timeout.
+ * <p>Minos's chains have one rule per peer, which either drops or just counts the peer's packets. A
+ * single packet can therefore verify a link direction, without waiting for a timeout.
  */
 public final class PartitionScripts {
   static final String CHAIN_IN = "MINOS-IN";
@@ -104,12 +104,12 @@ public final class PartitionScripts {
   }
 
   /**
-   * Replaces all rules of a node, atomically for each version of IP, so that no packet is filtered
-   * by only some of them.
+   * Replaces all of a node's rules, atomically per IP version, so that no packet sees a partial
+   * rule set.
    *
-   * @param peers addresses of all other nodes, and of clients if the grudge names them
+   * @param peers addresses of all other nodes, and of clients if the grudge includes them
    * @param droppedSources the peers whose packets are dropped
-   * @param droppedTargets addresses to which the node's own packets are dropped
+   * @param droppedTargets destinations for which outgoing packets are dropped
    * @param controlPort see {@link minos.host.Host#controlPort}
    */
   static String setRules(
@@ -174,7 +174,7 @@ public final class PartitionScripts {
     return "-A " + CHAIN_IN + " -s " + peer + rest + "\n";
   }
 
-  /** Prints the counters; nothing if there are no chains of Minos. */
+  /** Prints the counters of Minos's chains, if they exist. */
   public static String readCounters() {
     return "for chain in %s %s; do iptables -w -v -S $chain 2>/dev/null || true; done\n"
         .formatted(CHAIN_IN, CHAIN_OUT);

@@ -70,12 +70,12 @@ record PartitionVerifier(List<Direction> directions) {
     return sources;
   }
 
-  /** The directions of links that are wrongly open or cut, or without proof: one line each. */
+  /** One line for each link direction that contradicts the grudge or is not verified yet. */
   List<String> unprovenLinks(Grudge grudge) {
     return gaps(grudge).stream().map(ProofGap::text).toList();
   }
 
-  /** What is wrong with one direction, and whether lost probes may explain it. */
+  /** Why a link direction is unverified, and whether lost probes could be the cause. */
   private record ProofGap(String text, boolean lacksProbes) {}
 
   private List<ProofGap> gaps(Grudge grudge) {
@@ -105,7 +105,7 @@ record PartitionVerifier(List<Direction> directions) {
     return grudge.manner() == Grudge.Manner.REJECT && !direction.source().equals(Grudge.CLIENTS);
   }
 
-  /** Describes each cut direction, and then all open ones in one line. */
+  /** One line per cut direction, then a single line listing the open directions. */
   List<String> observations(Grudge grudge) {
     List<String> lines = new ArrayList<>();
     List<String> open = new ArrayList<>();

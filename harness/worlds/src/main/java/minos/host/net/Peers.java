@@ -18,7 +18,7 @@ import minos.host.HostNode;
 import minos.host.ParallelTasks;
 import minos.local.CommandResult;
 
-/** The nodes of a cluster as network faults see them. */
+/** A cluster's hosts, with helpers for network faults. */
 record Peers(List<HostNode> nodes) {
   List<Host> hosts() {
     return nodes.stream().map(HostNode::host).toList();
@@ -36,8 +36,8 @@ record Peers(List<HostNode> nodes) {
   }
 
   /**
-   * Returns the addresses of the named nodes in other networks. Omits an address that several nodes
-   * have, such as that of Docker's bridge, because it reaches none of them.
+   * Returns the named nodes' addresses in other networks. Omits addresses shared by several nodes,
+   * such as Docker's bridge address, since they identify no node.
    */
   Set<String> secondaryAddresses(Set<String> names) {
     Map<String, Set<String>> byNode =
@@ -53,21 +53,23 @@ record Peers(List<HostNode> nodes) {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Copies the value for each node's address to all of the node's {@link Host#destinations}. */
-  <V> Map<String, V> byDestination(Map<String, V> byAddress) {
+  /**
+   * Expands a map keyed by primary address to cover each node's {@link Host#reachableAddresses}.
+   */
+  <V> Map<String, V> expandAddresses(Map<String, V> byAddress) {
     Map<String, V> values = new LinkedHashMap<>();
     for (Host host : hosts()) {
       V value = byAddress.get(host.address());
       if (value != null) {
-        host.destinations().forEach(destination -> values.put(destination, value));
+        host.reachableAddresses().forEach(destination -> values.put(destination, value));
       }
     }
     return values;
   }
 
-  String name(String address) {
+  String nameOf(String address) {
     return hosts().stream()
-        .filter(host -> host.destinations().contains(address))
+        .filter(host -> host.reachableAddresses().contains(address))
         .map(Host::name)
         .findFirst()
         .orElse(address);
@@ -110,9 +112,9 @@ record Peers(List<HostNode> nodes) {
       if (millis < 0.8 * expectedMillis.applyAsLong(fields[0])) {
         throw new FaultNotInjected(
             "%s to %s: a round trip took only %.1f ms"
-                .formatted(host.name(), name(fields[0]), millis));
+                .formatted(host.name(), nameOf(fields[0]), millis));
       }
-      lines.add("%s to %s and back: %.1f ms".formatted(host.name(), name(fields[0]), millis));
+      lines.add("%s to %s and back: %.1f ms".formatted(host.name(), nameOf(fields[0]), millis));
     }
     return lines;
   }

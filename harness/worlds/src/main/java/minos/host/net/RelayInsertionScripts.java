@@ -10,12 +10,12 @@ import java.util.stream.IntStream;
 import minos.cluster.Trouble;
 
 /**
- * Shell scripts that insert a relay between a node and some peers, and the parser of their output.
- * Pure.
+ * Builds the shell scripts that insert a relay (a TCP proxy) between a node and some peers, and
+ * parses their output. Pure.
  *
- * <p>The relay runs on the node's host, so its connections have the node's address, and partitions
- * still apply to them. New connections to these peers are redirected to it; older ones are reset,
- * so that they are opened again.
+ * <p>The relay runs on the node's host and uses the node's address, so partitions still apply. New
+ * connections to the peers go through the relay. Existing connections are reset to force a
+ * reconnect.
  */
 final class RelayInsertionScripts {
   static final String CHAIN = "MINOS-RELAY";
@@ -73,30 +73,31 @@ final class RelayInsertionScripts {
     }
   }
 
-  /** How strongly to disturb packets in each direction between a node and a peer. */
-  record LinkAmounts(long outbound, long inbound) {}
+  /** The fault's strength in each direction of a link. */
+  record LinkStrength(long outbound, long inbound) {}
 
   /**
-   * The command that starts the relay of a node.
+   * The command that starts a node's relay.
    *
-   * @param program the text of relay.pl
-   * @param amountsByPeer amounts by the peer's address
+   * @param program the source of relay.pl
+   * @param strengthByPeer the fault's strength by peer address
    */
   static List<String> command(
-      String program, Trouble faultType, Map<String, LinkAmounts> amountsByPeer, int seed) {
+      String program, Trouble faultType, Map<String, LinkStrength> strengthByPeer, int seed) {
     List<String> argv =
         new ArrayList<>(List.of("perl", "-e", program, String.valueOf(PORT), String.valueOf(seed)));
-    amountsByPeer.forEach((peer, amounts) -> argv.add(argument(faultType, peer, amounts)));
+    strengthByPeer.forEach((peer, strength) -> argv.add(argument(faultType, peer, strength)));
     return argv;
   }
 
-  private static String argument(Trouble faultType, String peer, LinkAmounts amounts) {
-    long maxAmount = Math.max(amounts.outbound(), amounts.inbound());
+  private static String argument(Trouble faultType, String peer, LinkStrength strength) {
+    long maxStrength = Math.max(strength.outbound(), strength.inbound());
     return switch (faultType) {
-      case DELAY -> "%s:%d:0:0:0".formatted(peer, maxAmount);
+      case DELAY -> "%s:%d:0:0:0".formatted(peer, maxStrength);
       case DUPLICATE ->
-          "%s:0:%d:0:0".formatted(peer, Math.min(1000, CONNECTION_PROBABILITY_FACTOR * maxAmount));
-      case HALF_OPEN -> "%s:0:0:%d:%d".formatted(peer, amounts.outbound(), amounts.inbound());
+          "%s:0:%d:0:0"
+              .formatted(peer, Math.min(1000, CONNECTION_PROBABILITY_FACTOR * maxStrength));
+      case HALF_OPEN -> "%s:0:0:%d:%d".formatted(peer, strength.outbound(), strength.inbound());
       case LOSS, REORDER, CORRUPT, RATE, HOLD ->
           throw new IllegalArgumentException("the relay does not support " + faultType);
     };
@@ -153,10 +154,10 @@ final class RelayInsertionScripts {
   }
 
   /**
-   * Opens connections to each peer, sends a word on each, and waits with a time limit until the
-   * peers have closed them.
+   * Opens connections to each peer and sends a short message on each. Waits up to {@code seconds}
+   * for the peers to close them.
    *
-   * @param program the text of probe.pl
+   * @param program the source of probe.pl
    */
   static String probe(String program, Iterable<String> peers, int connections, String seconds) {
     return "perl - %s %d %d %s <<'PROGRAM'\n%sPROGRAM\n"
@@ -164,7 +165,7 @@ final class RelayInsertionScripts {
             seconds, PartitionScripts.PROBE_PORT, connections, String.join(" ", peers), program);
   }
 
-  /** Prints for each peer how many microseconds a refused connection takes. */
+  /** Prints each peer's round-trip time in microseconds, measured with a refused connection. */
   static String roundTrips(Iterable<String> peers) {
     return """
     for peer in %s; do

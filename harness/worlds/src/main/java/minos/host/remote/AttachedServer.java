@@ -16,13 +16,13 @@ import minos.cluster.FaultNotInjected;
 import minos.local.CommandResult;
 
 /**
- * Finds an externally managed server on a host, and reports which faults would miss it.
+ * Finds an externally managed server on a host, and reports which faults would not reach it.
  *
  * @param address the address that clients use; empty for the host's current address
  * @param port the server's first port
  */
 record AttachedServer(RemoteHost host, Optional<String> address, int port) {
-  /** Programs that hold a port of the host for a container, while the kernel forwards it. */
+  /** Programs that only reserve a container's published port; the kernel forwards the traffic. */
   private static final Set<String> FORWARDERS = Set.of("docker-proxy", "dockerd", "conmon");
 
   /** Programs that proxy the connections of a rootless container. */
@@ -31,11 +31,12 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
   private record Listener(String pid, String program) {}
 
   /**
-   * Makes the server's process the target of signals; returns why a pause would miss the server.
+   * Directs future signals to the server's process. Returns why a pause would not reach the server,
+   * or empty.
    */
   Optional<String> attachForPause() throws FaultNotInjected {
     Optional<Listener> listener = attachToListener();
-    // Process 1 ignores the signal.
+    // PID 1 ignores SIGSTOP.
     if (listener.filter(it -> !it.pid.equals("1")).isEmpty()) {
       return Optional.of(
           "Minos does not see the process at port %d of %s, or that is process 1; a pod needs shareProcessNamespace"
@@ -51,7 +52,7 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
    * Returns why the server's packets would bypass the rules and queues of Minos; empty if they
    * would not.
    */
-  Optional<String> networkObstacle(Collection<Integer> ports) throws FaultNotInjected {
+  Optional<String> whyNoNetworkFaults(Collection<Integer> ports) throws FaultNotInjected {
     String rules = host.run("iptables -w -t nat -S").output();
     for (int each : ports) {
       if (rules.lines().anyMatch(rule -> isDnatFor(rule, each))) {
@@ -101,7 +102,7 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
     try {
       List<InetAddress> all = new ArrayList<>(List.of(InetAddress.getAllByName(hostName)));
       if (!hostName.matches("[0-9.]+|.*:.*")) {
-        // The name may resolve to a public address, which the machine does not see.
+        // The name may resolve to a public address that is on none of the host's interfaces.
         all.add(InetAddress.getByName(host.address()));
       }
       return Stream.concat(
@@ -113,7 +114,7 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
     }
   }
 
-  /** IPv4 also yields its IPv4-mapped IPv6 form. */
+  /** Formats an address as in /proc/net/tcp. For IPv4, also returns the IPv4-mapped IPv6 form. */
   private static Stream<String> toProcNetHex(InetAddress address) {
     ByteBuffer words = ByteBuffer.wrap(address.getAddress()).order(ByteOrder.LITTLE_ENDIAN);
     StringBuilder hex = new StringBuilder();

@@ -29,8 +29,7 @@ final class HostLease {
   /**
    * Acquires the lease and starts the guard.
    *
-   * @param keepsData whether the same run had a lease before, as when a machine returns after a
-   *     power loss
+   * @param keepsData true if the same run is reconnecting, for example after a power loss
    */
   HostLease(RemoteAccess access, String folder, boolean keepsData) throws FaultNotInjected {
     this.folder = folder;
@@ -76,8 +75,8 @@ final class HostLease {
   }
 
   /**
-   * Wraps a script so that it does not start once the guard has begun to heal, and so that the
-   * guard waits for it to finish.
+   * Wraps a script so that it cannot overlap with healing. The script refuses to start once healing
+   * has begun, and the guard waits for a running script.
    */
   String guarded(String script) {
     return """

@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 import minos.cluster.FaultNotInjected;
 import minos.local.LocalProgram;
 
-/** A long-running child process that receives input and whose output is read up to marker lines. */
+/**
+ * A long-running child process. Callers send it input, then read its output up to a marker line.
+ */
 public final class ProgramDialogue implements AutoCloseable {
   private final Process process;
 
@@ -41,7 +43,7 @@ public final class ProgramDialogue implements AutoCloseable {
     } catch (IOException e) {
       throw new FaultNotInjected(String.valueOf(e.getMessage()), e);
     }
-    // A platform thread, since reading from a process would occupy the carrier of a virtual one.
+    // Not a virtual thread: reading from a process would pin its carrier.
     Thread.ofPlatform().daemon().name("minos-remote").start(this::read);
   }
 

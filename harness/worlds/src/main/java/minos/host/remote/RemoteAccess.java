@@ -7,7 +7,10 @@ import minos.local.CommandResult;
 import minos.local.LocalProgram;
 import minos.local.ShellText;
 
-/** Runs commands on a remote host; the only interface that a world must implement for it. */
+/**
+ * Runs commands on a remote host. A world needs to implement only this interface to get a {@link
+ * RemoteHost}.
+ */
 public interface RemoteAccess {
   /**
    * Returns a local command that runs a bash script on the host as root, and forwards its input and
@@ -15,10 +18,10 @@ public interface RemoteAccess {
    */
   LocalProgram asRoot(String script);
 
-  /** See {@link minos.host.Host#runBesideServer}. */
-  CommandResult runBesideServer(Duration timeout, List<String> command);
+  /** See {@link minos.host.Host#runInServerEnv}. */
+  CommandResult runInServerEnv(Duration timeout, List<String> command);
 
-  /** Whether the server sees different files and programs than the scripts of {@link #asRoot}. */
+  /** Whether the server runs in a different container than the {@link #asRoot} scripts. */
   default boolean hasServerContainer() {
     return false;
   }

@@ -85,11 +85,10 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
   }
 
   /**
-   * Uploads the files that the launch lists, with the same owner as the data folder. Existing files
-   * are kept, since the server may have changed them.
+   * Uploads the server's launch files and gives them the data folder's owner. Keeps existing files,
+   * since the server may have changed them.
    *
-   * @param isNewHost whether existing files outside the data folder come from an image, and must be
-   *     replaced
+   * @param isNewHost if true, overwrites files outside the data folder, which come from the image
    */
   void uploadLaunchFiles(boolean isNewHost) throws FaultNotInjected {
     for (ServerFile file : launch.files()) {

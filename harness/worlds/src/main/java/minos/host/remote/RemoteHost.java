@@ -16,8 +16,8 @@ import minos.local.ShellText;
 import minos.time.WallClock;
 
 /**
- * A host on which Minos runs scripts through a {@link RemoteAccess}, while it has a {@link
- * HostLease}. It needs bash 5, coreutils and util-linux.
+ * A host on which Minos runs scripts through a {@link RemoteAccess} while holding a {@link
+ * HostLease}. The host needs bash 5, coreutils and util-linux.
  */
 public final class RemoteHost implements Host {
   /** Precedes all scripts; the PATH of a login often lacks the folders with iptables and tc. */
@@ -34,15 +34,18 @@ public final class RemoteHost implements Host {
   private volatile Optional<Addresses> addresses = Optional.empty();
   private volatile Set<String> allAddresses = Set.of();
 
-  /** See the methods of {@link Host} with these names. */
+  /**
+   * The values of {@link Host#reachableAddresses}, {@link Host#clientAddress} and {@link
+   * Host#controlPort}.
+   */
   public record Addresses(
-      List<String> destinations, String clientAddress, OptionalInt controlPort) {
+      List<String> reachableAddresses, String clientAddress, OptionalInt controlPort) {
     public Addresses(String address, String clientAddress, OptionalInt controlPort) {
       this(List.of(address), clientAddress, controlPort);
     }
 
     public String address() {
-      return destinations.getFirst();
+      return reachableAddresses.getFirst();
     }
   }
 
@@ -113,8 +116,8 @@ public final class RemoteHost implements Host {
   }
 
   @Override
-  public List<String> destinations() {
-    return addresses.orElseThrow().destinations;
+  public List<String> reachableAddresses() {
+    return addresses.orElseThrow().reachableAddresses;
   }
 
   @Override
@@ -210,7 +213,7 @@ public final class RemoteHost implements Host {
   }
 
   @Override
-  public CommandResult runBesideServer(Duration timeout, String... command) {
+  public CommandResult runInServerEnv(Duration timeout, String... command) {
     return new ServerCommands(this).run(timeout, List.of(command));
   }
 
@@ -241,7 +244,7 @@ public final class RemoteHost implements Host {
     return succeeds("timeout 1 bash -c '</dev/tcp/%s/%d'".formatted(address, port));
   }
 
-  /** Whether an address, or a name as this host resolves it, belongs to this host. */
+  /** Whether an address or host name refers to this host. Names are resolved on the host. */
   public boolean hasAddress(String address) {
     return succeeds(
         "ip route get $(getent ahosts %s | sed 's/ .*//;q') | grep -q '^local '"

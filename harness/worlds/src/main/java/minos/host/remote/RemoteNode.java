@@ -69,10 +69,10 @@ public class RemoteNode extends HostNode {
    */
   @Override
   public void pause() throws FaultNotInjected {
-    Optional<String> obstacle =
+    Optional<String> problem =
         attached.isPresent() ? attached.get().attachForPause() : Optional.empty();
-    if (obstacle.isPresent()) {
-      throw new FaultNotInjected(obstacle.get());
+    if (problem.isPresent()) {
+      throw new FaultNotInjected(problem.get());
     }
     super.pause();
   }
@@ -133,7 +133,7 @@ public class RemoteNode extends HostNode {
     try {
       output.close();
     } catch (IOException e) {
-      // The file was collected before, or is not needed.
+      // The output was already collected, or is not needed.
     }
     return leftovers;
   }

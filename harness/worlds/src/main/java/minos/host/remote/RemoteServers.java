@@ -67,7 +67,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
     super(nodes, time);
   }
 
-  /** Where clients on this machine reach a port of a node, also after it has restarted. */
+  /** The address at which local clients reach a node's port. It stays valid across restarts. */
   public abstract InetSocketAddress address(String node, int port) throws ClusterFailed;
 
   /** Removes the resources that the world has created; the hosts are already healed. */
@@ -103,12 +103,15 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
       throws ClusterFailed {
     List<ServerLocation> external = new ArrayList<>();
     for (ServerLocation server : internal) {
-      external.add(server.reachedBy(this::address));
+      external.add(server.toExternal(this::address));
     }
     return external;
   }
 
-  /** Finds the processes of attached servers, and disables the faults that would miss them. */
+  /**
+   * Finds the processes of attached (externally managed) servers, and disables the faults that
+   * would not reach them.
+   */
   public void attachProcesses(List<ServerLocation> servers) throws ClusterFailed {
     try {
       for (ServerLocation server : servers) {
@@ -119,7 +122,7 @@ public abstract class RemoteServers<N extends RemoteNode> extends HostServers<N>
         // The containers of a pod share its network.
         if (!node.host().access().hasServerContainer()) {
           attached
-              .networkObstacle(ports)
+              .whyNoNetworkFaults(ports)
               .ifPresent(why -> NETWORK_FAULTS.forEach(fault -> markUnavailable(why, fault)));
         }
       }

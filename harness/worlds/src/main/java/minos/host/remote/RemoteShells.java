@@ -12,13 +12,10 @@ import minos.local.UniqueNumber;
 
 /** Runs scripts in shells that stay open, since opening one takes up to a second. */
 final class RemoteShells implements AutoCloseable {
-  /**
-   * Together with the other commands on a host, this stays below the 10 channels that sshd allows
-   * for a connection.
-   */
+  /** sshd allows 10 channels per connection; this leaves room for the host's other commands. */
   private static final int SHELLS_MAX = 4;
 
-  private static final Duration ANSWER_DELAY_MAX = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
   private final String endMarker = "minos-" + UniqueNumber.next() + " ";
   private final RemoteAccess access;
@@ -40,7 +37,7 @@ final class RemoteShells implements AutoCloseable {
     try {
       ProgramDialogue shell = borrowShell();
       shell.send(Math.max(1, timeout.toSeconds()) + "\0" + script + "\0");
-      ProgramDialogue.Answer answer = shell.await(endMarker, timeout.plus(ANSWER_DELAY_MAX));
+      ProgramDialogue.Answer answer = shell.await(endMarker, timeout.plus(TIMEOUT_MARGIN));
       if (answer.markerLine().isEmpty()) {
         shell.close();
         openShells.remove(shell);

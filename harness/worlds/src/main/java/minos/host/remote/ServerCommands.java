@@ -11,22 +11,24 @@ import minos.log.MinosLog;
 import minos.text.Sha256;
 
 /**
- * Runs the commands of a store description on a host, and registers their heal scripts with the
- * host's guard.
+ * Runs a store description's commands on a host, and registers their heal scripts with the guard
+ * (the host's watchdog).
  */
 record ServerCommands(RemoteHost host) {
   private static final MinosLog LOG = MinosLog.of(ServerCommands.class);
   private static final Duration CONTEXT_TIMEOUT = Duration.ofSeconds(15);
 
   /** Lets the remote timeout fire first; killing ssh or kubectl would leave the command running. */
-  private static final Duration ANSWER_DELAY_MAX = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(3);
 
   /** The exit code of a {@link HostLease#guarded} script after the lease has ended. */
   private static final int NO_LEASE_EXIT_CODE = 125;
 
   private static final String CONTEXT_MARK = "minos: context\n";
 
-  /** Prints how a command runs: its container, user, groups and variables. Needs only sh. */
+  /**
+   * Prints a command's execution context: container, user, groups and environment. Needs only sh.
+   */
   private static final String CONTEXT_SCRIPT =
       """
       printf %%s '%s'
@@ -38,12 +40,12 @@ record ServerCommands(RemoteHost host) {
       """
           .formatted(CONTEXT_MARK);
 
-  /** See {@link minos.host.Host#runBesideServer}. */
+  /** See {@link minos.host.Host#runInServerEnv}. */
   CommandResult run(Duration limit, List<String> command) {
     try {
       return host.access()
-          .runBesideServer(
-              limit.plus(ANSWER_DELAY_MAX),
+          .runInServerEnv(
+              limit.plus(TIMEOUT_MARGIN),
               withTimeout("timeout -k 1 " + Math.max(1, limit.toSeconds()), command));
     } catch (FaultNotInjected e) {
       return new CommandResult(NO_LEASE_EXIT_CODE, String.valueOf(e.getMessage()));
@@ -53,7 +55,7 @@ record ServerCommands(RemoteHost host) {
   private List<String> withTimeout(String timeoutCommand, List<String> command)
       throws FaultNotInjected {
     if (!host.access().hasServerContainer()) {
-      // The guard waits for the command, so the command cannot take effect after its heal script.
+      // The guard waits for the command, so the heal script always runs after it.
       return shell("bash", host.guarded(timeoutCommand + " \"$@\" 9<&-; exit"), command);
     }
     // An image may have neither timeout nor sh.
@@ -73,7 +75,7 @@ record ServerCommands(RemoteHost host) {
   void addPendingHeal(String script) throws FaultNotInjected {
     CommandResult context = run(CONTEXT_TIMEOUT, List.of("sh", "-c", CONTEXT_SCRIPT));
     if (context.isProgramMissing()) {
-      return; // Without a shell there, the commands run on this machine.
+      return; // With no remote shell, the commands run locally.
     }
     int markIndex = context.output().indexOf(CONTEXT_MARK);
     if (!context.succeeded() || markIndex < 0) {
@@ -91,7 +93,7 @@ record ServerCommands(RemoteHost host) {
     String text =
         "%s\n%s\n%s\ncommand eval %s 2>/dev/null; cd \"$PWD\" || exit\n%s\n"
             .formatted(container, lines[1], lines[2], ShellText.quote(lines[3]), script);
-    // The variables may have passwords.
+    // The environment may contain passwords.
     host.runOrFail(
         "umask 077; mkdir -p %s/heals && printf %%s %s >%s && sync %3$s %1$s/heals"
             .formatted(host.folder(), ShellText.quote(text), healFile(script)));

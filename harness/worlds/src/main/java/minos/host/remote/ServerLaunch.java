@@ -27,7 +27,7 @@ public record ServerLaunch(
     List<FileGlob> logs,
     BiPredicate<StoredFiles.Kind, String> layout) {
 
-  /** The script {@code launch} of {@code node.sh}. */
+  /** Returns the {@code launch} script that {@code node.sh} runs. */
   String script(String folder) {
     String variables =
         environment.entrySet().stream()

@@ -12,39 +12,39 @@ import minos.cluster.SystemCalls;
 import minos.time.RealTime;
 
 /**
- * Learns the kinds of system calls that the servers of a cluster make on their files, and chooses
- * among them. A kind is a call, the pattern of its file name, and the previous call on that
- * pattern, such as {@code fsync *.wal after write}. Thread-safe.
+ * Classifies the file system calls of a cluster's servers, and decides which calls a fault hits. A
+ * call's kind consists of its name, its file name pattern, and the previous call on that pattern.
+ * Example: {@code fsync *.wal after write}. Thread-safe.
  */
 public final class CallKinds {
   /** The parts of a file name that vary: a UUID, a random suffix, or a number. */
-  private static final Pattern NUMBER =
+  private static final Pattern VARIABLE_PART =
       Pattern.compile(
           "\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}|(?<=tmp)\\w{6,}|[0-9a-f]{8,}|\\d+");
 
   /**
-   * Beyond this many patterns, all new file names, such as random names, share the pattern {@code
+   * Once there are this many patterns (random file names can cause that), new names map to {@code
    * *}.
    */
   private static final int PATTERNS_MAX = 100;
 
   private static final int CACHED_FILES_MAX = 1_000;
 
-  /** The expected picks per second, if all kinds keep occurring. */
+  /** The expected rate at which a waiting fault picks a call, if all kinds keep occurring. */
   private static final double PICKS_PER_SECOND = 4;
 
   /**
-   * The probability that an armed fault picks a non-routine call; an election or catch-up makes
-   * about ten.
+   * The probability that an armed fault picks a non-routine call. An election or catch-up makes
+   * about ten such calls.
    */
   private static final double ARMED_CHANCE = 0.25;
 
-  /** Lower: routine calls also occur in a catch-up, but other faults cover them. */
+  /** The same for routine calls. It is lower because other faults already cover them. */
   private static final double ARMED_ROUTINE_CHANCE = 0.06;
 
   /**
-   * A kind is routine if steady-leader calls &gt; all its calls / this. The margin allows for
-   * elections that Minos noticed late.
+   * A kind is routine if more than 1 in 25 of its calls occur under a stable leader. The margin
+   * allows for elections that Minos noticed late.
    */
   private static final int ROUTINE_ONE_IN = 25;
 
@@ -54,7 +54,7 @@ public final class CallKinds {
   private final Map<String, Long> steadyCounts = new HashMap<>();
   private final Set<String> patterns = new HashSet<>();
   private final Map<Path, String> patternByFile = new HashMap<>();
-  private final Set<SystemCalls.Spared> spared = new HashSet<>();
+  private final Set<SystemCalls.Spared> sparedReasons = new HashSet<>();
   private final Set<String> hitKinds = new HashSet<>();
 
   synchronized void shareHitCounts(Map<String, Integer> sharedHits) {
@@ -95,7 +95,7 @@ public final class CallKinds {
 
   private String newPattern(Path file) {
     String pattern =
-        file.toString().isEmpty() ? "." : NUMBER.matcher(file.toString()).replaceAll("*");
+        file.toString().isEmpty() ? "." : VARIABLE_PART.matcher(file.toString()).replaceAll("*");
     if (patterns.size() < PATTERNS_MAX) {
       patterns.add(pattern);
     }
@@ -103,9 +103,8 @@ public final class CallKinds {
   }
 
   /**
-   * The probability that a fault picks a call. Each kind gets the same probability per second,
-   * however frequent it is, and a lower one after each hit. The probability grows with the time
-   * that the fault has waited.
+   * The probability that a fault picks this call. Rare and frequent kinds are equally likely per
+   * second. Each hit makes a kind less likely. The probability grows the longer the fault waits.
    */
   synchronized double pickProbability(String kind, CallPoint fault, double waitedSeconds) {
     double totalWeight = counts.keySet().stream().mapToDouble(each -> weight(each, fault)).sum();
@@ -117,8 +116,8 @@ public final class CallKinds {
   }
 
   /**
-   * The probability that an armed fault picks a call. Favours kinds that occur only in elections,
-   * catch-ups and recovery, especially rarely hit ones.
+   * The probability that an armed fault picks this call. Favors kinds that occur only in elections,
+   * catch-ups and recovery, and kinds with few hits.
    *
    * @param occurrence 1 for the first call of this kind since the fault was armed
    */
@@ -144,8 +143,8 @@ public final class CallKinds {
     return kind + fault.isAfter() + fault.action();
   }
 
-  synchronized void recordSpared(SystemCalls.Spared data) {
-    spared.add(data);
+  synchronized void recordSpared(SystemCalls.Spared reason) {
+    sparedReasons.add(reason);
   }
 
   synchronized void recordHit(CallPoint point) {
@@ -154,6 +153,6 @@ public final class CallKinds {
   }
 
   synchronized SystemCalls.Kinds count() {
-    return new SystemCalls.Kinds(counts.size(), hitKinds.size(), Set.copyOf(spared));
+    return new SystemCalls.Kinds(counts.size(), hitKinds.size(), Set.copyOf(sparedReasons));
   }
 }

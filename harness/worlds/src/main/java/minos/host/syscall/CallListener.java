@@ -27,8 +27,8 @@ import minos.time.Polling;
  */
 final class CallListener implements AutoCloseable {
   /**
-   * The launcher script without its pragmas: they are modules, and the Perl that Minos puts into
-   * containers has no modules.
+   * The launcher script, stripped of {@code use} lines. The Perl that Minos mounts into containers
+   * has no modules.
    */
   private static final String LAUNCHER =
       BundledText.of(CallListener.class, "filter.pl").replaceAll("(?m)^use .*", "");
@@ -48,7 +48,7 @@ final class CallListener implements AutoCloseable {
   private static final int FLAG_CONTINUE = 1;
   private static final int EINTR = 4;
 
-  /** Since Linux 6.6: caller and supervisor take turns on one processor, which is much faster. */
+  /** Runs caller and supervisor on the same CPU, which is much faster. Needs Linux 6.6. */
   private static final long SYNC_WAKE_UP = 1;
 
   private final Consumer<Call> handler;
@@ -57,8 +57,8 @@ final class CallListener implements AutoCloseable {
   private final CountDownLatch ended = new CountDownLatch(1);
 
   /**
-   * First the socket that receives the seccomp listener descriptor, then that descriptor; negative
-   * once closed.
+   * Initially the handoff socket; then the seccomp listener fd received over it; negative once
+   * closed.
    */
   private int descriptor;
 
@@ -66,7 +66,7 @@ final class CallListener implements AutoCloseable {
   private OptionalLong latestId = OptionalLong.empty();
   private volatile boolean hasLostCall;
 
-  /** A thread that waits in a system call. */
+  /** An intercepted system call, whose thread is blocked. */
   final class Call {
     final SystemCall syscall;
     final int threadId;
@@ -135,11 +135,11 @@ final class CallListener implements AutoCloseable {
     }
 
     /**
-     * Completes an open by copying a descriptor of Minos into the caller, and closes the original.
+     * Completes an open by installing one of Minos's descriptors in the caller. Closes Minos's
+     * descriptor.
      *
-     * @param targetFd the desired descriptor number; the copy gets the lowest free number if this
-     *     exceeds the caller's limit
-     * @return whether the copy has the desired number
+     * @param targetFd the desired fd; if it exceeds the caller's limit, the lowest free fd is used
+     * @return whether the caller got {@code targetFd}
      */
     boolean completeWithFd(int sourceDescriptor, int targetFd, int flags) {
       int copy = addDescriptor(id, FLAG_SETFD, sourceDescriptor, targetFd, flags);
@@ -156,7 +156,8 @@ final class CallListener implements AutoCloseable {
   /**
    * Creates the socket and starts listening.
    *
-   * @param handler must answer each call, at once or later, unless its thread is to be killed
+   * @param handler must eventually answer each call, unless the calling thread is about to be
+   *     killed
    */
   CallListener(Path socketFile, Consumer<Call> handler) throws IOException {
     this.handler = handler;
@@ -184,7 +185,7 @@ final class CallListener implements AutoCloseable {
    * The Perl arguments that install a filter, send its listener descriptor to a socket, and then
    * exec a program.
    *
-   * @param executable the file of the program, or a name on the path
+   * @param executable the program's path, or a name to look up in PATH
    */
   static List<String> launcherArguments(
       Path socket, byte[] filter, String executable, List<String> command) {
@@ -281,8 +282,8 @@ final class CallListener implements AutoCloseable {
   }
 
   /**
-   * Whether a signal has interrupted a call before it was received, which leaves a gap in the ids.
-   * Without {@code SA_RESTART} in the signal's handler, that call has failed with EINTR.
+   * Whether a signal interrupted a call before this listener received it, as shown by a gap in the
+   * ids. Such a call fails with EINTR unless the handler uses {@code SA_RESTART}.
    */
   boolean hasLostCall() {
     return hasLostCall;

@@ -12,19 +12,22 @@ import minos.cluster.CallPoint;
 import minos.cluster.SystemCalls;
 import minos.time.RealTime;
 
-/** A fault that waits for its system call. Used under the lock of its supervisor. */
+/**
+ * Waits for a fault's target system call, and blocks the calling thread. Guarded by the
+ * supervisor's lock.
+ */
 final class CallTrap {
   /**
-   * The calls that can fail for lack of space. A failed sync may also lose data, which {@code
-   * disk-fail} tests.
+   * The calls that can fail with ENOSPC. Syncs are left to {@code disk-fail}, since a failed sync
+   * may also lose data.
    */
   private static final Pattern NEEDS_SPACE =
       Pattern.compile("(write|allocate|create|rename|link) ");
 
-  /** A UUID in a script of version 0.4.0, which replaced only its numbers. */
+  /** Matches a UUID in a fault script from version 0.4.0, which masked only the UUID's numbers. */
   private static final Pattern OLD_UUID = Pattern.compile("\\*(-[*a-f]{1,4}){3}-\\*");
 
-  /** Completes when a thread has arrived at the call. */
+  /** Completes when a thread makes the target call. */
   final CompletableFuture<SystemCalls.Hit> triggered = new CompletableFuture<>();
 
   /** Completes when the thread is held: at the chosen call, or at its next call. */

@@ -26,7 +26,8 @@ final class ConnectRedirect {
   private ConnectRedirect() {}
 
   /**
-   * Performs a {@code connect} for the caller, if the target address has a replacement port.
+   * Performs the {@code connect} on the caller's behalf, if {@code portMapping} redirects its
+   * address.
    *
    * @return whether the call was answered
    */

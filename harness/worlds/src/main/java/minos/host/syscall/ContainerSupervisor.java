@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import minos.host.syscall.SystemCall.Effect;
 
 /**
- * Watches a server in a container for crash points, which requires root. Data loss and disk errors
- * are left to the container's disk.
+ * Supervises a containerized server, only to find crash points. Requires root. The container's disk
+ * handles data loss and disk errors.
  */
 public final class ContainerSupervisor extends Supervisor {
   private static final Set<Effect> CRASH_POINTS =

@@ -7,10 +7,10 @@ public final class CoreLimit {
 
   private CoreLimit() {}
 
-  /** Raises a core size limit of 0; does nothing if Minos lacks the permission. */
+  /** Raises the core size limit if it is 0; does nothing if Minos lacks permission. */
   public static void raise(long pid) {
     long[] softAndHard = new long[2];
-    if (SupervisorProbe.local().filesObstacle().isEmpty()
+    if (SupervisorProbe.local().whyCannotWatch().isEmpty()
         && Libc.prlimit((int) pid, RLIMIT_CORE, null, softAndHard) == 0
         && softAndHard[0] == 0) {
       softAndHard[0] =

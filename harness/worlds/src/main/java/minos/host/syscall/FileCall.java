@@ -15,12 +15,12 @@ import java.util.stream.IntStream;
 import minos.host.syscall.SystemCall.Effect;
 
 /**
- * A system call with its files.
+ * A decoded file system call.
  *
  * @param file the file's path; {@code /} if the call names no file
- * @param secondPath the new name, for a rename or a link; for a descriptor, a path that is valid
- *     even if the file was renamed or removed; otherwise the same as {@code file}
- * @param sizeOrFlags the flags of an open, the new size of a truncation, or the bytes of a write
+ * @param secondPath for a rename or link, the new name. For a descriptor, its {@code /proc} path,
+ *     which survives renames and unlinks. Otherwise {@code file}
+ * @param sizeOrFlags the open flags, truncation size or write length
  * @param root the folder against which Minos resolves these paths
  */
 record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Path root) {
@@ -103,14 +103,14 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   }
 
   /**
-   * The first or the second path argument, with the symbolic links in its folders resolved. Links
-   * in a container are not resolved, since they would lead to files of this machine.
+   * Returns the first or second path argument, with symlinks in its parent folders resolved. Leaves
+   * a container's symlinks unresolved, since they would resolve against the host.
    */
   private static Path path(CallListener.Call call, int ordinal, boolean isInContainer)
       throws IOException {
     boolean hasDirFd = call.syscall.target == SystemCall.Target.PATH_AT;
     int argIndex = call.syscall.targetArgument + (hasDirFd ? 2 * ordinal + 1 : ordinal);
-    Path baseFolder = base(call, argIndex);
+    Path baseFolder = baseFolder(call, argIndex);
     Path name = Path.of(name(call, argIndex, StandardCharsets.UTF_8));
     if (isInContainer) {
       return (name.isAbsolute() ? name : Files.readSymbolicLink(baseFolder).resolve(name))
@@ -125,7 +125,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   }
 
   /** The folder against which a relative path is resolved. */
-  private static Path base(CallListener.Call call, int argIndex) {
+  private static Path baseFolder(CallListener.Call call, int argIndex) {
     int dirFd =
         call.syscall.target == SystemCall.Target.PATH_AT
             ? (int) call.argument(argIndex - 1)
@@ -133,11 +133,14 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
     return call.procFile(dirFd == AT_FDCWD ? "cwd" : "fd/" + dirFd);
   }
 
-  /** The first path argument as raw bytes, for a system call by Minos: it need not be UTF-8. */
+  /**
+   * The first path argument as raw bytes (not necessarily UTF-8), so that Minos can pass it to a
+   * system call.
+   */
   static byte[] rawPath(CallListener.Call call) throws IOException {
     int argIndex = call.syscall.target == SystemCall.Target.PATH_AT ? 1 : 0;
     String name = name(call, argIndex, StandardCharsets.ISO_8859_1) + '\0';
-    return (name.startsWith("/") ? name : base(call, argIndex) + "/" + name)
+    return (name.startsWith("/") ? name : baseFolder(call, argIndex) + "/" + name)
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 

@@ -29,15 +29,15 @@ public final class FileCallRecorder implements AutoCloseable {
     READ,
     WRITTEN,
     SYNCED,
-    /** Another file was renamed to it. */
+    /** The file was the target of a rename. */
     REPLACED
   }
 
-  public record FileUse(UseKind use, Path file) {}
+  public record FileUse(UseKind kind, Path file) {}
 
-  /** Whether a shell command works the same under a recorder, on this machine. */
+  /** Whether this machine can record a shell command without changing its behavior. */
   public static boolean canWatch(String command) {
-    return SupervisorProbe.local().filesObstacle().isEmpty() && !SET_UID.matcher(command).find();
+    return SupervisorProbe.local().whyCannotWatch().isEmpty() && !SET_UID.matcher(command).find();
   }
 
   public FileCallRecorder(Path socket) throws IOException {
@@ -75,7 +75,7 @@ public final class FileCallRecorder implements AutoCloseable {
 
   /** Forgets the syncs and renames recorded so far, such as during startup. */
   public void keepOnlyOpens() {
-    uses.removeIf(it -> it.use() == UseKind.SYNCED || it.use() == UseKind.REPLACED);
+    uses.removeIf(it -> it.kind() == UseKind.SYNCED || it.kind() == UseKind.REPLACED);
   }
 
   /** The distinct uses, oldest first. */

@@ -10,9 +10,9 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Opens data files on behalf of a server, with high descriptor numbers. A seccomp filter sees only
- * descriptor numbers, so this lets it pass the frequent socket writes without waiting for the
- * supervisor.
+ * Opens data files on a server's behalf and gives them high descriptor numbers. A seccomp filter
+ * sees only the number, so this lets it tell data files from sockets. The frequent socket writes
+ * then bypass the supervisor.
  */
 final class HighDescriptors {
   /**
@@ -24,8 +24,8 @@ final class HighDescriptors {
   private static final int LAST = 1023;
 
   /**
-   * Before Linux 5.19 a signal restarts the call, which then finds that the file to create exists
-   * already.
+   * Needs Linux 5.19. On older kernels, a signal can restart the open after Minos has already
+   * created the file.
    */
   static final boolean ARE_SUPPORTED =
       System.getProperty("os.version").matches("(5\\.19|[6-9]|\\d\\d)\\b.*");
@@ -35,7 +35,9 @@ final class HighDescriptors {
 
   private HighDescriptors() {}
 
-  /** Whether an open by Minos has the same effect as one by the caller. */
+  /**
+   * Whether Minos can open files for the caller with the same effect (credentials, umask, mounts).
+   */
   static boolean canOpenFor(CallListener.Call call) throws IOException {
     List<String> callerStatus = status(call.procFile(""));
     List<String> minosStatus = status(SELF);
@@ -53,7 +55,7 @@ final class HighDescriptors {
    */
   static boolean open(CallListener.Call call, FileCall openCall) throws IOException {
     OptionalInt fd = findFreeFd(call);
-    // The open of a pipe would block.
+    // Only regular files: opening a pipe would block.
     if (fd.isEmpty()
         || !(openCall.createsFile()
             || openCall.hasOpenFlag(FileCall.O_TMPFILE)
@@ -67,15 +69,16 @@ final class HighDescriptors {
     int mode = (int) call.argument(modeArgument) & ~umask(status(call.procFile("")));
     int localDescriptor = Libc.open(FileCall.rawPath(call), flags | O_CLOEXEC, mode);
     if (localDescriptor < 0) {
-      call.proceed(); // so that the kernel gives the error
+      call.proceed(); // let the kernel report the error
       return true;
     }
     return call.completeWithFd(localDescriptor, fd.getAsInt(), flags & O_CLOEXEC);
   }
 
   /**
-   * A free high descriptor. Empty if the caller relies on the lowest free one, as after {@code
-   * close(1)}, or has so many that another thread could race for it.
+   * Finds a free high descriptor. Empty if the caller relies on getting the lowest free number, as
+   * after {@code close(1)}. Also empty if so many are open that another thread could take the same
+   * number.
    */
   private static OptionalInt findFreeFd(CallListener.Call call) {
     boolean isSafe =
@@ -86,8 +89,8 @@ final class HighDescriptors {
   }
 
   /**
-   * Whether the call's descriptor must come from Minos: it is high, and the kernel still has lower
-   * numbers to assign.
+   * Whether Minos assigned the call's descriptor. The kernel would not pick a high number while
+   * lower numbers are free.
    */
   static boolean isFromMinos(CallListener.Call call) {
     return (int) call.argument(0) >= FIRST && hasFewDescriptors(call);
@@ -98,7 +101,7 @@ final class HighDescriptors {
   }
 
   private static boolean isOpen(CallListener.Call call, int fd) {
-    // Files.exists would create an exception for each free number, while the server waits.
+    // Faster than Files.exists, which creates an exception for each missing file.
     return call.procFile("fd/" + fd).toFile().exists();
   }
 

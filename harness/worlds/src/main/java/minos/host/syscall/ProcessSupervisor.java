@@ -21,8 +21,8 @@ import minos.host.unsynced.UnsyncedData;
 import minos.local.LocalProgram;
 
 /**
- * Supervises a plain process, and injects its disk and network faults: a call proceeds, waits,
- * fails, or connects elsewhere. {@link SupervisedServer} sets the rules.
+ * Supervises a non-containerized process, and injects its disk and network faults by delaying,
+ * failing or redirecting calls. {@link SupervisedServer} sets the rules.
  */
 public final class ProcessSupervisor extends Supervisor {
   private static final int EIO = 5;
@@ -35,10 +35,13 @@ public final class ProcessSupervisor extends Supervisor {
   private final WatchedData watchedData;
   private DiskRule diskRule = DiskRule.HEALTHY;
 
-  /** Whether the running server has the slower filter, which needs no {@link HighDescriptors}. */
+  /**
+   * Whether the running server's filter intercepts every write. This is slower, but needs no {@link
+   * HighDescriptors}.
+   */
   private boolean seesAllWrites;
 
-  /** Whether the server gets the slower filter at its next start. */
+  /** Whether to intercept every write after the server's next start. */
   private boolean needsAllWrites;
 
   private volatile boolean hasRefusedAsynchronousIo;
@@ -50,11 +53,10 @@ public final class ProcessSupervisor extends Supervisor {
    * The settings of a run's supervisors.
    *
    * @param calls the file calls to watch
-   * @param allowsAsynchronousIo whether the server may use io_uring and AIO, whose syncs no filter
-   *     sees
-   * @param redirects the port of the relay for a peer's address; empty if connections are left
-   *     alone
-   * @param isLog matches files that are not data, such as the server's message log
+   * @param allowsAsynchronousIo whether the server may use io_uring and AIO, whose syncs bypass
+   *     seccomp
+   * @param redirects maps a peer's address to its relay port; empty disables redirects
+   * @param isLog matches non-data files, such as the server's diagnostic log
    */
   public record WatchOptions(
       WatchedCalls calls,
@@ -113,7 +115,8 @@ public final class ProcessSupervisor extends Supervisor {
     flushCallCache();
     watchedData.beforeStart();
     expectsPowerLoss = false;
-    // The server may write through copies of its descriptors, which have low numbers.
+    // If the last start showed no writes, the server may be writing through low, duplicated
+    // descriptors.
     needsAllWrites |= listener().isPresent() && writtenBytes() == 0;
     seesAllWrites = needsAllWrites;
     listenAt(socket);
@@ -133,7 +136,7 @@ public final class ProcessSupervisor extends Supervisor {
     try {
       if (call.syscall.effect == Effect.ASYNCHRONOUS && !options.allowsAsynchronousIo()) {
         hasRefusedAsynchronousIo = true;
-        call.completeWith(ENOSYS); // as on an older kernel, for which most programs have a fallback
+        call.completeWith(ENOSYS); // mimic an older kernel; most programs then fall back
       } else if (call.syscall != SystemCall.CONNECT) {
         Optional<FileCall> fileCall = FileCall.of(call, dataFolder, false);
         answerUnlessTrapped(
@@ -168,7 +171,7 @@ public final class ProcessSupervisor extends Supervisor {
   }
 
   /**
-   * Treats a call that could not be decoded as a sync of everything, unless it cannot be a sync.
+   * Handles an undecodable call. If it could be a sync, conservatively treats all data as synced.
    */
   private synchronized void passUndecodedCall(CallListener.Call call, Exception cause) {
     boolean isOutput = call.syscall.effect == Effect.WRITE && call.descriptor() <= STANDARD_ERROR;
@@ -243,7 +246,10 @@ public final class ProcessSupervisor extends Supervisor {
     }
   }
 
-  /** Each write to a low O_DSYNC descriptor is a sync that only the slower filter sees. */
+  /**
+   * Writes to a low O_DSYNC descriptor are syncs. Minos misses them unless it intercepts every
+   * write.
+   */
   private void onLowDsyncDescriptor() {
     if (!seesAllWrites) {
       watchedData.markUntrackable(Spared.UNSEEN_SYNCHRONOUS_WRITES);
@@ -277,17 +283,14 @@ public final class ProcessSupervisor extends Supervisor {
   }
 
   /**
-   * The number of bytes written; if no write was seen, as with mapped files, the size of the files
+   * The number of bytes written. If no write was seen (as with mmap), returns the size of the files
    * opened for writing.
    */
   synchronized long estimateWrittenBytes() throws IOException {
     return writtenBytes() > 0 ? writtenBytes() : watchedData.writableBytes();
   }
 
-  /**
-   * Inspects every call from now on, so that the power loss also drops a write just after the last
-   * sync.
-   */
+  /** Disables the call cache, which would count writes just after a sync as durable. */
   synchronized void expectPowerLoss() {
     flushCallCache();
     expectsPowerLoss = true;

@@ -12,19 +12,16 @@ import minos.host.syscall.SystemCall.Effect;
 import minos.time.RealTime;
 
 /**
- * A cache of the writes and syncs that each thread has just made on a descriptor. While no fault is
- * active, repeats of these calls proceed without reading {@code /proc}, which takes most of the
- * time of a call. Used under the lock of its supervisor.
+ * Caches each thread's recent writes and syncs by descriptor. While no fault is active, repeated
+ * calls skip the {@code /proc} lookups, which dominate the cost of a call. Guarded by the
+ * supervisor's lock.
  */
 final class RepeatedCalls {
-  /**
-   * The lifetime of the cache. Data written this long after a cached sync may count as synced, too.
-   */
+  /** The cache lifetime. Data written up to this long after a cached sync may count as synced. */
   private static final long LIFETIME_NANOS = 100_000_000;
 
   /**
-   * How many calls are fully inspected before caching starts in each lifetime, so that low-traffic
-   * stores are tracked exactly.
+   * After each clear, this many calls bypass the cache, so low-traffic stores are tracked exactly.
    */
   private static final int UNCACHED_CALLS = 10;
 
@@ -37,8 +34,8 @@ final class RepeatedCalls {
   /**
    * Creates an empty cache.
    *
-   * @param onExpiry runs one lifetime after a cached sync, in case no call clears the cache while
-   *     unseen writes grow the file
+   * @param onExpiry runs one lifetime after a cached sync. Without it, unobserved writes could keep
+   *     growing the file before the sync is recorded
    */
   RepeatedCalls(Runnable onExpiry) {
     this.onExpiry = onExpiry;
@@ -70,8 +67,8 @@ final class RepeatedCalls {
     } else if (call.syscall.effect == Effect.FSYNC
         && HighDescriptors.isFromMinos(call)
         && !file.toString().endsWith(" (deleted)")) {
-      // Any other descriptor may be reused for a folder unnoticed, and a sync of a folder must not
-      // be missed.
+      // Cache only descriptors that Minos assigned. Others could be reused for a folder, and we
+      // must not miss a folder sync.
       counters.put(
           key(call),
           any -> {
@@ -84,7 +81,7 @@ final class RepeatedCalls {
     }
   }
 
-  /** Lets a call proceed if it is a repeat, and returns whether it was a repeat. */
+  /** Lets the call proceed on a cache hit; returns false on a miss. */
   boolean tryPass(CallListener.Call call) {
     LongConsumer counter = counters.get(key(call));
     if (counter != null) {

@@ -21,7 +21,7 @@ import minos.time.WallClock;
  * ProcessSupervisor}.
  */
 public final class SupervisedServer implements Saboteur {
-  /** Long enough for a server to acknowledge writes whose sync it has not awaited. */
+  /** Long enough for a server to acknowledge writes without waiting for their sync. */
   private static final Duration STALL_DURATION = Duration.ofMillis(60);
 
   private static final Duration DELAY_BEFORE_STALL = Duration.ofMillis(30);
@@ -31,9 +31,9 @@ public final class SupervisedServer implements Saboteur {
 
   private final Node node;
   private final ProcessSupervisor supervisor;
-  private final CallStriker striker;
+  private final CallFaultInjector callInjector;
 
-  /** Not from the seed: what is unsynced differs from run to run anyway. */
+  /** Not derived from the run's seed, since the unsynced data varies between runs anyway. */
   private final SplittableRandom random = new SplittableRandom(UniqueNumber.next());
 
   private volatile Optional<WatchedData.PowerLoss> lastPowerLoss = Optional.empty();
@@ -42,8 +42,8 @@ public final class SupervisedServer implements Saboteur {
   public SupervisedServer(Node node, ProcessSupervisor supervisor) {
     this.node = node;
     this.supervisor = supervisor;
-    this.striker =
-        new CallStriker(
+    this.callInjector =
+        new CallFaultInjector(
             node,
             supervisor,
             () -> {
@@ -53,12 +53,12 @@ public final class SupervisedServer implements Saboteur {
   }
 
   public SystemCalls systemCalls() {
-    return striker;
+    return callInjector;
   }
 
   /** See {@link Node#preparePowerLoss}. */
   public void pauseAndStall() throws FaultNotInjected {
-    striker.release(); // a held thread cannot be paused
+    callInjector.release(); // a held thread cannot be paused
     supervisor.expectPowerLoss();
     Polling.pause(DELAY_BEFORE_STALL);
     node.pause();

@@ -11,8 +11,8 @@ import minos.cluster.CallPoint;
 import minos.cluster.SystemCalls;
 
 /**
- * Watches the system calls of one server, over all its restarts: counts their kinds, and holds the
- * call that a {@link CallTrap} waits for. A subclass answers all other calls.
+ * Intercepts one server's system calls, across restarts. Counts them by {@link CallKinds kind}, and
+ * blocks the call that a {@link CallTrap} targets. Subclasses answer all other calls.
  */
 public abstract sealed class Supervisor implements AutoCloseable
     permits ContainerSupervisor, ProcessSupervisor {
@@ -30,7 +30,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   private volatile Optional<CallListener> listener = Optional.empty();
   private Optional<CallTrap> trap = Optional.empty();
   private long writtenBytes;
-  private volatile boolean isSteady;
+  private volatile boolean hasSteadyLeader;
 
   Supervisor(Path dataFolder, Predicate<Path> isLog, CallKinds kinds) {
     this.dataFolder = dataFolder;
@@ -41,12 +41,12 @@ public abstract sealed class Supervisor implements AutoCloseable
   /** Decodes a call and answers it, usually through {@link #answerUnlessTrapped}. */
   abstract void handle(CallListener.Call call);
 
-  /** Whether {@link RepeatedCalls} may pass without {@link #handle}. */
+  /** Whether cached calls ({@link RepeatedCalls}) may bypass {@link #handle}. */
   boolean allowsCaching() {
     return true;
   }
 
-  /** Called for each file that was synced by {@link RepeatedCalls}. */
+  /** Called for each file that a cached call synced. */
   void onCachedSync(Path file) {}
 
   /** Replaces the listener with a new one for the next start of the server. */
@@ -116,10 +116,10 @@ public abstract sealed class Supervisor implements AutoCloseable
           fileCall,
           bytes -> {
             writtenBytes += bytes;
-            String unused = kinds.count(name, file, latestCalls, isSteady);
+            String unused = kinds.count(name, file, latestCalls, hasSteadyLeader);
           });
     }
-    return Optional.of(kinds.count(name, file, latestCalls, isSteady));
+    return Optional.of(kinds.count(name, file, latestCalls, hasSteadyLeader));
   }
 
   private Path relativePath(FileCall call) {
@@ -152,8 +152,8 @@ public abstract sealed class Supervisor implements AutoCloseable
     }
   }
 
-  void setSteady(boolean steady) {
-    isSteady = steady;
+  void setSteadyLeader(boolean steady) {
+    hasSteadyLeader = steady;
   }
 
   SystemCalls.Kinds kindCounts() {

@@ -17,21 +17,21 @@ import minos.local.ProcFolder;
 /**
  * What a supervisor can do on this machine, probed once with a small program.
  *
- * @param filesObstacle why it cannot watch file calls
- * @param connectObstacle why it cannot redirect connections
+ * @param whyCannotWatch why it cannot watch file calls
+ * @param whyCannotRedirect why it cannot redirect connections
  */
-public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> connectObstacle) {
-  /** Nothing can listen on port 0, so its connection succeeds only if it is redirected. */
+public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> whyCannotRedirect) {
+  /** The program connects to port 0, which succeeds only if the connection is redirected. */
   private static final String PROGRAM =
       "alarm 10; mkdir 'folder'; open(F, '>', 'folder/file'); socket(S, 2, 1, 0); connect(S,"
           + " pack('S n C4 x8', 2, 0, 127, 0, 0, 1)) or exit 3";
 
   private static final class Lazy {
-    static final SupervisorProbe HERE = probe();
+    static final SupervisorProbe INSTANCE = probe();
   }
 
   public static SupervisorProbe local() {
-    return Lazy.HERE;
+    return Lazy.INSTANCE;
   }
 
   private static SupervisorProbe probe() {
@@ -75,7 +75,7 @@ public record SupervisorProbe(Optional<String> filesObstacle, Optional<String> c
           supervisor
               .prepareLaunch(LocalProgram.of("perl", "-e", PROGRAM).inFolder(data))
               .run(Duration.ofSeconds(20));
-      // Linux 5.0 to 5.4 deliver a call, but cannot continue it.
+      // Linux 5.0 to 5.4 can intercept a call, but cannot resume it.
       if (kinds.count().seen() == 0 || !Files.exists(data.resolve("folder/file"))) {
         return unsupported(
             "this kernel or container does not let Minos watch system calls ("

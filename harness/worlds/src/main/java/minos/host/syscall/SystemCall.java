@@ -80,7 +80,7 @@ enum SystemCall {
     RENAME,
     LINK,
     UNLINK,
-    /** Sets up AIO or io_uring, which no filter sees. */
+    /** Sets up AIO or io_uring, whose I/O bypasses seccomp. */
     ASYNCHRONOUS,
     CONNECT
   }

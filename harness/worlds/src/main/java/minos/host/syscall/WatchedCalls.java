@@ -6,8 +6,11 @@ package minos.host.syscall;
  */
 public enum WatchedCalls {
   NONE,
-  /** Write calls that also work on sockets are watched only on {@link HighDescriptors}. */
+  /**
+   * Like ALL_WRITES, except that calls also used on sockets, such as write, are watched only on
+   * {@link HighDescriptors}.
+   */
   DATA_WRITES,
-  /** On a full disk, no write may pass unseen. */
+  /** Watches every write, as the full-disk fault requires. */
   ALL_WRITES
 }

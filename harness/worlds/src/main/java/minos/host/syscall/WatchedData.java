@@ -15,8 +15,9 @@ import minos.log.MinosLog;
 import minos.time.WallClock;
 
 /**
- * Forwards the calls of a server to its {@link UnsyncedData}, and tracks which data a power loss
- * must keep because Minos could not observe it. Used under the lock of its supervisor.
+ * Feeds a server's system calls into its {@link UnsyncedData}. A power loss must spare (keep) data
+ * whose syncs Minos may have missed; this class tracks such cases. Guarded by the supervisor's
+ * lock.
  */
 final class WatchedData {
   private static final MinosLog LOG = MinosLog.of(WatchedData.class);
@@ -36,7 +37,7 @@ final class WatchedData {
   /** The time of the first undecodable call since the server started. */
   private Optional<Instant> firstUndecodedAt = Optional.empty();
 
-  /** Whether no write or sync has been decoded since the latest undecodable call. */
+  /** Set by an undecodable call; cleared by the next decoded write or sync. */
   private boolean isTrackingLost;
 
   private boolean isCopyIncomplete;
@@ -45,7 +46,7 @@ final class WatchedData {
   /**
    * The result of a power loss.
    *
-   * @param sparedReason why it proves nothing; empty if it is effective
+   * @param sparedReason why unsynced data had to be kept; empty if the fault was effective
    */
   record PowerLoss(UnsyncedData.Loss lostData, Optional<Spared> sparedReason) {}
 
@@ -110,7 +111,7 @@ final class WatchedData {
   private void allocate(CallListener.Call call, FileCall fileCall) throws IOException {
     int mode = (int) call.argument(1);
     if ((mode & ~FALLOC_FL_KEEP_SIZE) != 0) {
-      // No power loss undoes a punched hole, so earlier writes must survive, too.
+      // The simulated power loss cannot undo a punched hole, so treat earlier writes as synced.
       unsynced.sync(fileCall.file(), fileCall.secondPath(), false);
     }
     long size = (mode & FALLOC_FL_KEEP_SIZE) == 0 ? call.argument(2) + call.argument(3) : 0;
@@ -136,7 +137,7 @@ final class WatchedData {
     unsynced.syncElsewhere(call.procFile("fd/" + call.descriptor()));
   }
 
-  /** Records a sync that has passed as one of the {@link RepeatedCalls}. */
+  /** Records a sync that hit the {@link RepeatedCalls} cache. */
   void recordCachedSync(Path file) {
     try {
       unsynced.sync(file, file, true);
@@ -145,7 +146,7 @@ final class WatchedData {
     }
   }
 
-  /** Records an undecodable call, which may have synced any earlier write, but no later write. */
+  /** Records an undecodable call by treating all earlier writes as synced. */
   void recordUndecodedCall(SystemCall call, Exception cause) {
     if (firstUndecodedAt.isEmpty()) {
       LOG.warn("the call {} in {} was not understood: {}", call, folder, cause.toString());

@@ -12,9 +12,8 @@ import java.util.function.BooleanSupplier;
 import minos.cluster.StoredFiles;
 
 /**
- * The on-disk content of a file's pages, where it is known. A copy of a page from any time after
- * its latest sync is a possible on-disk state, since the kernel may have written the page back just
- * then.
+ * The known on-disk content of a file's pages. Any copy taken since a page's last sync is a valid
+ * on-disk state, because the kernel may write the page back at any time.
  */
 final class DiskPages {
   static final int PAGE_BYTES = 4096;
@@ -32,7 +31,7 @@ final class DiskPages {
   /** The content by page number. Omits all-zero pages, which are common in preallocated logs. */
   private final NavigableMap<Integer, byte[]> content = new TreeMap<>();
 
-  /** The number of pages that hold so many bytes. */
+  /** The number of pages needed for {@code bytes}. */
   static int pageCount(long bytes) {
     return (int) Math.min(Integer.MAX_VALUE, Math.ceilDiv(bytes, PAGE_BYTES));
   }
@@ -44,7 +43,7 @@ final class DiskPages {
     content.subMap(first, pageCount(to)).clear();
   }
 
-  /** Records that the whole pages within a byte range are a hole on disk. */
+  /** Marks the pages that lie entirely within a byte range as on-disk holes. */
   void addHole(long from, long to) {
     int end = pageCount(to + 1) - 1;
     if (pageCount(from) < end) {

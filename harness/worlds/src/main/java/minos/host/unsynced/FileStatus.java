@@ -13,27 +13,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The result of {@code statx}, without the change timestamps, which Java's API always requests.
- * Since Linux 6.13, reading a file's timestamps makes its next write update them, and the server
- * must then sync them, too.
+ * A {@code statx} result without mtime and ctime. Java's file API always requests those, which has
+ * a side effect since Linux 6.13: the next write updates them, so the server has more to sync.
  */
 record FileStatus(Inode inode, long size, long blocks, boolean isRegular) {
   private static final int SYS_STATX = System.getProperty("os.arch").equals("aarch64") ? 291 : 332;
-  private static final int TYPE_INODE_SIZE_BLOCKS_AND_BIRTH = 0xF01;
+  private static final int STATX_FIELD_MASK = 0xF01;
 
   /**
    * Identifies a file.
    *
-   * @param birthNanos the creation time, which distinguishes it from a removed file with the same
-   *     inode number
+   * @param birthNanos the creation time, needed because inode numbers are reused
    */
   record Inode(long device, long number, long birthNanos) {}
 
   /** Empty if there is no file with this absolute name. */
   static Optional<FileStatus> of(Path file) {
     byte[] result = new byte[256];
-    if (NativeFiles.syscall(
-            SYS_STATX, 0, NativeFiles.toCString(file), 0, TYPE_INODE_SIZE_BLOCKS_AND_BIRTH, result)
+    if (NativeFiles.syscall(SYS_STATX, 0, NativeFiles.toCString(file), 0, STATX_FIELD_MASK, result)
         != 0) {
       return Optional.empty();
     }

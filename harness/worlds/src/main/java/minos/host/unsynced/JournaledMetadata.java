@@ -8,9 +8,8 @@ import java.util.List;
 import minos.time.WallClock;
 
 /**
- * Metadata as in ext4 and XFS, which keep all changes in one journal, in order. A power loss drops
- * only the tail of the journal, so a durable change makes all earlier changes durable, in any
- * folder.
+ * Models the metadata journal of ext4 and XFS, which orders all changes. A power loss drops only
+ * the journal's tail. So once a change is durable, all earlier changes in any folder are too.
  */
 final class JournaledMetadata implements UnsyncedMetadata {
   private final List<MetadataChange> uncommitted = new ArrayList<>();
@@ -31,7 +30,7 @@ final class JournaledMetadata implements UnsyncedMetadata {
   }
 
   /**
-   * XFS commits nothing for a folder without changes, so syncing the wrong folder does not help.
+   * Commits only if this folder has changes, as XFS does. Syncing the wrong folder has no effect.
    */
   @Override
   public void syncFolder(Path folder) throws IOException {
@@ -71,12 +70,13 @@ final class JournaledMetadata implements UnsyncedMetadata {
   public List<MetadataChange> undo(LossChoices choices) throws IOException {
     List<MetadataChange> undone = new ArrayList<>();
     for (MetadataChange change :
-        uncommitted.reversed().subList(0, choices.chooseLostChanges(uncommitted.size()))) {
+        uncommitted.reversed().subList(0, choices.chooseLostCount(uncommitted.size()))) {
       if (!change.undo()) {
         break;
       }
       undone.add(change);
-      // A file that kept a later write would need its new size from the lost part of the journal.
+      // Drop all unsynced data too: a surviving write would need a size change from the lost
+      // journal tail.
       choices.loseAllFromNowOn();
     }
     return undone;

@@ -24,8 +24,11 @@ final class LossChoices {
     return random.map(SplittableRandom::nextBoolean).orElse(true);
   }
 
-  /** How many of the journal's last changes are lost; in a torn loss, 0 with probability 1/2. */
-  int chooseLostChanges(int uncommitted) {
+  /**
+   * Picks how many changes are lost from the journal's tail. A random loss picks 0 half of the
+   * time.
+   */
+  int chooseLostCount(int uncommitted) {
     return uncommitted == 0 || !drawIsLost()
         ? 0
         : random.map(it -> 1 + it.nextInt(uncommitted)).orElse(uncommitted);

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A change of names or of a file's size, which a power loss may undo. Its call may have failed. */
+/**
+ * A change to a directory entry or file size, which a power loss may undo. It is recorded before
+ * the system call runs, so it may never have happened.
+ */
 interface MetadataChange {
   /** What has changed. */
   enum Type {
@@ -18,7 +21,7 @@ interface MetadataChange {
 
   Set<Path> paths();
 
-  /** The folders whose entries it changes. */
+  /** The folders whose entries are changed. */
   default Set<Path> folders() {
     return type() == Type.SIZE
         ? Set.of()

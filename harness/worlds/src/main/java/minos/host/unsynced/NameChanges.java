@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Records what paths referred to before a call changes them. A hard link preserves each file. */
+/**
+ * Creates undo records for calls that create, remove or rename paths. Backs up each affected file
+ * with a hard link.
+ */
 final class NameChanges {
   private final Path backupFolder;
   private final Consumer<Path> onLastLink;
@@ -40,7 +43,7 @@ final class NameChanges {
     return Files.exists(name, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** The creation, removal or rename of anything but folders. */
+  /** Captures the state before a file (not a folder) is created, removed or renamed. */
   MetadataChange captureFileChange(Collection<Path> names) throws IOException {
     Map<Path, Optional<Path>> backups = new HashMap<>();
     for (Path name : Set.copyOf(names)) {
@@ -125,7 +128,7 @@ final class NameChanges {
     }
   }
 
-  /** The rename of a folder to a name that is free. */
+  /** A folder rename whose target does not exist yet. */
   static MetadataChange folderRename(Path from, Path to) {
     return new FolderNameChange(
         Set.of(from, to),

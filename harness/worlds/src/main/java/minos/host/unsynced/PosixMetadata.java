@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Metadata with only the guarantees of POSIX: the name of a file is durable only after a sync of
- * its folder. Size changes, changes of folders and moves between folders count as durable at once,
- * which POSIX allows.
+ * Models only the POSIX guarantees: a file's name is durable only after its folder is synced. Size
+ * changes, cross-folder moves and operations on folders count as durable immediately, which POSIX
+ * allows.
  */
 final class PosixMetadata implements UnsyncedMetadata {
   private final Deque<MetadataChange> changes = new ArrayDeque<>();
 
-  /** How many of the latest changes a journaling file system could lose, too. */
+  /** The number of recent changes that even ext4 or XFS could lose. */
   private int uncommittedCount;
 
   @Override
@@ -58,8 +58,8 @@ final class PosixMetadata implements UnsyncedMetadata {
   }
 
   /**
-   * Makes the matching changes durable, and also all earlier changes in the same folders, on which
-   * they may depend.
+   * Makes the matching changes durable, along with earlier changes in the same folders (possible
+   * dependencies).
    */
   private void makeDurableIf(Predicate<MetadataChange> isDurable) throws IOException {
     Set<Path> folders = new HashSet<>();
@@ -78,10 +78,10 @@ final class PosixMetadata implements UnsyncedMetadata {
   }
 
   /**
-   * Undoes changes, the latest first. A change survives if a surviving later change depends on it.
-   * A rename is not reordered with other changes in its folder: Redis relies on that when it
-   * renames a manifest that lists a new file, and etcd when it writes a snapshot after a
-   * defragmentation.
+   * Undoes changes, newest first. Keeps any change that a surviving later change depends on.
+   *
+   * <p>Never reorders a rename with other changes in its folder. Redis relies on this when it
+   * renames a manifest that lists a new file. So does etcd when it snapshots after defragmenting.
    */
   @Override
   public List<MetadataChange> undo(LossChoices choices) throws IOException {

@@ -23,7 +23,7 @@ final class TrackedFiles {
   /** Files that are being created, whose inode is not known yet. */
   private final Set<Path> pendingCreations = new HashSet<>();
 
-  /** The latest syncs of files that are not tracked, but may be moved into the data folder. */
+  /** Recently synced untracked files, in case they are later moved into the data folder. */
   private final SequencedMap<FileStatus.Inode, FileStatus> syncedElsewhere = new LinkedHashMap<>();
 
   /** Files moved into the data folder with no observed sync. */
@@ -35,8 +35,8 @@ final class TrackedFiles {
   }
 
   /**
-   * Called before a name is reassigned or removed. If no file has the name now, its pending
-   * creation has failed.
+   * Called before a path is replaced or removed. Drops any creation still pending there, since it
+   * must have failed.
    */
   void beforeReplace(Path name) {
     resolvePendingCreations();

@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 import minos.cluster.PowerLossRule;
 
 /**
- * Tracks from a server's system calls which data in its folder is unsynced, and discards that data
- * in a power loss. Callers must report every sync and every change of a name or a size, just before
- * the call takes place. They need not report every write. In doubt, data counts as durable.
+ * Tracks a server's unsynced data from its system calls, and discards that data in a power loss.
+ * Callers must report every sync, name change and size change just before it happens. Reporting
+ * writes is optional. When in doubt, data counts as durable.
  *
- * <p>A <i>handle</i> is a path that leads to a file even if the file was renamed or removed, such
- * as {@code /proc/7/fd/3}.
+ * <p>A <i>handle</i> is a path that stays valid after a rename or unlink, such as {@code
+ * /proc/7/fd/3}.
  */
 public final class UnsyncedData {
   private static final int COPIED_BYTES_MAX = 128 << 20;
@@ -38,7 +38,7 @@ public final class UnsyncedData {
   private final UnsyncedMetadata metadata;
   private final NameChanges names;
 
-  /** The file of each thread's possibly unfinished synchronous write. */
+  /** For each thread, the file on which it may have a synchronous write in progress. */
   private final Map<Integer, UnsyncedFile> syncWritesByThread = new HashMap<>();
 
   /**
@@ -63,7 +63,7 @@ public final class UnsyncedData {
    * Starts tracking a folder whose content is durable.
    *
    * @param backupFolder a separate folder that preserves removed files
-   * @param isLog matches files that are not data, and lose nothing
+   * @param isLog matches non-data files, which a power loss leaves intact
    */
   public UnsyncedData(Path folder, Path backupFolder, PowerLossRule rule, Predicate<Path> isLog) {
     this.folder = folder;
@@ -74,8 +74,8 @@ public final class UnsyncedData {
   }
 
   /**
-   * Called at each call of a thread, since a new call shows that the thread's previous call has
-   * returned.
+   * Marks the thread's previous system call as finished. Called when the thread makes its next
+   * call.
    */
   public void endPreviousCall(int thread) {
     UnsyncedFile file = syncWritesByThread.remove(thread);
@@ -257,15 +257,16 @@ public final class UnsyncedData {
   }
 
   /**
-   * Syncs a file outside the data folder, which on a real machine may be on another file system.
+   * Syncs a file outside the data folder. Does not commit the journal, since in production the file
+   * may be on another file system.
    */
   public void syncElsewhere(Path handle) {
     FileStatus.ofRegular(handle).ifPresent(files::sync);
   }
 
   /**
-   * Marks data as durable if it has not changed since the given time, like the background
-   * write-back of Linux. POSIX does not promise that.
+   * Simulates Linux's background writeback: marks data unchanged since {@code until} as durable.
+   * Does nothing under the POSIX rule.
    */
   public void writeBack(Instant until) throws IOException {
     if (rule == PowerLossRule.POSIX) {
@@ -293,11 +294,10 @@ public final class UnsyncedData {
   }
 
   /**
-   * Copies the files that are in use, so that a power loss can undo later overwrites. The
-   * modification time of a mapped file is ignored: it changes only when a clean page gets dirty.
+   * Copies recently changed and mapped files, so that a power loss can undo later overwrites.
+   * Mapped files are always copied, since their mtime changes only when a clean page is dirtied.
    *
-   * @return whether all files were copied; otherwise only the smallest files and the start of the
-   *     next were
+   * @return false if the copy budget ran out; the smallest files are copied first
    */
   public boolean copyFilesInUse(Instant changedSince) throws IOException {
     List<Map.Entry<Path, FileStatus>> smallestFirst = new ArrayList<>(dataFiles().entrySet());
@@ -362,7 +362,7 @@ public final class UnsyncedData {
     return new Loss(bytes, relative(damaged), relative(renamed), choices.isPosixOnly());
   }
 
-  /** A store may make a finished file read-only, which does not sync it. */
+  /** Temporarily makes the file writable, since a read-only file can still have unsynced data. */
   private static long dropUnsynced(Path name, UnsyncedFile file, LossChoices choices)
       throws IOException {
     boolean wasReadOnly = !Files.isWritable(name) && name.toFile().setWritable(true);

@@ -12,14 +12,13 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * The durable state of one file. The file may lose everything beyond its synced length, and changes
- * to the pages that were {@linkplain DiskPages copied} since their latest sync.
+ * The durable state of one file. A power loss may drop everything beyond the synced length. It may
+ * also revert any page that was {@linkplain DiskPages copied} after its last sync.
  */
 final class UnsyncedFile {
 
   /**
-   * The most bytes to copy before the first write, a mapping, or a truncation. The server is
-   * blocked meanwhile.
+   * The copy limit for a first write, mmap or truncation. The server is blocked during the copy.
    */
   private static final int COPY_BYTES_MAX = 16 << 20;
 
@@ -36,8 +35,8 @@ final class UnsyncedFile {
   private long syncedBlocks;
 
   /**
-   * The length set by a truncation or an allocation; the file has zeros from its synced length up
-   * to this length.
+   * The length set by truncate or fallocate. On disk, the bytes between the synced length and this
+   * length are zeros.
    */
   private long explicitLength;
 
@@ -94,7 +93,10 @@ final class UnsyncedFile {
     return remaining;
   }
 
-  /** A copied page may predate a synchronous write that is in progress. */
+  /**
+   * Drops page copies that overlap a synchronous write in progress; restoring them would undo a
+   * durable write.
+   */
   private void forgetSynchronousWrites() {
     synchronousWrites.values().forEach(write -> pages.forget(write.from(), write.to()));
   }
@@ -113,8 +115,8 @@ final class UnsyncedFile {
   }
 
   /**
-   * Whether a sync of its data up to a position must also commit the journal: for a new size, new
-   * blocks, or the first write to preallocated ones.
+   * Whether syncing data up to {@code end} also commits the journal. It does for a size change, new
+   * blocks, or a first write to preallocated blocks.
    */
   boolean needsJournalCommit(FileStatus status, long end) {
     boolean hasHoles = 512 * status.blocks() < status.size();
@@ -129,7 +131,7 @@ final class UnsyncedFile {
     syncRange(status, 0, status.size());
   }
 
-  /** The kernel writes whole pages, so the rest of the first and the last one is synced, too. */
+  /** Syncs a range, rounded out to whole pages as the kernel does. */
   void syncRange(FileStatus status, long from, long to) {
     pages.addHole(syncedBytes, from);
     pages.forget(from, to);
@@ -143,8 +145,8 @@ final class UnsyncedFile {
   /** Returns an upper bound for a synchronous write's end offset. */
   long beginSynchronousWrite(UnsyncedData.Write write, long from) {
 
-    // Two threads that append 10 bytes each may both see the size 0, and one of them then writes up
-    // to 20.
+    // Example: two threads each append 10 bytes and both see size 0. One write then ends at offset
+    // 20.
     long start = from;
     if (write.sharesPosition()) {
       for (Range other : synchronousWrites.values()) {
@@ -176,7 +178,7 @@ final class UnsyncedFile {
   /** Forgets the mappings and the unfinished calls of a server that has ended. */
   void afterExit(FileStatus status) {
     if (sizeBeforeTruncation.equals(OptionalLong.of(status.size()))) {
-      sync(status); // the truncation has not taken place
+      sync(status); // the truncation never happened
     }
     isMapped = false;
     synchronousWrites.clear();

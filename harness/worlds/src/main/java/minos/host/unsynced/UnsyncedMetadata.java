@@ -9,7 +9,8 @@ import minos.cluster.PowerLossRule;
 /** The name and size changes that are not yet durable under a {@link PowerLossRule}. */
 sealed interface UnsyncedMetadata permits JournaledMetadata, PosixMetadata {
   /**
-   * Older changes beyond this number count as durable, since each may keep a removed file alive.
+   * Limits the undoable changes, since each may keep a removed file alive. Older changes count as
+   * durable.
    */
   int CHANGES_MAX = 200;
 
@@ -29,6 +30,6 @@ sealed interface UnsyncedMetadata permits JournaledMetadata, PosixMetadata {
 
   void syncAll() throws IOException;
 
-  /** Undoes some of the changes, and returns those; {@link #syncAll} must follow. */
+  /** Undoes some changes and returns them. The caller must then call {@link #syncAll}. */
   List<MetadataChange> undo(LossChoices choices) throws IOException;
 }

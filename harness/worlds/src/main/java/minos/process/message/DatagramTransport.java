@@ -16,8 +16,8 @@ import java.nio.channels.Selector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends each message as a UDP datagram on the loopback interface. The program gets the port of
- * Minos; its own port is known from its first datagram.
+ * Sends each message as a UDP datagram over loopback. The program is given Minos's port. Minos
+ * learns the program's port from its first datagram.
  */
 final class DatagramTransport implements MessageTransport {
   private static final int MAX_DATAGRAM_BYTES = 65_507;

@@ -3,16 +3,13 @@ package minos.process.message;
 import java.util.function.LongSupplier;
 
 /**
- * Detects a program that sends messages without end. A store under load pauses whenever all its
- * clients wait; an endless loop never does. Used by a single thread.
+ * Detects a program that sends messages in an endless loop. Even under load, a healthy store goes
+ * quiet whenever all its clients are waiting. Not thread-safe.
  */
 final class FloodDetector {
   private static final long MAX_BURST_NANOS = 3_000_000_000L;
 
-  /**
-   * A program must send more bytes than this to count as flooding, so that a pause of the whole
-   * machine is not mistaken for a flood.
-   */
+  /** A flood must also exceed this size, so that a stalled machine is not mistaken for a flood. */
   private static final long MAX_BURST_BYTES = 4 << 20;
 
   private final LongSupplier nanoClock;

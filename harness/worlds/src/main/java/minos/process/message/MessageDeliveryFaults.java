@@ -22,7 +22,7 @@ public final class MessageDeliveryFaults {
   private final Map<String, Map<Long, List<Long>>> delaysByLink = new HashMap<>();
   private final Map<String, Long> sentCounts = new HashMap<>();
 
-  /** Creates a list of messages to lose, duplicate or reorder in a run. */
+  /** Creates a script that replays the given message faults. */
   MessageDeliveryFaults(List<Mishap> faults) {
     for (Mishap fault : faults) {
       delaysByLink
@@ -71,10 +71,10 @@ public final class MessageDeliveryFaults {
     }
 
     /**
-     * Records the arrival of a copy. An overtaken message gets the delay that reproduces its lag
-     * behind the newest message under constant latency.
+     * Records the arrival of a copy. If a newer message arrived first, computes the delay that
+     * reproduces this reordering under constant latency.
      *
-     * @param newest the last-sent message that has arrived on this link
+     * @param newest the message with the highest sequence number that has arrived on this link
      */
     void recordArrival(long nanos, SentMessage newest) {
       long delayNanos;

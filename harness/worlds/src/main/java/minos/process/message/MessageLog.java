@@ -18,10 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import minos.time.Polling;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes {@code messages.jsonl}: a line for each message that is sent, and for each time that it
- * arrives or is lost. Uses a thread of its own.
- */
+/** Writes {@code messages.jsonl} on a dedicated thread, with one line per send, arrival or loss. */
 public final class MessageLog implements AutoCloseable {
   static final String FILE = "messages.jsonl";
   private static final int QUEUE_CAPACITY = 1 << 16;
@@ -63,7 +60,7 @@ public final class MessageLog implements AutoCloseable {
     this.writer = Thread.ofPlatform().daemon().name("message log").start(this::write);
   }
 
-  /** Relates the times of this log to the clock of the machine. */
+  /** Logs the wall-clock time that corresponds to {@code nanos}. */
   public void logStart(long nanos, Instant wall) {
     put(Optional.of(new StartLine(nanos, wall.toString())));
   }
@@ -105,8 +102,8 @@ public final class MessageLog implements AutoCloseable {
   }
 
   /**
-   * Discards all lines after an error, so that nobody waits; the error is reported by {@link
-   * #copyTo}.
+   * Discards all lines after a write error, so that callers do not block. {@link #copyTo} reports
+   * the error.
    */
   private void drain() {
     try {
@@ -131,9 +128,9 @@ public final class MessageLog implements AutoCloseable {
   }
 
   /**
-   * Copies the file, after it was closed.
+   * Copies the closed log file.
    *
-   * @throws IOException also if it could not be written
+   * @throws IOException if the copy or an earlier write failed
    */
   public void copyTo(Path target) throws IOException {
     IOException error = failure;

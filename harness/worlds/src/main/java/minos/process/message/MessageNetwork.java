@@ -21,10 +21,10 @@ import minos.link.PartitionPacketFilter;
 import minos.time.Time;
 
 /**
- * The network between programs and their clients, with simulated latency and faults. The fate of
- * the n-th message of a link is drawn from the seed, the link and n, so it does not depend on
- * timing. Messages of clients are never late or lost, unless a partition names clients, since
- * delays there would only hide errors of the nodes. Thread-safe; delivers on the run's event loop.
+ * The network between programs and their clients, with simulated latency and faults. What happens
+ * to a link's n-th message depends on the seed, the link and n, but not on timing. Client messages
+ * are never delayed, since that would only hide bugs. Only a partition that includes clients drops
+ * them. Thread-safe; delivers on the run's event loop.
  */
 public final class MessageNetwork implements Network {
   private static final long MICROSECOND = 1_000;
@@ -48,7 +48,7 @@ public final class MessageNetwork implements Network {
 
   private final MessageDeliveryFaults scriptedFaults;
 
-  /** Receivers with the same latency as nodes, but without faults. */
+  /** Minos's built-in services. Their messages have normal latency but no faults. */
   private final Set<String> services = new HashSet<>();
 
   private final FaultyLinks links;

@@ -7,9 +7,9 @@ import java.util.OptionalInt;
 import minos.cluster.Client;
 
 /**
- * A message protocol, such as Maelstrom's: how a program's messages to nodes, clients and Minos are
- * interpreted. One object per cluster. All calls except {@link #command} and {@link #transport}
- * come from the run's event loop.
+ * Interprets a program's messages according to a protocol, such as Maelstrom's. There is one
+ * instance per cluster. All methods except {@link #command} and {@link #transport} run on the event
+ * loop.
  */
 public interface MessageProtocol {
   /** How messages are transported. */
@@ -21,8 +21,8 @@ public interface MessageProtocol {
   /** What to do with a message of a node. */
   sealed interface Interpretation {
     /**
-     * Forwards the message to nodes or clients, by their names in the {@link MessageNetwork}; there
-     * may be none.
+     * Forwards the message to zero or more nodes or clients, named as in the {@link
+     * MessageNetwork}.
      */
     record Forward(List<String> targets) implements Interpretation {}
 
@@ -53,8 +53,8 @@ public interface MessageProtocol {
   Optional<ObjectNode> firstMessage(String node);
 
   /**
-   * Whether a message is delivered even to a program that is not ready yet. Other messages are
-   * queued, since a program that does not know its own id yet could not handle them.
+   * Whether a message may be delivered before the program is ready. Other messages are queued until
+   * the program knows its own id.
    */
   default boolean canDeliverBeforeReady(ObjectNode message) {
     return true;
@@ -68,10 +68,7 @@ public interface MessageProtocol {
   /** Opens a client, which joins the network under its own name. */
   Client open(int process, MessageNetwork network);
 
-  /**
-   * Describes mistakes of the programs that this protocol tolerates, one line each. Asked at the
-   * end of a run.
-   */
+  /** The protocol mistakes that were tolerated, one line each. Called at the end of a run. */
   default List<String> remarks() {
     return List.of();
   }

@@ -2,7 +2,7 @@ package minos.process.message;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** Sends messages to a program and receives those that it sends. */
+/** Exchanges messages with a program. */
 interface MessageTransport extends AutoCloseable {
   /** The maximum length of a message; a longer one is a protocol violation. */
   int MAX_MESSAGE_BYTES = 1 << 20;
@@ -15,7 +15,7 @@ interface MessageTransport extends AutoCloseable {
 
   /** Receives what a program sends, on threads of the transport. */
   interface MessageListener {
-    /** Receives a message. May block, so that the program has to wait. */
+    /** Receives a message. May block to apply backpressure. */
     void onMessage(byte[] message);
 
     /** Called when the program currently has nothing more to send. */

@@ -27,13 +27,10 @@ import minos.time.Time;
 final class MessagingProgram implements RunningProgram, MessageTransport.MessageListener {
   private static final int MAX_QUOTE_LENGTH = 120;
 
-  /**
-   * The maximum number of bytes that may wait for delivery; when it is reached, the program has to
-   * wait.
-   */
+  /** The limit on undelivered bytes. At the limit, the program blocks. */
   private static final int MAX_PENDING_BYTES = 16 << 20;
 
-  /** Memory of a message in addition to its text. */
+  /** The per-message memory overhead. */
   private static final int MESSAGE_OVERHEAD_BYTES = 200;
 
   private final String node;

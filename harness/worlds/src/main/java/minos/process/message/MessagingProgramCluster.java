@@ -24,8 +24,8 @@ import minos.time.WallClock;
 /** A cluster of programs on this machine that exchange messages through Minos. */
 public final class MessagingProgramCluster implements Cluster {
   /**
-   * Programs written as an exercise may take long to replace a lost leader: Maelstrom's own Raft up
-   * to 4 s.
+   * Teaching implementations can be slow to elect a new leader; Maelstrom's own Raft takes up to 4
+   * s.
    */
   private static final Duration FAILOVER_TIME = Duration.ofSeconds(10);
 

@@ -49,9 +49,9 @@ public final class ConnectionOwners {
   }
 
   /**
-   * Finds the node that opened a connection which Minos has accepted.
+   * Finds the node that opened an accepted connection.
    *
-   * @return a node, or {@link #NOT_A_NODE}; empty if it was closed too early
+   * @return the node or {@link #NOT_A_NODE}; empty if the connection closed before the lookup
    */
   Optional<String> findCaller(Socket accepted) throws IOException {
     Optional<String> inode = inodeOfCaller(accepted);
@@ -88,7 +88,7 @@ public final class ConnectionOwners {
         .findFirst();
   }
 
-  /** Connections between two nodes that bypass Minos, so that it cannot cut them. */
+  /** The node-to-node connections that bypass the relay, and therefore cannot be cut. */
   List<String> directConnections() throws IOException {
     Map<String, String> owners = owners();
     Map<String, Endpoint> byPair = new HashMap<>();

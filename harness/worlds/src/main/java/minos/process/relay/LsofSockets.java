@@ -11,8 +11,8 @@ import minos.local.LocalProgram;
 import minos.process.relay.SocketTable.Endpoint;
 
 /**
- * Lists TCP sockets with lsof, where there is no /proc, in the form of a {@link SocketTable}. The
- * owner's process id replaces a socket's inode.
+ * Emulates {@link SocketTable} with lsof on systems without /proc. The inode field holds the
+ * owner's pid instead.
  */
 final class LsofSockets {
   private static final Duration LSOF_TIMEOUT = Duration.ofSeconds(10);

@@ -17,7 +17,7 @@ final class RelayPort implements AutoCloseable {
   private final InetSocketAddress address;
   private final Consumer<Socket> handler;
 
-  /** Never listens; keeps other programs from taking the port while it refuses connections. */
+  /** A bound socket that never listens. It reserves the port while the listener is closed. */
   private final Socket reservation = new Socket();
 
   private @Nullable Listener listener;
@@ -74,7 +74,7 @@ final class RelayPort implements AutoCloseable {
         Socket caller = socket.accept();
         BlockingWork.start(() -> handler.accept(caller));
       } catch (IOException e) {
-        // The port is closed, which ends this loop, or the caller has gone.
+        // The port was closed (which ends the loop), or the caller disconnected.
       }
     }
   }

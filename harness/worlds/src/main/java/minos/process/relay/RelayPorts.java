@@ -19,9 +19,8 @@ import minos.time.BlockingWork;
 import minos.time.Polling;
 
 /**
- * The ports through which connections enter the relay. They refuse a connection if the target
- * server would: stores retry after a refusal, but treat a reset as the failure of a peer.
- * Thread-safe.
+ * The relay's listening ports. A port refuses connections whenever its target server does. This
+ * matters because stores retry after a refusal, but treat a reset as a peer failure. Thread-safe.
  */
 final class RelayPorts implements AutoCloseable {
   /** Nothing can listen on this port, so the kernel refuses each connection to it. */
@@ -48,7 +47,7 @@ final class RelayPorts implements AutoCloseable {
 
   private record Route(String source, InetSocketAddress target) {}
 
-  /** One {@code {PORT.link}} of a server. */
+  /** The relay's entry point for one server port; {@code {PORT.link}} in a store description. */
   private static final class Link {
     final ServerLocation server;
     final int port;
@@ -82,11 +81,11 @@ final class RelayPorts implements AutoCloseable {
   }
 
   /**
-   * Opens a port through which others reach a server, both on 127.0.0.1 and on the server's own
-   * address, so that servers have different addresses, as in containers.
+   * Opens a relay port for a server. Binds both 127.0.0.1 and the server's address, so that servers
+   * can have distinct addresses, as in containers.
    *
    * @param relayPort a free port
-   * @param port port of the server
+   * @param port the server's port
    */
   void openLink(int relayPort, ServerLocation server, int port) throws IOException {
     Link link = new Link(server, port);
@@ -99,7 +98,7 @@ final class RelayPorts implements AutoCloseable {
     }
   }
 
-  /** From now on, a link listens only while its server does. */
+  /** Starts polling the servers, so that each link listens only while its server listens. */
   void mirrorServers() {
     mirrorsServers = SocketDiagnostics.INSTANCE.isPresent();
     links.forEach(Link::update);
@@ -117,8 +116,7 @@ final class RelayPorts implements AutoCloseable {
   }
 
   /**
-   * Like {@link #updateLinks}, but only for links that refuse connections, which is cheap enough
-   * for each message.
+   * Like {@link #updateLinks}, but checks only refusing links. Cheap enough to call per message.
    */
   void updateRefusingLinks(String node) {
     update(link -> link.isRefusing && link.server.node().equals(node));
@@ -131,8 +129,8 @@ final class RelayPorts implements AutoCloseable {
   }
 
   /**
-   * Returns the port for a redirected connection. Each calling node gets its own port, which
-   * identifies the node even if it closes the connection at once.
+   * Returns the relay port for a redirected connection. Each source node gets its own port, so even
+   * a short-lived connection can be attributed.
    */
   synchronized int redirect(String source, ServerLocation server, InetSocketAddress target) {
     if (closed || SocketDiagnostics.isPortClosed(server, target.getPort())) {

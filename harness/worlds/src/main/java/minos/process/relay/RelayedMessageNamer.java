@@ -8,16 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names the messages in one direction of a connection between servers, if they are text: HTTP,
- * JSON, the Redis protocol, or plain words. Binary messages are unreadable and get no name.
+ * Derives a message type for the log from the data in one direction of a relayed connection.
+ * Recognizes HTTP, JSON, the Redis protocol and plain text. Skips binary data.
  */
 final class RelayedMessageNamer {
   private static final int TEXT_BYTES_MAX = 300;
   private static final int BINARY_CHECK_BYTES = 64;
 
-  /**
-   * The maximum number of bytes before the text of a message; many protocols send its length there.
-   */
+  /** How far to search for the start of JSON, since many protocols send a length prefix. */
   private static final int MAX_PREFIX_BYTES = 8;
 
   private static final Pattern REQUEST =

@@ -44,7 +44,7 @@ import minos.process.RunningProgram;
 import minos.process.message.MessageLog;
 import minos.time.Time;
 
-/** Ordinary servers on this machine, with a relay between them. */
+/** Unmodified servers that run as local processes, with a TCP relay between them. */
 public final class RelayedServers implements Servers {
   private static final int OCTET_VALUES = 250;
   private static final int PORT_TRIES = 100;
@@ -66,7 +66,7 @@ public final class RelayedServers implements Servers {
   private final Time time;
   private final boolean usesRelayPorts;
 
-  /** Number among the clusters of this process. */
+  /** This cluster's index within the Minos process. */
   private final int clusterNumber = CLUSTER_COUNT.getAndIncrement() % OCTET_VALUES;
 
   /** How much longer than usual a start may take on this machine. */
@@ -123,8 +123,7 @@ public final class RelayedServers implements Servers {
           output,
           () -> {
             relay.ports().updateLinks(node);
-            // As at the start of the cluster, what a server writes to set up an empty disk is
-            // durable.
+            // Treat the initialization of a wiped disk as durable, as at cluster startup.
             if (wasWiped) {
               supervisors.syncAll(node);
             }
@@ -158,9 +157,9 @@ public final class RelayedServers implements Servers {
       throws IOException {
     int nodeNumber = setup.nodes().indexOf(node) + 1;
     Map<String, Integer> portNumbers = choosePorts(nodeNumber, ports);
-    Map<String, Integer> links = new LinkedHashMap<>();
+    Map<String, Integer> relayPorts = new LinkedHashMap<>();
     for (ServerPort port : ports) {
-      links.put(port.name(), FreePorts.find());
+      relayPorts.put(port.name(), FreePorts.find());
     }
     // Only Linux offers all addresses of 127.0.0.0/8 without configuration.
     long processOctet = 1 + ProcessHandle.current().pid() % OCTET_VALUES;
@@ -174,12 +173,10 @@ public final class RelayedServers implements Servers {
             .filter(ServerPort::optional)
             .map(ServerPort::name)
             .collect(Collectors.toSet());
-    return new ServerLocation(node, nodeNumber, address, data, portNumbers, links, optional);
+    return new ServerLocation(node, nodeNumber, address, data, portNumbers, relayPorts, optional);
   }
 
-  /**
-   * Chooses a server's port numbers, and retries while a port derived from another port is in use.
-   */
+  /** Chooses a server's ports. Retries if a derived port (base + offset) is in use. */
   private static Map<String, Integer> choosePorts(int nodeNumber, List<ServerPort> ports)
       throws IOException {
     for (int tries = 0; tries < PORT_TRIES; tries++) {

@@ -16,10 +16,10 @@ import minos.time.Time;
 final class RelayedStream {
   private static final int CHUNK_BYTES = 1 << 14;
 
-  /** The maximum number of bytes in transit; when it is reached, the sender has to wait. */
+  /** The limit on bytes in transit. At the limit, the sender blocks. */
   private static final int CAPACITY_BYTES = 1 << 22;
 
-  /** How long a reset waits for earlier data, which its receiver may never read. */
+  /** How long to delay a reset while earlier data drains. The receiver may never read that data. */
   private static final long DRAIN_SECONDS = 5;
 
   private final TcpRelay relay;
@@ -42,8 +42,8 @@ final class RelayedStream {
     private volatile boolean hasSentFin;
 
     /**
-     * The kernel reports a reset only once; if a write gets the error, reads see a normal end of
-     * stream.
+     * Set when a write sees a reset. The kernel reports a reset only once, so later reads see a
+     * normal EOF.
      */
     private volatile boolean hasSentReset;
 
@@ -63,10 +63,9 @@ final class RelayedStream {
   }
 
   /**
-   * A part of the stream; empty for its end.
+   * A chunk of the stream; empty bytes mark the end.
    *
-   * @param messageId the id of the message that begins with this part, see {@link
-   *     RelayedMessageLog}
+   * @param messageId the {@link RelayedMessageLog} id of the message that starts in this chunk
    * @param isReset whether the stream ended with a reset
    */
   @SuppressWarnings("ArrayRecordComponent") // compared only by its time
@@ -116,7 +115,7 @@ final class RelayedStream {
         if (delivery instanceof TcpRelay.Delivery.Held(CountDownLatch release)) {
           release.await();
         }
-        // Handing every message to the other thread would double the cost of the relay.
+        // Fast path: handing every chunk to the writer thread would double the relay's cost.
         if (delay == 0 && capacity.availablePermits() == CAPACITY_BYTES) {
           if (!deliver(chunk, delivery instanceof TcpRelay.Delivery.Held)) {
             inTransit.add(endOfStream(dueNanos, true));
@@ -147,7 +146,7 @@ final class RelayedStream {
     try {
       while (in.read(buffer) >= 0) {}
     } catch (IOException e) {
-      // The receiver does not notice this either.
+      // Errors are hidden from the receiver too.
     }
   }
 
@@ -189,7 +188,7 @@ final class RelayedStream {
     boolean isDelivered = hasCrossedLink || relay.awaitOpenLink(from.node, to.node);
     log.logOutcome(chunk.messageId, from.node, to.node, isDelivered ? "arrived" : "cut");
     if (isDelivered && !trySend(chunk.bytes)) {
-      // The reset must not overtake what the receiver has sent before it closed the connection.
+      // The receiver has closed. Deliver its remaining data before forwarding the reset.
       from.drained.countDown();
       boolean unused = to.drained.await(DRAIN_SECONDS, TimeUnit.SECONDS);
       return false;
@@ -201,7 +200,7 @@ final class RelayedStream {
   private boolean trySend(byte[] bytes) {
     try {
       to.socket.getOutputStream().write(bytes);
-      // Only the peer's reaction to data distinguishes a closed connection from a half-closed one.
+      // A FIN may mean closed or half-closed. Only the peer's reaction to this write tells which.
       return !(to.hasSentFin && SocketDiagnostics.isDisconnected(to.socket));
     } catch (IOException e) {
       to.hasSentReset = String.valueOf(e.getMessage()).contains("reset");

@@ -12,8 +12,8 @@ import java.util.List;
 import minos.host.cluster.FileGlob;
 
 /**
- * Copies the log files of servers that run as processes. A server may rename and remove its logs
- * meanwhile; what has vanished is left out.
+ * Copies the log files of local servers. Skips files that a server renames or removes during the
+ * copy.
  */
 final class ServerLogCollector extends SimpleFileVisitor<Path> {
   private final FileGlob pattern;

@@ -30,7 +30,7 @@ public record ServerPlan(
     boolean shouldRestart,
     boolean usesRelayPorts) {
 
-  /** Called at each start, since the version of a server may change, and its files may be lost. */
+  /** Called at every start, since the server may have been upgraded or wiped. */
   public interface Launch {
     /** Writes the files that a server needs, and returns its command. */
     LocalProgram prepare(ServerLocation server, List<ServerLocation> allServers) throws IOException;

@@ -70,9 +70,7 @@ final class ServerProgram implements RunningProgram {
     return closedPorts.isEmpty() || processTree.state().isGone();
   }
 
-  /**
-   * Finds out on which ports the server listens; returns none if this machine does not show them.
-   */
+  /** The server's listening ports; empty if they cannot be determined. */
   private ListeningPorts listeningPorts() {
     try {
       return new ConnectionOwners(() -> Map.of(location.node(), processTree.pids()))
@@ -122,7 +120,7 @@ final class ServerProgram implements RunningProgram {
     }
   }
 
-  /** The ports of the node that accept connections although none of its processes listens there. */
+  /** The node's ports on which some other process is listening. */
   private List<String> foreignPorts() {
     List<String> openPorts = location.openPorts(portsAtNodeAddress);
     Set<Integer> serverPorts =

@@ -29,7 +29,10 @@ import minos.host.syscall.WatchedCalls;
 import minos.local.LocalProgram;
 import minos.local.ScriptInterpreter;
 
-/** The supervisors of a cluster's servers; none if its faults need none. */
+/**
+ * The system call supervisors of a cluster's servers. They are created only if the run's faults
+ * need them.
+ */
 public final class ServerSupervisors implements AutoCloseable {
   /** The faults that are injected into plain processes at their file system calls. */
   public static final Set<Capability> FILE_FAULTS =
@@ -52,7 +55,7 @@ public final class ServerSupervisors implements AutoCloseable {
           Capability.PACKETS_RATE,
           Capability.HELD_DATA);
 
-  /** What snap-confine, sudo and su print if they get no privileges. */
+  /** The errors that snap-confine, sudo and su print when they cannot gain privileges. */
   private static final Pattern PRIVILEGE_ERROR =
       Pattern.compile(
           "(?i)snap-confine|privilege|set-?uid|capabilit|not permitted|\\b(sudo|su|doas):");
@@ -72,18 +75,19 @@ public final class ServerSupervisors implements AutoCloseable {
     this.watchesFiles =
         supervision != Supervision.NONE
             && !Collections.disjoint(setup.needs(), FILE_FAULTS)
-            && SupervisorProbe.local().filesObstacle().isEmpty();
+            && SupervisorProbe.local().whyCannotWatch().isEmpty();
     boolean usesRelayPorts =
         servers.stream().anyMatch(server -> plans.apply(server.node()).usesRelayPorts());
     boolean needsRelay =
         servers.size() > 1
             && (!Collections.disjoint(setup.needs(), RELAY_FAULTS)
                 || setup.deployment().latency().isPresent());
-    // Relay ports need no supervisor, but one that runs anyway refreshes them before each connect.
+    // Relay ports need no redirects. But if files are watched anyway, intercept connects to refresh
+    // the ports in time.
     boolean shouldRedirect =
         supervision != Supervision.NONE
             && (usesRelayPorts ? watchesFiles : needsRelay)
-            && SupervisorProbe.local().connectObstacle().isEmpty();
+            && SupervisorProbe.local().whyCannotRedirect().isEmpty();
     markUnavailableFaults(supervision, usesRelayPorts);
     CallKinds kinds = new CallKinds();
     for (ServerLocation server :

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import minos.host.cluster.ServerLocation;
 
 /**
- * Looks up one TCP socket by its addresses, as ss(8) does; see sock_diag(7). This takes
- * microseconds. Reading a {@link SocketTable} per connection is so slow that servers that reconnect
- * for each vote never finish an election.
+ * Looks up one TCP socket by its addresses in microseconds, as ss(8) does; see sock_diag(7).
+ * Reading a {@link SocketTable} per connection is too slow: servers that reconnect for each vote
+ * would never finish an election.
  */
 final class SocketDiagnostics {
   private static final int AF_NETLINK = 16;
@@ -84,7 +84,7 @@ final class SocketDiagnostics {
   }
 
   /**
-   * Whether a server is known not to listen on a port. Unlike a test connection, this query is
+   * Whether the server's port is definitely closed. Unlike a test connection, this query is
    * invisible to the server.
    */
   static boolean isPortClosed(ServerLocation server, int port) {
@@ -94,7 +94,7 @@ final class SocketDiagnostics {
                 INSTANCE.get().find(new InetSocketAddress(address, port), NO_PEER).isEmpty());
   }
 
-  /** Whether a connection is known to be gone, which Java shows only at the next write. */
+  /** Whether the connection is definitely closed. Java would report that only at the next write. */
   static boolean isDisconnected(Socket connection) {
     return INSTANCE.isPresent()
         && INSTANCE
@@ -106,7 +106,7 @@ final class SocketDiagnostics {
             .isEmpty();
   }
 
-  /** Finds the socket that would receive a packet: a connected one, or else a listening one. */
+  /** Finds the connected socket with these addresses, falling back to a listening socket. */
   private synchronized Optional<ByteBuffer> find(
       InetSocketAddress local, InetSocketAddress remote) {
     ByteBuffer request = ByteBuffer.allocate(REQUEST_BYTES).order(ByteOrder.nativeOrder());

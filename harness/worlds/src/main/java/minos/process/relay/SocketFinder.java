@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import minos.process.relay.SocketTable.Endpoint;
 
 /**
- * Finds sockets in the kernel's tables, which are slow to read. All searches that start while a
- * table is being read share the next snapshot, even if they find nothing. Otherwise searches for
- * abandoned connections would delay later connections until those time out, too.
+ * Finds sockets in the kernel's tables, which are slow to read. Lookups that queue up during a read
+ * all share the next snapshot, and a miss causes no reread. Otherwise lookups for abandoned
+ * connections would pile up, and new connections would time out too.
  */
 final class SocketFinder {
   private final TableReader reader;
@@ -31,19 +31,19 @@ final class SocketFinder {
     List<Endpoint> read(SocketTable table) throws IOException;
   }
 
-  private record TableSnapshot(long number, List<Endpoint> endpoints) {}
+  private record TableSnapshot(long id, List<Endpoint> endpoints) {}
 
   SocketFinder(TableReader reader) {
     this.reader = reader;
   }
 
   Optional<Endpoint> find(Predicate<Endpoint> filter) throws IOException {
-    long staleNumber = snapshotCount.get();
+    long lastStaleId = snapshotCount.get();
     lock.lock();
     try {
       for (SocketTable table : List.of(preferredTable, preferredTable.other())) {
         Optional<Endpoint> found =
-            readAfter(staleNumber, table).stream().filter(filter).findFirst();
+            readAfter(lastStaleId, table).stream().filter(filter).findFirst();
         if (found.isPresent()) {
           preferredTable = table;
           return found;
@@ -59,9 +59,9 @@ final class SocketFinder {
    * Returns a snapshot taken after the search started; an older snapshot may list an earlier
    * connection between the same ports.
    */
-  private List<Endpoint> readAfter(long staleNumber, SocketTable table) throws IOException {
+  private List<Endpoint> readAfter(long lastStaleId, SocketTable table) throws IOException {
     TableSnapshot cached = snapshots.get(table);
-    if (cached == null || cached.number() <= staleNumber) {
+    if (cached == null || cached.id() <= lastStaleId) {
       cached = new TableSnapshot(snapshotCount.incrementAndGet(), reader.read(table));
       snapshots.put(table, cached);
     }

@@ -26,7 +26,10 @@ enum SocketTable {
   private static final int STATE_COLUMN = 3;
   private static final int INODE_COLUMN = 9;
 
-  /** The length of the address suffix that is the same in both tables: four bytes and a port. */
+  /**
+   * Only the last four address bytes and the port are kept, so that IPv4 and IPv6 entries compare
+   * equal.
+   */
   private static final int ADDRESS_TAIL_LENGTH = "0100007F:0050".length();
 
   /** Most lines have this state; they are skipped unparsed. */
@@ -74,9 +77,7 @@ enum SocketTable {
     return Files.isReadable(file);
   }
 
-  /**
-   * The sockets that a process has open. Closed ones stay in the table for a minute, with inode 0.
-   */
+  /** Reads the open sockets. Skips closed sockets, which linger for a minute with inode 0. */
   List<Endpoint> read() throws IOException {
     return this == IPV4 && !exists() ? LsofSockets.read() : readWhile(line -> true);
   }

@@ -33,10 +33,9 @@ import minos.time.Polling;
 import minos.time.Time;
 
 /**
- * A TCP proxy between servers: each server reaches the others through a port of Minos. Faults
- * affect the byte streams as they would through TCP: a lost packet delays everything behind it, and
- * a partition holds data back until it is healed. The caller is identified by the port to which it
- * was redirected, or else by the owner of its socket.
+ * A TCP proxy that carries all traffic between servers. Faults behave as they would over real TCP:
+ * a lost packet delays all later bytes, and a partition holds data until it heals. The calling node
+ * is identified by its redirect port, or by looking up the socket's owner.
  */
 final class TcpRelay implements Network, AutoCloseable {
   private static final int PACKET_BYTES = 1500;
@@ -48,8 +47,7 @@ final class TcpRelay implements Network, AutoCloseable {
   private static final Duration FIRST_CONNECTION_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * How long the result of a successful bypass check is cached; faults may come many times a
-   * second.
+   * How long a successful bypass check stays valid. Faults are too frequent to check every time.
    */
   private static final long BYPASS_CHECK_INTERVAL_NANOS = 5_000_000_000L;
 
@@ -120,7 +118,10 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  /** Refreshes a node's relay ports before a peer can learn that it has opened a port or exited. */
+  /**
+   * Refreshes the sender's relay ports. The forwarded data may tell a peer that the sender has
+   * opened a port or exited.
+   */
   void beforeForwarding(int source, boolean isEof) {
     if (source == PartitionPacketFilter.CLIENTS) {
       return;
@@ -138,14 +139,14 @@ final class TcpRelay implements Network, AutoCloseable {
     Socket server = null;
     try {
       caller.setTcpNoDelay(true);
-      // Servers try to connect to a dead peer many times a second, and identifying a caller is
+      // Connect first: attempts to reach a dead peer are frequent, and identifying the caller is
       // expensive.
       if (!isPartitioned) {
         server = connectToServer(location, address, port);
       }
       Optional<String> callerNode = node.isPresent() ? node : socketOwners.findCaller(caller);
       int source = callerNode.map(nodes::indexOf).orElse(PartitionPacketFilter.CLIENTS);
-      // If the caller is gone already, it is unknown whether a fault affects it.
+      // During a fault, reject an unidentified caller, since the fault might apply to it.
       boolean mayConnect = callerNode.isPresent() || !(isPartitioned || hasPacketFault);
       if (!mayConnect || !awaitOpenLink(source, target) || !awaitOpenLink(target, source)) {
         throw new ConnectException("a fault resets it");
@@ -230,7 +231,7 @@ final class TcpRelay implements Network, AutoCloseable {
     }
   }
 
-  /** What happens to some bytes on their way. */
+  /** What happens to a chunk in transit. */
   sealed interface Delivery {
     record Delayed(long nanos) implements Delivery {}
 

@@ -1,5 +1,5 @@
 /**
- * Ordinary servers with a TCP relay between them. Read {@link minos.process.relay.RelayedServers}
+ * Unmodified servers with a TCP relay between them. Read {@link minos.process.relay.RelayedServers}
  * first.
  */
 @NullMarked

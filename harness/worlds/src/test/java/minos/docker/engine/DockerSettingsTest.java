@@ -94,8 +94,8 @@ class DockerSettingsTest {
 
   @Test
   void limits_can_be_changed_by_an_engine_that_knows_the_question() {
-    assertEquals(Optional.empty(), Cgroup.obstacle("No such container: minos-none"));
-    assertTrue(Cgroup.obstacle("Not Found").isPresent(), "Podman 4.3");
+    assertEquals(Optional.empty(), Cgroup.whyUnsupported("No such container: minos-none"));
+    assertTrue(Cgroup.whyUnsupported("Not Found").isPresent(), "Podman 4.3");
   }
 
   private DockerSettings settings(String name, String value) {

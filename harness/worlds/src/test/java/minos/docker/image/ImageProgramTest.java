@@ -23,7 +23,7 @@ class ImageProgramTest {
     "a static program,     ELF...,                                               statically",
   })
   void programs(String name, String content, String expected) {
-    String why = ImageProgram.obstacle(content.replace("ELF", "\u007fELF")).orElse("yes");
+    String why = ImageProgram.whyNoFaketime(content.replace("ELF", "\u007fELF")).orElse("yes");
 
     assertEquals(expected, why.contains(expected) ? expected : why);
   }

@@ -78,7 +78,7 @@ class ImagePullerTest {
     assertTrue(Images.id(engine, image).isPresent());
     assertEquals("pulling " + image, steps.getFirst());
     // Asked only then, since it begins to pull, and a small image may be there before it stops.
-    assertEquals(Optional.empty(), ImagePuller.obstacle(engine, image));
+    assertEquals(Optional.empty(), ImagePuller.whyCannotPull(engine, image));
   }
 
   @Test

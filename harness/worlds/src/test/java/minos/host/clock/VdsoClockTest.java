@@ -56,7 +56,7 @@ class VdsoClockTest {
 
   @BeforeEach
   void needs_a_kernel_that_allows_it() {
-    assumeTrue(VdsoClock.obstacle().isEmpty() && LocalProgram.find("python3").isPresent());
+    assumeTrue(VdsoClock.whyUnsupported().isEmpty() && LocalProgram.find("python3").isPresent());
   }
 
   @AfterEach

@@ -9,7 +9,7 @@ import java.util.Map;
 import minos.cluster.Capability;
 import minos.cluster.Trouble;
 import minos.docker.Kernel;
-import minos.host.net.RelayInsertionScripts.LinkAmounts;
+import minos.host.net.RelayInsertionScripts.LinkStrength;
 import minos.host.net.RelayInsertionScripts.RelayStats;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -53,7 +53,7 @@ class RelayInsertionScriptsTest {
   void tell_the_relay_what_to_do_to_a_peer(Trouble trouble, String argument) {
     List<String> command =
         RelayInsertionScripts.command(
-            "text", trouble, Map.of("10.0.0.2", new LinkAmounts(30, 0)), 7);
+            "text", trouble, Map.of("10.0.0.2", new LinkStrength(30, 0)), 7);
 
     assertEquals(List.of("perl", "-e", "text", "65100", "7", argument), command);
   }

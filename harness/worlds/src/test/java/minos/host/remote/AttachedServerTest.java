@@ -58,7 +58,7 @@ class AttachedServerTest {
               }
 
               @Override
-              public CommandResult runBesideServer(Duration limit, List<String> words) {
+              public CommandResult runInServerEnv(Duration limit, List<String> words) {
                 throw new UnsupportedOperationException();
               }
             });
@@ -98,10 +98,10 @@ class AttachedServerTest {
     AttachedServer server = new AttachedServer(host, Optional.of("127.0.0.3"), port);
 
     assertTrue(server.attachForPause().orElseThrow().contains("does not see the process"));
-    assertTrue(server.networkObstacle(List.of(port)).orElseThrow().contains("to no process"));
+    assertTrue(server.whyNoNetworkFaults(List.of(port)).orElseThrow().contains("to no process"));
     long own = listen("store", "127.0.0.3", port);
     assertEquals(Optional.empty(), server.attachForPause());
-    assertEquals(Optional.empty(), server.networkObstacle(List.of(port)));
+    assertEquals(Optional.empty(), server.whyNoNetworkFaults(List.of(port)));
     assertEquals(own + "\n", Files.readString(folder.resolve("run/first")));
   }
 
@@ -115,7 +115,7 @@ class AttachedServerTest {
     AttachedServer server = new AttachedServer(host, Optional.empty(), port);
 
     assertTrue(server.attachForPause().orElseThrow().contains("belongs to " + proxy));
-    assertEquals(bypassesRules, server.networkObstacle(List.of(port)).isPresent());
+    assertEquals(bypassesRules, server.whyNoNetworkFaults(List.of(port)).isPresent());
   }
 
   @ParameterizedTest
@@ -134,7 +134,7 @@ class AttachedServerTest {
     assertEquals(
         isForwarded,
         new AttachedServer(host, Optional.empty(), port)
-            .networkObstacle(List.of(port, 2380))
+            .whyNoNetworkFaults(List.of(port, 2380))
             .filter(why -> why.startsWith("port 2380 of n1 is forwarded"))
             .isPresent());
   }

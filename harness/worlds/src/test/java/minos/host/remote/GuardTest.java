@@ -68,7 +68,7 @@ class GuardTest {
     host.addPendingHeal("rm flag");
     Thread command =
         Thread.startVirtualThread(
-            () -> host.runBesideServer(PATIENCE, "sh", "-c", "touch begun; sleep 0.7; touch flag"));
+            () -> host.runInServerEnv(PATIENCE, "sh", "-c", "touch begun; sleep 0.7; touch flag"));
     assertTrue(Polling.until(PATIENCE, () -> Files.exists(folder.resolve("begun"))));
 
     assertEquals(Optional.empty(), host.release());
@@ -81,7 +81,7 @@ class GuardTest {
   void has_no_command_to_wait_for_after_its_time_limit(boolean inContainer) throws Exception {
     RemoteHost host = new StandInHost(folder, "", inContainer).connect();
     CommandResult result =
-        host.runBesideServer(Duration.ofSeconds(1), "sh", "-c", "echo $$ >pid; sleep 8");
+        host.runInServerEnv(Duration.ofSeconds(1), "sh", "-c", "echo $$ >pid; sleep 8");
 
     assertEquals(CommandResult.TIMED_OUT, result.exitCode());
     assertFalse(Files.exists(Path.of("/proc", Files.readString(folder.resolve("pid")).strip())));

@@ -56,7 +56,7 @@ public record StandInHost(Path folder, String standIns, boolean hasServerContain
 
   /** Like ssh, it leaves the script running if it is killed itself. */
   @Override
-  public CommandResult runBesideServer(Duration limit, List<String> words) {
+  public CommandResult runInServerEnv(Duration limit, List<String> words) {
     String out = folder + "/beside-" + System.identityHashCode(words);
     return ALONE
         .withArguments(

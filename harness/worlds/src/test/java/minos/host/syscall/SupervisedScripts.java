@@ -31,7 +31,7 @@ final class SupervisedScripts {
    * Skips a test where no supervisor works, unless CI has found that the kernel has what it needs.
    */
   static void requireSupervisor() {
-    Optional<String> obstacle = SupervisorProbe.local().filesObstacle();
+    Optional<String> obstacle = SupervisorProbe.local().whyCannotWatch();
     if ("true".equals(System.getenv("MINOS_REQUIRE_SUPERVISOR"))) {
       assertEquals(Optional.empty(), obstacle);
     }

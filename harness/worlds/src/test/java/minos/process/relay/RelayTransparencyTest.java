@@ -132,7 +132,7 @@ class RelayTransparencyTest {
 
   @Test
   void looks_like_a_direct_one_if_it_is_redirected(@TempDir Path data) throws IOException {
-    assumeTrue(SupervisorProbe.local().connectObstacle().isEmpty());
+    assumeTrue(SupervisorProbe.local().whyCannotRedirect().isEmpty());
     ProcessSupervisor.WatchOptions watch =
         new ProcessSupervisor.WatchOptions(
             WatchedCalls.NONE,

@@ -9,10 +9,10 @@ import minos.library.TimedCall;
 import minos.model.Call;
 
 /**
- * Clients that use a {@link SampleObject} without pauses.
+ * Generates histories of clients that call a {@link SampleObject} back to back.
  *
- * @param timeoutRate the share of calls without an answer; half of them take effect
- * @param isFalsified whether a read in the last tenth has an impossible result
+ * @param timeoutRate the fraction of calls that time out; half of them take effect
+ * @param isFalsified whether one read in the last 10% returns an impossible value
  */
 public record SampleClients(
     int operations, int clients, double timeoutRate, boolean isFalsified, long seed) {

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import minos.model.Call;
 import minos.model.Model;
 
-/** A deterministic object, from which both a model and its histories are made. */
+/** A deterministic object that serves both as a model and as a source of histories. */
 public interface SampleObject<S> {
   /** The result of a call, and the state after it. */
   record Effect<S>(S state, Object result) {}

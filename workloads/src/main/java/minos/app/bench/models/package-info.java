@@ -1,4 +1,4 @@
-/** Five objects modelled as Porcupine users would, to benchmark the general search. */
+/** Five Porcupine-style models, to benchmark the general linearizability search. */
 @NullMarked
 package minos.app.bench.models;
 

@@ -26,7 +26,7 @@ record ComposeCluster(String file, List<ServiceGroup> groups, List<String> ignor
     for (String name : ComposeFile.STANDARD_FILE_NAMES) {
       if (Files.isRegularFile(folder.resolve(name))) {
         ComposeFile compose = ComposeFile.read(folder.resolve(name), Map.of());
-        List<String> ignoredSettings = compose.ignored(compose.startedServices(List.of()));
+        List<String> ignoredSettings = compose.ignoredFeatures(compose.startedServices(List.of()));
         return Optional.of(new ComposeCluster(name, ServiceGroup.of(compose), ignoredSettings))
             .filter(it -> it.groups.stream().anyMatch(ServiceGroup::isFaultTarget));
       }

@@ -41,9 +41,9 @@ public final class DescriptionDraft {
   }
 
   /**
-   * Returns the content of the file.
+   * Returns the drafted description.
    *
-   * @param warn receives why a compose file cannot be used
+   * @param warn receives a warning if the compose file is unusable
    */
   public static String of(Path folder, Consumer<String> warn) throws IOException {
     DescriptionDraft draft = new DescriptionDraft(folder);
@@ -78,8 +78,8 @@ public final class DescriptionDraft {
   }
 
   /**
-   * Writes which services of a compose file have which role; their commands, environment and
-   * addresses are in that file.
+   * Writes the role of each compose service. Commands, environment and addresses stay in the
+   * compose file.
    */
   private void writeServices(ComposeCluster compose) {
     text.line("compose: " + compose.file(), "starts its services as they are");
@@ -116,11 +116,11 @@ public final class DescriptionDraft {
         .collect(Collectors.joining(", ", "[", "]"));
   }
 
-  /** Writes the client port of a role, unless it is the first port that its service lists. */
-  private void writePort(String indent, ServiceGroup group, boolean isNeeded) {
+  /** Writes a role's client port. Omits it if it is the default (the service's first port). */
+  private void writePort(String indent, ServiceGroup group, boolean servesClients) {
     Optional<String> port = group.clientPort();
     if (group.declaredPorts().isEmpty()
-        ? !isNeeded
+        ? !servesClients
         : port.equals(group.declaredPorts().stream().findFirst())) {
       return;
     }

@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The facts about the server that the last stage of a Dockerfile shows.
+ * Server facts extracted from a Dockerfile's last stage.
  *
- * @param ports numbers of its TCP ports
- * @param hasVolume whether it keeps data in a volume
- * @param startsServer whether it has a command
+ * @param ports the exposed TCP ports
+ * @param hasVolume whether there is a VOLUME
+ * @param startsServer whether there is a CMD or ENTRYPOINT
  */
 record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServer) {
   static final String FILE_NAME = "Dockerfile";
@@ -53,7 +53,7 @@ record DockerfileFacts(List<String> ports, boolean hasVolume, boolean startsServ
         .toList();
   }
 
-  /** Returns the word or, if it is a variable, the value that ENV or ARG gives to it. */
+  /** Expands a variable reference using ENV or ARG; returns other tokens unchanged. */
   private static String expandVariable(String word, String dockerfile) {
     Matcher variable = VARIABLE.matcher(word);
     if (!variable.matches()) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The commands in the Procfile and the README of a project, to offer them to the user. */
+/** Finds commands in a project's Procfile and README, to suggest to the user. */
 public record DocumentedCommands(Path folder) {
   public static final String PROCFILE = "Procfile";
 

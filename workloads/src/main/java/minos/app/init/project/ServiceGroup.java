@@ -15,13 +15,14 @@ import minos.store.compose.ComposeFile;
 import minos.store.compose.ComposeService;
 
 /**
- * Services of a compose file that most likely have the same role, with a guess at its kind.
+ * A group of compose services that probably share a role.
  *
- * @param name the name of the role
+ * @param name the role's name
+ * @param kind guessed from service and image names
  */
 record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
   /**
-   * Words by which the servers of one cluster differ, as in {@code redis-master} and {@code
+   * Name parts that only distinguish replicas, as in {@code redis-master} and {@code
    * redis-replica-2}.
    */
   private static final Pattern REPLICA_WORD =
@@ -147,8 +148,8 @@ record ServiceGroup(String name, List<ComposeService> services, Kind kind) {
   }
 
   /**
-   * The store's default client port if the service lists it or lists none; otherwise its first
-   * listed port.
+   * Guesses the client port. Uses the store's default port, unless the service declares only other
+   * ports; then uses the first of those.
    */
   Optional<String> clientPort() {
     Optional<String> defaultPort = defaultPort(services.getFirst());

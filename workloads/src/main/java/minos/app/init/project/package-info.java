@@ -1,5 +1,5 @@
 /**
- * Reads the files of a user's project and drafts a store description from them. First: {@link
+ * Drafts a store description from the files of a user's project. Start with {@link
  * minos.app.init.project.DescriptionDraft}.
  */
 @NullMarked

@@ -24,28 +24,33 @@ import minos.store.request.TextTemplate;
 import minos.text.Base64Text;
 
 /**
- * Writes a request and the rules that classify its answers, derived from the answers to a probe. A
- * wrong rule makes a correct store look wrong, so a doubtful rule is commented out.
+ * Infers the rules that classify a request's responses (ok, fail, absent) from probe responses, and
+ * writes them to the description. A wrong rule causes false violations, so uncertain rules are
+ * commented out.
  */
 record AnswerRules(ExampleRequest request, DescriptionText text) {
 
   /**
-   * Matches the value with the word before it and the character after it; the rest of an answer may
-   * vary.
+   * Matches the probe value, the preceding word and the following character. The rest of a response
+   * may vary.
    */
   private static final Pattern AROUND_VALUE =
       Pattern.compile("(\\{key}|[A-Za-z]*)[\\p{Punct} ]*" + VALUE + "( *[^\\s\\d])?");
 
-  /** "Not the leader" is definite; "leadership lost" is not. */
-  private static final String NOT_LEADER =
+  /**
+   * Matches definite rejections such as "not the leader", but not the indeterminate "leadership
+   * lost".
+   */
+  private static final String NOT_LEADER_REGEX =
       "(?i).*((no[tn]?|wrong)[ _]?(the |a )?(leader|primary)|follower|is_?leader.*false).*";
 
-  private static final String SUCCESS = "(?i).*(\\bok|success|true|commit|done).*";
+  private static final String SUCCESS_REGEX = "(?i).*(\\bok|success|true|commit|done).*";
   private static final List<String> ERROR_WORDS =
       List.of("error", "fail", "false", "timeout", "timed out", "refused");
 
-  /** Matches rules for absent keys that are unlikely to match an error, too. */
-  private static final String ABSENCE = "(?i).*(404|found|exist|no.?(such|key)|nil|null|none).*";
+  /** Matches a rule that clearly means "key not found" rather than an error. */
+  private static final String NOT_FOUND_REGEX =
+      "(?i).*(404|found|exist|no.?(such|key)|nil|null|none).*";
 
   /** Matches the names of fields that report success or failure. */
   private static final String STATUS_FIELD_REGEX =
@@ -54,7 +59,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   /**
    * Writes the read request and its rules.
    *
-   * @param answers the answers for a key that has a value, the leader's first
+   * @param answers the responses for an existing key, starting with the leader's
    */
   void describeRead(List<Answer> answers, long key, Answer absentAnswer, long absentKey) {
     request.describe(text, "  ", "{address}:{client}");
@@ -91,7 +96,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
       String rule =
           absenceRule(absentAnswer, valueAnswer, sameStatusRefusal.filter(any -> !isAmbiguous));
       String question =
-          rule.matches(ABSENCE) ? "" : OPEN_PREFIX + "does an error never look like this? ";
+          rule.matches(NOT_FOUND_REGEX) ? "" : OPEN_PREFIX + "does an error never look like this? ";
       text.line("  absent: " + rule, question + "For an absent key, the store " + absentAnswer);
     }
     if (isAmbiguous) {
@@ -108,7 +113,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   /**
    * Writes the write request and its rules.
    *
-   * @param appliedWrites the answers to writes that took effect, the leader's first
+   * @param appliedWrites the responses to writes that took effect, starting with the leader's
    */
   void describeWrite(List<Answer> appliedWrites, List<Answer> refusedWrites) {
     request.describe(text, "  ", "{address}:{client}");
@@ -133,13 +138,16 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
         .flatMap(it -> distinguishingRule(it, List.of(success)))
         .ifPresent(rule ->
             text.line(
-                (rule.matches(NOT_LEADER) ? "  " : "  # ") + "fail: " + rule,
+                (rule.matches(NOT_LEADER_REGEX) ? "  " : "  # ") + "fail: " + rule,
                 OPEN_PREFIX
                     + "does such a write never take effect? It did not when a follower "
                     + refusal.orElseThrow()));
   }
 
-  /** Many clients and gRPC services report their errors with the status of a success. */
+  /**
+   * Infers the {@code ok} rule. The status is not enough: many clients and gRPC services report
+   * errors with a success status.
+   */
   private Optional<String> successRule(List<Answer> appliedWrites, Optional<Answer> refusal) {
     if (appliedWrites.isEmpty()) {
       return Optional.empty();
@@ -163,14 +171,14 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   }
 
   /**
-   * A rule for a client whose output varies: it requires a success word that the client always
-   * prints, and forbids error words.
+   * The {@code ok} rule for a client whose output varies. It forbids error words, and requires a
+   * success word if all samples share one.
    */
   private static String noErrorRule(List<Answer> appliedWrites) {
     String hasClause =
         phrases(appliedWrites.getFirst())
             .filter(it ->
-                it.matches(SUCCESS)
+                it.matches(SUCCESS_REGEX)
                     && appliedWrites.stream().allMatch(each -> fullOutput(each).contains(it)))
             .findFirst()
             .map("has: '\\b%s\\b', "::formatted)
@@ -185,8 +193,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   }
 
   /**
-   * Writes where an answer contains the value, and returns the value's JSON pointer; empty if there
-   * is none.
+   * Writes the {@code value} key, which locates the value in a response. Returns its JSON pointer,
+   * or an empty string.
    */
   private String describeValue(Answer valueAnswer, long key) {
     Optional<String> pointer = valuePointer(json(valueAnswer));
@@ -213,8 +221,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   }
 
   /**
-   * Returns the rule for an absent key. Uses the status alone only if it is "not found" and no
-   * refusal shares it; other statuses may also mean errors.
+   * Infers the {@code absent} rule. A "not found" status suffices, unless a follower's refusal has
+   * that status too. Any other status could also mean an error.
    */
   private String absenceRule(Answer absentAnswer, Answer valueAnswer, Optional<Answer> refusal) {
     String status = request.statusName(absentAnswer.status());
@@ -251,8 +259,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
   }
 
   /**
-   * A rule that matches one answer but none of the others: its status, plus a phrase or flag that
-   * the others lack. Phrases about the leader are preferred.
+   * A rule that matches {@code answer} but none of {@code others}. It combines the status with a
+   * unique phrase or flag, preferring phrases like "not leader".
    */
   private Optional<String> distinguishingRule(Answer answer, List<Answer> others) {
     Stream<String> uniquePhrases =
@@ -267,13 +275,16 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     return Stream.concat(uniquePhrases, flags)
         .max(
             Comparator.comparing((String it) ->
-                    it.matches(NOT_LEADER) || it.matches("(?i).*no.*(leader|found|exist).*"))
+                    it.matches(NOT_LEADER_REGEX) || it.matches("(?i).*no.*(leader|found|exist).*"))
                 .thenComparingInt(String::length))
         .map(it -> rule(answer, it))
         .or(() -> Optional.of(request.statusName(answer.status())).filter(any -> hasUniqueStatus));
   }
 
-  /** For a client that logs around its answer: matches what follows the key in its last line. */
+  /**
+   * For output that is mixed with log lines: a rule that matches the text after the key, in the
+   * last line that contains the key.
+   */
   private Optional<String> keyLineRule(Answer answer) {
     boolean hasLog =
         answer.text().strip().contains("\n")
@@ -330,9 +341,7 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
         .toList();
   }
 
-  /**
-   * The phrases of an answer, without letters inside Base64 or inside names such as {@code node2}.
-   */
+  /** The runs of plain words in a response. Skips Base64 and identifiers such as {@code node2}. */
   private static Stream<String> phrases(Answer answer) {
     return Pattern.compile("\\b[A-Za-z_][A-Za-z_ ]*[A-Za-z]\\b")
         .matcher(fullOutput(answer))

@@ -11,7 +11,7 @@ import minos.local.ShellText;
 import minos.store.request.RequestTemplate;
 import minos.store.request.TextTemplate;
 
-/** A command line of the store's own client, which runs once for each operation. */
+/** A command line for the store's CLI client, run once per operation. */
 record ClientCommand(String text) implements ExampleRequest {
 
   /**
@@ -58,13 +58,13 @@ record ClientCommand(String text) implements ExampleRequest {
         .skip(1)
         .map(word -> word.replaceFirst("^-[\\w.-]+", "").replaceAll("\\S*\\{client}|\\\\[rn]", " "))
         .filter(word -> !word.matches("\\.\\S*|\\S+\\.[a-z]+"))
-        // A word with blanks is a value, or a line such as "SET foo bar".
+        // An argument with spaces is either a value or a whole command, such as "SET foo bar".
         .flatMap(word -> ExampleRequest.tokenize(word.replace(' ', ',') + "," + word).stream())
         .filter(part -> part.matches("\\w.*") && !part.matches(LOCAL_HOST))
         .toList();
   }
 
-  /** Pipes, variables and the like need a shell. */
+  /** The command, wrapped in bash if it uses pipes, variables or redirections. */
   private String command() {
     boolean needsShell =
         text.replaceAll("'[^']*'|\\|base64}", "").matches("(?s)\\w+=.*|.*[|&;<>$`].*");

@@ -47,7 +47,7 @@ record CurlCommand(String method, int port, String path, List<String> headers, S
     Options options = new Options();
     while (arguments.hasNext()) {
       String argument = arguments.next();
-      if (argument.matches("(?s)-[^-].+")) { // as in -sXPUT
+      if (argument.matches("(?s)-[^-].+")) { // split combined options, such as -sXPUT
         arguments.pushBack(
             (SHORT_WITH_VALUE.indexOf(argument.charAt(1)) < 0 ? "-" : "") + argument.substring(2));
         argument = argument.substring(0, 2);

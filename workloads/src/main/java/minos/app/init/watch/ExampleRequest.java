@@ -12,7 +12,10 @@ import minos.cli.BadArguments;
 import minos.store.request.RequestTemplate;
 import minos.store.request.TextTemplate;
 
-/** A request as the user has typed it, in which {@link RequestProbe} puts placeholders. */
+/**
+ * An example request typed by the user. {@link RequestProbe} turns it into a template by inserting
+ * placeholders.
+ */
 sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientCommand {
   String LOCAL_HOST = "(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0)";
 
@@ -57,7 +60,7 @@ sealed interface ExampleRequest permits CurlCommand, GrpcurlCommand, ClientComma
 
   /** Replaces a token's last occurrence, so that {@code {"key": "key"}} keeps its field name. */
   default ExampleRequest withPlaceholder(String token, String placeholder) {
-    // Base64 padding is replaced with the token.
+    // Also replace the token's Base64 padding.
     String padding = placeholder.contains(TextTemplate.BASE64) ? "=*" : "";
     String lastMatchRegex =
         "(?s)(.*)(?<![\\w-])"

@@ -23,9 +23,10 @@ import minos.store.request.RequestTemplate;
 import minos.store.request.TextTemplate;
 
 /**
- * The call that a grpcurl command sends to this machine.
+ * A local gRPC call, parsed from a grpcurl command.
  *
- * @param protos files and folders, as seen from the project; none if the server has reflection
+ * @param protos proto files and import folders, relative to the project; empty if the server
+ *     supports reflection
  */
 record GrpcurlCommand(
     int port,
@@ -75,8 +76,8 @@ record GrpcurlCommand(
   }
 
   /**
-   * The values of each option; positional arguments have the empty name. Go treats {@code --d=x} as
-   * {@code -d x}.
+   * Groups the arguments by option name; positional arguments go under "". Like Go, treats {@code
+   * --d=x} as {@code -d x}.
    */
   private static Map<String, List<String>> options(ToolArguments arguments) {
     Map<String, List<String>> options = new HashMap<>();
@@ -96,7 +97,7 @@ record GrpcurlCommand(
             case "-plaintext", "-emit-defaults", "-v", "-vv" ->
                 parts.length == 2 ? arguments.nextValue() : "";
             case "-cacert", "-cert", "-key" ->
-                arguments.nextValue(); // refused below, with the remedy
+                arguments.nextValue(); // of() rejects TLS with a hint
             default -> throw ToolArguments.unknownOption(name);
           };
       options.computeIfAbsent(name, any -> new ArrayList<>()).add(value);
@@ -104,7 +105,10 @@ record GrpcurlCommand(
     return options;
   }
 
-  /** Omits import paths that are ancestors of a file; Minos searches those anyway. */
+  /**
+   * Resolves the proto files and import paths. Omits import paths that contain one of the files,
+   * since Minos searches parent folders anyway.
+   */
   private static List<String> protos(List<String> names, List<String> importPaths, Path project) {
     List<Path> folders = importPaths.stream().map(it -> project.resolve(it).normalize()).toList();
     List<Path> files =
@@ -141,7 +145,7 @@ record GrpcurlCommand(
         port, method, protos, definition, parts[0].lines().toList(), parts[1]);
   }
 
-  /** Without the names of fields. */
+  /** Excludes JSON field names. */
   @Override
   public List<String> candidateTokens() {
     return ExampleRequest.tokenize(body.replaceAll("\"\\w+\"\\s*:", ""));

@@ -11,7 +11,7 @@ import minos.app.init.project.DescriptionDraft;
 import minos.app.init.project.DescriptionText;
 import minos.text.Base64Text;
 
-/** The protocols for which Minos has a client, each known by its answer to a greeting. */
+/** The protocols with a built-in client. Each is detected by its response to a probe message. */
 enum KnownProtocol {
   REDIS("*1\r\n$4\r\nPING\r\n", "[+$-].*", "6379"),
   /** Not probed with {@code /version}, which etcd's peer port would answer, too. */
@@ -41,8 +41,8 @@ enum KnownProtocol {
   }
 
   /**
-   * Adds the client to the description. Also writes a key if that needs no login, to reveal which
-   * files the servers use as their log.
+   * Adds the client to the description. For Redis and etcd, which need no login, also writes a key
+   * to reveal the servers' log files.
    */
   void describe(DescriptionText text, WatchedCluster cluster, List<Integer> ports) {
     text.line("client: " + DescriptionDraft.CLIENTS_BY_PORT.get(defaultPort));

@@ -31,21 +31,21 @@ final class PlaceholderFinder {
     this.anyPort = anyPortRegex(ports.stream().flatMap(it -> it.values().stream()).toList());
   }
 
-  /** A regular expression for any of some ports. */
+  /** A regex that matches any of the given ports. */
   static String anyPortRegex(List<Integer> ports) {
     return ports.stream()
         .map(String::valueOf)
         .collect(Collectors.joining("|", "(?<!\\d)(?:", ")(?!\\d)"));
   }
 
-  /** The template of one element of the server lists found so far. */
+  /** The template for one entry in a peer list; empty if no list was found yet. */
   Optional<String> memberTemplate() {
     return memberTemplate;
   }
 
   /**
-   * Returns one template for all servers; or one for the first server and one for the rest; or one
-   * for each server.
+   * Returns as few templates as possible: one for all servers, two (the first server and the rest),
+   * or one per server.
    *
    * @param mayRename whether names such as a, b and c may become {@code {id}}
    */
@@ -59,7 +59,8 @@ final class PlaceholderFinder {
       }
     }
     List<String> templates = templates(texts, mayRename);
-    // A server that keeps its name A would not find itself in a list of n1, n2 and n3.
+    // Undo the list replacement: a server still named A would not find itself in the list n1, n2,
+    // n3.
     if (templates.size() > 1
         && !memberTemplate.equals(oldTemplate)
         && memberTemplate.orElse("").contains("{id}")) {
@@ -84,12 +85,15 @@ final class PlaceholderFinder {
         .orElse(perServer);
   }
 
-  /** Replaces the ports with placeholders in a string that belongs to no server. */
+  /** Replaces ports with placeholders in a string that is not server-specific. */
   String replacePorts(String text) {
     return commonTemplate(List.of(withLoopback(text)), List.of(-1), false).orElseThrow();
   }
 
-  /** {@code localhost} or an empty host may mean ::1, where Minos cannot cut connections. */
+  /**
+   * Rewrites {@code localhost} and empty hosts to 127.0.0.1. They could resolve to ::1, where Minos
+   * cannot cut connections.
+   */
   private String withLoopback(String text) {
     return text.replaceAll("(?:localhost|(?<![^\\s=,;'/@])):(" + anyPort + ")", "127.0.0.1:$1");
   }
@@ -135,8 +139,8 @@ final class PlaceholderFinder {
   }
 
   /**
-   * Returns the last elements of a list, without the option before the first element, as in {@code
-   * --peers=a:1,b:2}.
+   * Returns the last {@code count} elements of a list. Strips an option prefix, such as {@code
+   * --peers=} in {@code --peers=a:1,b:2}.
    */
   private static List<String> lastElements(String list, String separator, int count) {
     List<String> elements = new ArrayList<>(List.of(list.split(separator)));
@@ -147,8 +151,8 @@ final class PlaceholderFinder {
   }
 
   /**
-   * Compares the strings of these servers token by token, and returns their template; empty if no
-   * placeholder explains a difference.
+   * Merges the servers' strings, token by token, into one template. Empty if they differ in a way
+   * that no placeholder can express.
    */
   private Optional<String> commonTemplate(
       List<String> texts, List<Integer> servers, boolean mayRename) {

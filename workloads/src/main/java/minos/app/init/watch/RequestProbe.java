@@ -57,10 +57,7 @@ final class RequestProbe {
   private final List<Integer> ports;
   private final RequestPair examples;
 
-  /**
-   * The next key. Each probe starts at another key, since the cluster may have the data of an
-   * earlier probe.
-   */
+  /** The next key. It starts at a time-based value, to avoid keys left by an earlier probe. */
   private long nextKey = 100_000_000 + WallClock.now().getEpochSecond() % 800_000 * 1000;
 
   private long lastRequestId = nextKey;
@@ -88,7 +85,7 @@ final class RequestProbe {
   }
 
   void probeAndDescribe(DescriptionText text) throws BadArguments {
-    WorkingRequests working = placeKeyAndValue();
+    WorkingRequests working = locateKeyAndValue();
     int leaderPort = working.leaderPort();
     RequestPair requests =
         probeDeduplication(working) ? working.requests().withIds() : working.requests();
@@ -107,7 +104,7 @@ final class RequestProbe {
     long absentKey = nextKey++;
     Answer absent = send(read, leaderPort, absentKey);
 
-    // What a follower answers counts only if it has had time to catch up.
+    // Give each follower time to catch up before sampling its responses.
     List<Answer> refusedWrites = new ArrayList<>();
     for (int port : ports.stream().filter(it -> it != leaderPort).limit(2).toList()) {
       long freshKey = nextKey++;
@@ -136,8 +133,8 @@ final class RequestProbe {
   }
 
   /**
-   * Inserts the request id, in place of the client id if there is one: a store that tracks sequence
-   * numbers per client would drop reordered requests.
+   * Inserts the {@code {request-id}} placeholder. Prefers the client id field, because a store with
+   * per-client sequence numbers would drop reordered requests.
    */
   private static ExampleRequest withId(ExampleRequest request) {
     Pattern idPattern = CLIENT_ID.matcher(request.text()).find() ? CLIENT_ID : REQUEST_ID;
@@ -145,8 +142,8 @@ final class RequestProbe {
   }
 
   /**
-   * Whether the store deduplicates by id. Minos retries requests that have an id, so an id that is
-   * only for tracing must not count.
+   * Tests whether the store deduplicates by id. Minos retries requests that have an id, which is
+   * unsafe if the id is only for tracing.
    */
   private boolean probeDeduplication(WorkingRequests working) {
     RequestPair requests = working.requests();
@@ -161,7 +158,7 @@ final class RequestProbe {
         () -> hasValue(send(withId(requests.read()), working.leaderPort(), secondKey)));
   }
 
-  private WorkingRequests placeKeyAndValue() throws BadArguments {
+  private WorkingRequests locateKeyAndValue() throws BadArguments {
     List<RequestPair> candidates = candidates();
     List<WorkingRequests> matches = new ArrayList<>();
     long firstKey = nextKey;
@@ -169,7 +166,7 @@ final class RequestProbe {
         Polling.untilAnswered(
             ELECTION_TIMEOUT,
             () -> {
-              nextKey = firstKey; // A later round finds a write that takes effect late.
+              nextKey = firstKey; // reuse keys, to catch delayed writes
               for (RequestPair candidate : candidates) {
                 for (int port : ports) {
                   if (tryWriteAndRead(candidate.withIds(), port)) {
@@ -194,8 +191,8 @@ final class RequestProbe {
   }
 
   /**
-   * The possible placements, later tokens first: the key is a token in both examples, and the value
-   * a token only in the write.
+   * Lists the guesses for which tokens are the key and the value, last tokens first. The key
+   * appears in both examples; the value appears only in the write.
    */
   private List<RequestPair> candidates() throws BadArguments {
     List<String> writeTokens = withId(examples.write()).candidateTokens().reversed();
@@ -222,7 +219,10 @@ final class RequestProbe {
     return candidates;
   }
 
-  /** In {@code ?key=foo&value=foo}, the later one is the value. */
+  /**
+   * If key and value are equal, as in {@code ?key=foo&value=foo}, the second occurrence is the
+   * value.
+   */
   private ExampleRequest withKeyAndValue(String key, String value) {
     String keyPlaceholder = placeholder("key", key);
     String valuePlaceholder = placeholder("value", value);
@@ -237,7 +237,10 @@ final class RequestProbe {
             .withPlaceholder(value, valuePlaceholder);
   }
 
-  /** Detects Base64, which JSON uses for protobuf bytes: {@code "Zm9v"} is {@code foo}. */
+  /**
+   * Returns the placeholder for a token, marked as Base64 if the token looks encoded. Protobuf's
+   * JSON encodes bytes that way: {@code "Zm9v"} is {@code foo}.
+   */
   private String placeholder(String name, String example) {
     String padded = example + "=".repeat(Math.floorMod(-example.length(), 4));
     boolean isBase64 =
@@ -247,7 +250,7 @@ final class RequestProbe {
     return "{" + name + (isBase64 ? TextTemplate.BASE64 : "") + "}";
   }
 
-  /** If an unwritten key also returns the value, the key placeholder is misplaced. */
+  /** Tests a guess: a written key must return the value, and an unwritten key must not. */
   private boolean tryWriteAndRead(RequestPair requests, int port) {
     long freshKey = nextKey++;
     long unwrittenKey = nextKey++;

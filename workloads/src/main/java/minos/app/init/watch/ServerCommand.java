@@ -10,27 +10,29 @@ import minos.local.CommandSplitter;
 import minos.local.LocalProgram;
 
 /**
- * Chooses the command of a server so that later runs test the present code, on any machine. What
- * /proc shows may be a file in a build cache, or an interpreter that only this machine has.
+ * Chooses a server command that is portable and runs the current code. The command line in /proc
+ * may not be: it can name a cached build or a machine-specific interpreter.
  */
 final class ServerCommand {
   /**
-   * Matches the shell prefixes and redirections around a plain command; /proc shows the folder and
-   * the variables anyway.
+   * Matches shell prefixes (cd, variables, nohup) and trailing redirections. They can be dropped,
+   * since /proc provides the folder and variables.
    */
   private static final String SHELL_AFFIX_REGEX =
       "^((export PORT=\\d+;|cd \\S+ *(&&|;)|\\w+=\\S*|nohup|exec) +)+|( +[\\d&]?>>? *\\S+)* *&? *$";
 
-  /** Wrappers that may set ports and folders, which only the server's own command line shows. */
+  /**
+   * Wrappers that may set ports and folders internally. For these, use the observed command line.
+   */
   private static final String WRAPPER_REGEX = ".*\\.sh|(ba)?sh|make|npm|yarn|env";
 
   private ServerCommand() {}
 
   /**
-   * Returns the user's command if it can replace the observed command line, and otherwise the
-   * observed one.
+   * Returns the user's command if it is equivalent to the observed command; otherwise the observed
+   * command.
    *
-   * @param userCommand a {@code --start} command that has started only this server
+   * @param userCommand a {@code --start} command that started only this server
    * @param observedCommand the command line of the server's process
    */
   static List<String> preferUserCommand(String userCommand, List<String> observedCommand) {
@@ -52,10 +54,11 @@ final class ServerCommand {
   /**
    * Turns {@code /opt/python/bin/python3} into {@code python3}, if that starts the same program.
    */
-  static List<String> withProgramByName(List<String> observedCommand) {
+  static List<String> stripProgramPath(List<String> observedCommand) {
     Path program = Path.of(observedCommand.getFirst());
     String name = String.valueOf(program.getFileName());
-    // A version manager has its programs beside its folder of shims.
+    // With a version manager such as pyenv, PATH finds a shim, and the real program is under a
+    // sibling folder.
     boolean isOnPath =
         program.isAbsolute()
             && LocalProgram.find(name)
@@ -69,8 +72,11 @@ final class ServerCommand {
         : observedCommand;
   }
 
-  /** Turns {@code conf:lib/*} of a server in the folder {@code a} into {@code a/conf:a/lib/*}. */
-  static String classPathFrom(Path project, Path folder, String classPath) {
+  /**
+   * Makes a class path relative to the project. For a server in folder {@code a}, {@code
+   * conf:lib/*} becomes {@code a/conf:a/lib/*}.
+   */
+  static String rebaseClassPath(Path project, Path folder, String classPath) {
     return Stream.of(classPath.split(":", -1))
         .map(folder::resolve)
         .map(it -> it.startsWith(project) ? project.relativize(it) : it)
@@ -86,14 +92,14 @@ final class ServerCommand {
    * Rewrites {@code go run} so that it builds in the project but runs the server in {@code {data}}.
    * Empty for other commands.
    */
-  static Optional<String> goRunInData(String command) {
+  static Optional<String> goRunInDataFolder(String command) {
     return Optional.of(command.replaceFirst("\\bgo run ", "go run -exec 'env -C {data}' "))
         .filter(it -> !it.equals(command));
   }
 
   /**
-   * Returns a question for each file in a command that was built during startup, or is
-   * machine-specific.
+   * Returns an OPEN question for each file in the command that is machine-specific or was built
+   * during startup.
    */
   static Stream<String> openQuestions(String command, Path project, Instant startTime) {
     return Stream.of(command.split("[\\s=:']+"))

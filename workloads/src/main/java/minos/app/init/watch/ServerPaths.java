@@ -35,13 +35,16 @@ final class ServerPaths {
     this.project = project;
     this.server = server;
     this.firstWriteTime = firstWriteTime;
-    // A path may begin with the server's folder, whatever characters that has.
+    // Match the server's folder literally, since it may contain any characters.
     String folder = Pattern.quote(server.folder().toString());
     this.pathPattern =
         Pattern.compile("(?<![\\w:/.{}-])(?:" + folder + "|[\\w./])[\\w./-]*(?![\\w./:=-])");
   }
 
-  /** The paths in a string that name small text files containing one of the server's ports. */
+  /**
+   * Finds the config files named in a string. A config file is a small text file that mentions one
+   * of the server's ports.
+   */
   List<String> configFiles(String text) {
     return pathPattern
         .matcher(text)
@@ -67,10 +70,10 @@ final class ServerPaths {
   }
 
   /**
-   * Moves paths into {@code {data}} if the server has written to them, or no other server uses
-   * them.
+   * Rewrites data paths to use {@code {data}}. A path is data if the server wrote to it, or if no
+   * other server uses it.
    *
-   * @param otherServersTexts the corresponding strings of the other servers
+   * @param otherServersTexts the other servers' versions of {@code text}
    */
   String replaceDataPaths(String text, List<String> otherServersTexts) {
     return pathPattern
@@ -78,7 +81,7 @@ final class ServerPaths {
         .replaceAll(match -> {
           String name = match.group();
           String prefix = text.substring(0, match.start());
-          // Redis makes the folder of --dir its working directory.
+          // Redis changes its working directory to the --dir folder.
           boolean isWorkingDirectory =
               prefix.matches("(?is).*dir\\W+")
                   && server.folder().endsWith(Path.of(name).normalize());
@@ -105,7 +108,8 @@ final class ServerPaths {
   }
 
   /**
-   * If a server runs in its own folder, the path of its program is still relative to the project.
+   * Whether a name is the server's program. That path is relative to the project, even if the
+   * server runs elsewhere.
    */
   private boolean isProgram(String name) {
     Path file = project.resolve(name);
@@ -115,8 +119,8 @@ final class ServerPaths {
   }
 
   /**
-   * Appends the last server's data option to commands without {@code {data}}, such as that of a
-   * first server that uses the default folder.
+   * Copies the last server's data option to commands that lack {@code {data}}. The first server,
+   * for example, often uses the default folder.
    */
   static List<String> withDataOption(List<String> commands) {
     String option =
@@ -125,11 +129,11 @@ final class ServerPaths {
   }
 
   /**
-   * Whether the server keeps its data in its working directory, since it is given no data folder.
-   * If so, records that directory as a data path.
+   * Whether the server has no data folder and writes to its working directory instead. If so,
+   * records that directory as a data path.
    */
   boolean detectWorkingFolderData() {
-    // Even with known data files, siblings such as snapshots may appear there.
+    // Knowing single data files is not enough: others, such as snapshots, may appear next to them.
     if (!dataPlaceholders.containsValue("{data}")
         && filesWrittenUnder(server.folder()).stream()
             .anyMatch(it -> !it.toString().matches(".*\\.(out|log)") || containsProbeValue(it))) {
@@ -138,7 +142,10 @@ final class ServerPaths {
     return dataPlaceholders.containsKey(server.folder());
   }
 
-  /** The glob for a file in a description; empty if it is not this server's data. */
+  /**
+   * Converts a data file's path to a {@code {data}} glob; empty if the file is not this server's
+   * data.
+   */
   Optional<String> globFor(Path file) {
     return dataPlaceholders.entrySet().stream()
         .filter(root -> file.startsWith(root.getKey()))

@@ -7,9 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import minos.local.LocalProgram;
 
-/** The arguments of a {@code curl} or {@code grpcurl} command, to be taken one by one. */
+/** A cursor over the arguments of a {@code curl} or {@code grpcurl} command. */
 final class ToolArguments {
-  /** READMEs often forget the quotes, and a shell would end the command at its {@code &}. */
+  /**
+   * Matches an unquoted URL, which is common in READMEs. A shell would end the command at its
+   * {@code &}.
+   */
   private static final Pattern UNQUOTED_URL = Pattern.compile(" [\\w:/.]+:\\d+/[^\\s'\"]*");
 
   private final Deque<String> arguments;
@@ -18,7 +21,7 @@ final class ToolArguments {
     this.arguments = new ArrayDeque<>(arguments);
   }
 
-  /** Lets a shell split the command, without sending anything. */
+  /** Splits the command with bash, stubbing out curl and grpcurl so that nothing is sent. */
   static ToolArguments split(String command) {
     String escaped =
         UNQUOTED_URL
@@ -47,14 +50,14 @@ final class ToolArguments {
     return arguments.removeFirst();
   }
 
-  /** Puts back the rest of a word, such as {@code PUT} of {@code -XPUT}. */
+  /** Pushes back the rest of an argument, such as {@code PUT} in {@code -XPUT}. */
   void pushBack(String rest) {
     arguments.addFirst(rest);
   }
 
   /**
-   * Consumes the value of the last option, joined into one line. Empty if none is left, since
-   * splitting drops a trailing empty argument.
+   * Consumes an option's value and joins its lines. Returns "" at the end, because splitting drops
+   * a trailing empty argument.
    */
   String nextValue() {
     return hasNext() ? next().replaceAll("\\s*\\n\\s*", " ") : "";

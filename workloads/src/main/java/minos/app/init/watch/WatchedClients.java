@@ -13,13 +13,12 @@ import minos.json.JsonTrees;
 import minos.store.request.RequestSender;
 
 /**
- * How clients talk to the watched servers: by the user's examples, or by a protocol that Minos
- * knows.
+ * How clients talk to the watched servers: with the user's example requests, or with a built-in
+ * protocol.
  *
- * @param examples a write and a read, or none
- * @param port the client port of one of the servers
- * @param needsFixedPorts whether the client command names no server, and so has their ports built
- *     in
+ * @param examples a write and a read, or empty
+ * @param port the client port of one server
+ * @param needsFixedPorts whether the client has hard-coded ports (its command names no server)
  */
 record WatchedClients(
     List<ExampleRequest> examples,

@@ -31,7 +31,7 @@ final class WatchedCluster implements AutoCloseable {
   private static final String GUARD_SCRIPT =
       "(bash -c \"$0\" </dev/null; echo $? >\"$1\") & read _; kill -9 -$$";
 
-  /** A wrapper that records the arguments of curl, whose process ends too soon to be seen. */
+  /** A curl wrapper that logs its arguments, since curl exits too quickly to be seen in /proc. */
   private static final String CURL_WRAPPER =
       """
       #!/bin/sh
@@ -50,8 +50,8 @@ final class WatchedCluster implements AutoCloseable {
   private static final Duration LATE_SERVER_TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * If no new port opens for this long, a start counts as complete, and a first server has had time
-   * to elect itself.
+   * Startup counts as complete once no new port opens for this long. This also gives the first
+   * server time to elect itself.
    */
   static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
 
@@ -65,7 +65,8 @@ final class WatchedCluster implements AutoCloseable {
   /**
    * A started command.
    *
-   * @param label marks its processes, including daemons; also the path prefix of its files
+   * @param label an environment marker that identifies its processes, including daemons; also its
+   *     temp file prefix
    */
   private record StartedCommand(String command, Process guard, String label) {}
 
@@ -124,8 +125,8 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   /**
-   * Whether a later command has opened as many ports as the first. The next server then starts
-   * almost at once, as in a run; some stores elect no leader otherwise.
+   * Whether this command has opened as many ports as the first command. If so, the quiet period is
+   * skipped. Some stores elect a leader only if their servers start close together, as in a run.
    */
   private boolean hasOpenedAllPorts(StartedCommand started) throws IOException {
     StartedCommand first = commands.getFirst();
@@ -149,7 +150,7 @@ final class WatchedCluster implements AutoCloseable {
             !isRetitled || commandServers.size() == 1,
             "'%s' hides its command line; give a --start for each server"
                 .formatted(server.commandLine().getFirst()));
-        List<String> commandLine = ServerCommand.withProgramByName(server.commandLine());
+        List<String> commandLine = ServerCommand.stripProgramPath(server.commandLine());
         if (isRetitled) {
           commandLine =
               CommandSplitter.of(started.command().replaceFirst("^export PORT=\\d+; ", ""));
@@ -172,7 +173,8 @@ final class WatchedCluster implements AutoCloseable {
     for (ProcessHandle process : processes(started)) {
       List<Integer> ports =
           List.copyOf(ConnectionOwners.listeningPorts(process.pid()).addresses().keySet());
-      // Workers inherit the sockets of their server, and the program of "go run" is temporary.
+      // Skip workers that inherited the server's sockets. For "go run", use the parent, since the
+      // binary is temporary.
       if (!ports.isEmpty() && servers.stream().noneMatch(it -> it.ports().equals(ports))) {
         Optional<ProcessHandle> goRun =
             process.parent().filter(it -> ServerCommand.isGoRun(commandLine(it)));
@@ -203,12 +205,12 @@ final class WatchedCluster implements AutoCloseable {
   /**
    * Waits for servers that open their ports late, for example after loading or compiling.
    *
-   * @return the programs that still neither listen nor belong to a server
+   * @return the names of programs that never listened, excluding a server's children
    */
   List<String> awaitLateServers() throws IOException {
     if (!nonListeningPrograms().isEmpty()
         && Polling.until(LATE_SERVER_TIMEOUT, () -> nonListeningPrograms().isEmpty())) {
-      Polling.pause(QUIET_PERIOD); // for their further ports
+      Polling.pause(QUIET_PERIOD); // let them open their remaining ports
     }
     return nonListeningPrograms();
   }
@@ -238,7 +240,10 @@ final class WatchedCluster implements AutoCloseable {
         .toList();
   }
 
-  /** The commands that have ended without a server or a curl, such as a store's own client. */
+  /**
+   * The finished commands that neither left a server running nor called curl, such as CLI client
+   * calls.
+   */
   List<String> setupCommands() {
     return commands.stream()
         .filter(it -> processes(it).isEmpty() && !Files.exists(Path.of(it.label() + ".curl")))
@@ -246,12 +251,14 @@ final class WatchedCluster implements AutoCloseable {
         .toList();
   }
 
-  /** Forgets the syncs and renames of the startup, which do not show where client writes go. */
+  /**
+   * Discards the syncs and renames seen during startup, since they say nothing about client writes.
+   */
   void clearStartupSyncs() {
     recorders.forEach(FileCallRecorder::keepOnlyOpens);
   }
 
-  /** Empty where system calls cannot be watched. */
+  /** The recorded file accesses; empty if system calls cannot be watched. */
   List<FileCallRecorder.FileUse> fileUses() {
     return recorders.stream()
         .flatMap(it -> it.uses().stream())
@@ -259,7 +266,7 @@ final class WatchedCluster implements AutoCloseable {
         .toList();
   }
 
-  /** The ports to which its processes are connected. */
+  /** The remote ports of the cluster's open connections. */
   Set<Integer> connectedPorts() throws IOException {
     return ConnectionOwners.remotePorts(
         commands.stream().flatMap(it -> processes(it).stream()).map(ProcessHandle::pid).toList());
@@ -281,7 +288,7 @@ final class WatchedCluster implements AutoCloseable {
     return readOrEmpty(Path.of("/proc", String.valueOf(process.pid()), file));
   }
 
-  /** Reads a file; empty if it is gone, as the files of a process may be at any time. */
+  /** Reads a file; empty if it is missing. Files in /proc can vanish at any time. */
   static String readOrEmpty(Path file) {
     try {
       return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);

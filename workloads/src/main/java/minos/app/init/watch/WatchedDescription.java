@@ -148,7 +148,7 @@ public final class WatchedDescription {
             ServerPaths.withDataOption(replaceDataPaths(paths, commands)), templates.isEmpty());
     boolean runsInData = paths.getLast().detectWorkingFolderData();
     if (runsInData) {
-      // In {data}, the servers would lack the settings files that they read by default.
+      // Servers that run in {data} need copies of the config files that they read implicitly.
       for (String name : watchedFiles.configFilesIn(servers.getLast().folder())) {
         if (servers.stream().noneMatch(it -> it.commandLine().toString().contains(name))) {
           lastServerConfig.add(paths.getLast().content(name));
@@ -160,7 +160,7 @@ public final class WatchedDescription {
     }
     describeCommandsAndPorts(
         runsInData
-            ? variants.stream().map(it -> ServerCommand.goRunInData(it).orElse(it)).toList()
+            ? variants.stream().map(it -> ServerCommand.goRunInDataFolder(it).orElse(it)).toList()
             : variants,
         String.join(" ", lastServerConfig),
         !setupSteps.isEmpty());
@@ -169,7 +169,7 @@ public final class WatchedDescription {
           "start: {head-start: %ds}".formatted(WatchedCluster.QUIET_PERIOD.toSeconds()),
           "the first server starts alone");
     }
-    if (runsInData && ServerCommand.goRunInData(variants.getLast()).isEmpty()) {
+    if (runsInData && ServerCommand.goRunInDataFolder(variants.getLast()).isEmpty()) {
       text.line("folder: '{data}'", "servers write to their working directory");
     }
     finder
@@ -190,13 +190,15 @@ public final class WatchedDescription {
   }
 
   /**
-   * If Minos cannot redirect connections, as in a default container, partitions need its relay
-   * ports. Not with {@code {members}}: a server would listen on its own relay port.
+   * Rewrites the member template to use relay ports if Minos cannot redirect connections, as in a
+   * default container. Skipped with {@code {members}}, where a server would try to bind its own
+   * relay port.
    */
   private static String withRelayPorts(String member, String allTemplates) {
-    boolean needsLinks =
-        !allTemplates.contains("{members") && SupervisorProbe.local().connectObstacle().isPresent();
-    return needsLinks ? member.replaceAll("\\{(client|peer|port-\\d+)}", "{$1.link}") : member;
+    boolean needsRelayPorts =
+        !allTemplates.contains("{members")
+            && SupervisorProbe.local().whyCannotRedirect().isPresent();
+    return needsRelayPorts ? member.replaceAll("\\{(client|peer|port-\\d+)}", "{$1.link}") : member;
   }
 
   /**
@@ -213,7 +215,7 @@ public final class WatchedDescription {
     ports.describe(text, hasFixedPorts ? "" : lastServerConfig);
   }
 
-  /** The commands as they would be typed in the folder of the project. */
+  /** The servers' commands, with paths relative to the project folder. */
   private List<String> commands() {
     boolean hasVariables = servers.stream().anyMatch(it -> !it.variables().isEmpty());
     List<List<String>> commands =
@@ -226,13 +228,13 @@ public final class WatchedDescription {
                 !argv.isEmpty() && argv.getLast().matches("-cp|-classpath|--class-path");
             argv.add(
                 isClassPath
-                    ? ServerCommand.classPathFrom(project, server.folder(), argument)
+                    ? ServerCommand.rebaseClassPath(project, server.folder(), argument)
                     : relativeToProject(server.folder(), argument));
           }
           return argv;
         });
-    // A first server often uses a default port; its command then gets the port option of the last
-    // server.
+    // The first server often uses a default port. Make it explicit by copying the last server's
+    // port option.
     List<String> first = commands.getFirst();
     List<String> last = commands.getLast();
     boolean isSameProgram = servers.getFirst().runsSameProgramAs(servers.getLast());
@@ -272,8 +274,8 @@ public final class WatchedDescription {
   }
 
   /**
-   * The steps that form the cluster: commands that name a server, and requests that name two
-   * servers.
+   * The steps that join the servers into a cluster: commands that mention a server, and curl calls
+   * that mention two.
    */
   private String setupSteps(WatchedCluster cluster) {
     DescriptionText steps = new DescriptionText();

@@ -10,7 +10,7 @@ import minos.host.syscall.FileCallRecorder.FileUse;
 import minos.host.syscall.FileCallRecorder.UseKind;
 
 /**
- * Describes the files to which the writes of a cluster went.
+ * Identifies a cluster's data and config files from its file accesses.
  *
  * @param uses empty if system calls could not be watched
  */
@@ -37,9 +37,9 @@ record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
   }
 
   /**
-   * Writes which files are the log and the snapshot. Synced files are the first candidates for the
-   * log. A file that is replaced as a whole is a snapshot if there is a log; otherwise it counts as
-   * the log, since each write replaces it.
+   * Writes the {@code files} key, which names the log and the snapshot. Prefers synced files as the
+   * log. A file replaced by a rename is the snapshot. If there is no other log, that file is the
+   * log instead, since each write replaces it.
    */
   void describe(DescriptionText text) {
     List<Path> replaced = files(UseKind.REPLACED).toList();
@@ -57,7 +57,7 @@ record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
           "files: {" + String.join(", ", entries) + "}",
           "faults damage these; remove this line if they have no checksums");
     }
-    if (!uses.isEmpty() && uses.stream().noneMatch(it -> it.use() == UseKind.SYNCED)) {
+    if (!uses.isEmpty() && uses.stream().noneMatch(it -> it.kind() == UseKind.SYNCED)) {
       text.line("# No server called fsync for the writes of init.");
     }
   }
@@ -76,7 +76,7 @@ record WatchedFiles(List<ServerPaths> servers, List<FileUse> uses) {
 
   private Stream<Path> files(UseKind use) {
     return uses.stream()
-        .filter(it -> it.use() == use)
+        .filter(it -> it.kind() == use)
         .map(FileUse::file)
         .filter(Files::isRegularFile);
   }

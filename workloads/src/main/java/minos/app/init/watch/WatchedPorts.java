@@ -58,10 +58,11 @@ record WatchedPorts(List<Map<String, Integer>> byServer) {
   }
 
   /**
-   * Writes the ports. A port that the server's configuration does not mention is derived from a
-   * mentioned port, or from the server's number.
+   * Writes the ports. Ports missing from the configuration are expressed as an offset from another
+   * port or from the server's number.
    *
-   * @param lastServerConfig the command and the files of the last server; empty to keep all numbers
+   * @param lastServerConfig the last server's command and config files; empty to keep the observed
+   *     port numbers
    */
   void describe(DescriptionText text, String lastServerConfig) {
     List<String> mentioned =

@@ -6,8 +6,8 @@ import java.util.Set;
 import minos.app.init.project.DescriptionText;
 
 /**
- * Writes the commands and roles of watched servers: one role for all, or one for each program if
- * some servers are behind a router.
+ * Writes the commands and roles of watched servers. All servers share one role, unless some are
+ * behind a router; then each program gets a role.
  *
  * @param exampleTargets the servers that receive the user's example requests
  */
@@ -49,7 +49,10 @@ record WatchedRoles(List<WatchedServer> servers, List<WatchedServer> exampleTarg
         DescriptionText.OPEN_PREFIX + "do the other roles serve clients, too? Then add them here");
   }
 
-  /** Only consecutive servers share a role, so that the servers keep their numbers. */
+  /**
+   * Groups consecutive servers that run the same program. Grouping others would renumber the
+   * servers.
+   */
   private List<List<Integer>> groupByProgram() {
     List<List<Integer>> roles = new ArrayList<>();
     for (int i = 0; i < servers.size(); i++) {

@@ -18,8 +18,8 @@ record WatchedServer(
     List<String> variables, List<String> commandLine, Path folder, List<Integer> ports) {
 
   /**
-   * Moves ports that servers connect to last, as they are unlikely to be client ports. Followers
-   * may not connect to the leader, so a connection to any server moves that port index on all.
+   * Sorts likely peer ports (ports that other servers connect to) to the end. Uses the same order
+   * for all servers, since the leader may have no inbound connections.
    */
   static List<WatchedServer> withPeerPortsLast(
       List<WatchedServer> servers, Set<Integer> connectedPorts) {

@@ -1,5 +1,5 @@
 /**
- * Describes a store by watching the cluster that its user starts. First: {@link
+ * Infers a store description by watching the user's cluster. Start with {@link
  * minos.app.init.watch.WatchedDescription}.
  */
 @NullMarked

@@ -67,14 +67,14 @@ public record ClusterStatus(
   }
 
   /**
-   * Polls all servers until the function returns a value for their status; empty after ten seconds.
+   * Polls the cluster's status until {@code extractor} returns a value; empty after ten seconds.
    */
   public static <T> Optional<T> await(
       ShellCluster cluster, Function<ClusterStatus, Optional<T>> extractor) {
     AtomicReference<Optional<T>> result = new AtomicReference<>(Optional.empty());
     Polling.until(
         ELECTION_TIMEOUT,
-        () -> result.updateAndGet(none -> extractor.apply(of(cluster))).isPresent());
+        () -> result.updateAndGet(previous -> extractor.apply(of(cluster))).isPresent());
     return result.get();
   }
 
@@ -95,7 +95,10 @@ public record ClusterStatus(
     return voters;
   }
 
-  /** The names of the learners. A new one may not know yet that it is a learner. */
+  /**
+   * The learners, according to the most up-to-date server. A new learner may not know its own role
+   * yet.
+   */
   public Set<NodeId> learners() {
     return mostUpToDate().map(ServerStatus::learners).orElse(Set.of());
   }
@@ -109,7 +112,8 @@ public record ClusterStatus(
   }
 
   /**
-   * The leader with the highest term. A partitioned server may still claim to lead an older one.
+   * The leader with the highest term. A partitioned server may still claim leadership in an older
+   * term.
    */
   public Optional<ServerStatus> leader() {
     return statuses.values().stream()

@@ -137,10 +137,10 @@ public final class EmbeddedCluster implements ShellCluster {
   }
 
   /**
-   * Starts a server that is not a member yet. Does nothing if it is one.
+   * Starts a server that will join the cluster. Does nothing if it is already a member.
    *
-   * @return the address of the server
-   * @throws ClusterFailed with a one-line message; nothing is started then
+   * @return the server's address
+   * @throws ClusterFailed with a one-line message, if the server did not start
    */
   public synchronized HostPort startJoiner(NodeId node) throws ClusterFailed {
     if (!VALID_NAME.matcher(node.name()).matches()) {
@@ -198,8 +198,8 @@ public final class EmbeddedCluster implements ShellCluster {
   }
 
   /**
-   * Reports that a server has failed, and stops it on another thread, since the server's own thread
-   * calls this method.
+   * Reports a server failure and kills the server. Kills from a new thread, since this runs on the
+   * server's own thread.
    */
   private void onServerFailure(NodeId node, Throwable cause) {
     onWarning.accept(node + " stopped: " + cause + "; see " + folder.resolve(node + ".log"));

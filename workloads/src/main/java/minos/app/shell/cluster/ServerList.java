@@ -16,10 +16,10 @@ import minos.node.net.HostPort;
 import minos.raft.NodeId;
 
 /**
- * The servers of an embedded cluster with their addresses.
+ * An embedded cluster's servers and addresses, persisted in {@code servers.txt} in the data folder.
  *
- * <p>New servers get free ports, which they keep. The file {@code servers.txt} in the data folder
- * has one line for each: {@code n6=127.0.0.1:7106 joined left}.
+ * <p>Each new server gets a free port and keeps it. The line {@code n6=127.0.0.1:7106 joined left}
+ * means that n6 was added later and then removed.
  */
 final class ServerList {
   private static final String FILE = "servers.txt";
@@ -53,10 +53,10 @@ final class ServerList {
   }
 
   /**
-   * Reads the list in the folder; creates one with the servers n1, n2 and so on if there is none.
+   * Reads the folder's server list, or creates it with servers n1, n2 and so on.
    *
    * @param initialCount number of initial servers
-   * @throws ClusterFailed if the existing cluster has another number
+   * @throws ClusterFailed if an existing cluster had a different initial size
    */
   static ServerList open(Path folder, int initialCount) throws IOException, ClusterFailed {
     ServerList list = new ServerList(folder.resolve(FILE));
@@ -97,10 +97,7 @@ final class ServerList {
     return entry(node).joinedLater();
   }
 
-  /**
-   * The value of {@code --peers} for a server: the initial servers, which every log begins with,
-   * and the server itself.
-   */
+  /** A server's {@code --peers} value: the initial membership, plus the server itself. */
   String peersOf(NodeId self) {
     return entries.entrySet().stream()
         .filter(entry -> !entry.getValue().joinedLater() || entry.getKey().equals(self))

@@ -33,10 +33,10 @@ record JoiningServer(NodeId node, Optional<HostPort> address) {
   }
 
   /**
-   * Returns the address of the server; starts the server first, if this shell started the cluster.
+   * Returns the server's address. In an embedded cluster, starts the server first.
    *
    * @throws ClusterFailed if the server cannot be started
-   * @throws IllegalArgumentException if the address is missing, or not allowed
+   * @throws IllegalArgumentException if the address is missing, or is given for an embedded cluster
    */
   String prepareJoin(ShellSession session) throws ClusterFailed {
     return switch (session.cluster()) {

@@ -62,7 +62,7 @@ final class LeaderWait {
     return VerbResult.ok(server + " " + event + ", and " + leaderText);
   }
 
-  /** Describes which leader a server follows; empty unless it is the cluster's current leader. */
+  /** Describes a server's role; empty until the server recognizes the current leader. */
   private static Optional<String> describeRole(NodeId server, ClusterStatus clusterStatus) {
     ServerStatus serverStatus = clusterStatus.statuses().get(server);
     return clusterStatus

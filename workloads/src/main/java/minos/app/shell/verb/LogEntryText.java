@@ -13,7 +13,7 @@ import minos.kv.StoredQueue;
 import minos.kv.StoredSet;
 import minos.raft.Membership;
 
-/** Formats log entries; commands look as a user of the shell would type them. */
+/** Formats log entries, showing commands in shell syntax. */
 final class LogEntryText {
   private LogEntryText() {}
 

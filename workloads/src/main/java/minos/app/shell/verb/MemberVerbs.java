@@ -112,7 +112,7 @@ final class MemberVerbs {
     }
     switch (session.cluster()) {
       case ConnectedCluster cluster ->
-          session.adoptMembership(view.membership()); // others may change it
+          session.adoptMembership(view.membership()); // other clients may change it
       case EmbeddedCluster cluster -> {}
     }
     return new VerbResult.Ok(
@@ -172,7 +172,7 @@ final class MemberVerbs {
     return VerbResult.ok(view.membership() + "; " + describeLeader(view) + stoppedText);
   }
 
-  /** Describes the leader. A removed leader still answers, but is ignored. */
+  /** Describes the leader. Ignores a leader that was just removed from the cluster. */
   private static String describeLeader(ClusterView view) {
     return view.leader()
         .filter(node -> view.membership().members().containsKey(node))

@@ -5,7 +5,7 @@ import minos.local.CommandSplitter;
 import minos.node.json.JsonFormatter;
 
 /**
- * Splits a line into words, and quotes words for such a line.
+ * Splits and quotes shell command lines.
  *
  * <p>Spaces separate words. {@code "..."} and {@code '...'} quote, and {@code \} escapes the next
  * character.

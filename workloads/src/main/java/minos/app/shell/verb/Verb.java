@@ -6,11 +6,10 @@ import java.util.Optional;
 import minos.cluster.ClusterFailed;
 
 /**
- * A command of the shell.
+ * A shell command.
  *
- * @param parameters as the help shows them: {@code NAME} is required, {@code [NAME]} is optional,
- *     {@code NAME...} and {@code [NAME...]} take all remaining words, and {@code a|b} is one of
- *     these words
+ * @param parameters in usage syntax: {@code NAME} is required, {@code [NAME]} is optional, {@code
+ *     NAME...} and {@code [NAME...]} are variadic, and {@code a|b} is a choice
  * @param help one line
  */
 public record Verb(String name, List<String> parameters, String help, Action action) {

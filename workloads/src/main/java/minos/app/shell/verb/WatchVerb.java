@@ -85,7 +85,7 @@ final class WatchVerb {
     return VerbResult.ok(printedCount + " entries; the next index is " + nextIndex);
   }
 
-  /** The server to continue with. */
+  /** Picks another server after a lost connection. */
   private NodeId failOver(NodeId lostServer, String reason) throws ClusterFailed {
     Map<NodeId, ServerStatus> statuses = ClusterStatus.of(session.cluster()).statuses();
     NodeId other =

@@ -47,6 +47,6 @@ class ServerCommandTest {
   void names_a_class_path_from_the_project() {
     assertEquals(
         "a/conf:a/lib/*:/usr/x.jar",
-        ServerCommand.classPathFrom(Path.of("/p"), Path.of("/p/a"), "conf:lib/*:/usr/x.jar"));
+        ServerCommand.rebaseClassPath(Path.of("/p"), Path.of("/p/a"), "conf:lib/*:/usr/x.jar"));
   }
 }

@@ -13,12 +13,13 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks append-only logs, as in Kafka. {@code send} appends a message to a log and returns its
- * offset. {@code poll} returns the next messages of the logs that the client has chosen with {@code
- * assign} or {@code subscribe}, and {@code poll-all} returns all logs from their beginning; a
- * {@code txn} sends and polls. {@code send-commit} sends several messages atomically, and {@code
- * send-abort} sends messages that no poll may return. Offsets may have gaps, and reads may lag
- * behind, but no client may miss a message or receive it twice.
+ * Checks append-only logs, as in Kafka. Offsets may have gaps and reads may lag, but no client may
+ * miss a message or receive it twice.
+ *
+ * <p>{@code send} appends a message and returns its offset. {@code poll} returns the next messages
+ * of the logs chosen with {@code assign} or {@code subscribe}. {@code poll-all} reads all logs from
+ * the start. A {@code txn} sends and polls. {@code send-commit} sends several messages atomically.
+ * {@code send-abort} sends messages that no poll may return.
  */
 public final class KafkaCheck {
   /** Marks an assign that rewinds the client to the start of its logs. */
@@ -30,7 +31,6 @@ public final class KafkaCheck {
   private static final String ASSIGN = "assign";
   private static final String SUBSCRIBE = "subscribe";
 
-  /** The names of all operations. */
   public static final List<String> OPERATIONS =
       List.of(
           KafkaSteps.SEND,
@@ -102,7 +102,7 @@ public final class KafkaCheck {
     }
   }
 
-  /** A poll must return committed messages even if its own transaction does not commit. */
+  /** Polls in aborted transactions count too, since they must also return committed messages. */
   private void recordAbortedPolls(int operation) {
     steps.messagesBeforeError(operation).stream()
         .filter(message -> !message.isSend())

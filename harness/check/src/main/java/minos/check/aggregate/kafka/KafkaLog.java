@@ -31,7 +31,7 @@ final class KafkaLog {
 
   void add(KafkaSteps.Message message) {
     if (message.isSend()) {
-      // A failed send may be retried; then the retry appended the message.
+      // If a failed send was retried, the retry counts as the sender.
       sends.merge(
           message.payload(),
           message.operation(),

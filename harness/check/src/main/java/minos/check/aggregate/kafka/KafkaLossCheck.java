@@ -50,8 +50,8 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
   }
 
   /**
-   * The operation that starts the final read of all logs. In Jepsen histories this is an assign, if
-   * later polls returned messages (in Maelstrom 0.2.3 they never do).
+   * The operation that starts the final read of all logs. In Jepsen histories, this is a rewinding
+   * assign followed by a non-empty poll. Maelstrom 0.2.3 has no such polls.
    */
   private OptionalInt finalRead() {
     int lastPoll =

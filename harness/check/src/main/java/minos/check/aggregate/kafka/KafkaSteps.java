@@ -43,7 +43,7 @@ record KafkaSteps(ObjectHistory history) {
         || IndependentTuples.isTransaction(history.argument(operation));
   }
 
-  /** Whether the client reads its logs from their beginning after the operation. */
+  /** Whether the operation rewinds the client to the start of its logs. */
   boolean rewinds(int operation) {
     return Boolean.TRUE.equals(history.extraField(operation, KafkaCheck.REWIND_FIELD));
   }
@@ -83,7 +83,9 @@ record KafkaSteps(ObjectHistory history) {
     }
   }
 
-  /** The messages with offsets that a Jepsen-format operation got before it failed or timed out. */
+  /**
+   * The messages of a failed or timed-out operation whose offsets are known. Jepsen format only.
+   */
   List<Message> messagesBeforeError(int operation) {
     if (history.isOk(operation) || !isJepsenFormat(operation)) {
       return List.of();
@@ -93,12 +95,13 @@ record KafkaSteps(ObjectHistory history) {
           .filter(it -> it.offset().isPresent())
           .toList();
     } catch (IllegalArgumentException e) {
-      return List.of(); // Such a completion may have any value, or none.
+      return List.of(); // A fail or info completion may have any value, or none.
     }
   }
 
   /**
-   * @param fromCompletion whether to read the completion, which has offsets, or the invocation
+   * @param fromCompletion true to parse the completion, which has offsets; false to parse the
+   *     invocation
    */
   private List<Message> parseJepsenSteps(int operation, boolean fromCompletion) {
     Object steps = fromCompletion ? history.result(operation) : history.argument(operation);

@@ -1,5 +1,5 @@
 /**
- * Checks append-only logs, as the workload kafka of Minos, Maelstrom and Jepsen records them. Read
+ * Checks append-only logs from the {@code kafka} workload of Minos, Maelstrom or Jepsen. Read
  * {@link minos.check.aggregate.kafka.KafkaCheck} first.
  */
 @NullMarked

@@ -52,7 +52,7 @@ final class ChangeLog {
     firstPossibleDelete.putIfAbsent(key, operation);
   }
 
-  /** Whether a deletion of unknown outcome has begun before an operation ended. */
+  /** Whether a delete of the key with unknown outcome began before the operation completed. */
   boolean mayBeDeleted(String key, int operation) {
     Integer delete = firstPossibleDelete.get(key);
     return delete != null && history.invokedAt(delete) < history.completedAt(operation);
@@ -136,7 +136,10 @@ final class ChangeLog {
     return true;
   }
 
-  /** Whether two changes cannot share a revision, since a revision belongs to one transaction. */
+  /**
+   * Whether two changes at one revision conflict. All changes at a revision must come from one
+   * transaction.
+   */
   private boolean conflicts(Change known, Change change, Map<String, Change> sameRevision) {
     if (txnByRevision.containsKey(known.revision()) && !sameRevision.containsKey(change.key())) {
       return true;

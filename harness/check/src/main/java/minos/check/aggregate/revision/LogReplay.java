@@ -17,11 +17,11 @@ import minos.model.EtcdStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays the log of changes on the model {@link EtcdStore}, and checks each result at its
- * revision. No search is needed, since the revisions give the order.
+ * Replays the change log on the {@link EtcdStore} model, and checks each result at its revision. No
+ * search is needed, since the revisions give the order.
  *
- * <p>Revisions that no operation observed may hide changes of unknown outcome, unless a watch has
- * covered them. After such a gap the state is unknown until a read returns all keys.
+ * <p>If no watch covers a gap between observed revisions, an operation of unknown outcome may have
+ * taken effect there. The state is then unknown until a read returns all keys.
  */
 final class LogReplay {
   private static final EtcdStore MODEL = new EtcdStore();
@@ -83,8 +83,8 @@ final class LogReplay {
   }
 
   /**
-   * Applies the changes of a revision. A transaction of unknown outcome must have had its whole
-   * effect, and a deleted key must have existed.
+   * Applies the changes of a revision. Checks that a transaction of unknown outcome was applied in
+   * full, and that deleted keys existed.
    */
   private void apply(long revision) {
     Map<String, EtcdStore.Entry> before = entries;

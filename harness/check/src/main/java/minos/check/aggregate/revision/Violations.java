@@ -5,7 +5,10 @@ import java.util.Set;
 import minos.check.aggregate.CheckFindings;
 import minos.check.proof.Reason;
 
-/** Reports only the first violation of each rule, since it repeats in many later operations. */
+/**
+ * Reports only the first violation of each rule, since many later operations repeat the same
+ * violation.
+ */
 final class Violations {
   enum Rule {
     ONE_HISTORY("revisions that exclude each other"),
@@ -13,7 +16,10 @@ final class Violations {
     ONCE_IN_ORDER("a watch out of order"),
     NOT_BEFORE_START("a watch that starts too early"),
     NONE_MISSED("a watch that misses a change"),
-    /** Stores keep deletions differently from values, and lose them for different reasons. */
+    /**
+     * A separate rule, since stores record deletions differently and lose them for different
+     * reasons.
+     */
     NO_DELETION_MISSED("a watch that misses a deletion"),
     PROGRESS_AFTER_CHANGES("early progress notification"),
     PROGRESS_FORWARD("progress that goes back"),
@@ -45,7 +51,7 @@ final class Violations {
     }
   }
 
-  boolean has(Rule rule) {
+  boolean isViolated(Rule rule) {
     return violated.contains(rule);
   }
 }

@@ -16,13 +16,13 @@ import minos.model.EtcdCalls;
 import minos.model.EtcdStore;
 
 /**
- * Checks a store with revisions and watches: all operations observe the same log of changes,
- * revisions follow real time, each result matches the state at its revision, and every change
- * arrives at a watch once and in order.
+ * Checks a store with revisions and watches. All operations must observe the same change log, and
+ * revisions must follow real time. Each result must match the state at its revision. Watches must
+ * receive every change once and in order.
  *
  * <p>{@code txn} and {@code range} are the operations of {@link EtcdStore}, and a {@code write} is
- * a put that returns no revision. No value is written twice. {@code watch} returns the next
- * changes, see {@link WatchResult}, and {@code watch-all} returns all changes up to the latest.
+ * a put that returns no revision. No value is written twice. {@code watch} returns the next changes
+ * (see {@link WatchResult}), and {@code watch-all} returns all changes up to the latest.
  */
 public final class WatchCheck {
   private static final String WRITE = "write";
@@ -33,9 +33,7 @@ public final class WatchCheck {
   private final Violations violations;
   private final ChangeLog log;
 
-  /**
-   * For each operation, the revision that it created, or else the revision that it read, if known.
-   */
+  /** The revision that each operation created or, if read-only, observed. Absent if unknown. */
   private final Map<Integer, Long> revisionByOp = new HashMap<>();
 
   private WatchCheck(ObjectHistory history) {
@@ -150,13 +148,13 @@ public final class WatchCheck {
   }
 
   private void checkResults(List<Integer> txnsAndRanges, List<WatchResult> watches) {
-    if (txnsAndRanges.isEmpty() || violations.has(Violations.Rule.ONE_HISTORY)) {
+    if (txnsAndRanges.isEmpty() || violations.isViolated(Violations.Rule.ONE_HISTORY)) {
       return;
     }
-    // A watch that has missed a change would make right results look wrong.
+    // Ignore the watches if any missed a change, or correct results would look wrong.
     boolean isAnyMissed =
-        violations.has(Violations.Rule.NONE_MISSED)
-            || violations.has(Violations.Rule.NO_DELETION_MISSED);
+        violations.isViolated(Violations.Rule.NONE_MISSED)
+            || violations.isViolated(Violations.Rule.NO_DELETION_MISSED);
     LogReplay replay = new LogReplay(history, log, violations, isAnyMissed ? List.of() : watches);
     for (int operation : txnsAndRanges) {
       Call call = call(operation);
@@ -167,7 +165,7 @@ public final class WatchCheck {
       }
     }
     int unchecked = replay.run();
-    // The first read of all keys has nothing to be compared with.
+    // One result is always unchecked: the first full read, which sets the state.
     if (unchecked == txnsAndRanges.size()) {
       findings.addDoubt(
           "Not checked against the model: begin with a range of {}, which reads all keys.");
@@ -213,7 +211,7 @@ public final class WatchCheck {
                 last.observer()));
   }
 
-  /** A final watch must reach each transaction that was acknowledged before it began. */
+  /** Checks that a final watch received all transactions acknowledged before the watch began. */
   private void checkFinalWatch(WatchResult finalWatch) {
     long reached = finalWatch.revisionAfter(finalWatch.changes().size());
     log.revisions().tailSet(reached, false).stream()

@@ -9,10 +9,11 @@ import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
 
 /**
- * The result of a watch: <code>{"after": 7, "changes": [[8, value, key], [9, null, key], [12]]}
- * </code> is a put, a deletion, and a progress notification for revision 12. The key is optional if
- * there are no deletions. If the watch continues a stream, {@code "start"} is the stream's original
- * {@code "after"}.
+ * The result of a watch. For example, <code>
+ * {"after": 7, "changes": [[8, value, key], [9, null, key], [12]]}</code> holds a put, a deletion,
+ * and a progress notification for revision 12. The key is optional if there are no deletions. A
+ * watch that continues a stream also has {@code "start"}, the stream's first {@code "after"}
+ * revision.
  *
  * @param changes the changes in order of arrival
  */
@@ -74,8 +75,8 @@ record WatchResult(
   }
 
   /**
-   * Checks that the watch received each change of the log once and in order, and no progress
-   * notification too early.
+   * Checks that the watch received each change once and in order, and that no progress notification
+   * overtook a change.
    */
   void check(ObjectHistory history, ChangeLog log, Violations violations) {
     Set<String> keysInRevision = new HashSet<>();

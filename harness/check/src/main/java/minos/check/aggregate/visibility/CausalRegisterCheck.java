@@ -10,9 +10,9 @@ import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
 
 /**
- * Checks Jepsen's workload {@code causal}. Clients take turns to read a register that begins with
- * 0, and to write 1, 2 and so on. The {@code position} of an operation is the store's position
- * after it; its {@code link} is the position that it must follow.
+ * Checks Jepsen's workload {@code causal}. Clients take turns reading a register, initially 0, and
+ * writing 1, 2 and so on. Each operation reports the store's {@code position} afterward. The next
+ * operation's {@code link} must equal that position.
  */
 public final class CausalRegisterCheck {
   public static final String POSITION = "position";

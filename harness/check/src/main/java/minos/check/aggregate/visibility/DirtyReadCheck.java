@@ -19,7 +19,6 @@ import minos.check.proof.Reason;
 public final class DirtyReadCheck {
   private static final String STRONG_READ = "strong-read";
 
-  /** The names of all operations. */
   static final List<String> OPERATIONS = List.of("write", "read", "refresh", STRONG_READ);
 
   private DirtyReadCheck() {}

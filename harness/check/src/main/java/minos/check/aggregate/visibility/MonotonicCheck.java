@@ -15,11 +15,13 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the two workloads that Jepsen calls {@code monotonic}. In TiDB's, {@code inc} increments
- * one counter and {@code read} returns several; there must be an order of the operations that
- * respects real time and in which no counter decreases. In CockroachDB's, {@code add} inserts a row
- * with the next value, and the last read returns all rows sorted by timestamp; the values must
- * increase.
+ * Checks the two workloads that Jepsen calls {@code monotonic}.
+ *
+ * <p>TiDB: {@code inc} increments one counter, and {@code read} returns several. Some order of the
+ * operations must respect real time and never decrease a counter.
+ *
+ * <p>CockroachDB: {@code add} inserts a row with the next value. The last read returns all rows
+ * sorted by timestamp, and their values must increase.
  */
 public final class MonotonicCheck {
   /** The name of a row's value field. */

@@ -38,7 +38,7 @@ public final class SubkeyOrderCheck {
     return findings;
   }
 
-  /** The subkeys in the result of a read; empty if it has another shape. */
+  /** The subkeys of a read result; empty unless the result is {@code [key, subkeys]}. */
   public static Optional<List<?>> subkeys(@Nullable Object result) {
     return result instanceof List<?> pair
             && pair.size() == 2

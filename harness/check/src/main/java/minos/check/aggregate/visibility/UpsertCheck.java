@@ -31,8 +31,7 @@ public final class UpsertCheck {
           upserts.get(1),
           firstUpsert);
     }
-    // If no upsert was acknowledged, the first read reveals the id created by an upsert of unknown
-    // outcome.
+    // If no upsert was acknowledged, the id comes from the first non-empty read.
     Object id = firstUpsert < 0 ? null : history.result(firstUpsert);
     OptionalInt firstInvocation =
         history

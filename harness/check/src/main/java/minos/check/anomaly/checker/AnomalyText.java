@@ -47,7 +47,7 @@ record AnomalyText(Transactions transactions) {
     return Reason.of(Reason.join("; ", clauses), ". ", Reason.join(", ", names));
   }
 
-  /** Explains why the versions of a key have no order. Ends without a full stop. */
+  /** Explains why no version order of a key is valid. Omits the final period. */
   Reason explain(OrderSearch.Contradiction contradiction) {
     OrderSearch.OrderConflict conflict = contradiction.conflict();
     String key = String.valueOf(transactions.key(conflict.key()));

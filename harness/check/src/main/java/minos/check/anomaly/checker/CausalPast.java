@@ -6,10 +6,11 @@ import minos.check.anomaly.transaction.StepColumns;
 import minos.check.anomaly.transaction.Transactions;
 
 /**
- * Finds the writes that causally precede each read. Handles one process at a time, since every
- * transaction sees a prefix of each process's transactions. Instead of vector clocks, this needs
- * one pass per process, from its first transaction to the last read of any key that the process
- * wrote.
+ * Finds the writes that causally precede each read.
+ *
+ * <p>A transaction sees a prefix of each process's transactions, so one number per process
+ * describes its past. To avoid storing vector clocks, this class makes one pass per process. A pass
+ * runs from the process's first write to the last read of any key it wrote.
  */
 final class CausalPast {
   private static final int NO_TRANSACTION = -1;
@@ -20,13 +21,13 @@ final class CausalPast {
   private final int[] order;
   private final int[] previousInProcess;
 
-  /** The position in the order of each transaction, and of each key's last reader. */
+  /** Each transaction's index in {@link #order}, and the index of each key's last reader. */
   private final int[] positions;
 
   private final int[] lastReadPositions;
 
   /**
-   * For each transaction, the current process's last transaction in its causal past, including
+   * For each transaction T, the latest transaction of the current process that T sees. T sees
    * itself.
    */
   private final int[] lastSeen;
@@ -84,8 +85,8 @@ final class CausalPast {
   }
 
   /**
-   * Visits each read with one process's last visible write to the same key. Skips writes that were
-   * already visible to the read's source.
+   * Calls the visitor with each read and the process's last write to that key that the reader sees.
+   * Skips the write if the author of the value read had already seen it.
    *
    * @param lastTxn the last transaction of the process
    */

@@ -42,8 +42,7 @@ public final class IsolationChecker implements Checker {
   /**
    * Creates a checker for registers with initial values.
    *
-   * @param initial the initial value of each register; null for nil; or a map of values by register
-   *     name
+   * @param initial one value for all registers (null for nil), or a map from register name to value
    */
   public IsolationChecker(Isolation isolation, @Nullable Object initial, NilReads nilReads) {
     this.isolation = isolation;
@@ -60,7 +59,7 @@ public final class IsolationChecker implements Checker {
     return new IsolationChecker(isolation, value, initialValues.nilReads());
   }
 
-  /** Checks each database separately, if the keys of the operations name several databases. */
+  /** Treats each operation key as a separate database, and checks each database on its own. */
   @Override
   public Verdict check(Columns columns, Budget budget) {
     BooleanSupplier isTimedOut = budget.startTimer();
@@ -113,7 +112,7 @@ public final class IsolationChecker implements Checker {
       FoundAnomaly worst = anomalies.getFirst();
       List<Reason> reasons = new ArrayList<>();
       anomalies.forEach(
-          found -> reasons.add(Reason.of(found.anomaly().name(), ": ", evidence(found))));
+          found -> reasons.add(Reason.of(found.type().name(), ": ", evidence(found))));
       reasons.add(Reason.of(summary()));
       return new Verdict(
           Validity.INVALID,
@@ -125,13 +124,13 @@ public final class IsolationChecker implements Checker {
 
     private static Reason evidence(FoundAnomaly found) {
       return Reason.of("%s. This %s.")
-          .formatted(found.description(), found.anomaly().describeViolatedModels());
+          .formatted(found.description(), found.type().describeViolatedModels());
     }
 
     private String summary() {
       List<Isolation> violated =
           Isolation.all().stream()
-              .filter(model -> anomalies.stream().anyMatch(it -> it.anomaly().violates(model)))
+              .filter(model -> anomalies.stream().anyMatch(it -> it.type().violates(model)))
               .toList();
       String weakest =
           violated.stream()
@@ -147,7 +146,7 @@ public final class IsolationChecker implements Checker {
       return new Counterexample(
           transactions.operation(found.offender()),
           List.of(),
-          new Certificate.Told(found.anomaly().name(), core, evidence(found), true));
+          new Certificate.Told(found.type().name(), core, evidence(found), true));
     }
   }
 }

@@ -10,7 +10,7 @@ import minos.check.proof.Reason;
 /** The result of checking a history against one isolation level. */
 public sealed interface IsolationResult {
 
-  /** Checks transactions on one database, at least one of which reads. */
+  /** Checks the transactions of one database. At least one transaction must read. */
   static IsolationResult of(
       Transactions transactions, Isolation level, BooleanSupplier isTimedOut) {
     return transactions.hasRepeatedValues()

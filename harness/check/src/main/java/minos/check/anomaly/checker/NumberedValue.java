@@ -2,7 +2,9 @@ package minos.check.anomaly.checker;
 
 import org.jspecify.annotations.Nullable;
 
-/** A value with a number that distinguishes several writes of it. Formatted like the value. */
+/**
+ * A written value plus a serial number that tells repeated writes apart. Prints as the value alone.
+ */
 record NumberedValue(@Nullable Object value, int number) {
   @Override
   public String toString() {

@@ -9,14 +9,14 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * Finds the transaction whose write each read returned, using flat arrays. Each value must have
- * been written to its key only once.
+ * Finds the source of each read: the transaction that wrote the value. Uses flat arrays. Each value
+ * must be written to its key only once.
  */
 final class ReadSources {
   /** The source of a read of the initial value or an empty list. */
   static final int INITIAL = -1;
 
-  /** The source of every step other than a transaction's first external read of a key. */
+  /** No source. Only a transaction's first external read of each key has a source. */
   static final int NONE = -2;
 
   /** The version of an append that nobody read. */
@@ -32,10 +32,7 @@ final class ReadSources {
   /** For each key, its start index in {@link #appends}. */
   private final int[] keyStarts;
 
-  /**
-   * For an append, its index in {@link #appends}; for a read, the index of the first append that it
-   * lacks.
-   */
+  /** An index into {@link #appends} for each step; see {@link #version}. */
   private final int[] versions;
 
   /** The transactions that committed, or whose writes were read. */
@@ -165,8 +162,8 @@ final class ReadSources {
   }
 
   /**
-   * For an append, its index among the observed appends; for a read, the index of the first append
-   * that the read lacks.
+   * An index into the observed appends. An append maps to itself, and a read to the first append
+   * that it missed.
    */
   int version(int step) {
     return versions[step];

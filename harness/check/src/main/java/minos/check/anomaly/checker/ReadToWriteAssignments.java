@@ -17,8 +17,8 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enumerates the ways to assign reads of repeated values to the writes that they may have seen.
- * Each write of such a value gets a unique number, and each read gets the number of one write.
+ * Enumerates the ways to match reads with writes when a value was written more than once. Each such
+ * write gets a unique number, and each read gets the number of one write.
  */
 final class ReadToWriteAssignments {
   private final Transactions transactions;
@@ -27,8 +27,8 @@ final class ReadToWriteAssignments {
   private final List<RepeatedRead> repeatedReads = new ArrayList<>();
 
   /**
-   * Whether no assignment explains the reads. In that case an assignment that violates the order of
-   * the writes is used, so that the checker finds the anomaly.
+   * Whether no valid assignment exists. The order of appends is then ignored, so that the checker
+   * gets an assignment and reports its anomaly.
    */
   private boolean isImpossible;
 
@@ -184,7 +184,7 @@ final class ReadToWriteAssignments {
       long occurrences = read.list().stream().filter(element::equals).count();
       int earlierOccurrences = countsSoFar.merge(element, 1, Integer::sum) - 1;
       if (occurrences > candidates.size() || !(read.isPrefix() || allowsDirtyReads)) {
-        // This read is an anomaly whichever write it saw, so any one will do.
+        // This read is anomalous no matter which write it saw, so pick any.
         int anyIndex = Math.min(earlierOccurrences, candidates.size() - 1);
         slotByPosition.put(position, addSlot(candidates.subList(anyIndex, anyIndex + 1)));
         continue;
@@ -243,7 +243,7 @@ final class ReadToWriteAssignments {
     return repeatedReads.stream().noneMatch(RepeatedRead::isAmbiguous);
   }
 
-  /** The transactions under the current assignment: each read returns the value of its write. */
+  /** The transactions, with each read returning the numbered value of its assigned write. */
   Transactions current() {
     List<List<MicroOp>> steps = numbering.copySteps();
     for (RepeatedRead repeatedRead : repeatedReads) {
@@ -294,7 +294,7 @@ final class ReadToWriteAssignments {
     return transactions.withSteps(steps);
   }
 
-  /** Explains in one sentence why not everything could be checked. */
+  /** Explains in one sentence which repeated value prevented a full check. */
   Reason ambiguityReason() {
     RepeatedRead repeatedRead =
         repeatedReads.stream().filter(RepeatedRead::isAmbiguous).findFirst().orElseThrow();

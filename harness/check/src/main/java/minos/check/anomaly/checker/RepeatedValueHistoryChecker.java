@@ -10,9 +10,9 @@ import minos.check.anomaly.transaction.Transactions;
 import minos.check.proof.Reason;
 
 /**
- * Checks histories in which a value was written several times, so that its reads are ambiguous.
- * Checks the unambiguous reads first, then tries assignments of reads to writes, the most likely
- * first, up to a limit.
+ * Checks histories in which a value was written more than once, which makes reads of it ambiguous.
+ * Checks the unambiguous reads first. Then tries a limited number of read-to-write assignments,
+ * most likely first.
  */
 record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedOut) {
   /** The limit on checked transactions, summed over all assignments. */
@@ -26,7 +26,7 @@ record RepeatedValueHistoryChecker(Isolation isolation, BooleanSupplier isTimedO
   static IsolationResult check(
       Transactions transactions, Isolation isolation, BooleanSupplier isTimedOut) {
     if (isolation.level() == Level.READ_UNCOMMITTED) {
-      // Read committed is stronger than required, but has far fewer assignments to try.
+      // Try read committed first: it implies read uncommitted and has far fewer assignments.
       Isolation stronger = new Isolation(Level.READ_COMMITTED, isolation.order());
       if (check(transactions, stronger, isTimedOut) instanceof IsolationResult.Valid valid) {
         return valid;

@@ -25,7 +25,7 @@ final class RepeatedValueNumbering {
   private final Isolation isolation;
 
   /** Writes by key and value. */
-  private final List<Map<@Nullable Object, List<NumberedWrite>>> sources = new ArrayList<>();
+  private final List<Map<@Nullable Object, List<NumberedWrite>>> writesByKey = new ArrayList<>();
 
   private final List<List<MicroOp>> steps = new ArrayList<>();
   private int nextNumber;
@@ -45,7 +45,7 @@ final class RepeatedValueNumbering {
     this.transactions = transactions;
     this.isolation = isolation;
     for (int key = 0; key < transactions.keyCount(); key++) {
-      sources.add(new HashMap<>());
+      writesByKey.add(new HashMap<>());
     }
     transactions.all().forEach(this::numberWrites);
     numbered = transactions.withSteps(steps);
@@ -60,7 +60,7 @@ final class RepeatedValueNumbering {
         boolean isLastWrite =
             numbered.subList(at + 1, numbered.size()).stream()
                 .noneMatch(one -> one.writes(step.key()));
-        sources
+        writesByKey
             .get(step.key())
             .computeIfAbsent(step.value(), none -> new ArrayList<>())
             .add(new NumberedWrite(numberedValue, transaction, isLastWrite));
@@ -70,25 +70,25 @@ final class RepeatedValueNumbering {
     steps.add(numbered);
   }
 
-  /** Copies all transactions with numbers for the written values; reads are unchanged. */
+  /** Copies the steps of all transactions. Repeated writes are numbered; reads are unchanged. */
   List<List<MicroOp>> copySteps() {
     return steps.stream().<List<MicroOp>>map(ArrayList::new).toList();
   }
 
   /** The writes that an element of a list may come from, in the order of their commits. */
   List<@Nullable Object> candidateWrites(int key, Object element) {
-    List<NumberedWrite> writes = sources.get(key).getOrDefault(element, List.of());
+    List<NumberedWrite> writes = writesByKey.get(key).getOrDefault(element, List.of());
     return writes.stream()
-        .sorted(Comparator.comparingInt(source -> source.writer().completedAt()))
+        .sorted(Comparator.comparingInt(write -> write.writer().completedAt()))
         .<@Nullable Object>map(NumberedWrite::numberedValue)
         .toList();
   }
 
   /**
-   * Whether one element may directly follow another one in a list: the appends of a transaction are
-   * adjacent and in order.
+   * Whether {@code element} may directly follow {@code before} in a list. A transaction's appends
+   * must be adjacent and in order.
    *
-   * @param before null at the beginning
+   * @param before null at the start of the list
    */
   boolean mayFollow(int key, @Nullable Object before, @Nullable Object element) {
     Write write = numbered.findWrite(key, element).orElseThrow();
@@ -101,12 +101,12 @@ final class RepeatedValueNumbering {
   }
 
   /**
-   * The candidate writes of a register read, the most likely first; falls back to one impossible
-   * write. An unnumbered value represents the initial value.
+   * The writes that a register read may have seen, most likely first. If none fits, returns one
+   * anyway. The initial value has no number.
    */
   List<@Nullable Object> candidateWrites(RecordedTransaction reader, int at) {
     MicroOp read = reader.steps().get(at);
-    List<NumberedWrite> writes = sources.get(read.key()).getOrDefault(read.value(), List.of());
+    List<NumberedWrite> writes = writesByKey.get(read.key()).getOrDefault(read.value(), List.of());
     boolean isInitial = transactions.isInitial(read.key(), read.value());
     Object fallback =
         isInitial || writes.isEmpty() ? read.value() : writes.getFirst().numberedValue();
@@ -118,11 +118,11 @@ final class RepeatedValueNumbering {
             .filter(step -> step.writes(read.key()))
             .<@Nullable Object>map(MicroOp::value)
             .toList();
-    boolean isCursor =
+    boolean isCursorRead =
         isolation.level() == Level.CURSOR_STABILITY
             && ownWrites.isEmpty()
             && reader.steps().stream().anyMatch(step -> step.writes(read.key()));
-    if (isolation.level().readsAnyVersion() && !isCursor) {
+    if (isolation.level().readsAnyVersion() && !isCursorRead) {
       for (Object ownValue : ownWrites) {
         if (ownValue instanceof NumberedValue numbered
             && Objects.equals(numbered.value(), read.value())) {
@@ -140,9 +140,9 @@ final class RepeatedValueNumbering {
     }
     List<@Nullable Object> candidates = new ArrayList<>();
     writes.stream()
-        .filter(source -> source.isLastWrite() && mayBeVisibleTo(source.writer(), reader))
-        .sorted(Comparator.comparingInt(source -> age(source.writer(), reader)))
-        .forEach(source -> candidates.add(source.numberedValue()));
+        .filter(write -> write.isLastWrite() && mayBeVisibleTo(write.writer(), reader))
+        .sorted(Comparator.comparingInt(write -> age(write.writer(), reader)))
+        .forEach(write -> candidates.add(write.numberedValue()));
     if (isInitial) {
       candidates.add(read.value());
     }
@@ -165,7 +165,7 @@ final class RepeatedValueNumbering {
   }
 
   Reason ambiguityReason(int key, @Nullable Object value) {
-    List<NumberedWrite> writes = sources.get(key).getOrDefault(value, List.of());
+    List<NumberedWrite> writes = writesByKey.get(key).getOrDefault(value, List.of());
     Reason writersText =
         writes.size() == 1
             ? Reason.of(
@@ -179,7 +179,7 @@ final class RepeatedValueNumbering {
         .formatted(value == null ? "nil" : value, transactions.key(key), writersText);
   }
 
-  private Reason describeWriter(NumberedWrite source) {
-    return transactions.describe(source.writer().number());
+  private Reason describeWriter(NumberedWrite write) {
+    return transactions.describe(write.writer().number());
   }
 }

@@ -29,9 +29,9 @@ import minos.check.anomaly.serial.SerialOrderSearch;
 import minos.check.anomaly.transaction.Transactions;
 
 /**
- * Checks whether transactions satisfy an isolation level; each value that is read must have been
- * written only once. First it looks for anomalies in the dependencies. If there are none, it
- * searches for an order of all transactions in which each passes the commit test of the level.
+ * Checks transactions against an isolation level. Each value read must have been written only once.
+ * First looks for anomalies in the dependency graph. If there are none, searches for a commit order
+ * that passes {@link CommitOrderCheck}.
  */
 final class UniqueValueHistoryChecker {
   static final String TIMEOUT_REASON = "The check ran out of time; raise --check-budget.";
@@ -92,9 +92,9 @@ final class UniqueValueHistoryChecker {
     if (isCyclic) {
       anomalies.addAll(cycles());
     }
-    anomalies.removeIf(it -> !it.anomaly().violates(isolation));
+    anomalies.removeIf(it -> !it.type().violates(isolation));
     if (!anomalies.isEmpty()) {
-      anomalies.sort(Comparator.comparing(it -> it.anomaly().kind()));
+      anomalies.sort(Comparator.comparing(it -> it.type().kind()));
       return new IsolationResult.Violated(anomalies);
     }
     if (isCyclic || isTimedOut.getAsBoolean()) {
@@ -117,7 +117,7 @@ final class UniqueValueHistoryChecker {
         : new IsolationResult.Undecided(UNCONFIRMED_ORDER_REASON);
   }
 
-  /** Finds cycles of dependencies, those with the fewest kinds of dependencies first. */
+  /** Finds dependency cycles, starting with the fewest edge kinds: ww, then wr, then rw. */
   private List<FoundAnomaly> cycles() {
     AnomalyText anomalyText = new AnomalyText(transactions);
     DependencyGraph graph = cyclicSubgraph();
@@ -160,8 +160,8 @@ final class UniqueValueHistoryChecker {
   }
 
   /**
-   * The anomaly for cycles with anti-dependencies, at levels that forbid only some of Adya's
-   * cycles.
+   * The anomaly to report for a cycle with rw edges, if the level has its own; empty to use Adya's
+   * names.
    */
   private Optional<AnomalyType.Kind> levelSpecificKind() {
     return switch (isolation.level()) {
@@ -181,8 +181,8 @@ final class UniqueValueHistoryChecker {
   private AnomalyType classify(Cycle cycle) {
     return levelSpecificKind()
         .filter(kind -> cycle.links().stream().anyMatch(Cycle.Link::isRw))
-        .map(kind -> new AnomalyType(kind, cycle.anomaly().order()))
-        .orElseGet(cycle::anomaly);
+        .map(kind -> new AnomalyType(kind, cycle.anomalyType().order()))
+        .orElseGet(cycle::anomalyType);
   }
 
   /** The small subgraph of the nodes that are in any cycle. */
@@ -224,9 +224,7 @@ final class UniqueValueHistoryChecker {
         .replay(events);
   }
 
-  /**
-   * Returns an anomaly for each of the weakest models that no order of the transactions satisfies.
-   */
+  /** Finds the weakest models that have no valid commit order, and returns an anomaly for each. */
   private List<FoundAnomaly> noOrderAnomalies(OrderSearch.Contradiction contradiction) {
     List<FoundAnomaly> anomalies = new ArrayList<>();
     for (Isolation weaker : Isolation.all()) {
@@ -259,7 +257,7 @@ final class UniqueValueHistoryChecker {
               AnomalyType.Kind.NO_SERIAL_ORDER;
         };
     AnomalyType anomaly = new AnomalyType(kind, level.order());
-    if (anomalies.stream().noneMatch(reported -> reported.anomaly().subsumes(anomaly))) {
+    if (anomalies.stream().noneMatch(reported -> reported.type().subsumes(anomaly))) {
       anomalies.add(
           new FoundAnomaly(
               anomaly,

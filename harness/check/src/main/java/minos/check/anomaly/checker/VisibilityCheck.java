@@ -132,8 +132,7 @@ final class VisibilityCheck {
   }
 
   /**
-   * Applies the visibility rules, the weakest first, so that a violation is named after the weakest
-   * rule.
+   * Applies the visibility rules from weakest to strongest, and reports the first violated rule.
    */
   private IsolationResult check(int[] order, BooleanSupplier isTimedOut) {
     markSourcesVisible(order);
@@ -237,7 +236,7 @@ final class VisibilityCheck {
     }
   }
 
-  /** Notes that the transaction of a read has seen a write to the same key. */
+  /** Records that the reading transaction has seen this write to the same key. */
   private void markVisible(int read, int write) {
     int source = readSources.source(read);
     boolean isMissed =
@@ -285,7 +284,7 @@ final class VisibilityCheck {
                   .map(link -> steps.transaction(link.key()))
                   .toList();
           Isolation.Order requiredOrder =
-              order == Isolation.Order.NONE ? cycle.anomaly().order() : order;
+              order == Isolation.Order.NONE ? cycle.anomalyType().order() : order;
           return new FoundAnomaly(
               new AnomalyType(kind, requiredOrder),
               Stream.concat(cycle.transactions().stream(), readers.stream()).distinct().toList(),
@@ -295,8 +294,7 @@ final class VisibilityCheck {
   }
 
   /**
-   * The shortest chain of transactions through which the reader has seen another transaction; for
-   * reports.
+   * The shortest chain of transactions that makes the writer visible to the reader; for reports.
    */
   private List<Integer> visibilityChain(int writer, int reader) {
     Map<Integer, Integer> seenBy = new HashMap<>(Map.of(reader, reader));
@@ -313,7 +311,7 @@ final class VisibilityCheck {
     List<Integer> chain =
         Stream.iterate(writer, txn -> txn != reader, txn -> seenBy.getOrDefault(txn, reader))
             .toList();
-    // Keep only the first and the last of consecutive transactions of one process.
+    // Shorten each run of transactions from one process to its first and last.
     return IntStream.range(0, chain.size())
         .filter(at ->
             at == 0

@@ -21,7 +21,7 @@ import minos.check.proof.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the dependencies between transactions, and the anomalies that need no cycle.
+ * Finds the dependencies between transactions, and the non-cycle anomalies.
  *
  * <p>Every edge holds in all read-committed executions that could produce this history. There are
  * O(steps * log(writers per key)) edges.
@@ -37,13 +37,13 @@ public abstract class DependencyFinder {
    */
   final Set<Integer> observedWriters = new HashSet<>();
 
-  /** The versions of keys whose order does not follow from the dependencies. */
+  /** The writes whose order the dependencies leave open, by key. */
   final List<UnorderedWrites> unorderedWrites = new ArrayList<>();
 
   /** For each transaction, its reads and writes by key. */
   final List<Collection<TransactionKeyEffect>> accesses;
 
-  /** Whether a read must be current only if its transaction then writes the key. */
+  /** Under cursor stability, a read may be stale unless its transaction then writes the key. */
   private boolean isCursorStability;
 
   /** Whether two concurrent transactions may both commit a write to the same key. */
@@ -62,10 +62,10 @@ public abstract class DependencyFinder {
    * The dependencies of a history.
    *
    * @param graph the graph of all transactions that may have committed
-   * @param anomalies anomalies that need no cycle
-   * @param unorderedWrites versions whose order does not follow from the graph
-   * @param observedWriters transactions of unknown outcome that committed, unless dirty reads are
-   *     allowed
+   * @param anomalies the non-cycle anomalies
+   * @param unorderedWrites writes whose order the graph leaves open
+   * @param observedWriters transactions of unknown outcome whose writes were read; without dirty
+   *     reads, they committed
    */
   public record Result(
       DependencyGraph graph,
@@ -99,7 +99,7 @@ public abstract class DependencyFinder {
 
   abstract void addDataEdges();
 
-  /** Whether this access gets rw edges to the overwriters of the version read. */
+  /** Whether to add rw edges from this read to later writers of the key. */
   boolean hasAntiDependencies(TransactionKeyEffect access) {
     return access.hasExternalRead() && (!isCursorStability || access.writes());
   }
@@ -109,7 +109,7 @@ public abstract class DependencyFinder {
     return transaction.isCommitted() || observedWriters.contains(transaction.number());
   }
 
-  /** Called for each read, with the number of earlier writes of the transaction to the same key. */
+  /** Receives each read, and how often its transaction has already written the key. */
   interface ReadVisitor {
     void visit(MicroOp read, int ownWriteCount);
   }
@@ -137,9 +137,9 @@ public abstract class DependencyFinder {
   }
 
   /**
-   * Reports an anomaly that a read shows.
+   * Reports an anomalous read.
    *
-   * @param why the string or {@link Reason} that follows the value in the sentence
+   * @param why a string or {@link Reason} that completes "T read x as 1, ..."
    * @param others the other transactions involved
    */
   void report(
@@ -226,10 +226,7 @@ public abstract class DependencyFinder {
     }
   }
 
-  /**
-   * Adds the dependencies of real time through a chain of auxiliary nodes, one for each completed
-   * transaction.
-   */
+  /** Adds real-time edges through a chain of auxiliary nodes, one per completed transaction. */
   private void addRealTimeEdges() {
     int[] completed = transactions.byCompletion();
     int next = 0;

@@ -17,12 +17,12 @@ import minos.check.proof.Reason;
 
 /**
  * Finds the dependencies between transactions that append to lists. The longest read of a list
- * shows the order of its appends. Every other read must be a prefix of it, and committed appends
- * that it lacks came later.
+ * gives the append order. Every other read must be a prefix of that read. Committed appends missing
+ * from it came later.
  *
- * <p>A transaction of unknown outcome counts as committed if others read its appends, except at
- * read uncommitted, where it may have aborted. So lists with such transactions are processed twice:
- * without their elements, and with them.
+ * <p>If an append of unknown outcome was read, its transaction counts as committed. Under read
+ * uncommitted, it may still have aborted. Such lists are therefore processed twice: first without
+ * the uncertain elements, then with them.
  */
 final class ListDependencyFinder extends DependencyFinder {
 
@@ -35,7 +35,7 @@ final class ListDependencyFinder extends DependencyFinder {
     super(transactions);
   }
 
-  /** The length of a list that a committed transaction found, before its own appends. */
+  /** A committed transaction's read; the size excludes its own appends. */
   private record ExternalRead(int transaction, int size) {}
 
   /** The reads and appends of one key. */
@@ -143,7 +143,7 @@ final class ListDependencyFinder extends DependencyFinder {
     keyAccesses.reads.forEach(read -> addWrEdge(order, read));
     for (ExternalRead externalRead : keyAccesses.externalReads) {
       if (allowsWriteConflicts && externalRead.size() > 0) {
-        // A read that ends with own appends has no other edge to the snapshot.
+        // If the list ends with the reader's own appends, addWrEdge did not add this edge.
         graph.addEdge(
             order.writeAt(externalRead.size() - 1).transaction(),
             externalRead.transaction(),
@@ -195,8 +195,8 @@ final class ListDependencyFinder extends DependencyFinder {
   private record AppendOrder(
       int key, Write[] writes, int[] unreadAppenders, RangeEdgeBuilder edgesToUnread) {
     /**
-     * Derives the order of the appends to one key from its longest read; empty if that read shows
-     * the appends of a transaction with a gap or in the wrong order.
+     * Derives a key's append order from its longest read. Returns empty on a torn write: a
+     * transaction's appends are skipped or reordered.
      */
     static Optional<AppendOrder> of(
         ListDependencyFinder finder, int key, ListRead longest, Set<Integer> appenders, int kinds) {

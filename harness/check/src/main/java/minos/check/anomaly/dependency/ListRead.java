@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A list that a committed transaction read.
  *
- * @param ownAppends how many elements the transaction had appended to it before
+ * @param ownAppends the number of the transaction's earlier appends to this list
  */
 record ListRead(int transaction, List<?> list, int ownAppends) {
   boolean isPrefixOf(ListRead longer) {

@@ -10,7 +10,7 @@ import minos.check.anomaly.transaction.Transactions;
 import minos.check.anomaly.transaction.Transactions.Write;
 import minos.check.proof.Reason;
 
-/** Reports the reads of a list that no order of its appends explains. */
+/** Reports list reads that are impossible under any append order. */
 final class ListReadCheck {
   static final int NO_TRANSACTION = -1;
 
@@ -28,10 +28,7 @@ final class ListReadCheck {
     return transactions.findWrite(key, element).map(Write::transaction).orElse(NO_TRANSACTION);
   }
 
-  /**
-   * Reports a duplicate element, or an element that was never appended; returns whether there is
-   * one.
-   */
+  /** Reports a duplicate or never-appended element; returns true if it found any. */
   boolean reportIfImpossible(int key, ListRead read) {
     Set<Object> seenElements = new HashSet<>();
     for (Object element : read.list()) {

@@ -34,7 +34,7 @@ final class RangeEdgeBuilder {
     }
   }
 
-  /** Adds edges from the source to all targets at or after an index, except to itself. */
+  /** Adds edges from the source to {@code targets[from..]}, skipping the source itself. */
   void addEdges(int source, int from, int kinds, int key) {
     int self = Arrays.binarySearch(targets, from, targets.length, source);
     addEdges(source, from, self < 0 ? targets.length : self, kinds, key);

@@ -78,7 +78,6 @@ final class RegisterDependencyFinder extends DependencyFinder {
     versionsByKey.forEach(this::addKeyEdges);
   }
 
-  /** Adds the dependency of a read on the transaction that wrote the value. */
   private void addWrEdge(int reader, MicroOp read, int ownWriteCount) {
     int key = read.key();
     Object value = read.value();
@@ -184,8 +183,8 @@ final class RegisterDependencyFinder extends DependencyFinder {
   }
 
   /**
-   * Adds the dependencies of process order: a version that a process writes follows the last
-   * version that it read or wrote.
+   * Adds process-order edges: a process's write follows the last version that the process read or
+   * wrote.
    */
   private void orderByProcess(int keyId, KeyVersions versions) {
     Map<Integer, Integer> versionByTransaction = new TreeMap<>();

@@ -1,6 +1,6 @@
 /**
- * Derives the dependencies between transactions on lists or registers, and reports the anomalies
- * that need no cycle. Read {@link minos.check.anomaly.dependency.DependencyFinder} first.
+ * Derives the dependencies between transactions on lists or registers, and reports non-cycle
+ * anomalies. Read {@link minos.check.anomaly.dependency.DependencyFinder} first.
  */
 @NullMarked
 package minos.check.anomaly.dependency;

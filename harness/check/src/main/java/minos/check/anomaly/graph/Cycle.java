@@ -44,8 +44,8 @@ public record Cycle(List<Link> links) {
   }
 
   /**
-   * Returns a subcycle that contains each transaction only once. If this cycle has no adjacent
-   * anti-dependencies, neither has the result.
+   * Returns a subcycle that contains each transaction only once. Never introduces adjacent rw edges
+   * into a cycle that had none.
    */
   Cycle simpleSubcycle() {
     for (int from = 0; from < links.size(); from++) {
@@ -68,7 +68,7 @@ public record Cycle(List<Link> links) {
         .noneMatch(at -> links.get(at).isRw() && links.get((at + 1) % links.size()).isRw());
   }
 
-  public AnomalyType anomaly() {
+  public AnomalyType anomalyType() {
     int allKinds = links.stream().mapToInt(Link::kinds).reduce(0, (a, b) -> a | b);
     Order order =
         (allKinds & DependencyGraph.REALTIME) != 0

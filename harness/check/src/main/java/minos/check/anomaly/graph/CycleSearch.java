@@ -6,14 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds, in each strongly connected component, a shortest cycle with an edge of a given kind, by
- * BFS from each such edge. At the step limit it returns the shortest cycle so far; each component's
- * first search always completes.
+ * Finds a shortest cycle in each strongly connected component. The cycle must contain an edge of a
+ * given kind, so a BFS starts from each such edge. At the step limit, the best cycle so far is
+ * returned. Each component's first BFS always completes.
  */
 public final class CycleSearch {
-  /**
-   * The maximum number of steps for all components together, which take about a tenth of a second.
-   */
+  /** The step limit across all components; about 0.1 s of work. */
   private static final long STEPS_MAX = 10_000_000;
 
   private static final int NO_PARENT = -1;
@@ -46,18 +44,14 @@ public final class CycleSearch {
     queue = new int[view.stateCount()];
   }
 
-  /**
-   * One cycle for each component that has any.
-   *
-   * @param maxCycles maximum number of cycles
-   */
+  /** Returns at most one cycle per component, up to {@code maxCycles} in total. */
   public List<Cycle> findCycles(int maxCycles) {
     List<Cycle> cycles = new ArrayList<>();
     for (int[] component : components.cyclicComponents()) {
       if (cycles.size() == maxCycles) {
         break;
       }
-      // If write conflicts are allowed, a subcycle alone may be legal.
+      // Keep the whole cycle if write conflicts are allowed: a subcycle may be legal.
       shortest(component)
           .map(cycle -> view.allowsWriteConflicts() ? cycle : cycle.simpleSubcycle())
           .ifPresent(cycles::add);

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * The dependencies between transactions as a graph: an edge means that one transaction must come
- * before the other. Auxiliary nodes reduce the number of edges: an edge to such a node represents
- * edges to all its successors.
+ * The dependency graph of transactions: an edge means that its source must precede its target.
+ * Auxiliary nodes reduce the number of edges: an edge to such a node represents edges to all its
+ * successors.
  *
- * <p>An edge can be of several kinds if it needs several assumptions.
+ * <p>Kinds are bit flags. For example, {@code WW | REALTIME} is a ww edge inferred from real time.
  */
 public final class DependencyGraph {
   /** The second transaction overwrote a write of the first. */
@@ -23,8 +23,8 @@ public final class DependencyGraph {
   public static final int DATA = WW | WR | RW;
 
   /**
-   * Both transactions wrote a key, and a third one saw the first but read the key from the second.
-   * Such an edge is labelled with the step of that read instead of a key.
+   * T1 and T2 wrote the same key, and a reader that saw T1 returned T2's value. The edge from T1 to
+   * T2 is labeled with that read's step instead of a key.
    */
   public static final int VISIBILITY = WW | RW;
 

@@ -3,8 +3,8 @@ package minos.check.anomaly.graph;
 import minos.check.anomaly.Isolation;
 
 /**
- * A view of a dependency graph with only some edge kinds. With snapshots, each node has two states:
- * start, and commit (where rw edges arrive).
+ * A view of a dependency graph with only some edge kinds. Its vertices are called states. With
+ * snapshots, each node splits into a start state and a commit state, and rw edges point to commits.
  *
  * @param kinds the visible kinds; an edge of several kinds is visible only if all of them are
  * @param hasSnapshots whether cycles with adjacent {@link DependencyGraph#RW} edges are excluded
@@ -19,8 +19,8 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
   private static final int REALTIME_WRITES_ONLY = 1 << 10;
 
   /**
-   * A flag stored with the edge kinds: a write only has to commit after the write that it
-   * overwrites.
+   * A flag stored with the edge kinds: a ww edge orders only the two commits, so the writers may
+   * overlap.
    */
   private static final int WRITE_CONFLICTS_ALLOWED = 1 << 11;
 
@@ -104,19 +104,19 @@ public record FilteredDependencyGraph(DependencyGraph graph, int kinds, boolean 
     return hasSnapshots ? 2 * transaction + 1 : transaction;
   }
 
-  /** The commit that belongs to a snapshot; {@link #NONE} if the state is no snapshot. */
+  /** Maps a transaction's start state to its commit state; {@link #NONE} for other states. */
   public int commitOfSnapshot(int state) {
     return hasSnapshots && (state & 1) == 0 && graph.isTransaction(node(state)) ? state + 1 : NONE;
   }
 
-  /** The snapshot that belongs to a commit; {@link #NONE} if the state is no commit. */
+  /** Maps a transaction's commit state to its start state; {@link #NONE} for other states. */
   int snapshotOfCommit(int state) {
     return hasSnapshots && (state & 1) == 1 && graph.isTransaction(node(state)) ? state - 1 : NONE;
   }
 
   /**
-   * The source node's state from which the edge leads to the given state, preferring the commit
-   * state; {@link #NONE} if there is none.
+   * The inverse of {@link #targetState}. Prefers the source's commit state; {@link #NONE} if
+   * neither state fits.
    */
   int sourceState(int state, int edge, int source) {
     if (!hasSnapshots) {

@@ -70,10 +70,7 @@ public record CommitOrder(
     return new CommitOrder(events, null);
   }
 
-  /**
-   * Returns the writes of unknown order, for each key where that order matters to the isolation
-   * level.
-   */
+  /** Returns the unordered writes whose order matters at this isolation level. */
   private static List<UnorderedWrites> relevantWrites(
       Level level, DependencyFinder.Result dependencies) {
     return switch (level) {
@@ -127,7 +124,7 @@ public record CommitOrder(
     return Optional.empty();
   }
 
-  /** Adds to each commit a snapshot right before it. */
+  /** Inserts each transaction's snapshot directly before its commit. */
   public static int[] withSnapshots(int[] commits) {
     return Arrays.stream(commits)
         .flatMap(number -> Arrays.stream(new int[] {2 * number, 2 * number + 1}))

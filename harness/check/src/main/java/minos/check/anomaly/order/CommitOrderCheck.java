@@ -13,11 +13,12 @@ import minos.check.anomaly.transaction.StepColumns;
 import minos.check.anomaly.transaction.Transactions;
 
 /**
- * Replays transactions in a given order and applies the commit test of an isolation level to each
- * (Crooks et al. 2017). Independent of how the order was found: no history is valid unless this
- * class accepts an order for it. Read atomic and causal consistency have no such test: this class
- * applies the test of serializability, and {@link minos.check.anomaly.checker.VisibilityCheck}
- * decides the remaining cases.
+ * Replays transactions in a given order and applies an isolation level's commit test to each
+ * (Crooks et al. 2017). This verifies the order independently of the search that found it. A valid
+ * verdict requires an order that passes.
+ *
+ * <p>Read atomic and causal consistency have no commit test here, so the serializability test is
+ * used. If that fails, {@link minos.check.anomaly.checker.VisibilityCheck} decides.
  */
 public final class CommitOrderCheck {
   private static final int NO_TRANSACTION = -1;
@@ -28,7 +29,7 @@ public final class CommitOrderCheck {
   private final Isolation isolation;
   private final boolean[] committed;
 
-  /** The values of all keys: of lists or of registers. */
+  /** The current value of each key. A history uses either lists or registers. */
   private final CommittedLists lists;
 
   private final int[] registers;
@@ -59,8 +60,8 @@ public final class CommitOrderCheck {
   /**
    * Prepares a replay.
    *
-   * @param wasObserved whether a transaction of unknown outcome committed; ignored if dirty reads
-   *     are allowed. All other such transactions count as aborted
+   * @param wasObserved whether a transaction of unknown outcome counts as committed rather than
+   *     aborted. Ignored under read uncommitted
    */
   public CommitOrderCheck(
       Transactions transactions, Isolation isolation, IntPredicate wasObserved) {
@@ -160,11 +161,11 @@ public final class CommitOrderCheck {
       if (steps.isRead(step)) {
         int[] ownWrites = ownWrites(first, step);
         boolean anyVersion = allowsStale && !isCursorRead(step);
-        boolean isRight =
+        boolean isValid =
             transactions.areLists()
                 ? isListReadValid(steps.value(step), steps.key(step), ownWrites, anyVersion)
                 : isValueReadValid(steps.value(step), steps.key(step), ownWrites, anyVersion);
-        if (!isRight) {
+        if (!isValid) {
           return false;
         }
       }
@@ -175,15 +176,14 @@ public final class CommitOrderCheck {
   /** Whether cursor stability locks the key from this read until the transaction's write. */
   private boolean isCursorRead(int read) {
     return isolation.level() == Level.CURSOR_STABILITY
-        && steps.isWrittenAgain(read)
+        && steps.hasLaterWrite(read)
         && steps.writesBefore(read) == 0;
   }
 
   /**
-   * Whether a read found the current list with the transaction's own appends.
+   * Whether a read returned the current list followed by the transaction's own appends.
    *
-   * @param anyVersion whether it may also have found an earlier version, or only some of the own
-   *     appends
+   * @param anyVersion whether to also accept an older version, or only some of these appends
    */
   private boolean isListReadValid(int read, int key, int[] ownWrites, boolean anyVersion) {
     int size = lists.size(key);
@@ -212,7 +212,7 @@ public final class CommitOrderCheck {
     return (long) key << 32 | value;
   }
 
-  /** The values that a transaction wrote to the key of a step before that step. */
+  /** The transaction's earlier writes to this step's key, as value ids. */
   private int[] ownWrites(int first, int step) {
     int size = steps.writesBefore(step);
     if (size == 0) {
@@ -282,8 +282,8 @@ public final class CommitOrderCheck {
   }
 
   /**
-   * For read uncommitted: whether each read found only values that were written, and the committed
-   * ones in order and without gaps.
+   * For read uncommitted: whether every value read was written, and committed elements appear in
+   * order without gaps.
    */
   private boolean areReadsInOrder() {
     Map<Long, Integer> writeCounts = new HashMap<>();

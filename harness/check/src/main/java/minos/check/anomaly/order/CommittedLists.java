@@ -21,7 +21,7 @@ final class CommittedLists {
   /** For each element, the id of the prefix that ends there; 0 if unknown. */
   private final int[] prefixIds;
 
-  /** For each element, whether the list ended with it after some commit. */
+  /** For each element, whether it is its transaction's last append to the list. */
   private final boolean[] endsCommit;
 
   /** Creates empty lists. If the transactions use registers, no method may be called. */
@@ -47,7 +47,7 @@ final class CommittedLists {
     elements[starts[key] + sizes[key]++] = element;
   }
 
-  /** Marks the key's current list as committed, and so as readable. */
+  /** Marks the key's current list as committed, so that reads may return it. */
   void publish(int key) {
     if (sizes[key] > 0) {
       endsCommit[starts[key] + sizes[key] - 1] = true;

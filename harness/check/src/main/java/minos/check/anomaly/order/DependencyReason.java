@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The reason for a dependency that does not follow directly from the reads.
+ * The justification for an edge that {@link OrderSearch} inferred or guessed.
  *
- * @param guesses the numbers of the search's guesses that it relies on
+ * @param guesses the indices of the guesses that the edge relies on
  * @param transactions the transactions involved, without duplicates
- * @param premises further reasons that it relies on
+ * @param premises the reasons for other edges that this edge relies on
  */
 record DependencyReason(
     BitSet guesses, List<Integer> transactions, List<DependencyReason> premises) {

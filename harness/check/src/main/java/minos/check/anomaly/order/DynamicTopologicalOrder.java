@@ -9,11 +9,11 @@ import minos.check.anomaly.graph.InitialTopologicalOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the nodes of a {@link FilteredDependencyGraph} in topological order while edges are added
- * to it. An edge against the order moves only states between its two ends (Marchetti-Spaccamela,
+ * Keeps the vertices (states) of a {@link FilteredDependencyGraph} in topological order as edges
+ * are added. A backward edge reorders only the states between its endpoints (Marchetti-Spaccamela,
  * Nanni and Rohnert 1996).
  *
- * <p>If transactions have a snapshot and a commit, the snapshot comes first.
+ * <p>A transaction's snapshot always precedes its commit.
  */
 final class DynamicTopologicalOrder {
 
@@ -119,9 +119,7 @@ final class DynamicTopologicalOrder {
     newestEdge[source] = addedEdges.getLast();
   }
 
-  /**
-   * Reorders the states between two positions, so that those found by the last search come last.
-   */
+  /** Moves the states visited by the last search to the end of the range {@code [from, to]}. */
   private void move(int from, int to, IntConsumer onMoved) {
     int size = 0;
     int next = from;

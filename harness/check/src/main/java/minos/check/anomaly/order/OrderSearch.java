@@ -14,10 +14,12 @@ import minos.check.anomaly.graph.FilteredDependencyGraph;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for a transaction order that explains each read when the version order is unknown.
- * Starts from a topological order of the known dependencies and looks for conflicts. Either of two
- * edges resolves a conflict. If only one is possible, it becomes a new dependency; otherwise the
- * search guesses, and on a contradiction backjumps to the last contributing guess.
+ * Searches for a transaction order consistent with all reads when the version order is unknown.
+ * Starts from a topological order of the known dependencies and fixes conflicts.
+ *
+ * <p>Example: R read from W1, but W2 lies between them. Either edge, R to W2 or W2 to W1, fixes
+ * that. If one edge would close a cycle, the other is forced. Otherwise the search guesses. On a
+ * contradiction, it backjumps to the latest guess involved.
  */
 public final class OrderSearch {
   private final FilteredDependencyGraph view;
@@ -40,9 +42,9 @@ public final class OrderSearch {
   private @Nullable Contradiction contradiction;
 
   /**
-   * Two transactions that wrote one key, and a third one that read the value of the first.
+   * Two writers of a key, and a reader of the first writer's value.
    *
-   * @param reader -1 if there is none, since both writers overwrote the same version
+   * @param reader -1 for a write-write conflict, which has no reader
    */
   public record OrderConflict(int key, int writer, int otherWriter, int reader) {}
 
@@ -152,8 +154,8 @@ public final class OrderSearch {
   }
 
   /**
-   * Resolves the conflicts of one key, by guesses only if {@code mayGuess} is set; returns the
-   * reason if a conflict has no solution.
+   * Resolves one key's conflicts, guessing only if {@code mayGuess} is set. If a conflict is
+   * unresolvable, returns the reason.
    */
   private Optional<DependencyReason> resolveConflicts(int key, ArrayDeque<Integer> undecidedKeys) {
     boolean hasUnresolved = false;
@@ -267,8 +269,8 @@ public final class OrderSearch {
   }
 
   /**
-   * Finds the last writer before the position of a reader; there is one, since the reader comes
-   * after the writer of its value.
+   * Finds the last writer before a reader's position. It always exists, since a reader follows the
+   * writer it read from.
    */
   private static int lastBefore(long[] byCommit, int position) {
     int at = Arrays.binarySearch(byCommit, (long) position << 32);

@@ -1,6 +1,6 @@
 /**
- * Searches for an order of commits where the dependencies leave the order of writes open, and
- * verifies such an order. Read {@link minos.check.anomaly.order.CommitOrder} first.
+ * Finds and verifies a commit order when the dependencies do not fully order the writes. Read
+ * {@link minos.check.anomaly.order.CommitOrder} first.
  */
 @NullMarked
 package minos.check.anomaly.order;

@@ -9,21 +9,21 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Ordering constraints that {@link SerialOrderSearch} has learned because the opposite order
- * failed. After a failure, the search proposes to reverse each contributing choice. This class
- * reverses the latest choice not reversed before, or else a random choice: few transactions are
- * involved, so a random walk soon finds an order if one exists.
+ * Ordering constraints that {@link SerialOrderSearch} learns from dead ends. At a dead end, the
+ * search proposes reversing each choice involved. This class picks the latest untried reversal, or
+ * a random proposal if none is left. Few transactions are involved, so the random walk quickly
+ * finds an order if any exists.
  */
 final class LearnedOrder {
   /** What {@link #applyProposal} returns if nothing was proposed. */
   static final int NO_CHOICE = -2;
 
-  /** What {@link #applyProposal} returns if nothing that is already placed has to change. */
+  /** Returned by {@link #applyProposal} if no placed transaction has to move. */
   private static final int NOT_PLACED = -1;
 
   private final SplittableRandom random = new SplittableRandom(0);
 
-  /** For some transactions, others that must come before them. */
+  /** The learned predecessors of each transaction. */
   private final Map<Integer, Set<Integer>> predecessors = new HashMap<>();
 
   private final Set<Pair> triedPairs = new HashSet<>();
@@ -59,8 +59,8 @@ final class LearnedOrder {
   /**
    * Proposes to undo the choice that made a transaction wait for a blocker.
    *
-   * @param alternative a transaction that it could precede instead; negative if there is none
-   * @param position the position of the alternative in the order
+   * @param alternative a placed transaction to move after the waiting transaction; negative if none
+   * @param position the alternative's position in the order
    */
   void propose(int transaction, int blocker, int alternative, int position) {
     if (predecessors.getOrDefault(transaction, Set.of()).contains(blocker)) {
@@ -70,10 +70,7 @@ final class LearnedOrder {
     }
   }
 
-  /**
-   * Applies one of the proposed changes, and returns the first position at which the order is now
-   * wrong.
-   */
+  /** Applies one proposal, and returns the position from which the order must be rebuilt. */
   int applyProposal() {
     if (proposals.isEmpty()) {
       return NO_CHOICE;

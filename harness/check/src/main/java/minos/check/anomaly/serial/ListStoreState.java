@@ -7,17 +7,17 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * The lists of a store that runs transactions serially. The longest read of a list shows the order
- * of its appends; unread appends came later. All versions of all lists are numbered: for each key,
- * the empty list comes first, and the version with the unread appends comes last.
+ * The list state of a store that runs transactions serially. The longest read of a list gives its
+ * append order; unread appends came later. Versions are numbered across all keys. Each key's range
+ * starts with the empty list and ends with one version for all unread appends.
  */
 final class ListStoreState implements SerialOrderSearch.StoreState {
   private final Transactions transactions;
   private final StepColumns steps;
 
   /**
-   * For each step, the version that it read or appended to, without the transaction's own appends.
-   * An append that nobody read belongs to the longest version that was read.
+   * The version that each step read or appended to. Reads exclude the transaction's own appends.
+   * Unread appends map to the longest version read.
    */
   private final int[] versions;
 
@@ -32,7 +32,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
 
   private int versionCount;
 
-  /** Whether some read fits no order at all. */
+  /** Whether some read is impossible in every order. */
   private boolean isImpossible;
 
   ListStoreState(Transactions transactions) {
@@ -75,7 +75,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
       }
     }
     if (lengths[longest] > end - byKey.start(key)) {
-      isImpossible = true; // more elements than appends, and more versions than there is space for
+      isImpossible = true; // more elements than appends; would overflow the version arrays
       return;
     }
     int emptyVersion = versionCount;
@@ -95,7 +95,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
     }
   }
 
-  /** Notes the versions that the appends to a key created, from the longest read. */
+  /** Assigns versions to a key's appends, in the order of the longest read. */
   private void orderAppends(int key, int[] longest, int[] appendByValue) {
     int version = currentVersions[key];
     for (int element : longest) {
@@ -136,7 +136,7 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
     int currentVersion = currentVersions[steps.key(step)];
     int version = versions[step];
     if (currentVersion < version) {
-      // an earlier append of the transaction itself is no obstacle
+      // a transaction never blocks itself
       return writers[version] == transaction ? READY : writers[version];
     }
     if (currentVersion > version) {

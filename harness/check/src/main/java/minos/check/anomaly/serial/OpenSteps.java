@@ -3,8 +3,8 @@ package minos.check.anomaly.serial;
 import java.util.Arrays;
 
 /**
- * Lists of steps whose transactions are not placed yet. Each step is in one list at most. Steps can
- * be removed, and put back in reverse order, in constant time (Knuth's dancing links).
+ * Linked lists of the steps of unplaced transactions. Each step is in at most one list. Removing a
+ * step and undoing the removal take constant time (Knuth's dancing links).
  */
 final class OpenSteps {
   private final int stepCount;

@@ -8,10 +8,12 @@ import minos.history.Indices;
 import minos.history.Values;
 
 /**
- * The registers of a store that runs transactions serially. The order of the writes to a register
- * is unknown. Write A precedes write B if A must happen before the last read of B's value begins;
- * otherwise the search may choose. All versions of all registers are numbered: for each key first
- * the initial value, then the writes in order of invocation.
+ * The register state of a store that runs transactions serially. The write order is unknown, so the
+ * search chooses it, with one exception. If write A must precede a read of write B's value, then A
+ * must precede B.
+ *
+ * <p>Versions are numbered across all keys. Each key's range holds the initial value, then the
+ * writes in invocation order.
  */
 final class RegisterStoreState implements SerialOrderSearch.StoreState {
   private final Transactions transactions;
@@ -29,7 +31,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   /** For each key, its version after the transactions that are already placed. */
   private final int[] currentVersions;
 
-  /** For each version that is or was current, the one before it. */
+  /** For each applied version, the version that it overwrote; used for undo. */
   private final int[] previousVersions;
 
   /**
@@ -38,17 +40,17 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    */
   private final OpenSteps unplaced;
 
-  /** For each transaction, the event bounds of its serialization point. */
+  /** The earliest and latest event at which each transaction can take effect. */
   private final int[] earliestEvent;
 
   private final int[] latestEvent;
 
-  /** For each version, a lower bound on its last reader's serialization point. */
+  /** For each version, the earliest event at which its last reader can take effect. */
   private final int[] lastReadEvent;
 
   private int versionCount;
 
-  /** Whether some read fits no order at all. */
+  /** Whether some read is impossible in every order. */
   private boolean isImpossible;
 
   RegisterStoreState(Transactions transactions) {
@@ -90,7 +92,7 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
     writers[initialVersion] = Values.NONE;
     for (int at = byKey.start(key); at < end; at++) {
       int step = byKey.member(at);
-      if (!steps.isRead(step) && !steps.isWrittenAgain(step)) {
+      if (!steps.isRead(step) && !steps.hasLaterWrite(step)) {
         writeByValue[steps.value(step)] = step;
         writers[versionCount] = steps.transaction(step);
         versions[step] = versionCount++;
@@ -146,7 +148,8 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   }
 
   /**
-   * Whether a step constrains other transactions; false if its transaction probably never happened.
+   * Whether a step constrains other transactions. Unobserved, uncommitted transactions constrain
+   * nothing.
    */
   private boolean isRelevant(int step) {
     return versions[step] != Values.NONE
@@ -234,8 +237,8 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
   }
 
   /**
-   * If the blocker reads a version that the transaction overwrites, the writer of that version
-   * could be placed after the transaction instead.
+   * Example: T waits because the blocker must first read W's value. Returns W, since T could
+   * precede W instead.
    */
   @Override
   public int alternative(int transaction, int blocker) {

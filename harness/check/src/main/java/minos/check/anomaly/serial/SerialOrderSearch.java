@@ -5,10 +5,12 @@ import java.util.Optional;
 import minos.check.anomaly.transaction.Transactions;
 
 /**
- * Looks for a serial order of all transactions that respects real time. Each transaction is placed
- * when it completes, right after the transactions that must precede it. If earlier choices prevent
- * that, the search changes one of them. Takes linear time, and finds an order for histories of
- * ordinary databases; other histories need {@link minos.check.anomaly.dependency.DependencyFinder}.
+ * Looks for a serial order of all transactions that respects real time. When a transaction
+ * completes, it is placed (appended to the order), after any transactions that must precede it. At
+ * a dead end, the search reverses an earlier choice.
+ *
+ * <p>Takes linear time and succeeds for typical databases. Other histories need {@link
+ * minos.check.anomaly.dependency.DependencyFinder}.
  */
 public final class SerialOrderSearch {
   /** The search gives up after changing this many choices without progress. */
@@ -37,7 +39,10 @@ public final class SerialOrderSearch {
   /** The position of each transaction in the order; {@link #UNPLACED} if it has none. */
   private final int[] positions;
 
-  /** For each position of the order, the index of the completion at which it was filled. */
+  /**
+   * For each position in the order, the index into {@link #byCompletion} when that position was
+   * filled.
+   */
   private final int[] completionIndices;
 
   /** A stack of transactions to be placed; each blocks the one below it. */
@@ -53,8 +58,8 @@ public final class SerialOrderSearch {
     int IMPOSSIBLE = -2;
 
     /**
-     * A transaction that must be placed before the given one; {@link #READY} if there is none,
-     * {@link #IMPOSSIBLE} if the given one can no longer be placed.
+     * Returns a transaction that must be placed first, {@link #READY} if nothing blocks, or {@link
+     * #IMPOSSIBLE} at a dead end.
      *
      * @param now the latest event so far
      */
@@ -64,8 +69,8 @@ public final class SerialOrderSearch {
     void apply(int transaction);
 
     /**
-     * A placed transaction that could instead follow the given transaction, to avoid the wait for
-     * the blocker; {@link #IMPOSSIBLE} if there is none.
+     * Returns a placed transaction that could move after {@code transaction} to unblock it; {@link
+     * #IMPOSSIBLE} if none.
      */
     int alternative(int transaction, int blocker);
 
@@ -88,8 +93,8 @@ public final class SerialOrderSearch {
   }
 
   /**
-   * Returns a probably strictly serializable order, omitting unobserved transactions of unknown
-   * outcome; empty if none was found.
+   * Returns a candidate strict-serializable order, which the caller must verify; empty if none was
+   * found. Omits unobserved transactions of unknown outcome.
    */
   public static Optional<int[]> search(Transactions transactions) {
     SerialOrderSearch search = new SerialOrderSearch(transactions);
@@ -120,7 +125,9 @@ public final class SerialOrderSearch {
     return true;
   }
 
-  /** Places a transaction after its blockers; if that fails, the path shows why. */
+  /**
+   * Places a transaction after its blockers. On failure, {@link #path} holds the chain of blockers.
+   */
   private boolean tryPlace(int last, int completionIndex) {
     int now = transactions.completedAt(last);
     depth = 0;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Initial values of registers, and how to interpret a read that returned nil.
  *
- * @param initial the value of every register; null for nil; or a map of values by register name
+ * @param initial one value for all registers (null for nil), or a map from register name to value
  */
 public record InitialValues(@Nullable Object initial, NilReads nilReads) {
   @Nullable Object forKey(Object key) {

@@ -36,7 +36,7 @@ public final class StepColumns {
     transactionByStep = new int[2 * capacity];
   }
 
-  /** Adds a step to the transaction that {@link #endTransaction} will complete. */
+  /** Adds a step to the current transaction. */
   void add(boolean isRead, int key, int value) {
     if (size == accesses.length) {
       int capacity = size + (size >> 1);
@@ -49,7 +49,7 @@ public final class StepColumns {
     values[size++] = value;
   }
 
-  /** Completes a transaction; the next step belongs to the next one. */
+  /** Ends the current transaction and starts the next. */
   void endTransaction() {
     starts[++transactionCount] = size;
   }
@@ -80,7 +80,6 @@ public final class StepColumns {
     return values[step];
   }
 
-  /** Whether a step writes a key. */
   public boolean writes(int step, int key) {
     return accesses[step] == 2 * key;
   }
@@ -95,8 +94,8 @@ public final class StepColumns {
     return before;
   }
 
-  /** Whether the transaction writes the step's key again later. */
-  public boolean isWrittenAgain(int step) {
+  /** Whether a later step of the same transaction writes this step's key. */
+  public boolean hasLaterWrite(int step) {
     int key = key(step);
     int end = starts[transactionByStep[step] + 1];
     for (int at = step + 1; at < end; at++) {

@@ -108,10 +108,7 @@ public final class TransactionKeyEffect {
     return hasExternalRead;
   }
 
-  /**
-   * The value before the transaction's own writes: null if there was none, a list if the key has
-   * lists.
-   */
+  /** The value or list read before the transaction's own writes; null if none. */
   public @Nullable Object externalValue() {
     return externalValue;
   }

@@ -91,7 +91,7 @@ public final class TransactionParser {
   /** Adds a step, unless it is a read whose result is unknown. */
   private void add(int operation, boolean committed, int step) {
     if (!committed && values.first(step) != Values.NONE && isRead(values.first(step))) {
-      return; // ["r", key], as some recorders invoke a read
+      return; // some tools record a read's invocation as ["r", key]
     }
     int nameAndKey = values.isList(step) ? values.withoutLast(step) : Values.NONE;
     int key = nameAndKey == Values.NONE ? Values.NONE : values.second(nameAndKey);

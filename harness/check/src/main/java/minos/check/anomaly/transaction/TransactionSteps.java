@@ -8,7 +8,7 @@ import minos.history.Columns;
 import minos.history.DenseNumbering;
 import minos.history.Values;
 
-/** Looks at the steps of transactions, such as {@code ["r", "x", 3]}, across a whole history. */
+/** Scans all transaction steps of a history, such as {@code ["r", "x", 3]}. */
 public final class TransactionSteps {
   private final Columns columns;
   private final Values values;
@@ -24,7 +24,7 @@ public final class TransactionSteps {
     mayHaveSteps = values.hasNestedLists();
   }
 
-  /** The number of different keys that steps name; 0 if there are no transactions. */
+  /** The number of distinct keys in all steps; 0 if there are no transactions. */
   public int countKeys() {
     DenseNumbering keys = new DenseNumbering();
     for (int operation = 0; mayHaveSteps && operation < columns.size(); operation++) {
@@ -57,8 +57,8 @@ public final class TransactionSteps {
   }
 
   /**
-   * Finds the completed step that matches an invoked step, at or after the given index, and removes
-   * it from the candidates; returns false if there is none.
+   * Finds the invoked step in {@code completed[fromIndex..]} and removes it; returns false if
+   * absent.
    */
   private boolean consumeMatch(int invoked, int[] completed, int fromIndex) {
     for (int at = fromIndex; at < completed.length; at++) {
@@ -73,7 +73,7 @@ public final class TransactionSteps {
     return false;
   }
 
-  /** The steps in a value; none unless it is a transaction. */
+  /** Parses a value into steps; empty if the value is not a transaction. */
   private int[] steps(int value) {
     int[] steps = values.isList(value) ? values.elements(value) : new int[0];
     for (int step : steps) {

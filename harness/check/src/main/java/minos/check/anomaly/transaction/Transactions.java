@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The transactions of one database, stored in columns and numbered from 0 in invocation order.
- * Objects are created only if {@link minos.check.anomaly.serial.SerialOrderSearch} does not
- * suffice.
+ * Per-transaction objects are created only if {@link minos.check.anomaly.serial.SerialOrderSearch}
+ * fails.
  */
 public final class Transactions {
   /**
@@ -71,9 +71,9 @@ public final class Transactions {
   }
 
   /**
-   * A copy with other values.
+   * A copy with the steps replaced.
    *
-   * @param changed the steps of each transaction
+   * @param changed the new steps of each transaction
    */
   public Transactions withSteps(List<List<MicroOp>> changed) {
     Values newValues = values.copy();
@@ -153,7 +153,7 @@ public final class Transactions {
     return Indices.sorted(Indices.where(size(), this::isCommitted), this::completedAt);
   }
 
-  /** All transactions as objects, which need much memory. */
+  /** All transactions as objects; uses a lot of memory. */
   public List<RecordedTransaction> all() {
     if (all == null) {
       all = IntStream.range(0, size()).mapToObj(this::create).toList();
@@ -224,7 +224,9 @@ public final class Transactions {
     return writes.hasRepeatedValues();
   }
 
-  /** The transaction that completed last; for an uncommitted transaction, its invocation counts. */
+  /**
+   * The transaction that completed last. Uncommitted transactions are compared by invocation time.
+   */
   public int lastToEnd(List<Integer> candidates) {
     return candidates.stream()
         .max(
@@ -240,8 +242,7 @@ public final class Transactions {
   }
 
   /**
-   * A suffix for a message if the only write of a value began after its read had ended; otherwise
-   * empty.
+   * A hint to append to a message if the writer began after the reader completed; otherwise empty.
    */
   public String lateWriteHint(int writer, int reader) {
     return columns.hasRealTime() && get(writer).invokedAt() > get(reader).completedAt()

@@ -74,6 +74,6 @@ final class WriteIndex {
     }
     int step = latestWrite[pairId];
     return Optional.of(
-        new Write(steps.transaction(step), steps.writesBefore(step), !steps.isWrittenAgain(step)));
+        new Write(steps.transaction(step), steps.writesBefore(step), !steps.hasLaterWrite(step)));
   }
 }

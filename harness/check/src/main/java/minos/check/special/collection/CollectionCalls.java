@@ -18,12 +18,13 @@ import minos.history.Operation;
 import minos.history.Values;
 
 /**
- * The elements that each call added to a grow-only set or list, and those that each read returned.
+ * The adds and reads of a grow-only set or list.
  *
- * @param element what each call added; {@link #NONE} for a read
- * @param readResults what each completed read found, in its order; empty for other calls
+ * @param element the element that each call added; {@link #NONE} for a read
+ * @param readResults the elements that each completed read returned, in order; empty for other
+ *     calls
  * @param reads the completed reads
- * @param adders for each element, the calls that added it, in order of invocation
+ * @param adders for each element, the calls that added it, in invocation order
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record CollectionCalls(
@@ -31,10 +32,7 @@ record CollectionCalls(
   static final int NONE = -1;
   private static final int[] NOTHING = {};
 
-  /**
-   * Collects the calls; empty if some call is of another kind, or if the result of a read is no
-   * list of distinct elements.
-   */
+  /** Collects the calls; empty unless each is an add, or a read of a list without duplicates. */
   static Optional<CollectionCalls> of(Calls calls, String addName) {
     Columns columns = calls.columns();
     DenseNumbering numbers = new DenseNumbering();
@@ -70,7 +68,7 @@ record CollectionCalls(
     int[] found = new int[list.size()];
     for (int i = 0; i < found.length; i++) {
       int value = values.find(list.get(i));
-      // A value without a number gets a negative key, which differs from all numbered values.
+      // Values that were never interned get negative keys, which match no id.
       found[i] = numbers.intern(value == Values.NONE ? -1L - i : value);
     }
     return found;
@@ -83,7 +81,10 @@ record CollectionCalls(
     return Indices.sorted(returned, call -> readResults[call].length);
   }
 
-  /** The index of a read's first element whose addition had not begun; or {@link #NONE}. */
+  /**
+   * The index of the first element read whose add had not begun by {@code lastRank}, or {@link
+   * #NONE}.
+   */
   int indexOfUnadded(int call, int lastRank) {
     for (int index = 0; index < readResults[call].length; index++) {
       int[] added = adders[readResults[call][index]];
@@ -102,7 +103,7 @@ record CollectionCalls(
     return elements;
   }
 
-  /** An element of one read that another one lacks; or {@link #NONE}. */
+  /** An element in the first read but not in the second, or {@link #NONE}. */
   int missingElement(int one, int other) {
     BitSet difference = elements(one);
     difference.andNot(elements(other));
@@ -153,7 +154,7 @@ record CollectionCalls(
     return new Discardable(discarded, Optional.ofNullable(resultingState));
   }
 
-  /** Creates the contradiction that a read found an element before its addition had begun. */
+  /** The contradiction for a read of an element whose add had not begun. */
   Contradiction unaddedContradiction(int call, int lastRank) {
     int index = indexOfUnadded(call, lastRank);
     int[] addCalls = adders[readResults[call][index]];
@@ -173,7 +174,7 @@ record CollectionCalls(
         late);
   }
 
-  /** Creates the contradiction that each of two reads lacks an element that the other found. */
+  /** The contradiction for two reads, neither of which contains the other. */
   Contradiction incompatibleReads(int one, int other) {
     int[] puts =
         IntStream.of(missingElement(one, other), missingElement(other, one))
@@ -187,14 +188,13 @@ record CollectionCalls(
   }
 
   /**
-   * Creates the contradiction that reads show two calls in one order, but real time shows the
-   * opposite.
+   * The contradiction for two calls whose observed order violates real time.
    *
-   * @param witness a read that shows the order, if both calls add elements
+   * @param witness the read that shows the order, if both calls are adds
    */
   Contradiction inversionContradiction(RealTimeOrderCheck.Inversion inversion, int witness) {
-    int early = inversion.early();
-    int late = inversion.late();
+    int early = inversion.earlierCall();
+    int late = inversion.laterCall();
     Operation first = calls.operation(late);
     Operation second = calls.operation(early);
     if (element[early] == NONE) {

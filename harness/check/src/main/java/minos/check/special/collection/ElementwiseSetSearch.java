@@ -19,12 +19,10 @@ import minos.history.Values;
 import minos.model.Elements;
 
 /**
- * Checks a set by searching for an order of the calls on each element separately. Elements are
- * independent, so the calls on a set can be explained if and only if those on each element can
- * (Horn and Kroening, Faster Linearizability Checking via P-Compositionality, 2015). An element is
- * an object with two states and at most seven kinds of calls, and calls of one kind are
- * interchangeable. So a search takes time linear in the calls, apart from those that are open at
- * the same time.
+ * Checks a set one element at a time. A set's history is linearizable if and only if each element's
+ * history is (Horn and Kroening, Faster Linearizability Checking via P-Compositionality, 2015). An
+ * element has two states and at most seven distinct kinds of calls. For bounded concurrency, each
+ * search therefore takes linear time.
  */
 public final class ElementwiseSetSearch {
   private static final int ABSENT = 0;
@@ -52,9 +50,7 @@ public final class ElementwiseSetSearch {
     ranks = Indices.grouped(events.length, elements, rank -> element[events[rank] >> 1]).toArrays();
   }
 
-  /**
-   * Creates the search; empty if some call concerns several elements, or does not belong to a set.
-   */
+  /** Creates the search; empty unless every call is a single-element set operation. */
   public static Optional<ElementwiseSetSearch> of(Calls calls) {
     Columns columns = calls.columns();
     DenseNumbering numbers = new DenseNumbering();
@@ -159,10 +155,7 @@ public final class ElementwiseSetSearch {
     return new Result(first, unknownReason);
   }
 
-  /**
-   * Returns an order that explains all calls; empty if time or memory ran out. To be called only if
-   * there is no contradiction.
-   */
+  /** Returns a linearization; empty if time or memory ran out. The calls must be linearizable. */
   public Optional<int[]> order(SearchBudget budget) {
     List<Integer> linearized = new ArrayList<>();
     List<Long> moments = new ArrayList<>();

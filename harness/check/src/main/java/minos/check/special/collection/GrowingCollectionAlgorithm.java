@@ -14,35 +14,26 @@ import minos.report.picture.Contradiction;
  * Checks grow-only sets, and append-only lists with distinct values, whose reads return all
  * elements. Takes time linear in the size of the reads, plus sorting.
  *
- * <p>The collection only grows, so of any two reads the larger one found all that the smaller one
- * did, and came later. With reads sorted by size, the elements that a read found in addition to the
- * previous one were added between the two, and elements that no read found were added after all of
- * them. A list grows only at its end, so its longest read also shows the order of the appends.
- * (Elle takes the order of a list from there, too: Kingsbury and Alvaro, Elle, 2020.) So the order
- * is known, except among calls that can be in any order. {@link RealTimeOrderCheck} checks it
- * against real time.
+ * <p>The collection only grows, so sorting the reads by size gives their order. Each add lies just
+ * before the first read that contains its element. Unread adds come last. For a list, the longest
+ * read also orders the appends (as in Kingsbury and Alvaro, Elle, 2020). The order of the remaining
+ * ties does not matter. {@link RealTimeOrderCheck} compares the result with real time.
  *
- * <p>If an element is added to a set several times, only the addition that began first counts, and
- * the others change nothing; all of them are after the reads that lack the element. An addition of
- * unknown outcome happened if some read found an element that nobody else added; otherwise it can
- * be left out.
+ * <p>If a set element is added repeatedly, only the first-invoked add has an effect. All its adds
+ * must follow the reads that lack it. A crashed add is ignored unless a read needs it.
  */
 public record GrowingCollectionAlgorithm(
     Calls calls, CollectionCalls collectionCalls, boolean isList) implements SpecializedAlgorithm {
 
   /**
-   * Creates the algorithm; empty if some call does not belong to such a set, or if the result of a
-   * read is no set.
+   * Creates the algorithm; empty if a call is not an add or read, or a read result is not a set.
    */
   public static Optional<SpecializedAlgorithm> ofSet(Calls calls) {
     return CollectionCalls.of(calls, "add")
         .map(collectionCalls -> new GrowingCollectionAlgorithm(calls, collectionCalls, false));
   }
 
-  /**
-   * Creates the algorithm; empty if some value is appended or read twice, or if some call does not
-   * belong to a list.
-   */
+  /** Creates the algorithm; empty if a value is duplicated, or a call is not an append or read. */
   public static Optional<SpecializedAlgorithm> ofList(Calls calls) {
     return CollectionCalls.of(calls, "append")
         .filter(collectionCalls ->
@@ -86,7 +77,7 @@ public record GrowingCollectionAlgorithm(
         .inversion()
         .map(inversion ->
             collectionCalls.inversionContradiction(
-                inversion, witness(reads, position, inversion.early())));
+                inversion, witness(reads, position, inversion.earlierCall())));
   }
 
   @Override
@@ -158,8 +149,8 @@ public record GrowingCollectionAlgorithm(
   }
 
   /**
-   * A read that proves a call's position: for a list the longest read, for a set the first that
-   * suffices.
+   * A read that proves a call's position: the longest read of a list, or the first read of a set
+   * from that position on.
    */
   private int witness(int[] reads, int[] position, int call) {
     return isList

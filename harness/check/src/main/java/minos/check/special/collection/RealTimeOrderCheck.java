@@ -34,7 +34,7 @@ final class RealTimeOrderCheck {
     Arrays.fill(returnedFirst, NONE);
   }
 
-  /** Records that the call took effect before all calls with later positions. */
+  /** Requires that no call at a later position returned before this call began. */
   void recordInvocation(int call, int position) {
     if (invokedLast[position] == NONE
         || calls.invoked()[call] > calls.invoked()[invokedLast[position]]) {
@@ -42,7 +42,7 @@ final class RealTimeOrderCheck {
     }
   }
 
-  /** Records that the call took effect after all calls with earlier positions. */
+  /** Requires that no call at an earlier position began after this call returned. */
   void recordReturn(int call, int position) {
     boolean returned = calls.returned()[call] <= lastRank;
     if (returned
@@ -55,21 +55,22 @@ final class RealTimeOrderCheck {
   /**
    * Two calls whose order contradicts real time.
    *
-   * @param early the call at the earlier position, which began after the other call returned
+   * @param earlierCall the call at the earlier position, which began after the other call returned
    */
-  record Inversion(int early, int late) {}
+  record Inversion(int earlierCall, int laterCall) {}
 
   Optional<Inversion> inversion() {
-    int early = NONE;
+    int earlierCall = NONE;
 
     for (int position = 0; position < invokedLast.length; position++) {
-      int late = returnedFirst[position];
-      if (late != NONE && early != NONE && calls.precedes(late, early)) {
-        return Optional.of(new Inversion(early, late));
+      int laterCall = returnedFirst[position];
+      if (laterCall != NONE && earlierCall != NONE && calls.precedes(laterCall, earlierCall)) {
+        return Optional.of(new Inversion(earlierCall, laterCall));
       }
       int last = invokedLast[position];
-      if (last != NONE && (early == NONE || calls.invoked()[last] > calls.invoked()[early])) {
-        early = last;
+      if (last != NONE
+          && (earlierCall == NONE || calls.invoked()[last] > calls.invoked()[earlierCall])) {
+        earlierCall = last;
       }
     }
     return Optional.empty();

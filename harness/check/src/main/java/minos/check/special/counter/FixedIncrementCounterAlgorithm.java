@@ -19,13 +19,10 @@ import minos.model.Counter;
 /**
  * Checks counters whose additions all add the same number, in O(n log n).
  *
- * <p>The additions are interchangeable, so only their number and order matter. A greedy pass over
- * the events applies an addition only when forced: when the addition returns, or when a read
- * returns a higher count. It picks additions by earliest deadline, and those of unknown outcome
- * last. Delaying is never worse: an addition can be applied until it returns, and a read must see
- * its count while it is open, so each count should last as long as possible. Swapping two open
- * additions changes nothing, so earliest deadline first is safe. Hence a read that fails in this
- * order fails in every order.
+ * <p>A greedy pass applies an addition only when forced: when it returns, or when a read returns a
+ * higher count. Delaying is safe, since it keeps each count readable for as long as possible.
+ * Additions are interchangeable, so the pass picks the earliest to return, and crashed additions
+ * last. A read that fails in this order fails in every order.
  *
  * @param observedAdds for each read, the number of additions observed; -1 for an addition
  * @param increment the amount of each addition
@@ -38,13 +35,10 @@ public record FixedIncrementCounterAlgorithm(
   private static final long ADDITION = -1;
   private static final long NO_RESULT = -2;
 
-  /** Stands for a result that no number of additions gives. */
+  /** Marks a result that is not {@code initial + n * increment}. */
   private static final long IMPOSSIBLE = Long.MAX_VALUE;
 
-  /**
-   * Creates the algorithm; empty if different numbers are added, or 0, or if some call does not
-   * belong to a counter.
-   */
+  /** Creates the algorithm; empty unless all calls are reads or add the same nonzero amount. */
   public static Optional<SpecializedAlgorithm> of(Calls calls, long initial) {
     Columns columns = calls.columns();
     long[] observedAdds = new long[calls.size()];
@@ -108,8 +102,8 @@ public record FixedIncrementCounterAlgorithm(
   }
 
   /**
-   * The additions applied before the event, and reads of at most their sum: later calls neither
-   * undo nor precede them. None if the sum overflows.
+   * Discards the additions applied before the event, and the reads of counts up to their sum. No
+   * later call can precede them. Discards nothing if the sum overflows.
    */
   @Override
   public Discardable discardable(int rank) {
@@ -201,8 +195,8 @@ public record FixedIncrementCounterAlgorithm(
     }
 
     /**
-     * Performs the additions that a read needs, and returns whether the counter had the read's
-     * result while the read was open.
+     * Applies the additions that a read needs. Returns whether the counter held the read's value at
+     * some point during the read.
      */
     private boolean trySatisfyRead(int read, int rank) {
       while (incrementRanks.size() < observedAdds[read] && !openAdds.isEmpty()) {
@@ -242,7 +236,6 @@ public record FixedIncrementCounterAlgorithm(
               calls.operation(read), Optional.empty(), count, isTooMany, named));
     }
 
-    /** Looks for an earlier read that found more. */
     private Optional<Contradiction> earlierHigherRead(int read) {
       for (int other = 0; other < read; other++) {
         if (observedAdds[other] > observedAdds[read] && calls.precedes(other, read)) {

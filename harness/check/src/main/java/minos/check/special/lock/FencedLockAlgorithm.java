@@ -10,14 +10,14 @@ import minos.history.Columns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks locks with fencing tokens, in time n log n. Tokens ascend, so the order of the holders is
- * known, except for clients that never learned their token. {@link FencedLockSchedule} decides
- * which release ended which hold.
+ * Checks locks with fencing tokens in O(n log n). Tokens increase, so they order the holders,
+ * except for clients that never learned their token. {@link FencedLockSchedule} matches releases
+ * with holders.
  */
 public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFinder {
   /**
-   * Creates the algorithm; empty if some call is not a lock operation, or if indeterminate releases
-   * with a token make the result inconclusive.
+   * Creates the algorithm; empty if a call is not a lock operation. Also empty if crashed releases
+   * that carry a token make the result inconclusive.
    */
   public static Optional<OrderFinder> of(Calls calls) {
     return FencedLockCalls.of(calls)
@@ -47,7 +47,7 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
    * The calls on a lock.
    *
    * @param role the role of each call
-   * @param token the token of each call, as its rank among all tokens; {@link #NONE} if it names
+   * @param token each call's token, as an index into the sorted tokens; {@link #NONE} if it has
    *     none
    * @param tokenCount the number of tokens
    */

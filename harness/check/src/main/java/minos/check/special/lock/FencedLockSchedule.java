@@ -16,18 +16,17 @@ import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds an order of the calls on a lock with fencing tokens, up to an event.
+ * Linearizes the calls on a lock with fencing tokens, up to an event.
  *
- * <p>Goes through the events and changes the lock only when a call must return. Each token that
- * some client learned represents one hold of the lock, and the holds follow each other in the order
- * of their tokens. A release that names no token can end any hold. Such releases are used in the
- * order of their returns, and those of unknown outcome last. If a release must return and the lock
- * cannot be held with the next token, an acquire of unknown outcome had held it. That is the last
- * resort, since such an acquire can also serve later.
+ * <p>Each observed token identifies one hold (an acquire-release period), and holds occur in token
+ * order. The algorithm scans the events and changes the lock only when a call must return.
  *
- * <p>If reads show that a token is held throughout an interval, nothing else can happen in it. So
- * calls that return in the interval must take effect before it, and calls that begin in it only
- * after it.
+ * <p>A tokenless release can end any hold. These releases are used in return order, crashed
+ * releases last. If no known hold fits a returning release, it is paired with a crashed acquire.
+ * This is a last resort, since that acquire may be needed later.
+ *
+ * <p>Reads may prove that a token is held throughout an interval. Other calls that return in the
+ * interval must take effect before it. Calls that begin in it take effect after it.
  */
 final class FencedLockSchedule {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -38,8 +37,8 @@ final class FencedLockSchedule {
   private final int lastRank;
 
   /**
-   * Whether any tokenless release may replace an indeterminate release with a token. A relaxed
-   * order may be wrong, but its absence proves a violation.
+   * Whether any tokenless release may replace a crashed release that has a token. This may accept
+   * invalid histories, but never rejects valid ones.
    */
   private final boolean isRelaxed;
 
@@ -49,7 +48,7 @@ final class FencedLockSchedule {
   /** Open calls that found the lock free. */
   private final List<Integer> unlockedReads = new ArrayList<>();
 
-  /** Open releases that name no token; the first to return comes first. */
+  /** Open tokenless releases, in return order. */
   private final PriorityQueue<Integer> releases;
 
   private final ArrayDeque<Integer> unknownReleases = new ArrayDeque<>();
@@ -59,12 +58,12 @@ final class FencedLockSchedule {
   private int unknownAcquireCount;
 
   /**
-   * For each applied indeterminate release with a token: position in the order to the event before
-   * which it took effect.
+   * The applied crashed releases that have a token. Maps each position in {@link #order} to the
+   * event at which it was applied.
    */
   private final TreeMap<Integer, Integer> replaceable = new TreeMap<>();
 
-  /** Index of the token that the lock has, or had last; -1 before the first. */
+  /** The index of the current or most recent hold; -1 before the first. */
   private int currentHold = -1;
 
   private boolean isHeld;
@@ -80,10 +79,10 @@ final class FencedLockSchedule {
   }
 
   /**
-   * Returns an order that explains the calls; empty if there is none.
+   * Returns a linearization; empty if there is none.
    *
    * @param lastRank the rank of the last visible event
-   * @param isRelaxed whether to return an order in doubtful cases, although it may be wrong
+   * @param isRelaxed whether to return a possibly wrong order in inconclusive cases
    */
   static Optional<int[]> order(FencedLockCalls lockCalls, int lastRank, boolean isRelaxed) {
     return LockTokens.of(lockCalls, lastRank)
@@ -179,7 +178,7 @@ final class FencedLockSchedule {
         int other = calls.events()[skipped] >> 1;
         if ((calls.events()[skipped] & 1) == 0) {
           onInvoke(other);
-        } else if (!linearized.get(other) && !isCovered(other)) {
+        } else if (!linearized.get(other) && !isPartOfHold(other)) {
           return NONE;
         }
       }
@@ -192,7 +191,7 @@ final class FencedLockSchedule {
   }
 
   /** Whether a call is an acquire or read of the current token or an earlier one. */
-  private boolean isCovered(int call) {
+  private boolean isPartOfHold(int call) {
     int token = lockCalls.token()[call];
     return token != NONE
         && tokens.heldIndex[token] <= currentHold
@@ -217,10 +216,7 @@ final class FencedLockSchedule {
     return true;
   }
 
-  /**
-   * Advances the lock through all smaller tokens until it is held with the given token; false if
-   * that is impossible.
-   */
+  /** Completes all earlier holds and starts hold {@code to}; false if that is impossible. */
   private boolean advance(int to, int now) {
     if (tokens.unacquiredCounts[to] > unknownAcquireCount) {
       return false;
@@ -237,7 +233,7 @@ final class FencedLockSchedule {
     return true;
   }
 
-  /** Whether all calls that name a token have begun, so that its hold may end. */
+  /** Whether all calls with this hold's token have begun, so that the hold may end. */
   private boolean mayHoldEnd(int index, int now) {
     return tokens.lastInvocation[tokens.heldTokens[index]] <= now;
   }
@@ -257,7 +253,7 @@ final class FencedLockSchedule {
     return true;
   }
 
-  /** Frees the lock if it is held; false if there is no release for that. */
+  /** Frees the lock if it is held; false if no release is available. */
   private boolean tryRelease(int now) {
     if (!isHeld) {
       return true;
@@ -275,7 +271,7 @@ final class FencedLockSchedule {
     return other != null;
   }
 
-  /** Frees the lock by the release that names its token; false if there is none. */
+  /** Frees the lock with a release that carries the current token; false if there is none. */
   private boolean tryReleaseByToken(int now) {
     int tokenRelease = tokens.release[tokens.heldTokens[currentHold]];
     boolean hasBegun = tokenRelease != NONE && calls.invoked()[tokenRelease] <= now;
@@ -296,7 +292,7 @@ final class FencedLockSchedule {
     applyUnlockedReads();
   }
 
-  /** Uses a release that is about to return and names no token. */
+  /** Linearizes a returning tokenless release; false if that is impossible. */
   private boolean useTokenlessRelease(int call, int now) {
     boolean mayUseUnknownAcquire = true;
     while (isHeld || (canCompleteNextHold(now, mayUseUnknownAcquire) && acquireNext(now))) {
@@ -321,8 +317,8 @@ final class FencedLockSchedule {
   }
 
   /**
-   * Whether the lock can be acquired with the next token and released now. That must not need more
-   * acquires of unknown outcome than releasing a hold with an unknown token would.
+   * Whether the next known hold can start and end now. Returns false if that would use more crashed
+   * acquires than assuming an unobserved hold.
    */
   private boolean canCompleteNextHold(int now, boolean mayUseUnknownAcquire) {
     if (currentHold + 1 == tokens.heldCount || !mayHoldEnd(currentHold + 1, now)) {
@@ -333,7 +329,7 @@ final class FencedLockSchedule {
     return isRelaxed || tokens.acquire[token] != NONE || (mayUseUnknownAcquire && !hasOwnRelease);
   }
 
-  /** The first release that this one can replace; null if there is none. */
+  /** The first crashed release that the given release can replace; null if none. */
   private Map.@Nullable Entry<Integer, Integer> firstReplaceable(int call) {
     for (Map.Entry<Integer, Integer> entry : replaceable.entrySet()) {
       if (isRelaxed || entry.getValue() > calls.invoked()[call]) {

@@ -10,7 +10,7 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls;
 import minos.check.special.lock.FencedLockAlgorithm.FencedLockCalls.Role;
 
-/** The fencing tokens that calls up to an event name, and the calls that name each of them. */
+/** Indexes a lock's calls by fencing token, up to an event. */
 final class LockTokens {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
 
@@ -19,18 +19,18 @@ final class LockTokens {
 
   final int[] release;
 
-  /** For each token, the last invocation of a call that names it and returned; -1 for none. */
+  /** For each token, the latest invocation among its completed calls; -1 if none. */
   final int[] lastInvocation;
 
   /** The completed reads of each token. */
   final List<List<Integer>> reads;
 
-  /** Tokens that some completed call names, in ascending order. */
+  /** The tokens of completed calls, in ascending order. */
   final int[] heldTokens;
 
   int heldCount;
 
-  /** Prefix counts over {@link #heldTokens} of the tokens without a completed acquire. */
+  /** Entry i counts the tokens in {@code heldTokens[0..i]} that have no completed acquire. */
   final int[] unacquiredCounts;
 
   /** For each token, its index in {@link #heldTokens}. */
@@ -63,7 +63,7 @@ final class LockTokens {
     return Optional.of(tokens);
   }
 
-  /** Finds the calls that name each token; false if two calls acquired or released the same one. */
+  /** Groups the calls by token; false if a token was acquired or released twice. */
   private boolean collect(FencedLockCalls lockCalls, int lastRank) {
     Calls calls = lockCalls.calls();
     for (int call = 0; call < calls.size() && calls.invoked()[call] <= lastRank; call++) {

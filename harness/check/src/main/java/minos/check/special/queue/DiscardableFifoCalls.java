@@ -6,14 +6,15 @@ import minos.check.calls.Calls;
 import minos.check.special.ValueLifetimes;
 
 /**
- * The calls on a FIFO queue that an online check can forget, since no later call depends on them.
- * {@link FifoQueueAlgorithm} must have found no contradiction.
+ * Finds the calls on a FIFO queue that an online check can discard. {@link FifoQueueAlgorithm} must
+ * have found no contradiction.
  *
- * <p>A value that was enqueued and dequeued before a cutoff does not affect calls that begin later.
- * Values that no dequeue returned, but that later values overtook, will never be returned. They are
- * discarded together with the earliest dequeues of unknown outcome, which took them. If more such
- * dequeues remain, the cutoff moves back to the enqueue of the first value that they may have
- * taken. It also moves back before any overlapping dequeue that found the queue empty.
+ * <p>A value enqueued and dequeued before a cutoff cannot affect later calls. A value that was
+ * overtaken but never returned must have gone to a crashed dequeue. It is discarded together with
+ * the earliest such dequeue.
+ *
+ * <p>If crashed dequeues remain, the cutoff moves back to the enqueue of the first value they could
+ * have taken. The cutoff also moves before any empty dequeue that spans it.
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record DiscardableFifoCalls(
@@ -49,7 +50,7 @@ record DiscardableFifoCalls(
     return discardable;
   }
 
-  /** The values whose enqueue and dequeue are both over before a moment. */
+  /** The values that were enqueued and dequeued before the cutoff. */
   private int[] takenBefore(int cutoff) {
     return lifetimes.valuesWhere(value ->
         lifetimes.takeEnded(value) < cutoff

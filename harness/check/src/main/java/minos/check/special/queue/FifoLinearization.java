@@ -11,16 +11,17 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.ValueLifetimes;
 
 /**
- * Builds an order that explains all calls on a FIFO queue, after {@link FifoQueueAlgorithm} found
- * no contradiction.
+ * Builds a linearization for a FIFO queue, after {@link FifoQueueAlgorithm} found no contradiction.
  *
- * <p>A value was enqueued before it was dequeued, so its enqueue took effect before its dequeue
- * returned, and its dequeue after its enqueue was invoked. With calls narrowed accordingly, value A
- * must precede value B if A's enqueue ended before B's began, or A's dequeue ended before B's
- * began. These conditions have no cycle if no two values contradict each other (Henzinger and
- * others, 2013), so some value can always be next. Each dequeue that found the queue empty gets a
- * moment at which the queue can be empty: all values that can be dequeued by then come before it,
- * and the rest after it. Finally each call takes effect as early as the order and real time allow.
+ * <ol>
+ *   <li>Narrow the call intervals, since a value's enqueue precedes its dequeue.
+ *   <li>Order the values. A precedes B if A's enqueue ended before B's began, or likewise for their
+ *       dequeues. This relation is acyclic unless two values contradict each other (Henzinger et
+ *       al. 2013).
+ *   <li>Place each empty dequeue at a moment when the queue can be empty. Values that can be
+ *       dequeued by then go before it, the rest after it.
+ *   <li>Let each call take effect as early as this order and real time allow.
+ * </ol>
  */
 final class FifoLinearization {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -59,9 +60,7 @@ final class FifoLinearization {
     return Arrays.copyOf(order, size);
   }
 
-  /**
-   * Adds the calls for the values that were in the queue between two moments at which it was empty.
-   */
+  /** Adds the calls of the values between two consecutive empty dequeues. */
   private void addValues(int[] values) {
     int[] dequeued =
         IntStream.of(values).filter(value -> lifetimes.takeCall(value) != NONE).toArray();
@@ -94,8 +93,8 @@ final class FifoLinearization {
   }
 
   /**
-   * Sorts dequeued values in the order in which they were dequeued. If the outcome of an enqueue is
-   * unknown, its dequeue does not limit its end: the order of the dequeues does so already.
+   * Sorts values into dequeue order. A crashed enqueue needs no end bound here, since the dequeue
+   * order already implies it.
    */
   private int[] dequeueOrder(int[] values) {
     int[] puts = sorted(values, lifetimes::putBegan);
@@ -141,8 +140,8 @@ final class FifoLinearization {
   }
 
   /**
-   * Adds values to {@code ready} once neither their enqueue nor their dequeue has to wait for that
-   * of another value.
+   * Marks the values whose call began by {@code firstEnd}. A value is ready once both its enqueue
+   * and its dequeue are marked.
    */
   private static int markReady(
       int[] values,

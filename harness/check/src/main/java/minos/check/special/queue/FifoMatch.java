@@ -14,11 +14,11 @@ import minos.history.Indices;
 import minos.history.Operation;
 
 /**
- * The values of a FIFO queue up to an event, with the dequeues of unknown outcome matched as {@link
- * FifoQueueAlgorithm} explains. Finds and explains the contradictions among them.
+ * Matches a FIFO queue's crashed dequeues with values, up to an event, and finds contradictions.
+ * See {@link FifoQueueAlgorithm} for the rules.
  *
- * @param unreturnedValues values that no dequeue returned, by the returns of their enqueues
- * @param unknownDequeues dequeues of unknown outcome, in order of invocation
+ * @param unreturnedValues values that no dequeue returned, sorted by enqueue return
+ * @param unknownDequeues the crashed dequeues, in invocation order
  */
 @SuppressWarnings("ArrayRecordComponent") // internal to the checkers, never compared
 record FifoMatch(
@@ -59,10 +59,7 @@ record FifoMatch(
     return lifetimes.contradiction().or(this::overtaken).or(this::neverEmpty);
   }
 
-  /**
-   * For each moment between two events, the latest moment up to then at which the queue can have
-   * been empty.
-   */
+  /** For each moment t, the latest moment up to t when the queue may have been empty. */
   int[] lastEmptyMoments() {
     int[] inside = lifetimes.countsByMoment(lifetimes.valuesWhere(lifetimes::isCertainlyPresent));
     int[] lastEmpty = new int[inside.length];
@@ -74,7 +71,10 @@ record FifoMatch(
     return lastEmpty;
   }
 
-  /** Compares each value, at its enqueue, with the value in the queue that is dequeued last. */
+  /**
+   * Looks for a FIFO violation. At each enqueue, compares the new value with the earlier value that
+   * leaves last.
+   */
   private Optional<Contradiction> overtaken() {
     int lastDequeued = NONE;
     for (int rank = 0; rank < lifetimes.end(); rank++) {
@@ -98,7 +98,7 @@ record FifoMatch(
   }
 
   /**
-   * Creates the contradiction that one value was enqueued before another, but dequeued after it.
+   * The contradiction for {@code first} being enqueued before {@code second} but dequeued after it.
    */
   private Contradiction overtaken(int first, int second) {
     BitSet core = new BitSet();
@@ -142,7 +142,7 @@ record FifoMatch(
     }
   }
 
-  /** Looks for a dequeue that found the queue empty although it never was during that dequeue. */
+  /** Looks for a dequeue that returned nothing although the queue was non-empty throughout. */
   private Optional<Contradiction> neverEmpty() {
     int[] lastEmpty = lastEmptyMoments();
     return IntStream.of(lifetimes.emptyTakes())
@@ -152,7 +152,6 @@ record FifoMatch(
         .map(this::neverEmptyContradiction);
   }
 
-  /** Creates the contradiction that some value was in the queue at every moment of a dequeue. */
   private Contradiction neverEmptyContradiction(int call) {
     BitSet core = new BitSet();
     for (int moment = calls.invoked()[call]; moment < lifetimes.returnedAt(call); ) {

@@ -7,31 +7,36 @@ import minos.check.special.SpecializedAlgorithm;
 
 /**
  * Checks FIFO queues with unique values in near-linear time (Henzinger, Sezgin and Vafeiadis,
- * Aspect-Oriented Linearizability Proofs, 2013; extended to unknown outcomes).
+ * Aspect-Oriented Linearizability Proofs, 2013; extended to crashed calls).
  *
- * <p>The calls are linearizable unless: a value was dequeued but never enqueued; a value was
- * dequeued twice; A was certainly enqueued before B, but B certainly dequeued before A; or a
- * dequeue found the queue empty although it was certainly non-empty throughout. A value is
- * certainly present from the return of its enqueue to the invocation of its dequeue.
+ * <p>A value is certainly present from its enqueue's return to its dequeue's invocation. The calls
+ * are linearizable unless:
  *
- * <p>An enqueue of unknown outcome happened, at any earlier time, if its value was dequeued.
- * Otherwise it is omitted, since it could only add constraints.
+ * <ul>
+ *   <li>a value was dequeued twice, or dequeued but never enqueued;
+ *   <li>A was enqueued before B, but B was dequeued before A; or
+ *   <li>a dequeue returned nothing although the queue was non-empty throughout.
+ * </ul>
  *
- * <p>A dequeue of unknown outcome may have taken a value that no other dequeue returned. Once
- * matched with a value, it is an ordinary dequeue that never returns. The best match pairs the i-th
- * such value, by enqueue return, with the i-th such dequeue, by invocation: (1) The oldest values
- * should be taken: an untaken value stays forever, and an older value blocks everything that a
- * newer value would. (2) The earliest dequeues should be used, since a value taken earlier blocks
- * for less time. (3) Uncrossing two crossed pairs adds no moment at which the two values are
- * present. The same match is best for the dequeue order: a value must be taken before the first
- * overtaking dequeue returns, and an older value has the earlier deadline.
+ * <p>A crashed enqueue counts only if its value was dequeued; otherwise it would only add
+ * constraints.
+ *
+ * <p>A crashed dequeue may have taken a value that no dequeue returned. The i-th such value (by
+ * enqueue return) is matched with the i-th crashed dequeue (by invocation). That dequeue then acts
+ * as an ordinary dequeue that never returns. This matching is optimal:
+ *
+ * <ul>
+ *   <li>An untaken value stays forever, and older values block more, so the oldest should be taken.
+ *   <li>A value taken earlier blocks for less time, so the earliest dequeues should be used.
+ *   <li>Matching in order never keeps the queue non-empty for longer. It also meets deadlines best:
+ *       a value must leave before it is overtaken, and older values are overtaken first.
+ * </ul>
  *
  * @param fullMatch the match for all events
  */
 public record FifoQueueAlgorithm(FifoMatch fullMatch) implements SpecializedAlgorithm {
   /**
-   * Creates the algorithm; empty if some value is enqueued twice, or if some call does not belong
-   * to a queue.
+   * Creates the algorithm; empty if a value is enqueued twice, or a call is not a queue operation.
    */
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
     return DistinctValueCalls.of(calls, "enqueue", "dequeue")

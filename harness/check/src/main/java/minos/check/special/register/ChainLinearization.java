@@ -11,9 +11,8 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.history.Indices;
 
 /**
- * Builds an order that explains all calls on a register, after {@link ZoneCheck} found no
- * contradiction. Forward zones are ordered by time; each backward zone is put at a moment that no
- * forward zone covers.
+ * Builds a linearization for a register that passed {@link ZoneCheck}, which defines chains and
+ * zones. Forward zones are ordered by time. Each backward zone is placed outside all forward zones.
  */
 final class ChainLinearization {
   private final Calls calls;
@@ -34,10 +33,8 @@ final class ChainLinearization {
    */
   private record ChainCalls(int firstReturn, int lastInvocation, List<Integer> calls) {
     /**
-     * The beginning of a forward zone, or for a backward zone the moment at which all its calls are
-     * open. If a forward zone covers that moment, the backward zone comes right after it, before
-     * any zone that begins later: no other zone lies between them, and its calls are still open
-     * then.
+     * The start of the chain's zone. A backward zone that starts inside a forward zone sorts right
+     * after it. That is legal, since its calls are still open when the forward zone ends.
      */
     int sortKey() {
       return Math.min(firstReturn, lastInvocation);

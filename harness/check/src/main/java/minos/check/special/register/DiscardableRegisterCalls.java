@@ -8,9 +8,9 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.special.SpecializedAlgorithm;
 
 /**
- * The calls on a register that an online check can discard, since no later call depends on them.
- * They belong to chains that cannot be continued and whose calls have all returned. {@link
- * ZoneCheck} must have found no contradiction.
+ * Finds the register calls that an online check can discard. A {@link ValueChain} is discardable
+ * once its calls have returned and no call can extend it. {@link ZoneCheck} must have found no
+ * contradiction.
  */
 record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder chains) {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -43,10 +43,9 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
   }
 
   /**
-   * For each chain, whether no call after an event can continue it. Such a chain can be discarded
-   * once all its calls have returned: a continuation would contradict the latest chain, which is
-   * kept. The latest chain contradicts no discarded chain, since it begins after their first
-   * returns.
+   * For each chain, whether it was overwritten before the given rank. Discarding such a chain loses
+   * no violation. A call that extends it would contradict the latest chain, which is kept. The
+   * latest chain cannot conflict with it, since that chain begins after its first return.
    */
   private boolean[] endedChains(int rank) {
     List<ValueChain> all = chains.all();
@@ -62,7 +61,7 @@ record DiscardableRegisterCalls(ReadsFromRelation readsFrom, ValueChainBuilder c
     return endedChains;
   }
 
-  /** The chain that each call belongs to or would have continued. */
+  /** The chain of each call. An unapplied CAS maps to the chain of its expected value. */
   private int[] chainOfEachCall() {
     int[] chainByValue = new int[readsFrom.writer.length];
     Arrays.fill(chainByValue, NONE);

@@ -10,11 +10,11 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.special.SpecializedAlgorithm;
 
 /**
- * The writer and readers of each value, up to an event. Requires that each value is written at most
- * once, and the initial value never.
+ * The writer and readers of each value, up to an event. Written values must be unique and differ
+ * from the initial value.
  *
- * <p>A call of unknown outcome happened, at any time after its invocation, if its written value was
- * read. Otherwise it can be omitted from every order.
+ * <p>A crashed call took effect if its written value was read, at any time after its invocation.
+ * Otherwise it can be ignored.
  */
 final class ReadsFromRelation {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -27,7 +27,6 @@ final class ReadsFromRelation {
   /** The value that each call wrote, or {@link RegisterTransitions#ANY}. */
   final int[] written;
 
-  /** The initial value. */
   final int initial;
 
   /** The call that wrote each value. */
@@ -119,8 +118,8 @@ final class ReadsFromRelation {
   }
 
   /**
-   * Records a read. Returns the call if it read a value that was not written yet, or if it proves
-   * that a call of unknown outcome did so.
+   * Records a read, following any chain of crashed CAS calls behind it. Returns the reader if that
+   * leads to an unwritten value.
    */
   private OptionalInt recordRead(int reader, int invokedCount) {
     int call = reader;
@@ -162,8 +161,8 @@ final class ReadsFromRelation {
   }
 
   /**
-   * Adds a call, the writes of the values that it depends on, and the reads that prove that calls
-   * of unknown outcome took effect.
+   * Adds a call and, transitively, the writes that it read from. For a crashed call, also adds the
+   * reads that prove it took effect.
    */
   private void addWithDependencies(BitSet closure, int root) {
     for (int call = root; call != NONE && !closure.get(call); ) {

@@ -10,12 +10,11 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.register.RepeatedValueSchedule.Task;
 
 /**
- * Checks registers on which one value (nil after deletes, or the initial value) may be written
- * repeatedly, and every other value once. Takes near-linear time.
+ * Checks registers where only one value repeats, such as nil after deletes, or the initial value.
+ * Takes near-linear time.
  *
- * <p>The other values form chains, as in {@link ZoneCheck}: the calls of a chain are adjacent.
- * {@link RepeatedValueSchedule} then decides which write restored the repeated value for which
- * read.
+ * <p>The unique values form chains of adjacent calls, as in {@link ZoneCheck}. {@link
+ * RepeatedValueSchedule} then matches each read of the repeated value with a write.
  */
 public final class RepeatedValueAlgorithm implements OrderFinder {
   private static final int ANY = RegisterTransitions.ANY;
@@ -26,8 +25,8 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
   private final int repeated;
 
   /**
-   * The calls as seen by the chains: none reads or writes the repeated value. A compare-and-set to
-   * the repeated value writes a fresh value instead.
+   * The calls with the repeated value removed, for building chains. A compare-and-set to that value
+   * writes a fresh value instead.
    */
   private final ReadsFromRelation readsFrom;
 
@@ -144,7 +143,7 @@ public final class RepeatedValueAlgorithm implements OrderFinder {
   }
 
   /**
-   * @param tasks task numbers: a call's number, or the number of calls plus a chain's index
+   * @param tasks each is a call number, or {@code calls.size() + chainIndex}
    */
   private int[] order(int[] tasks) {
     ChainLinearization order =

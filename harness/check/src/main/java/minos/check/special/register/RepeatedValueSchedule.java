@@ -9,23 +9,23 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the register holds the repeated value, and schedules all other tasks in between.
- * Each task has an earliest moment and a deadline.
+ * Greedily schedules tasks (calls or chains) on a register with one repeated value. Each task has
+ * an earliest moment and a deadline.
  *
- * <p>Each task that restores the value can do so only once. So the value is restored as late as
- * possible, when a task that needs it is due, and by the task with the earliest deadline. A task
- * that replaces the value also waits as long as possible. Harmless tasks are done at once: reads
- * while the value is present, and writes while it is absent. Any other valid order can be turned
- * into this one by exchanging tasks. So if this order fails, no order works.
+ * <p>Each write can restore the repeated value only once. The value is therefore restored only when
+ * a due task needs it, using the write with the earliest deadline. Overwriting it is also delayed
+ * as long as possible. Harmless tasks run immediately: reads while the value is present, and
+ * overwrites while it is absent. By an exchange argument, if this schedule fails, every schedule
+ * fails.
  */
 final class RepeatedValueSchedule {
 
   /**
-   * A call or a chain of calls that take effect together.
+   * A call, or a chain of calls that take effect together.
    *
-   * @param needsValue whether it needs the repeated value
-   * @param endsWithValue whether the register holds that value afterwards
-   * @param deadline rank of the event by which it must be done; the maximum if it need not be done
+   * @param needsValue whether it reads the repeated value
+   * @param endsWithValue whether the register holds that value afterward
+   * @param deadline the event rank by which it must run; {@code Integer.MAX_VALUE} if optional
    */
   record Task(int number, boolean needsValue, boolean endsWithValue, int deadline) {
     static final Comparator<Task> BY_DEADLINE = Comparator.comparingInt(Task::deadline);
@@ -72,7 +72,7 @@ final class RepeatedValueSchedule {
     }
   }
 
-  /** Ensures that a due task is done; returns false if that is impossible. */
+  /** Runs a due task if it has not run yet; returns false if it cannot run. */
   boolean ensureDone(Task task) {
     return done.get(task.number()) || (enabled.get(task.number()) && tryPerformNow(task));
   }

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * at one moment.
  */
 final class RepeatedValueTimeline {
-  /** For each event, the task that can be done from then on. */
+  /** The task that becomes enabled at each event. */
   private final @Nullable Task[] enabledTasks;
 
-  /** For each event, the task that must be done by then. */
+  /** The task that is due at each event. */
   private final @Nullable Task[] dueTasks;
 
   /** For each task with L &lt; E, maps L to E; 0 elsewhere. */
@@ -82,8 +82,8 @@ final class RepeatedValueTimeline {
   }
 
   /**
-   * Performs the tasks that are due in a range of events. Returns false if one cannot be done, or
-   * if another task's interval from L to E begins there.
+   * Runs the tasks due in {@code [from, to]}. Returns false if a task fails, or if another [L, E]
+   * interval starts in the range.
    */
   private boolean finishDueTasks(RepeatedValueSchedule schedule, int from, int to) {
     for (int at = from; at <= to; at++) {

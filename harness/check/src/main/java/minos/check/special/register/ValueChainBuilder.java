@@ -10,14 +10,14 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.special.SpecializedAlgorithm;
 
 /**
- * Arranges the values of a register in chains linked by compare-and-set (CAS).
+ * Arranges a register's unique values in chains linked by compare-and-set (CAS). For example,
+ * write(1), cas(1, 2), cas(2, 3) form the chain 1, 2, 3. Each chain starts with a write or the
+ * initial value. Its calls are adjacent in any linearization, since an overwritten value never
+ * returns.
  *
- * <p>A CAS replaces its expected value for good. So values form chains, each starting with a write
- * or the initial value. In a linearization, the calls of a chain are adjacent, since a call of
- * another chain would replace the value. Let {@code t(i)} be the moment at which a chain's value i
- * is written. It follows the invocations of its writer and of all readers of value i - 1, and
- * precedes the returns of its writer and of all readers of value i. If the {@code t(i)} ascend,
- * these are the only constraints within a chain, and one pass checks them.
+ * <p>Let {@code t(i)} be the moment when value i is written. It lies within the writer's interval,
+ * after all readers of value i - 1 begin, and before any reader of value i returns. The {@code
+ * t(i)} must also ascend. A chain has no other constraints, and one pass checks them all.
  */
 final class ValueChainBuilder {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -44,7 +44,7 @@ final class ValueChainBuilder {
     return chains;
   }
 
-  /** Builds the chains; returns calls of one chain that contradict each other, if there are any. */
+  /** Builds the chains; returns any contradiction within a single chain. */
   Optional<BitSet> buildAndCheck() {
     chains.clear();
     return linkCasCalls().or(this::buildChains);
@@ -58,9 +58,8 @@ final class ValueChainBuilder {
   }
 
   /**
-   * The tails of the chains that can come last in a linearization. A chain can if all other chains
-   * can begin before its first return, as if its tail were read after the end. Ignores unneeded
-   * calls of unknown outcome.
+   * The register's possible final values. A chain can come last if all calls of other chains began
+   * before its first return. Ignores unobserved crashed calls.
    */
   BitSet possibleTails() {
     int latest = ValueChain.BEFORE_ALL;
@@ -145,7 +144,7 @@ final class ValueChainBuilder {
     return Optional.empty();
   }
 
-  /** The one of two calls that returned first; none if the chain begins with the initial value. */
+  /** Whichever call returned first; stays NONE for the initial value's chain. */
   private int firstReturned(int first, int call, int headWriter) {
     return headWriter != NONE && readsFrom.returned(call) < readsFrom.returned(first)
         ? call

@@ -10,20 +10,22 @@ import minos.check.calls.RegisterTransitions;
 import minos.check.special.SpecializedAlgorithm;
 
 /**
- * Checks registers whose written values are all distinct and differ from the initial value. Takes
- * linear time, whatever the concurrency (Gibbons and Korach, Testing Shared Memories, 1997, with
- * the zones of Golab, Li and Shah, 2011; extended to compare-and-set and unknown outcomes).
+ * Checks registers whose written values are unique and differ from the initial value. Takes linear
+ * time at any concurrency (Gibbons and Korach, Testing Shared Memories, 1997, with the zones of
+ * Golab, Li and Shah, 2011; extended to compare-and-set and unknown outcomes).
  *
- * <p>Compare-and-set links values into chains, see {@link ValueChainBuilder}. In an order that
- * explains all calls, the calls of a chain are adjacent.
+ * <p>Compare-and-set links values into chains; see {@link ValueChainBuilder}. A chain's calls are
+ * adjacent in any linearization. Let L be a chain's first return, and E its last invocation.
  *
- * <p>Let L be the first return in a chain, and E the last invocation. If L is before E, the object
- * certainly holds the chain's values from L to E (a forward zone), and two such zones must not
- * overlap. Otherwise all calls of the chain are open from E to L (a backward zone) and can take
- * effect together at any moment of it that no forward zone covers. Such a moment exists unless a
- * single forward zone covers the whole backward zone. Conversely, if no two zones conflict, forward
- * zones can be ordered by time, and each backward zone put at a free moment: this order explains
- * all calls.
+ * <ul>
+ *   <li>If L &lt; E, then [L, E] is a <em>forward zone</em>: the register holds the chain's values
+ *       throughout.
+ *   <li>Otherwise [E, L] is a <em>backward zone</em>: the whole chain can take effect at any one
+ *       moment in it.
+ * </ul>
+ *
+ * <p>Forward zones must not overlap, and no backward zone may lie inside a forward zone. This is
+ * also sufficient: order the forward zones by time, and put each backward zone in a gap.
  */
 public final class ZoneCheck {
   private static final int NONE = -1;
@@ -145,10 +147,7 @@ public final class ZoneCheck {
     return proven;
   }
 
-  /**
-   * The values that the object may have after all calls; to be called only if there is no
-   * contradiction.
-   */
+  /** The register's possible final values; requires that there is no contradiction. */
   public BitSet possibleFinalValues() {
     return chains.possibleTails();
   }

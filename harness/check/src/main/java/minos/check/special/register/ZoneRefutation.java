@@ -12,8 +12,8 @@ import minos.check.search.SearchResult;
 import minos.check.special.FirstContradictionFinder;
 
 /**
- * Finds the first event that makes the calls on a register contradictory, for {@link ZoneCheck}. A
- * contradiction persists at all later events.
+ * Finds the first event at which {@link ZoneCheck} fails. Once it fails, it fails at all later
+ * events.
  */
 public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneCheck zones) {
   private static final int SHRINKABLE_CALLS_MAX = 64;
@@ -27,9 +27,9 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
   public record Refuted(SearchResult.Refused refused, BitSet core) {}
 
   /**
-   * Searches backwards from a known contradiction to the first event that has one.
+   * Searches backward from a known contradiction to the earliest failing event.
    *
-   * @param input the calls of the zones, with kinds
+   * @param input the zone check's calls, as search input
    */
   public static Refuted findEarliest(
       CallsByObject.SearchInput input, ZoneCheck zones, BitSet contradiction, SearchBudget budget) {

@@ -1,5 +1,5 @@
 /**
- * Checks registers on which each value is written once, or all values but one. Read {@link
+ * Checks registers where at most one value is written repeatedly. Read {@link
  * minos.check.special.register.ZoneCheck} first.
  */
 @NullMarked

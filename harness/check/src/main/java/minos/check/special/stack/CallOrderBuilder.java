@@ -3,8 +3,8 @@ package minos.check.special.stack;
 import java.util.Arrays;
 
 /**
- * Orders the calls on a queue or stack by the moment of their effect. Within one moment: takes,
- * then empty takes, then immediate put-take pairs, then puts.
+ * Orders the puts (adds) and takes (removals) of a queue or stack by the moment they take effect.
+ * Within a moment, takes come first, then empty takes, then immediate put-take pairs, then puts.
  */
 final class CallOrderBuilder {
   private static final int TAKE_PHASE = 0;
@@ -25,23 +25,23 @@ final class CallOrderBuilder {
     sortKeys = new long[capacity];
   }
 
-  /** Adds a call that takes a value out, after those already added for this moment. */
+  /** Adds a take after the other takes of this moment. */
   void addTake(int call, int moment) {
     add(call, moment, TAKE_PHASE);
   }
 
-  /** Adds a call that finds nothing to take. */
+  /** Adds a take that found the object empty. */
   void addEmptyTake(int call, int moment) {
     add(call, moment, INSTANT_PHASE);
   }
 
-  /** Adds a value that is put in and taken out at once. */
+  /** Adds a put that is immediately followed by its take. */
   void addPutAndTake(int put, int take, int moment) {
     add(put, moment, INSTANT_PHASE);
     add(take, moment, INSTANT_PHASE);
   }
 
-  /** Adds a call that puts a value in, after those already added for this moment. */
+  /** Adds a put after the other puts of this moment. */
   void addPut(int call, int moment) {
     add(call, moment, PUT_PHASE);
   }

@@ -1,8 +1,8 @@
 package minos.check.special.stack;
 
 /**
- * Counts how many intervals cover each moment, and finds moments that none covers. Both take
- * logarithmic time (a segment tree).
+ * A segment tree that counts the intervals covering each moment, and finds uncovered moments in
+ * O(log n).
  */
 final class CoverageTree {
   private final int leaves;

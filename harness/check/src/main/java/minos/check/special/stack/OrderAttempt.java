@@ -3,12 +3,11 @@ package minos.check.special.stack;
 import java.util.Optional;
 
 /**
- * The result of an attempt to find an order, after {@link UnknownTakeMatcher} assumed which call
- * took which value.
+ * The result of trying to linearize the calls under one matching from {@link UnknownTakeMatcher}.
  *
- * @param order the order of the calls; empty if there is none under this assumption
- * @param blockingValues the values that prevent an order
- * @param deadline the event by which at least one of these values had to be removed
+ * @param order the linearization; empty if this matching has none
+ * @param blockingValues the values that prevent a linearization
+ * @param deadline the event by which at least one blocking value must be removed
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record OrderAttempt(Optional<int[]> order, int[] blockingValues, int deadline) {

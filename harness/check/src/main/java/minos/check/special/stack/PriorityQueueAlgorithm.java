@@ -16,18 +16,15 @@ import minos.history.Operation;
 /**
  * Checks priority queues with unique values in near-linear time.
  *
- * <p>A value can be dequeued whenever no smaller value is present. So {@link PriorityQueueSchedule}
- * takes the values in ascending order, dequeues each as early as the smaller values allow, and
- * enqueues it as late as possible before that. By induction over the values, every linearization
- * keeps each value in the queue at least as long. So a linearization exists if and only if each
- * value gets a moment within its dequeue, and each empty dequeue a moment at which the queue is
- * empty.
+ * <p>A value can be dequeued whenever no smaller value is present. {@link PriorityQueueSchedule}
+ * therefore handles the values in ascending order, dequeuing each as early and enqueuing it as late
+ * as possible. By induction, no linearization keeps any value in the queue for less time. So the
+ * history is linearizable exactly if every dequeue, empty or not, fits into this schedule.
  *
- * <p>An enqueue of unknown outcome happened if its value was dequeued; otherwise it is omitted. A
- * dequeue of unknown outcome may have taken a value that no other dequeue returned; such a value
- * must be gone before a greater value is dequeued. {@link UnknownTakeMatcher} matches these
- * dequeues with values, which reduces the problem to the case above. The matching finds most
- * orders, but not all; inconclusive cases go to the general search.
+ * <p>A crashed enqueue counts only if its value was dequeued. A crashed dequeue may have taken a
+ * value that no dequeue returned. That value must be gone before a greater value is dequeued.
+ * {@link UnknownTakeMatcher} matches crashed dequeues with values, which reduces the problem to the
+ * case above. The matching is a heuristic; inconclusive cases go to the general search.
  */
 public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
 
@@ -51,8 +48,8 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * Creates the algorithm; empty if some value is enqueued twice or is not a whole number, if some
-   * call does not belong to a queue, or if dequeues of unknown outcome leave the result open.
+   * Creates the algorithm; empty unless all calls are queue operations on unique integers. Also
+   * empty if crashed dequeues make the result inconclusive.
    */
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
     return DistinctValueCalls.of(calls, "enqueue", "dequeue")
@@ -102,8 +99,7 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * @param withUnknown whether to include values that no call is known to have dequeued, although a
-   *     dequeue of unknown outcome may have taken them
+   * @param withUnknown whether to include values that only a crashed dequeue could have taken
    */
   private PriorityQueueSchedule schedule(ValueLifetimes lifetimes, boolean withUnknown) {
     boolean includesAll = withUnknown || unknownTakes.length == 0;
@@ -117,9 +113,9 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * Creates the contradiction that smaller values were in the queue at every moment of a dequeue.
+   * The contradiction for a dequeue that smaller values blocked throughout.
    *
-   * @param from the first moment at which the dequeue could take effect without them
+   * @param from the dequeue's earliest moment, ignoring those values
    */
   private Contradiction blockedDequeue(
       ValueLifetimes lifetimes, PriorityQueueSchedule schedule, int dequeue, int from) {
@@ -145,8 +141,8 @@ public final class PriorityQueueAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * Computes each value's dequeue deadline: the first return of a dequeue that took effect after
-   * the value's enqueue and returned a greater value or nothing.
+   * Computes each value's deadline. A value must be gone before a later dequeue returns a greater
+   * value or nothing.
    */
   @Override
   UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {

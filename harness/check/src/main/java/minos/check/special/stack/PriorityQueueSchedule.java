@@ -72,7 +72,7 @@ final class PriorityQueueSchedule {
     return Math.min(end, lifetimes.earliestTake(value));
   }
 
-  /** The first moment from a given one on at which no scheduled value is in the queue. */
+  /** The first moment at or after {@code from} with no scheduled value in the queue. */
   int firstEmpty(int from) {
     int moment = from;
     while (nextEmpty[moment] != moment) {
@@ -83,7 +83,8 @@ final class PriorityQueueSchedule {
   }
 
   /**
-   * Scheduled values whose certain lifetimes cover {@code [from, to)}; empty if there is no cover.
+   * Scheduled values that provably keep the queue non-empty in {@code [from, to)}; empty if none
+   * do.
    */
   int[] minimalCover(int from, int to) {
     int[] smaller = Arrays.copyOf(valuesByPriority, scheduledCount);
@@ -111,7 +112,10 @@ final class PriorityQueueSchedule {
     return blockers.stream().map(rank -> valuesByPriority[rank]).toArray();
   }
 
-  /** The rank, below the limit, of the value that is present at a moment and stays longest. */
+  /**
+   * Among the {@code rankLimit} smallest values present at the moment, the index of the last to
+   * leave.
+   */
   private int longestInside(int moment, int rankLimit) {
     int longest = NONE;
     for (int rank = 0; rank < rankLimit; rank++) {

@@ -7,8 +7,8 @@ import minos.check.special.SpecializedAlgorithm;
 import minos.check.special.ValueLifetimes;
 
 /**
- * Checks a collection with unique values, where takes of unknown outcome may have removed values.
- * Tries matchings of such takes to values until one gives an order.
+ * Checks a stack or priority queue with unique values. A crashed take (pop or dequeue) may have
+ * removed any value. Tries matchings of crashed takes to values until one is linearizable.
  */
 abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   private static final int ATTEMPTS_MAX = 100;
@@ -25,10 +25,9 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   abstract UnknownTakeMatcher matcher(ValueLifetimes lifetimes);
 
   /**
-   * Tries to find an order under the current assumptions.
+   * Tries to linearize the calls under the current matching.
    *
-   * @param withUnknown whether to include the values that only a take of unknown outcome can have
-   *     removed
+   * @param withUnknown whether to include values that only a crashed take could have removed
    */
   abstract OrderAttempt attemptOrder(ValueLifetimes lifetimes, boolean withUnknown);
 
@@ -61,8 +60,8 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   /**
    * {@inheritDoc}
    *
-   * <p>Before the last event, takes of unknown outcome may leave the order undecided. The result
-   * then omits values that only such takes can have removed.
+   * <p>For a prefix of the history, the matching may be inconclusive. The result then omits the
+   * values with no known take.
    */
   @Override
   public int[] order(int last) {
@@ -71,7 +70,7 @@ abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
         .orElseThrow(() -> new IllegalStateException("contradictory calls have no order"));
   }
 
-  /** An order that explains the calls; empty if none was found. */
+  /** A linearization; empty if none was found. */
   private Optional<int[]> findOrder(int last) {
     ValueLifetimes lifetimes = new ValueLifetimes(valueCalls, last).addLaterTakes();
     if (unknownTakes.length == 0) {

@@ -48,8 +48,8 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * Creates the algorithm; empty if some value is pushed twice, if some call does not belong to a
-   * stack, or if pops of unknown outcome leave the result open.
+   * Creates the algorithm; empty unless all calls are stack operations on unique values. Also empty
+   * if crashed pops make the result inconclusive.
    */
   public static Optional<SpecializedAlgorithm> of(Calls calls) {
     return DistinctValueCalls.of(calls, "push", "pop")
@@ -78,8 +78,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * @param withUnknown whether to include values that no call is known to have popped, although a
-   *     pop of unknown outcome may have taken them
+   * @param withUnknown whether to include values that only a crashed pop could have taken
    */
   private StackNesting nesting(ValueLifetimes lifetimes, boolean withUnknown) {
     boolean includesAll = withUnknown || unknownTakes.length == 0;
@@ -92,8 +91,8 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
   }
 
   /**
-   * Computes each value's pop deadline: the first return of a pop that began after the value's push
-   * and returned a deeper value or nothing.
+   * Computes each value's deadline. A value must be gone before a later pop returns a deeper value
+   * or nothing.
    */
   @Override
   UnknownTakeMatcher matcher(ValueLifetimes lifetimes) {

@@ -9,8 +9,8 @@ import minos.check.special.ValueLifetimes;
 import minos.history.Indices;
 
 /**
- * Nests the values of a stack: decides how far down each one was, and so when it was pushed and
- * popped. {@link StackAlgorithm} explains why this is possible in near-linear time.
+ * Assigns push and pop moments so that the lifetimes of a stack's values nest like parentheses.
+ * {@link StackAlgorithm} explains why this takes near-linear time.
  */
 final class StackNesting {
   private static final int NONE = SpecializedAlgorithm.NO_CALL;
@@ -29,7 +29,7 @@ final class StackNesting {
   private final CoverageTree coverage;
   private final BitSet nested = new BitSet();
 
-  /** Values that are not nested yet although their push began before the current moment. */
+  /** Candidates for the bottom: unnested values whose push has begun. */
   private final int[] candidates;
 
   private int candidateCount;
@@ -40,15 +40,12 @@ final class StackNesting {
   /** For each value, the moment at which it was popped; {@link ValueLifetimes#end} if never. */
   private final int[] poppedAt;
 
-  /** Nested values: each one before those above it. */
+  /** The nested values, lower values first. */
   private final int[] order;
 
   private int size;
 
-  /**
-   * The first and last moment of a period during which no value can have been at the bottom all the
-   * time.
-   */
+  /** The interval for which no bottom value exists, as {from, to}. */
   private Optional<int[]> failedInterval = Optional.empty();
 
   /**
@@ -72,7 +69,10 @@ final class StackNesting {
     return Math.min(lifetimes.end(), lifetimes.takeBegan(value));
   }
 
-  /** The first moment from a given one on at which the stack may be empty; before {@link #nest}. */
+  /**
+   * The first moment at or after {@code from} when the stack may be empty. Call before {@link
+   * #nest}.
+   */
   int firstEmpty(int from) {
     return coverage.firstUncovered(from);
   }
@@ -104,8 +104,8 @@ final class StackNesting {
   }
 
   /**
-   * Removes and returns a value that can stay at the bottom until a moment, preferring the latest
-   * pop return.
+   * Removes and returns a candidate that can stay at the bottom until {@code to}. Prefers the value
+   * whose pop returns last.
    */
   private int removeBottom(int to) {
     int best = NONE;
@@ -126,8 +126,8 @@ final class StackNesting {
   }
 
   /**
-   * A few values that cannot be nested: each was in the stack when the next one's push returned,
-   * and none can have been at the bottom from the first push to the last pop.
+   * A few values that cannot be nested. Their lifetimes overlap in a chain, but none can be at the
+   * bottom for the whole chain.
    */
   int[] unnestableValues() {
     int[] interval = failedInterval.orElseThrow();
@@ -151,7 +151,7 @@ final class StackNesting {
         .anyMatch(value -> lifetimes.putBegan(value) < from && lifetimes.takeEnded(value) > to);
   }
 
-  /** The fewest values such that, at each moment, one of them was certainly in the stack. */
+  /** The fewest values that keep the stack non-empty in {@code [from, to)}. */
   int[] minimalCover(int from, int to) {
     return lifetimes.minimalCover(values, from, to);
   }

@@ -17,7 +17,7 @@ final class SuffixMinimum {
     }
   }
 
-  /** Returns the smallest number from a position on; {@link Integer#MAX_VALUE} if there is none. */
+  /** The minimum at or after a position; {@link Integer#MAX_VALUE} if there is none. */
   int minimumFrom(int position) {
     int smallest = Integer.MAX_VALUE;
     for (int node = tree.length - 1 - position; node > 0; node -= node & -node) {

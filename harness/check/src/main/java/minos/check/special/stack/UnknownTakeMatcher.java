@@ -8,12 +8,13 @@ import minos.check.special.ValueLifetimes;
 import minos.history.Indices;
 
 /**
- * Matches takes of unknown outcome on a queue or stack with the values that no other call took.
+ * Matches crashed takes (pops or dequeues of unknown outcome) with the values that no call
+ * returned.
  *
- * <p>A value has a deadline if a completed call needs it to be gone. The value with the i-th
- * deadline gets the i-th invoked take. If this matching misses a deadline, so does every other, and
- * the calls contradict each other. Otherwise the object's algorithm looks for an order under the
- * matching. On failure, a blocking value gets an earlier take, until no earlier take is left.
+ * <p>A value has a deadline if a completed call proves it was gone. The i-th earliest deadline gets
+ * the i-th invoked take. If this misses a deadline, so does every matching, and the history is
+ * non-linearizable. Otherwise the caller tries to linearize under this matching. On failure, it
+ * tightens a blocking value's deadline and retries.
  */
 final class UnknownTakeMatcher {
   private final ValueLifetimes lifetimes;
@@ -46,7 +47,7 @@ final class UnknownTakeMatcher {
     unmatchedValues = Indices.sorted(lifetimes.neverTaken(), value -> deadlines[value]);
   }
 
-  /** Assumes which call took which value; returns false if that is not possible. */
+  /** Assigns takes to values in deadline order; returns false if a deadline is missed. */
   boolean tryAssign() {
     if (firstUnmatchable() < unmatchedValues.length) {
       return false;
@@ -58,8 +59,8 @@ final class UnknownTakeMatcher {
   }
 
   /**
-   * Requires one of these values to be taken earlier than assumed; returns false if all of them
-   * were taken by calls of known outcome.
+   * Moves one blocking value's deadline earlier; returns false if all blocking values have
+   * completed takes.
    *
    * @param event the event by which the value had to be gone
    */
@@ -81,7 +82,7 @@ final class UnknownTakeMatcher {
     return true;
   }
 
-  /** Looks for values that had to be gone although too few calls can have taken them. */
+  /** Returns a contradiction if more values must be gone than crashed takes could have removed. */
   Optional<Contradiction> takeShortage() {
     int first = firstUnmatchable();
     return first < unmatchedValues.length ? Optional.of(takeShortage(first)) : Optional.empty();

@@ -1,6 +1,6 @@
 /**
- * Checks stacks and priority queues into which no value is put twice; both reason about the time
- * for which each value is inside. Read {@link minos.check.special.stack.PutAndTakeAlgorithm} first.
+ * Checks stacks and priority queues with unique values, based on each value's lifetime. Read {@link
+ * minos.check.special.stack.PutAndTakeAlgorithm} first.
  */
 @NullMarked
 package minos.check.special.stack;

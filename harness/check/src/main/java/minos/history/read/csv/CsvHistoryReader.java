@@ -59,7 +59,7 @@ public final class CsvHistoryReader {
   private FastCsvParser fastParser;
   private List<Cell> header = List.of();
   private long headerLine;
-  private boolean quotesAll;
+  private boolean allQuoted;
   private boolean hasCallTimes;
   private boolean hasRows;
 
@@ -96,7 +96,7 @@ public final class CsvHistoryReader {
   private void readHeader(FieldNames fields) throws IOException, MalformedHistoryException {
     header = rows.next();
     headerLine = rows.line();
-    quotesAll = header.stream().allMatch(Cell::quoted);
+    allQuoted = header.stream().allMatch(Cell::quoted);
     Set<String> seenNames = new HashSet<>();
     for (Cell cell : header) {
       String name = unquoteName(cell.text().strip());
@@ -130,7 +130,7 @@ public final class CsvHistoryReader {
     if (row.isEmpty()) {
       return false;
     }
-    if (row.stream().allMatch(Cell::isBlank) || isHeaderAgain(row)) {
+    if (row.stream().allMatch(Cell::isBlank) || isRepeatedHeader(row)) {
       return true;
     }
     if (row.size() != columnNames.size()) {
@@ -170,7 +170,7 @@ public final class CsvHistoryReader {
   }
 
   /** Whether a row repeats the header, as in concatenated files. */
-  private boolean isHeaderAgain(List<Cell> row) {
+  private boolean isRepeatedHeader(List<Cell> row) {
     return row.size() == header.size()
         && IntStream.range(1, row.size())
             .allMatch(at -> row.get(at).text().equals(header.get(at).text()));
@@ -219,7 +219,7 @@ public final class CsvHistoryReader {
     return cell.text().isEmpty() ? null : unquoteName(cell.text());
   }
 
-  /** The name of a column or an operation, without the quotes that protect it in spreadsheets. */
+  /** Removes the quotes that keep a spreadsheet from evaluating a name as a formula. */
   private static String unquoteName(String text) {
     if (!CsvSyntax.isQuotedFormula(text)) {
       return text;
@@ -243,7 +243,7 @@ public final class CsvHistoryReader {
   private @Nullable Object value(Cell cell, String name) {
     String text = cell.text();
     if (text.isEmpty()) {
-      return cell.quoted() && !quotesAll ? text : null;
+      return cell.quoted() && !allQuoted ? text : null;
     }
     if (CsvSyntax.isInteger(text)) {
       return text.length() < 19 ? (Object) Long.parseLong(text) : new BigInteger(text);

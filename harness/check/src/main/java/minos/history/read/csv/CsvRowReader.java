@@ -7,8 +7,8 @@ import minos.history.format.MalformedHistoryException;
 import minos.history.read.text.TextInput;
 
 /**
- * Reads CSV row by row (RFC 4180); quoted cells may contain separators, newlines and quotes. Blanks
- * around cells do not count, since people type them after commas.
+ * Reads CSV row by row (RFC 4180); quoted cells may contain separators, newlines and quotes.
+ * Ignores spaces around cells, since people type them after commas.
  */
 final class CsvRowReader {
   private final TextInput in;

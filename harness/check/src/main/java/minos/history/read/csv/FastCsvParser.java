@@ -39,12 +39,12 @@ final class FastCsvParser {
     long index =
         columnIndices[0] == NONE
             ? assembler.numbering().nextIndex()
-            : natural(row.get(columnIndices[0]));
+            : parseUnsigned(row.get(columnIndices[0]));
     long time =
         columnIndices[1] == NONE
             ? assembler.numbering().nextTime()
-            : natural(row.get(columnIndices[1]));
-    long process = natural(row.get(columnIndices[2]));
+            : parseUnsigned(row.get(columnIndices[1]));
+    long process = parseUnsigned(row.get(columnIndices[2]));
     Op.Type type = type(row.get(columnIndices[3]).text());
     int f = valueId(row.get(columnIndices[4]));
     int key = columnIndices[5] == NONE ? Values.NIL : valueId(row.get(columnIndices[5]));
@@ -79,8 +79,8 @@ final class FastCsvParser {
     };
   }
 
-  /** Parses a non-negative integer; else -1. */
-  private static long natural(Cell cell) {
+  /** Returns the cell's non-negative integer, or -1. */
+  private static long parseUnsigned(Cell cell) {
     String text = cell.text();
     if (text.isEmpty()
         || text.length() > DIGITS_MAX
@@ -104,7 +104,7 @@ final class FastCsvParser {
     if (text.isEmpty()) {
       return cell.quoted() ? NONE : Values.NIL;
     }
-    long number = natural(cell);
+    long number = parseUnsigned(cell);
     return number >= 0
         ? assembler.values().ofNumber(number)
         : CsvSyntax.isAmbiguous(text) ? NONE : assembler.values().of(text);

@@ -150,15 +150,15 @@ public final class EdnHistoryReader {
     }
   }
 
-  /** Adds an op; errors in it are reported at its beginning. */
+  /** Adds an op, or reports why it is invalid. */
   private void add(@Nullable Object form, long line, long column) throws MalformedHistoryException {
     try {
       if (!(form instanceof Map<?, ?> map)) {
         throw new IllegalArgumentException(
             "expected an operation, such as {:process 0, :type :invoke, :f :read, :value nil}");
       }
-      problems.addOrReport(line, column, op(withStandardNames(map)), assembler);
-    } catch (EdnValueConverter.NoSuchValue e) {
+      problems.addOrReport(line, column, toOp(withStandardNames(map)), assembler);
+    } catch (EdnValueConverter.UnsupportedValue e) {
       problems.report(e.form.line(), e.form.column(), e.form.problem(), missingKind(form));
     } catch (IllegalArgumentException e) {
       problems.report(line, column, String.valueOf(e.getMessage()), missingKind(form));
@@ -190,7 +190,7 @@ public final class EdnHistoryReader {
     }
   }
 
-  private Op op(Map<?, ?> map) {
+  private Op toOp(Map<?, ?> map) {
     int process = process(requireField(map, "process"));
     Op.Type type = type(requireField(map, "type"));
     boolean strict = process != Op.NEMESIS;
@@ -215,7 +215,7 @@ public final class EdnHistoryReader {
         assembler.numbering().clampTime(time(map.get(new Word("time")))),
         process,
         type,
-        f(map, converted),
+        operationName(map, converted),
         strict ? converter.convertStrictly(map.get(key)) : converter.convertLeniently(map.get(key)),
         converted,
         extra);
@@ -227,14 +227,14 @@ public final class EdnHistoryReader {
         && (type == Op.Type.FAIL || type == Op.Type.INFO);
   }
 
-  /** The name of the operation; transactions need none. */
-  private String f(Map<?, ?> map, @Nullable Object value) {
+  /** Returns {@code :f}, which defaults to "txn" for transactions. */
+  private String operationName(Map<?, ?> map, @Nullable Object value) {
     if (!map.containsKey(new Word("f"))
         && (IndependentTuples.isTransaction(value) || (value == null && hasNamelessTransactions))) {
       hasNamelessTransactions = true;
       return "txn";
     }
-    return f(requireField(map, "f"));
+    return operationName(requireField(map, "f"));
   }
 
   private static @Nullable Object requireField(Map<?, ?> map, String name) {
@@ -246,11 +246,11 @@ public final class EdnHistoryReader {
   }
 
   private long index(@Nullable Object value) {
-    return isMissing(value) ? assembler.numbering().nextIndex() : natural("index", value);
+    return isMissing(value) ? assembler.numbering().nextIndex() : nonNegative("index", value);
   }
 
   private static long time(@Nullable Object value) {
-    return isMissing(value) ? EventNumbering.NO_TIME : natural("time", value);
+    return isMissing(value) ? EventNumbering.NO_TIME : nonNegative("time", value);
   }
 
   /** Knossos and jepsen.history write -1 for an index or a time that is missing. */
@@ -258,7 +258,7 @@ public final class EdnHistoryReader {
     return value == null || value.equals(-1L);
   }
 
-  private static long natural(String name, @Nullable Object value) {
+  private static long nonNegative(String name, @Nullable Object value) {
     if (value instanceof Long number && number >= 0) {
       return number;
     }
@@ -283,7 +283,7 @@ public final class EdnHistoryReader {
     };
   }
 
-  private String f(@Nullable Object value) {
+  private String operationName(@Nullable Object value) {
     return names
         .operationName(value instanceof Word word ? word.name() : value)
         .orElseThrow(() -> unexpected("f", value, "the name of an operation, such as :read"));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class EdnValueConverter {
   private final Values values;
 
-  /** The ids of the values seen as keywords; the next field has the ids seen as strings. */
+  /** The ids of the values that occurred as keywords. */
   private final BitSet keywords = new BitSet();
 
   private final BitSet strings = new BitSet();
@@ -26,10 +26,10 @@ public final class EdnValueConverter {
   long keywordCount;
 
   /** Thrown if an element of EDN has no corresponding value in a history. */
-  static final class NoSuchValue extends IllegalArgumentException {
+  static final class UnsupportedValue extends IllegalArgumentException {
     final transient UnsupportedForm form;
 
-    NoSuchValue(UnsupportedForm form) {
+    UnsupportedValue(UnsupportedForm form) {
       super(form.problem());
       this.form = form;
     }
@@ -76,7 +76,7 @@ public final class EdnValueConverter {
       case String text -> convertString(text, false, strict);
       case UnsupportedForm unsupported -> {
         if (strict) {
-          throw new NoSuchValue(unsupported);
+          throw new UnsupportedValue(unsupported);
         }
         yield unsupported.text();
       }

@@ -97,7 +97,7 @@ final class FastEdnParser {
     return field;
   }
 
-  /** Reads -1 if it is next, which Jepsen writes for a missing index or time. */
+  /** Skips -1, Jepsen's marker for a missing index or time. */
   private boolean trySkipMinusOne() {
     boolean skipped = scanner.tryConsume("-1");
     if (skipped) {

@@ -14,7 +14,7 @@ import minos.history.Op;
 final class EarlyCompletions {
   private EarlyCompletions() {}
 
-  /** Adds the operations to a history that has no others; all of them count as concurrent. */
+  /** Adds the operations to an otherwise empty history, all as concurrent. */
   static void addTo(HistoryAssembler assembler, List<Op> completions) {
     int[] processes = processes(completions);
     for (int i = 0; i < processes.length; i++) {

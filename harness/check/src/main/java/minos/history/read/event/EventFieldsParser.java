@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * fields.
  */
 public final class EventFieldsParser {
-  /** The most sets of field names to cache; files have few. */
+  /** Maximum number of cached field-name sets; files have few. */
   private static final int CACHE_SIZE_MAX = 1000;
 
   /** The bound below which a double represents every whole number exactly. */
@@ -26,8 +26,8 @@ public final class EventFieldsParser {
   private final EventNumbering numbering;
 
   /**
-   * Whether some event has a key, whatever its field is called; {@link #hasValues} counts only
-   * fields named {@code value}.
+   * Whether any event has a key field, under any name. In contrast, {@link #hasValues} ignores
+   * aliases.
    */
   public boolean hasKeys;
 
@@ -92,7 +92,7 @@ public final class EventFieldsParser {
    */
   public Op toOp(Map<String, @Nullable Object> fields) {
     boolean isStandard = names.areStandard(fields.keySet());
-    Map<String, String> mapping = isStandard ? Map.of() : parts(fields.keySet());
+    Map<String, String> mapping = isStandard ? Map.of() : fieldMapping(fields.keySet());
     Map<String, @Nullable Object> event = isStandard ? fields : new HashMap<>();
     Map<String, String> recordedNames = isStandard ? Map.of() : new HashMap<>();
     Map<String, Object> extra = Map.of();
@@ -125,13 +125,13 @@ public final class EventFieldsParser {
       rejectValueAlias(extra);
     }
     return new Op(
-        parsed.isMissing("index") ? numbering.nextIndex() : parsed.natural("index"),
+        parsed.isMissing("index") ? numbering.nextIndex() : parsed.nonNegative("index"),
         parsed.isMissing("time")
             ? numbering.nextTime()
-            : numbering.clampTimeIfClose(parsed.natural("time")),
+            : numbering.clampTimeIfClose(parsed.nonNegative("time")),
         process,
         type,
-        f(parsed),
+        operationName(parsed),
         event.get("key"),
         type == Op.Type.OK ? result(event, extra) : event.get("value"),
         extra);
@@ -153,7 +153,7 @@ public final class EventFieldsParser {
     Object value = event.get("value");
     boolean isMapped = names.customNames().containsKey(FieldNames.RESULT);
     Object result = isMapped ? event.get(FieldNames.RESULT) : extra.get(FieldNames.RESULT);
-    // A word such as "success" repeats the type of the event.
+    // A result such as "success" is a status, not a value.
     if (result == null || (!isMapped && (value != null || names.parseType(result).isPresent()))) {
       return value;
     }
@@ -166,7 +166,7 @@ public final class EventFieldsParser {
     extra.put(name, value);
   }
 
-  private Map<String, String> parts(Set<String> fields) {
+  private Map<String, String> fieldMapping(Set<String> fields) {
     Map<String, String> mapping = mappingCache.get(fields);
     if (mapping == null) {
       try {
@@ -217,7 +217,7 @@ public final class EventFieldsParser {
       return values.get(name);
     }
 
-    long natural(String name) {
+    long nonNegative(String name) {
       Object value = values.get(name);
       if (value instanceof String text && text.matches("[0-9]{1,18}")) {
         return Long.parseLong(text);
@@ -269,7 +269,7 @@ public final class EventFieldsParser {
 
   private static long processOr(Event event, long fallback) {
     try {
-      return event.natural("process");
+      return event.nonNegative("process");
     } catch (FieldMalformed e) {
       return fallback;
     }
@@ -288,8 +288,8 @@ public final class EventFieldsParser {
                         : "")));
   }
 
-  /** The name of the operation; transactions need none. */
-  private String f(Event event) {
+  /** Returns {@code f}, which defaults to "txn" for transactions. */
+  private String operationName(Event event) {
     Object value = event.values().get("value");
     if (!event.values().containsKey("f")
         && (IndependentTuples.isTransaction(value) || (value == null && hasNamelessTransactions))) {

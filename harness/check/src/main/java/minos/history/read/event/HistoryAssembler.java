@@ -13,9 +13,8 @@ import minos.history.read.text.FastScanner.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the events that a parser finds in a file. Unlike a {@link ColumnsBuilder}, it can
- * continue after an event that contradicts earlier ones; {@link InvalidInputHandler} decides
- * whether it does.
+ * Collects the events that a parser finds in a file. Unlike {@link ColumnsBuilder}, it can recover
+ * from an event that contradicts earlier events, if {@link InvalidInputHandler} allows that.
  */
 public final class HistoryAssembler {
   /**
@@ -65,12 +64,12 @@ public final class HistoryAssembler {
     return !earlyCompletions.isEmpty();
   }
 
-  /** Whether the file has a field for keys, so that no value is split into key and value. */
+  /** Whether the file has a key field. If so, {@code [key value]} tuples are not split. */
   public boolean hasKeys() {
     return hasKeys;
   }
 
-  /** Notes whether a part of the file has a field for keys. */
+  /** Records that the file has a key field; passing false has no effect. */
   public void noteKeyField(boolean hasKeyField) {
     hasKeys |= hasKeyField;
   }
@@ -143,9 +142,9 @@ public final class HistoryAssembler {
   }
 
   /**
-   * Continues after a rejected op, and returns which event is missing from the history. If a
-   * process invokes although its operation has no completion, the event gets a new process number,
-   * as in Jepsen: the earlier operation then has an unknown outcome, and no operation is lost.
+   * Recovers from a rejected op, and returns the kind of event that is missing. If a process
+   * invokes again before its operation completes, it gets a new process number, as in Jepsen. Both
+   * operations are kept, and the first has an unknown outcome.
    */
   MissingEventKind recoverFromRejection() {
     Op op = rejected;

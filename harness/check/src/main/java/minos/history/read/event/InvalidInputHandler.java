@@ -26,7 +26,7 @@ public final class InvalidInputHandler {
   private final Set<String> remarkNames = new HashSet<>();
   private long skippedCount;
 
-  /** Completions before the first invocation, which are fine if there is no invocation at all. */
+  /** Completions before the first invocation. They are errors only if an invocation follows. */
   private final List<EarlyCompletion> earlyCompletions = new ArrayList<>();
 
   private record EarlyCompletion(MalformedHistoryException malformed, MissingEventKind omission) {}
@@ -129,8 +129,8 @@ public final class InvalidInputHandler {
   }
 
   /**
-   * Returns whether the rejected event is a client's remark to skip: an {@code info} with no value,
-   * whose {@code f} names no operation. Warns once per name.
+   * Returns whether the rejected event is just a client's log message: an {@code info} with no
+   * value and an unknown {@code f}. Warns once per {@code f}.
    */
   private boolean skipIfRemark(HistoryAssembler assembler) {
     Optional<String> remarkName =

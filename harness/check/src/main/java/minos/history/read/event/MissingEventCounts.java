@@ -30,7 +30,8 @@ public record MissingEventCounts(Map<MissingEventKind, Long> counts) {
   }
 
   /**
-   * Whether the skipped lines may explain a violation, so that an invalid verdict is not certain.
+   * Whether skipping the lines may have caused a false violation, so an invalid verdict is not
+   * certain.
    */
   public boolean mayExplainViolation() {
     return counts.keySet().stream().anyMatch(MissingEventKind::hidesOperation);

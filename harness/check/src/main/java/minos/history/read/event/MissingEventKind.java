@@ -39,7 +39,7 @@ public enum MissingEventKind {
     return "%,d %s".formatted(number, number == 1 ? singular : plural);
   }
 
-  /** Whether an operation may be lost that explains other results. */
+  /** Whether a whole operation may be lost, such as a write that a read saw. */
   boolean hidesOperation() {
     return this == INVOCATION || this == ORPHAN || this == UNREADABLE;
   }

@@ -38,7 +38,7 @@ record JepsenLogPrefix(int length, long nanos) {
     while (after < end && bytes[after] == ' ') {
       after++;
     }
-    // A blank follows the colon or dash after the logger, but not the colon of :nemesis.
+    // Skip the ": " or "- " after the logger name, but keep the colon of :nemesis.
     if (after + 1 < end
         && (bytes[after] == '-' || bytes[after] == ':')
         && isBlank(bytes[after + 1])) {
@@ -60,8 +60,8 @@ record JepsenLogPrefix(int length, long nanos) {
   }
 
   /**
-   * Whether a line begins with its event, such as {@code 3 :info}, and has no prefix; a logger's
-   * name further on is then part of an error.
+   * Whether a line starts directly with an event, such as {@code 3 :info}. A logger name later in
+   * that line belongs to an error message.
    */
   private static boolean isEvent(byte[] bytes, int from, int end) {
     int at = from;

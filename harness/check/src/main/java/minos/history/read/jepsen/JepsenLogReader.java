@@ -77,8 +77,8 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   private boolean hadPrefix;
 
   /**
-   * Whether other text has followed a prefixed event. Unprefixed events are then only quoted in a
-   * report, such as the output of a failed test.
+   * Whether non-event text followed the last prefixed event. Unprefixed events are then treated as
+   * quotes in a report, such as a test failure.
    */
   private boolean inReport;
 
@@ -217,7 +217,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     String wholeLine = new String(bytes, from, length, StandardCharsets.UTF_8);
     isLog |= (prefix.length() == 0 || assembler.isEmpty()) && LOG_LEVEL.matcher(wholeLine).find();
     sawJepsenLogger |= isBeforeEvents() && JEPSEN_LOGGER.matcher(wholeLine).find();
-    // A log begins with the map of the test, where :nemesis is a key.
+    // A log starts with Jepsen's test map, which has a :nemesis key.
     boolean isInTestMap =
         isBeforeEvents() && prefix.length() == 0 && (isLog || !text.matches("\\S+\\s+:\\w.*"));
     boolean looksLikeEvent =

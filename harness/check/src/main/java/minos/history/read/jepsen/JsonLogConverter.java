@@ -49,13 +49,13 @@ public final class JsonLogConverter extends InputStream {
         raw.write(next);
         next = in.read();
       }
-      String plain = converted(raw.toString(StandardCharsets.UTF_8), next < 0);
+      String plain = toPlainLine(raw.toString(StandardCharsets.UTF_8), next < 0);
       line = new ByteArrayInputStream(plain.getBytes(StandardCharsets.UTF_8));
     }
     return line;
   }
 
-  private static String converted(String json, boolean isLast) {
+  private static String toPlainLine(String json, boolean isLast) {
     String end = isLast ? "" : "\n";
     try {
       if (json.startsWith("{") && JsonOpParser.parseValue(json) instanceof Map<?, ?> entry) {

@@ -189,7 +189,7 @@ final class FastJsonParser {
     return scanner.endList(start);
   }
 
-  /** Leaves an empty name, and a keyword such as {@code ":read"}, to the general parser. */
+  /** Reads {@code f}. Empty names and keywords such as {@code ":read"} need the slow parser. */
   private int operationName() {
     int start = scanner.at;
     int valueId = scanner.readString();

@@ -83,7 +83,7 @@ public final class JsonDocumentReader {
     return builder.build();
   }
 
-  /** Reads the whole operations in the HTML page of porcupine. */
+  /** Reads the operations from porcupine's HTML visualization. */
   public static HistoryAssembler readPorcupinePage(
       InputStream in, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {

@@ -97,8 +97,7 @@ public record JsonShape(Kind kind, String containerField) {
   }
 
   /**
-   * Whether the first object is itself an event or operation, so that its arrays do not contain the
-   * history.
+   * Whether the first object is an event or operation, rather than a wrapper around the history.
    */
   private static boolean isEvent(byte[] firstBytes, FieldNames names) {
     try (JsonParser json = JsonOpParser.JSON.createParser(firstBytes)) {

@@ -24,7 +24,7 @@ public final class OperationHistoryBuilder {
   /** As epoch nanoseconds, this is after the year 2250; recorders write about 2^63 for "never". */
   static final long END_OF_TIME = 9_000_000_000_000_000_000L;
 
-  /** The earliest time whose difference to every later time fits in a long. */
+  /** The earliest time for which {@code END_OF_TIME - time} does not overflow. */
   private static final long TIME_MIN = END_OF_TIME - Long.MAX_VALUE;
 
   private final List<TimedOperation> operations = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class OperationHistoryBuilder {
     add(new TimedOperation(client, key, exchange, start, end, Map.of()));
   }
 
-  /** Makes renumbered operations keep their original process as a {@link RecordedProcess}. */
+  /** Stores the original process of each renumbered operation as a {@link RecordedProcess}. */
   public void keepProcesses() {
     keepsProcesses = true;
   }

@@ -50,7 +50,7 @@ public final class OperationRecordParser {
   private final EtcdRequestTranslator etcd = new EtcdRequestTranslator();
   private final TimestampParser timeParser = new TimestampParser();
 
-  /** By operation name, the indexes of non-cas operations whose output has {@code ok: false}. */
+  /** The indexes of non-cas operations with {@code ok: false}, keyed by operation name. */
   private final Map<String, List<Integer>> notOkByName = new TreeMap<>();
 
   /** The operation names that have {@code ok: true} in at least one output. */

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses recorded times: numbers, and dates such as {@code 2024-05-01T12:00:00.5Z}. Numbers are
- * nanoseconds, or all seconds if any has a non-zero fraction. Recorders and spreadsheets write 13
- * and 13.0 interchangeably.
+ * nanoseconds by default. If any number has a fraction, all are seconds. 13.0 counts as 13, since
+ * recorders and spreadsheets mix the two.
  */
 final class TimestampParser {
   static final long NANOS_PER_SECOND = 1_000_000_000;

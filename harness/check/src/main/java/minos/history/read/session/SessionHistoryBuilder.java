@@ -11,8 +11,8 @@ import minos.history.read.event.HistoryAssembler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a history from transactions without times, for which only the order within each session
- * is known. The order of the events then means nothing between different sessions.
+ * Builds a history from transactions without timestamps. Only the order within a session is known;
+ * the order across sessions is arbitrary.
  */
 public final class SessionHistoryBuilder {
   /** For each session, its transactions in order. */

@@ -91,7 +91,7 @@ public final class SessionTextReader {
         .add(Arrays.asList(access.group(1), key, value));
   }
 
-  /** Combines the accesses into transactions, and adds these. */
+  /** Groups the accesses into transactions and adds them. */
   private void addAccesses() {
     for (Map.Entry<Long, List<List<@Nullable Object>>> transaction : accesses.entrySet()) {
       long id = transaction.getKey();

@@ -68,8 +68,8 @@ public final class TextInput {
   }
 
   /** Creates an error with the current position. */
-  public MalformedHistoryException malformed(String what) {
-    return new MalformedHistoryException(file, line, column(), what);
+  public MalformedHistoryException malformed(String problem) {
+    return new MalformedHistoryException(file, line, column(), problem);
   }
 
   /** Creates an error for a limit exceeded at the current position. */
@@ -87,11 +87,11 @@ public final class TextInput {
   /**
    * Adds a byte to the token.
    *
-   * @param what the kind of token, for the error message if it is too long
+   * @param tokenKind the kind of token, for the error message if it is too long
    */
-  public void appendToToken(int c, String what) throws MalformedHistoryException {
+  public void appendToToken(int c, String tokenKind) throws MalformedHistoryException {
     if (tokenLength == InputLimits.BYTES_MAX) {
-      throw limitExceeded(what + " of more than 50 MB");
+      throw limitExceeded(tokenKind + " of more than 50 MB");
     }
     if (tokenLength == token.length) {
       token = Arrays.copyOf(token, 2 * tokenLength);

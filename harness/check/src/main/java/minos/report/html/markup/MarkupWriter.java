@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import minos.text.Markup;
 
 /**
- * Writes HTML and SVG. Text and attribute values are always escaped, names of elements and
- * attributes come from our own code only, so nothing from a history can become markup.
+ * Writes HTML and SVG. Text and attribute values are always escaped. Element and attribute names
+ * come only from our code, so a history cannot inject markup.
  */
 public final class MarkupWriter {
   private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9:-]*");

@@ -14,8 +14,8 @@ import minos.cluster.SystemCalls;
 import minos.time.Polling;
 import minos.time.RealTime;
 
-/** Kills or holds a server at the calls that its {@link Supervisor} sees. */
-public final class CallStriker implements SystemCalls {
+/** Kills or stalls a server at a system call that its {@link Supervisor} intercepts. */
+public final class CallFaultInjector implements SystemCalls {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
   /** Shorter than the timeout for injecting a fault. */
@@ -23,7 +23,7 @@ public final class CallStriker implements SystemCalls {
 
   private static final Duration DISARM_POLL = Duration.ofMillis(10);
 
-  /** A thread that makes no further call is killed after this time. */
+  /** How long to wait for the trapped thread's next call before injecting the fault anyway. */
   private static final Duration NEXT_CALL_TIMEOUT = Duration.ofMillis(20);
 
   private final Node node;
@@ -38,7 +38,7 @@ public final class CallStriker implements SystemCalls {
     void inject() throws FaultNotInjected;
   }
 
-  public CallStriker(Node node, Supervisor supervisor, PowerLoss powerLoss) {
+  public CallFaultInjector(Node node, Supervisor supervisor, PowerLoss powerLoss) {
     this.node = node;
     this.supervisor = supervisor;
     this.powerLoss = powerLoss;
@@ -52,7 +52,7 @@ public final class CallStriker implements SystemCalls {
       crashServer(target);
     }
     CallTrap trap = supervisor.setTrap(target);
-    // Starting a server blocks while one of its threads is held.
+    // Start asynchronously: start() blocks while the trap holds a server thread.
     pendingStart = CompletableFuture.runAsync(() -> startIf(restarts), Thread::startVirtualThread);
     Object unused = CompletableFuture.anyOf(pendingStart, trap.triggered).join();
     long deadline =
@@ -100,7 +100,7 @@ public final class CallStriker implements SystemCalls {
 
   @Override
   public void setSteadyLeader(boolean isSteady) {
-    supervisor.setSteady(isSteady);
+    supervisor.setSteadyLeader(isSteady);
   }
 
   private void startIf(boolean shouldStart) {
@@ -109,8 +109,7 @@ public final class CallStriker implements SystemCalls {
         node.start();
       }
     } catch (FaultNotInjected e) {
-      // The server was killed at the call; if it exited by itself, that is reported like any other
-      // exit.
+      // Expected if the fault killed the server. An unexpected exit is reported elsewhere.
     }
   }
 

@@ -13,42 +13,42 @@ import minos.suite.CaseStatus;
 import minos.suite.SuiteReport;
 
 /**
- * The cases that differ only in their seeds; reports show them in one row.
+ * A report row for cases that differ only in their seeds.
  *
- * @param title describes what the cases test
+ * @param title what the cases test
  * @param casesRun the number of cases that ran
- * @param otherResults the results of the cases that did not pass: {@code 1 unknown, 2 not run}
+ * @param otherResults counts of the non-passing cases: {@code 1 unknown, 2 not run}
  * @param faults the fault counts, summed over the last attempt of each case
- * @param recoveryMillis the median of each run's slowest recovery, in milliseconds; empty if no run
- *     measured a recovery
+ * @param recoveryMillis the median over all runs of the slowest recovery; empty if none was
+ *     measured
  */
-record CasesDifferingInSeed(
+record CaseGroupRow(
     String classname,
     String store,
     String title,
     long passed,
     long casesRun,
     String otherResults,
-    CaseRunResult.Faults faults,
+    CaseRunResult.FaultCounts faults,
     OptionalLong recoveryMillis) {
-  /** Groups cases, in the order of the first case of each group. */
-  static List<CasesDifferingInSeed> of(List<CaseReport> cases) {
+  /** Groups cases in order of first appearance. */
+  static List<CaseGroupRow> of(List<CaseReport> cases) {
     Map<List<String>, List<CaseReport>> groups = new LinkedHashMap<>();
     for (CaseReport each : cases) {
       List<String> group = List.of(each.testCase().classname(), each.testCase().groupName());
       groups.computeIfAbsent(group, any -> new ArrayList<>()).add(each);
     }
-    return groups.values().stream().map(CasesDifferingInSeed::row).toList();
+    return groups.values().stream().map(CaseGroupRow::row).toList();
   }
 
-  private static CasesDifferingInSeed row(List<CaseReport> cases) {
+  private static CaseGroupRow row(List<CaseReport> cases) {
     List<CaseStatus> statuses = cases.stream().map(CaseReport::status).toList();
     List<CaseRunResult.Figures> figures =
         cases.stream()
             .flatMap(each -> each.lastAttempt().stream())
             .map(CaseRunResult::figures)
             .toList();
-    return new CasesDifferingInSeed(
+    return new CaseGroupRow(
         cases.getFirst().testCase().storeClassname(),
         cases.getFirst().testCase().store(),
         cases.getFirst().testCase().groupTitle(),
@@ -57,7 +57,7 @@ record CasesDifferingInSeed(
         SuiteReport.formatCounts(statuses.stream().filter(each -> each != CaseStatus.PASSED)),
         figures.stream()
             .map(CaseRunResult.Figures::faults)
-            .reduce(CaseRunResult.Faults.NONE, CaseRunResult.Faults::plus),
+            .reduce(CaseRunResult.FaultCounts.NONE, CaseRunResult.FaultCounts::plus),
         median(
             figures.stream()
                 .map(CaseRunResult.Figures::recoveryMillis)

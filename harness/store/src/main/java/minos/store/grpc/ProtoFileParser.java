@@ -25,11 +25,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts a {@code .proto} file to its descriptor. The Wire library parses it, and protobuf
- * resolves the names later. Options and extensions are dropped: they do not change what is sent,
- * and their imports, such as {@code gogo.proto}, are often not in a store's repository.
+ * Converts a {@code .proto} file to an unlinked descriptor, using Square's Wire parser. Drops
+ * options and extensions, which do not affect the messages sent. Their imports, such as {@code
+ * gogo.proto}, are often missing anyway.
  */
-final class ProtoText {
+final class ProtoFileParser {
   private static final Pattern MAP = Pattern.compile("map<(.+), (.+)>");
   private static final Pattern SCALAR =
       Pattern.compile("double|float|bool|string|bytes|([us]?int|s?fixed)(32|64)");
@@ -37,7 +37,7 @@ final class ProtoText {
 
   private final boolean isProto3;
 
-  private ProtoText(boolean isProto3) {
+  private ProtoFileParser(boolean isProto3) {
     this.isProto3 = isProto3;
   }
 
@@ -49,15 +49,14 @@ final class ProtoText {
   static FileDescriptorProto parse(String name, String text) {
     ProtoFileElement file;
     try {
-      // Wire does not support editions. Their fields are written as in proto3, and are optional as
-      // in proto2.
+      // Wire does not support editions. Parse them as proto3, but use proto2 field presence.
       file =
           ProtoParser.Companion.parse(
               Location.get(name), EDITION.matcher(text).replaceFirst("syntax = \"proto3\""));
     } catch (IllegalStateException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    return new ProtoText(file.getSyntax() == Syntax.PROTO_3 && !EDITION.matcher(text).find())
+    return new ProtoFileParser(file.getSyntax() == Syntax.PROTO_3 && !EDITION.matcher(text).find())
         .convertFile(name, file);
   }
 

@@ -9,14 +9,13 @@ import minos.model.Model;
 import minos.model.OneValue;
 
 /**
- * The strings that the calls on an object observe, if some calls append to a string.
+ * The strings observed by the calls on an appendable string.
  *
- * <p>Concurrent appends produce a different string in each order, which makes very many states. But
- * a string that is not a prefix of an observed string can never be observed, whatever is appended
- * to it. The same calls are possible after all such strings, so the search treats them as one
- * state.
+ * <p>Each order of concurrent appends produces a different string, so the state space explodes. But
+ * only a prefix of an observed string can ever lead to a matching read. All other strings allow the
+ * same calls, so the search treats them as one state.
  */
-final class TextsFoundByCalls {
+final class ObservedStrings {
   private final TreeSet<String> observed = new TreeSet<>();
   private final boolean hasAppends;
 
@@ -25,7 +24,7 @@ final class TextsFoundByCalls {
    *
    * @param kinds all calls that the search may consider, later ones included
    */
-  TextsFoundByCalls(Model<?> model, List<Call> kinds) {
+  ObservedStrings(Model<?> model, List<Call> kinds) {
     boolean appends = false;
     for (Call call : model instanceof OneValue ? kinds : List.<Call>of()) {
       Optional<Access> access = model.access(call);
@@ -37,7 +36,7 @@ final class TextsFoundByCalls {
     hasAppends = appends;
   }
 
-  /** Whether a state is a string that no call observes, now or after any appends. */
+  /** Whether the state is a string that is not a prefix of any observed string. */
   boolean isNeverObserved(Object state) {
     return hasAppends
         && state instanceof Optional<?> value

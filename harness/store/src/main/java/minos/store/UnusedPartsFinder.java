@@ -17,7 +17,7 @@ import minos.untested.NotTested.Importance;
 import minos.untested.NotTested.Kind;
 
 /** Finds the operations, services and settings of a description that a run does not use. */
-record UnusedDescription(StoreDescription store, String workload) {
+record UnusedPartsFinder(StoreDescription store, String workload) {
   List<NotTested> entries() {
     return Stream.of(
             openQuestions(),
@@ -52,7 +52,7 @@ record UnusedDescription(StoreDescription store, String workload) {
         .forEach(other ->
             operations(workloads, other)
                 .forEach(name -> workloadByOperation.putIfAbsent(name, other)));
-    // A built-in client has all operations, whether the store is meant for them or not.
+    // A built-in client offers every operation, even if the store does not support it.
     boolean areListed = !store.clients().operations().isEmpty();
     return (areListed ? store.clients().operations() : workloadByOperation.keySet())
         .stream()
@@ -70,8 +70,8 @@ record UnusedDescription(StoreDescription store, String workload) {
   }
 
   /**
-   * Reports an operation that no workload sends. That is uncertain with a user-defined workload,
-   * whose sample may miss a rare operation.
+   * Reports an operation that no workload sends. Custom workloads are only sampled, so a rare
+   * operation may be reported wrongly.
    */
   private NotTested neverSentEntry(String operation, StoreWorkloads workloads) {
     boolean isCertain =
@@ -104,10 +104,7 @@ record UnusedDescription(StoreDescription store, String workload) {
                 "repeat it later in a client program"));
   }
 
-  /**
-   * Returns one entry for each unused value, so that a suite can list the values that none of its
-   * runs used.
-   */
+  /** Returns one entry per unused value, so that a suite can intersect the entries of its runs. */
   private Stream<NotTested> unusedSettings() {
     List<String> settings = new ArrayList<>();
     store

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A fault at a system call")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class CallStrikerTest {
+class CallFaultInjectorTest {
   @TempDir private Path root = Path.of(".");
 
   private record Server(Process process) implements Node {

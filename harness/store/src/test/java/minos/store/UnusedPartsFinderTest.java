@@ -10,7 +10,7 @@ import minos.store.parse.StoreDescriptionParser;
 import minos.untested.NotTested;
 import org.junit.jupiter.api.Test;
 
-class UnusedDescriptionTest {
+class UnusedPartsFinderTest {
   @Test
   void names_the_values_of_a_varied_setting_that_the_run_did_not_have() {
     String text =
@@ -26,7 +26,7 @@ write: {http: "PUT http://{address}:{client}/{key}", body: "{value}"}
 
     assertEquals(
         List.of("use --var cache=8", "use --var cache=1"),
-        new UnusedDescription(store, "read-write")
+        new UnusedPartsFinder(store, "read-write")
             .entries().stream().map(NotTested::remedy).toList());
   }
 }

@@ -27,7 +27,7 @@ import minos.shrink.ShrinkDeadline;
 import minos.text.MinosCommandName;
 
 /** Shrinks a run of the user's programs, in processes or containers. */
-record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption results) {
+record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOption results) {
 
   /** Shrinks the run's first finding, and returns the exit code. */
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
@@ -55,7 +55,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
           () -> {});
       RecordedFailure.ShrinkOutcome shrunk = failure.shrink(false, tempFolder, deadline, progress);
       RealTrials.Result<Optional<FinishedRun>> result = shrunk.result();
-      progress.printSummary(result.smallest().schedule(), shrunk.runs(), shrunk.isComplete());
+      progress.printSummary(result.smallest().schedule(), shrunk.runCount(), shrunk.isComplete());
       if (result.repeats() > 0) {
         progress.printLine(
             "repeated, it failed in %d of %d runs"
@@ -130,9 +130,7 @@ record ProgramRunShrink(Console console, ShrinkDeadline deadline, ResultsOption 
                 ShellText.quote(savedRun.folder().path().resolve(Scenario.FILE).toString())));
   }
 
-  /**
-   * Describes how the run was shrunk and how often it fails, since it may pass when it is repeated.
-   */
+  /** Names the original run, and gives the failure rate, since the shrunk run may be flaky. */
   private static String shrinkNote(
       Path original, FailedRun<?> originalRun, RealTrials.Result<?> result) {
     String origin = ScheduleSizeText.shrunkFrom(original, originalRun.schedule());

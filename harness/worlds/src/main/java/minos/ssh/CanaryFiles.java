@@ -6,18 +6,15 @@ import minos.cluster.FaultNotInjected;
 import minos.host.remote.RemoteHost;
 
 /**
- * Proves a power loss with unsynced canary files. A new boot is no proof: a clean reboot or
- * shutdown flushes the disks, which hides a missing fsync.
+ * Verifies a power loss with unsynced canary files. Seeing a reboot is not enough: a clean shutdown
+ * flushes the disks, which would hide a missing fsync.
  */
-record UnsyncedFiles(RemoteHost host) {
+record CanaryFiles(RemoteHost host) {
   private String folder() {
     return host.folder() + "/unsynced";
   }
 
-  /**
-   * Keeps writing files until the machine goes down, so that a recent file exists however long that
-   * takes.
-   */
+  /** Keeps writing files until the machine goes down, so that some file is always unsynced. */
   void startWriting() throws FaultNotInjected {
     host.runOrFail("mkdir -p %1$s && sync %1$s/..".formatted(folder()));
     host.launch(List.of("bash", host.folder() + "/node", "write_unsynced"));

@@ -9,10 +9,10 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /** Finds keys embedded in an operation's value, as in transactions. Pure. */
-public final class KeysInValues {
-  private KeysInValues() {}
+public final class EmbeddedKeys {
+  private EmbeddedKeys() {}
 
-  /** Whether the value of an invocation names all objects that it touches. */
+  /** Whether the operation's keys are embedded in its invocation value. */
   public static boolean hasKeysInValue(Op op) {
     String object = StoreOperations.objectKind(op);
     return switch (op.f()) {

@@ -38,8 +38,8 @@ import minos.shrink.SimulatedTrials;
 import minos.time.Durations;
 
 /** Shrinks a simulated run, whose failure can be repeated exactly. */
-record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOption results) {
-  private static final int OTHER_SEEDS = 10;
+record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOption results) {
+  private static final int EXTRA_SEED_COUNT = 10;
 
   /** Shrinks the run, and returns the exit code. */
   int run(RecordedRun recorded, Workload workload, SystemUnderTest system)
@@ -61,7 +61,7 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
     Path original = recorded.folder().path();
     RunnableTest baseTest = new RunnableTest(recorded.info().test(), workload, system);
     results.prepare(console);
-    // The other findings run first, so that the smallest run becomes the latest run.
+    // Save the other findings first, so that "latest" points to the smallest run.
     for (var other : reproducer.otherFailures().entrySet()) {
       FinishedRun savedRun =
           new RunExecution(
@@ -83,8 +83,8 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
   }
 
   /**
-   * A script repeats dense faults only roughly, so the contradiction that clients saw may need
-   * another seed.
+   * Tries extra seeds for a violation under the dense schedule, whose faults replay only
+   * approximately.
    */
   private Optional<FailureReproducer.Reproduction> reproduce(
       RecordedRun recorded, Workload workload, SystemUnderTest system) throws FileAccessException {
@@ -106,7 +106,7 @@ record SimulatedRunShrink(Console console, ShrinkDeadline deadline, ResultsOptio
       return first;
     }
     return Stream.concat(
-            Stream.of(first), LongStream.rangeClosed(1, OTHER_SEEDS).mapToObj(withSeed))
+            Stream.of(first), LongStream.rangeClosed(1, EXTRA_SEED_COUNT).mapToObj(withSeed))
         .flatMap(Optional::stream)
         .filter(it -> it.reproducer().detector() == BugDetector.HISTORY)
         .findFirst()

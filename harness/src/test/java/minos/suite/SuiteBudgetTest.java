@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The budget of a night")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class NightBudgetTest {
-  private static final NightBudget HALF_HOUR = new NightBudget(Optional.of(Duration.ofMinutes(30)));
+class SuiteBudgetTest {
+  private static final SuiteBudget HALF_HOUR = new SuiteBudget(Optional.of(Duration.ofMinutes(30)));
 
   @ParameterizedTest
   @CsvSource({"0, 30", "1, 25", "9, 15"})

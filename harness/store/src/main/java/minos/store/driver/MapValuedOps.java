@@ -10,8 +10,8 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the arguments and builds the results of operations whose values are maps. */
-final class ResultShapes {
-  private ResultShapes() {}
+final class MapValuedOps {
+  private MapValuedOps() {}
 
   /** Reads the messages of a log from an offset on. */
   interface LogReader<E extends Exception> {
@@ -29,7 +29,7 @@ final class ResultShapes {
     throw new IllegalArgumentException(op.f() + " needs a map, not " + op.value());
   }
 
-  /** The counters that a read names; null for those that do not exist. */
+  /** The values of the counters that a read requests; null for missing counters. */
   static Map<String, @Nullable Object> requestedCounters(Op read, Map<String, ?> counters) {
     Map<String, @Nullable Object> requested = new TreeMap<>();
     if (read.value() instanceof List<?> names) {

@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Divides the time of a suite: at most a third for replays, at most half for shrinking, and the
- * rest for the cases.
+ * Divides a suite's time budget: at most a third for replays, at most half for shrinking, and the
+ * rest for cases.
  *
  * @param total the total budget; empty for no limit
  */
-public record NightBudget(Optional<Duration> total) {
+public record SuiteBudget(Optional<Duration> total) {
   private static final Duration SHRINK_MIN = Duration.ofMinutes(2);
   private static final Duration SHRINK_MAX = Duration.ofMinutes(10);
 
-  /** In less time, a shrink would only start clusters and cut them off. */
+  /** Any less would be spent just starting clusters. */
   private static final Duration USEFUL_SHRINK_MIN = Duration.ofSeconds(10);
 
   /**

@@ -3,7 +3,7 @@ package minos.cli;
 import java.io.StringWriter;
 
 /** A string writer that echoes its new content to standard output on each flush. */
-public final class EchoedText extends StringWriter {
+public final class EchoingWriter extends StringWriter {
   private int printedLength;
 
   @Override

@@ -5,17 +5,17 @@ import minos.generate.Generator.Invocation;
 import minos.history.Op;
 
 /**
- * The workloads that read from an offset or revision. Minos tracks these positions, so that
- * requests are stateless.
+ * Builds requests for workloads that read from an offset or revision. Minos tracks these positions,
+ * so that requests are stateless.
  */
-public final class ReaderPositions {
+public final class PositionedRequests {
   public static final String LOG_WORKLOAD = "kafka";
   public static final String LOG_TXN_WORKLOAD = "kafka-txn";
   public static final String WATCH_WORKLOAD = "watch";
 
-  private ReaderPositions() {}
+  private PositionedRequests() {}
 
-  /** Returns an example of the request that the store receives for an operation of a workload. */
+  /** Returns a sample of the request that the store receives for an operation. */
   public static Op exampleRequest(Op op, String workload) {
     if ((workload.equals(LOG_WORKLOAD) || workload.equals(LOG_TXN_WORKLOAD))
         && !op.f().startsWith("send")) {
