@@ -81,8 +81,8 @@ final class ConvertCommand implements Callable<Integer> {
       names = "--to",
       paramLabel = "FORMAT",
       description =
-          "Format to write: jsonl, edn, log, kv or csv (default: by the ending of OUT); or the tool"
-              + " to write for: knossos, elle or jepsen.")
+          "Format to write: jsonl, edn, log, kv or csv (default: by the extension of OUT); or the"
+              + " tool to write for: knossos, elle or jepsen.")
   private @Nullable String targetFormat;
 
   @Option(names = "--lenient", description = "Skip malformed lines and list them.")
@@ -144,7 +144,7 @@ final class ConvertCommand implements Callable<Integer> {
               .formatted(targetFormat, HistoryFormat.labels(), ExportTarget.labels());
       return HistoryFormat.named(targetFormat).orElseThrow(() -> new BadArguments(errorMessage));
     }
-    String prefix = output.equals(STDIO_ARGUMENT) ? "" : output + " has no known ending; ";
+    String prefix = output.equals(STDIO_ARGUMENT) ? "" : output + " has no known extension; ";
     return HistoryFormat.ofFileName(output)
         .orElseThrow(() ->
             new BadArguments(prefix + "name the format with --to: " + HistoryFormat.labels()));

@@ -194,7 +194,8 @@ final class ListCommand implements Callable<Integer> {
         "largest value of a described store's ballast: 1k to 1m, or off (1m under dense faults)");
     settings.put(
         PowerLossRule.SETTING,
-        "what plain processes can lose: linux (as on ext4 or XFS; default), or posix (more)");
+        "which unsynced writes plain processes can lose: linux (as on ext4 or XFS; default) or"
+            + " posix (loses more)");
     workloads.forEach(workload -> settings.putAll(workload.settings()));
     return settings;
   }

@@ -32,7 +32,7 @@ class ConvertCommandTest {
 
     assertEquals(0, back.code(), back.err());
     assertEquals(LOG, Files.readString(Path.of(again)));
-    assertEquals("minos: note: Jepsen's log has no index and no time (1)\n", back.err());
+    assertEquals("minos: note: Jepsen's log omits index and time (1)\n", back.err());
   }
 
   @Test
@@ -70,7 +70,7 @@ class ConvertCommandTest {
     String log = file("a.log", LOG);
 
     assertTrue(convert(log).err().contains("name the format with --to"));
-    assertTrue(convert(log, "b.xml").err().contains("b.xml has no known ending"));
+    assertTrue(convert(log, "b.xml").err().contains("b.xml has no known extension"));
     assertTrue(convert(log, "--to", "xml").err().contains("--to xml is not a format"));
     assertEquals(254, convert(log).code());
     assertFalse(Files.exists(Path.of("b.xml")));

@@ -66,7 +66,8 @@ public final class NodeMain {
         Flaws.all().stream().map(it -> it.card().id()).collect(Collectors.joining(", "));
     return Flaws.byId(flawId.get())
         .orElseThrow(() ->
-            new IllegalArgumentException("--flaw " + flawId.get() + ": known are " + knownIds));
+            new IllegalArgumentException(
+                "--flaw " + flawId.get() + ": unknown flaw; expected one of " + knownIds));
   }
 
   private static void run(ServerOptions options, RaftRules rules)

@@ -79,7 +79,7 @@ public final class FrameAssembler {
   private int checkLength(int length) throws MalformedBytesException {
     if (length <= 0 || length > maxFrameBytes) {
       throw new MalformedBytesException(
-          "invalid frame length " + length + "; allowed are 1 to " + maxFrameBytes + " bytes");
+          "invalid frame length " + length + "; expected 1 to " + maxFrameBytes + " bytes");
     }
     return length;
   }

@@ -37,7 +37,7 @@ public final class RaftKv implements SystemUnderTest {
   private static final String NO_NODE_LOSS_REASON =
       "a run must end with all nodes up; use wipe to lose a node's data";
 
-  private static final String NO_UPGRADE_REASON = "raft-kv has only the version that Minos brings";
+  private static final String NO_UPGRADE_REASON = "Minos bundles only one version of raft-kv";
 
   /** Workloads for other kinds of stores, which raft-kv does not support. */
   private static final Set<String> UNSUPPORTED_WORKLOADS =

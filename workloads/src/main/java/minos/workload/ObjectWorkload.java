@@ -55,8 +55,8 @@ record ObjectWorkload(
                 WorkloadSettings.READ_FROM,
                 "servers of raft-kv that answer reads: leader or all (default: leader)",
                 WorkloadSettings.READS_PER_NODE,
-                "average number of reads after which a client turns to a random node; at the end,"
-                    + " each object is read at every node (default: no such turns)",
+                "average number of reads after which a client switches to a random node; at the"
+                    + " end, each object is read at every node (default: never)",
                 WorkloadSettings.PIPELINE,
                 SharedSettings.PIPELINE_HELP,
                 WorkloadSettings.SURGE,

@@ -7,7 +7,7 @@ final class SharedSettings {
           + " other's requests; for raft-kv, Redis and client programs (default: each has its own)";
 
   static final String SURGE_HELP =
-      "how many times as high the rate is while a fault begins or ends; all clients then use the"
+      "rate multiplier while a fault starts or ends; all clients then use the"
           + " same object (default: 1, a steady load)";
 
   private SharedSettings() {}

@@ -38,7 +38,7 @@ public final class JsonValueNormalizer {
       case Map<?, ?> map -> map.isEmpty() ? Map.of() : canonicalMap(map);
       default ->
           throw new IllegalArgumentException(
-              value.getClass().getName() + " is no JSON value: " + value);
+              value.getClass().getName() + " is not a JSON value: " + value);
     };
   }
 

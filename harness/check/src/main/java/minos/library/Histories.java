@@ -97,9 +97,8 @@ public final class Histories {
                     .map(path::resolve)
                     .filter(Files::exists)
                     .findFirst())
-            .orElseThrow(() ->
-                new IOException(
-                    path + " is no folder of a run of Jepsen; name the file of the history"));
+            .orElseThrow(
+                () -> new IOException(path + " is not a Jepsen run folder; pass the history file"));
   }
 
   static LoadedHistory load(Path file, FieldNames names) throws IOException {

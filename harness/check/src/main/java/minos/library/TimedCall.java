@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record TimedCall(int client, @Nullable Object key, Call call, long start, long end) {
   public TimedCall {
     if (client < 0) {
-      throw new IllegalArgumentException("clients are numbered from 0, but one is " + client);
+      throw new IllegalArgumentException("client must not be negative: " + client);
     }
     if (!call.known() && end > start) {
       throw new IllegalArgumentException(

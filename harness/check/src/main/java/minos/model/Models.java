@@ -78,10 +78,10 @@ public final class Models {
             "a key whose put takes effect only at the version that it names, as in MIT 6.5840"),
         new ModelWithSummary(
             new OldValueStore(OneValue.Deed.WRITE, initial),
-            "a key-value whose put returns the value that it replaced"),
+            "a key whose put returns the value that it replaced"),
         new ModelWithSummary(
             new OldValueStore(OneValue.Deed.APPEND, initial),
-            "a key-value whose append returns the text before it"),
+            "a key whose append returns the previous string"),
         new ModelWithSummary(
             new Mutex(), "a lock with acquire and release; any process may release it"),
         new ModelWithSummary(

@@ -87,7 +87,7 @@ public final class AmbiguousModelCheck {
       return result;
     }
     String reason =
-        "Minos inferred %s, which found %s violation, but %s. If it is right all the same, add %s %1$s; minos list has others."
+        "Minos inferred %s, which found %s violation, but %s. If that model is correct, add %s %1$s; see minos list for others."
             .formatted(model.name(), isValid ? "no" : "a", doubt.get(), model.option());
     return new Result(result.choice(), Verdict.unknown(result.verdict().checker(), reason), false);
   }

@@ -47,6 +47,6 @@ public record AssumedModel(String name, @Nullable Object initial, Source source)
   }
 
   private String initialNote() {
-    return "".equals(initial) ? ", initially the empty text" : "";
+    return "".equals(initial) ? ", initially the empty string" : "";
   }
 }

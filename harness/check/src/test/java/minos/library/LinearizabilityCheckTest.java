@@ -178,7 +178,7 @@ class LinearizabilityCheckTest {
 
   @Test
   void says_why_it_cannot_read_a_history() throws IOException {
-    assertUnreadable(folder, "is no folder of a run of Jepsen");
+    assertUnreadable(folder, "is not a Jepsen run folder");
     assertUnreadable(
         Files.writeString(folder.resolve("a.edn"), "{:process 0}\n{:process 1}\n"), "a.edn:1:");
     assertUnreadable(

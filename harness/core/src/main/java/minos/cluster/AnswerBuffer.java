@@ -53,7 +53,7 @@ public final class AnswerBuffer implements AutoCloseable {
     bytes.write(chunk, from, length);
     if (TOTAL_BYTES.addAndGet(length) > TOTAL_BYTES_MAX) {
       throw new UnreadableAnswerException(
-          "the answers that arrive at once have more than %d MiB".formatted(TOTAL_BYTES_MAX >> 20));
+          "concurrent responses exceed %d MiB in total".formatted(TOTAL_BYTES_MAX >> 20));
     }
   }
 

@@ -73,7 +73,7 @@ public record DiskUse(
             : "")
         + formatFiles(UNSYNCED, unsynced)
         + formatFiles(UNDONE, undone)
-        + (isOnlyPosix ? "; only POSIX allows this loss, neither ext4 nor XFS" : "")
+        + (isOnlyPosix ? "; POSIX allows this loss, but ext4 and XFS do not" : "")
         + spared;
   }
 

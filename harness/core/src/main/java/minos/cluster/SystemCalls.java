@@ -25,7 +25,7 @@ public interface SystemCalls {
         "keep the server in the foreground, or run as root"),
     UNSEEN_SYNCHRONOUS_WRITES(
         "writes beside an O_DSYNC descriptor that Minos could not follow",
-        "raise --time: it can after a restart"),
+        "raise --time: Minos can track the descriptor after a restart"),
     MOVED_IN_FILE(
         "a file that was moved into {data} without a sync", "let the store create it in {data}"),
     LARGE_FILE(

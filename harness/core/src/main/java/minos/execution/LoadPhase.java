@@ -194,7 +194,7 @@ final class LoadPhase {
     for (NamedFaults kind : kinds) {
       if (kind.targetDependsOnLeader() && !request.system().tellsWhoLeads()) {
         listener.warning(
-            "%s does not tell who leads, so %s hits a random node and is reported as %s"
+            "%s does not report its leader, so %s hits a random node and is reported as %s"
                 .formatted(request.system().storeName(), kind.name(), kind.withoutLeader().name()));
       }
     }

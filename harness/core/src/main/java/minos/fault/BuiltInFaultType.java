@@ -117,7 +117,7 @@ public enum BuiltInFaultType implements FaultType {
       wipe(
               NodeChange.Plain.WIPE_AND_RESTART,
               Capability.WIPE_RESTART,
-              "kill -9 that also deletes the disk, and a restart under the old name, as of a"
+              "kill -9 that also deletes the disk, then a restart under the old name, like a"
                   + " container without a volume; the reference store readmits it later")
           .notSelectedWithFamily()
           .denseUse(DenseUse.DAMAGE)),

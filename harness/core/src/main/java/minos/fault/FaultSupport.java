@@ -213,8 +213,7 @@ public record FaultSupport(
               : "the store has no roles");
     }
     if (role.get().use() == NodeRole.Use.SPARE) {
-      return Optional.of(
-          "faults hit the nodes of " + name + " only as those of the role that they have joined");
+      return Optional.of("the nodes of " + name + " are spares; target the role that they join");
     }
     return role.get().isFaultTarget()
         ? Optional.empty()

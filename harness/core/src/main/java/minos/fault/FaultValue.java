@@ -150,7 +150,7 @@ public sealed interface FaultValue {
                   byNode(
                       stored,
                       String.class,
-                      "a fault maps each node to a text that says what happens to it"),
+                      "a fault maps each node to a string that describes its change"),
                   text -> NodeChangeParser.parse(family, text)));
     };
   }

@@ -38,7 +38,7 @@ public final class RunOptions {
               .withGetter(test -> test.deployment().hosts())
               .help(
                   "Machines for the nodes, as ssh names them; implies --in ssh. HOST=10.0.0.1 gives"
-                      + " the address at which the others reach one."));
+                      + " the address that peers use to reach that host."));
 
   public static final RunOption<String> SYSTEM =
       add(
@@ -63,7 +63,8 @@ public final class RunOptions {
               .withGetter(test -> nodeCounts(test.deployment()))
               .help(
                   "Number of nodes (default: {default}, or 1 if the servers have no peers). With"
-                      + " roles, of the one that clients talk to, or of any: storage=5."));
+                      + " roles, the number applies to the client-facing role; set others by name:"
+                      + " storage=5."));
 
   public static final RunOption<Map<String, String>> VAR =
       add(
@@ -145,8 +146,8 @@ public final class RunOptions {
               .withGetter(test -> test.clients().rate())
               .help(
                   "Operations per second, over all clients; 0 for as many as possible (default:"
-                      + " {default}). Under dense faults a limit, below which the rate follows the"
-                      + " store (default: 150). Reads that check a change come on top."));
+                      + " {default}). Under dense faults the rate adapts to the store, up to this"
+                      + " limit (default: 150). Reads that verify a write are not counted."));
 
   public static final RunOption<Integer> KEYS =
       add(

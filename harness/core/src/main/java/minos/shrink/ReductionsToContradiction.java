@@ -94,7 +94,10 @@ final class ReductionsToContradiction {
         new Reduction(
             "the contradiction and the operations before it",
             contradictionPlus(operation -> preceding.contains(invocation(operation)))));
-    reductions.add(new Reduction("its keys", contradictionPlus(this::touchesContradiction)));
+    reductions.add(
+        new Reduction(
+            "all operations on the contradiction's keys",
+            contradictionPlus(this::touchesContradiction)));
     reductions.add(
         new Reduction(
             "all operations during the contradiction", contradictionPlus(operation -> true)));

@@ -162,7 +162,7 @@ public final class WeakerFaults {
           && (triesPauses || replacement.weak() != BuiltInFaultType.PAUSE)) {
         weaker.add(
             new Reduction(
-                replacement.weak().label() + " for " + replacement.strong().label(),
+                replacement.weak().label() + " instead of " + replacement.strong().label(),
                 schedule.withFaults(faults)));
       }
     }

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
     header = "Check recorded histories and explain violations.",
     description = "",
     mixinStandardHelpOptions = true,
-    exitCodeListHeading = "%nExit codes (that of the worst one, if there are several histories):%n",
+    exitCodeListHeading = "%nExit codes (the worst, if there are several histories):%n",
     exitCodeList = {
       "0:valid: linearizable, or whatever --consistency and --checks ask for",
       "1:violated",
@@ -244,7 +244,7 @@ public final class CheckCommand implements Callable<Integer> {
         throw new BadArguments(
             argument
                 + " contains no run and no history; files in a folder must end in .jsonl, .edn,"
-                + " .log, .txt or .csv, or in these with .gz");
+                + " .log, .txt or .csv, optionally followed by .gz");
       }
       inputs.addAll(found);
     }

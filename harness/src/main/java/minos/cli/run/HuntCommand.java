@@ -203,7 +203,7 @@ public final class HuntCommand implements Callable<Integer> {
         "--rate 0: must be a positive number of operations per second");
     BadArguments.unless(
         !options.get(RunOptions.SET).containsKey(WorkloadSettings.AVAILABILITY),
-        "--set availability: a hunt would take operations that fail under its faults for a flaw;"
+        "--set availability: a hunt would mistake operations that fail during faults for a flaw;"
             + " drop this setting");
     return Test.of(
         options

@@ -81,11 +81,11 @@ final class HuntPrinter {
           TABLE.line(
               "flaw",
               "caught",
-              "of runs (95 %)",
+              "rate (95 % CI)",
               "reached",
               "caught by, earliest first",
               "median to detection",
-              "shown by a hunt with"));
+              "options to reproduce"));
     }
   }
 

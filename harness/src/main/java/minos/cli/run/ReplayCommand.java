@@ -62,11 +62,11 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "Repeats the run that its run.json describes. In the simulation the history is the same, byte"
-          + " for byte. A real cluster gets the same faults, each at the nodes that now have the"
-          + " roles of those that it hit; then they are healed, and all is read back.",
+          + " for byte. A real cluster gets the same faults, aimed at the same roles, such as"
+          + " the leader; then Minos heals them and reads all data back.",
       "",
-      "The scenario.json of a shrunk run is repeated often enough for the rate at which it has"
-          + " failed.",
+      "The scenario.json of a shrunk run is repeated often enough to confirm a fix, given its"
+          + " failure rate.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -178,8 +178,8 @@ public final class ReplayCommand implements Callable<Integer> {
             .orElseThrow(() ->
                 new BadArguments(
                     file
-                        + " is no scenario; name the scenario.json that minos shrink has written,"
-                        + " or the folder of a run"));
+                        + " is not a scenario; name the scenario.json that minos shrink has"
+                        + " written, or the folder of a run"));
     BadArguments.unless(slowdownFactor == 1, "--slower does not apply to a scenario; drop it");
     ResolvedRun run =
         ResolvedRun.of(worldOptions.values().with(RunOptions.FAULT_SCRIPT, file), extensions);

@@ -84,7 +84,7 @@ public final class TraceCommand implements Callable<Integer> {
     status.clear();
     if (omittedLines > 0) {
       console.say(
-          "%,d log lines of that part are not in the page, which has those nearest to the faults and the contradiction."
+          "%,d log lines omitted; the page keeps the lines nearest to the faults and the contradiction."
               .formatted(omittedLines));
     }
     if (!window.isWhole()) {

@@ -114,11 +114,11 @@ record ProgramRunShrinker(Console console, ShrinkDeadline deadline, ResultsOptio
                         .formatted(result.failedRepeats(), result.repeats())));
     scenario.description().forEach(line -> console.say("  " + line));
     if (result.smallest().schedule().faults().stream().anyMatch(it -> it.leader().isPresent())) {
-      console.say("The names stand for roles, which other nodes may have in a run.");
+      console.say("Node names denote roles; another run may assign them to different nodes.");
     }
     if (result.failedRepeats() == 0) {
       console.say(
-          "It has not failed again, so it is no regression test yet; shrink with a larger"
+          "It has not failed again, so it is not yet a usable regression test; shrink with a larger"
               + " --budget.");
       return;
     }

@@ -68,7 +68,9 @@ record FindingsFolder(Path path, boolean isExplicit) {
         new RunFolder(folder).readJson(StoredJsonFormat.FINDING, FindingJson::readFinding);
     if (finding.filter(it -> !it.fingerprint().equals(name)).isPresent()) {
       throw new FileAccessException(
-          folder + "/finding.json has another fingerprint than its folder; rename the folder");
+          folder
+              + "/finding.json has a fingerprint that differs from its folder name; rename the"
+              + " folder");
     }
     Path file = folder.resolve(Scenario.FILE);
     Optional<Scenario> scenario = Files.exists(file) ? Scenario.readFile(file) : Optional.empty();

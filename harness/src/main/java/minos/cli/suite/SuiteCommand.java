@@ -137,8 +137,8 @@ public final class SuiteCommand implements Callable<Integer> {
   @Option(
       names = "--resume",
       description =
-          "Continue an interrupted suite with the same cases. With a larger --budget, also one "
-              + "that ran out of budget.")
+          "Continue an interrupted suite with the same cases. With a larger --budget, also"
+              + " continue a suite that ran out of time.")
   private boolean resume;
 
   @Option(

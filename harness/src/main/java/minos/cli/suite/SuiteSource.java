@@ -44,10 +44,12 @@ record SuiteSource(String file, String text, SuiteParser.FileReader includeReade
       }
     }
     throw new BadArguments(
-        "no such suite: %s; name a file, or one of %s"
+        "no such suite: %s; name a file, or a suite %s"
             .formatted(
                 fileOrName,
-                Files.isDirectory(folder) ? folder : "those that come with Minos, such as smoke"));
+                Files.isDirectory(folder)
+                    ? "in " + folder
+                    : "that comes with Minos, such as smoke"));
   }
 
   private static SuiteSource onDisk(Path file) throws BadArguments, FileAccessException {

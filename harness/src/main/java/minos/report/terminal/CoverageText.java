@@ -158,7 +158,7 @@ public final class CoverageText {
   }
 
   private static String describeWeakFault(FaultPeriod fault) {
-    return "not %s at %s: %s"
+    return "except %s at %s: %s"
         .formatted(
             fault.kind(),
             seconds(fault.from()),

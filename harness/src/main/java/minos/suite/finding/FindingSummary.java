@@ -48,7 +48,7 @@ public record FindingSummary(
     return trigger.isEmpty()
         ? "other bugs that show as '%s': they would count as the quarantined %s"
             .formatted(finding.key().symptom().describe(), finding.fingerprint())
-        : "%s: left out where a case has other faults, to look behind the quarantined %s"
+        : "%s: omitted from cases that have other faults, so that the quarantined %s does not mask other bugs"
             .formatted(
                 finding.example().triggers().stream()
                     .map(groups ->

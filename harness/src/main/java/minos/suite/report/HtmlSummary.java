@@ -227,7 +227,7 @@ public final class HtmlSummary {
         .map(StoreFailure::sentence)
         .orElseGet(() ->
             mayHaveFinding && isLogReport(caseReport)
-                ? "A server has logged an error that it must not have."
+                ? "A server logged a forbidden error."
                 : explanation(caseReport.status()));
   }
 

@@ -264,7 +264,7 @@ public final class Triage {
       findCaseQuarantine(failures.getOrDefault(finding.key(), List.of()))
           .ifPresent(entry ->
               warnings.add(
-                  "%s: the quarantine of '%s' hides %s (%s), which it has not covered before; replace 'cases' by the 'finding' that you mean."
+                  "%s: the quarantine of '%s' now also hides %s (%s); quarantine the intended bug with 'finding' instead of 'cases'."
                       .formatted(
                           entry.location(),
                           entry.casePattern().orElseThrow(),

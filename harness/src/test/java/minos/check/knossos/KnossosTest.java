@@ -145,7 +145,7 @@ class KnossosTest {
     assertEquals(Validity.VALID, valid.validity(), valid.reasons()::toString);
     assertEquals(Validity.INVALID, invalid.validity());
     assertTrue(
-        invalid.reasons().getFirst().startsWith("Knossos refuses {:process 1, :type :ok"),
+        invalid.reasons().getFirst().startsWith("Knossos cannot linearize {:process 1, :type :ok"),
         invalid.reasons()::toString);
   }
 

@@ -217,8 +217,8 @@ class CheckManyTest {
         begins
             .out()
             .contains(
-                " · key-value, initially the empty text (inferred from the operations, change with"
-                    + " --model) · "),
+                " · key-value, initially the empty string (inferred from the operations, change"
+                    + " with --model) · "),
         begins.out());
     assertEquals(1, written.code(), written.out());
     assertEquals(1, told.code(), told.out());

@@ -74,7 +74,7 @@ class InferredVerdictTest {
             + " ok [:row 3]",
         "| 2 | reads of several elements | 0 write 1; 0 write 2; 1 read nil > ok [1]",
         "--checks causal-reverse | 0 | VALID | 0 write 1; 0 write 2; 1 read nil > ok [1]",
-        "| 2 | is about failed writes | 0 write 1; 0 write 2; 1 read nil > ok [1 1]",
+        "| 2 | needs failed writes | 0 write 1; 0 write 2; 1 read nil > ok [1 1]",
         "| 2 | such as [7, 7] | 0 write 1; 0 write 2 > fail; 1 read nil > ok [7 7]",
         "| 0 | dirty-read | 0 write 2 > fail; 1 read nil > ok [-1 -1]; 0 write 1",
         "| 2 | add --model key-value | 0 put 1 > ok 9; 1 get nil > ok 1",

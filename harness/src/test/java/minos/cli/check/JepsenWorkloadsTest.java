@@ -58,7 +58,7 @@ class JepsenWorkloadsTest {
         "| 1 | Nobody ever received 1 element (2) | 0 send [[:send 7 1]] > ok [[:send 7 [0 1]]]; 0"
             + " send [[:send 7 2]] > ok [[:send 7 [1 2]]]; 1 assign [7] + :seek-to-beginning? true;"
             + " 1 poll [[:poll]] > ok [[:poll {7 [[0 1]]}]]",
-        "| 0 | it is open whether the last 1 | 0 send [[:send 7 1]] > ok [[:send 7 [0 1]]]; 1"
+        "| 0 | delivery of the last 1 | 0 send [[:send 7 1]] > ok [[:send 7 [0 1]]]; 1"
             + " assign [7] + :seek-to-beginning? true; 1 poll [[:poll]]",
         // A transaction of unknown outcome has committed if one of its messages was polled.
         "| 1 | Nobody ever received 1 element (2) of log 8 | 0 txn [[:send 7 1] [:send 8 2]] > info"
@@ -81,7 +81,8 @@ class JepsenWorkloadsTest {
         "| 1 | (G1c) | 0 txn [[:send 7 1] [:poll]] > ok [[:send 7 [0 1]] [:poll {8 [[0 2]]}]]; 1"
             + " txn [[:send 8 2] [:poll]] > ok [[:send 8 [0 2]] [:poll {7 [[0 1]]}]]",
         "| 0 | monotonic | 0 inc 0 > ok {0 0}; 0 inc 0 > ok {0 1}; 1 read {0 nil} > ok {0 1}",
-        "| 1 | A counter fell | 0 inc 0 > ok {0 0}; 0 inc 0 > ok {0 1}; 1 read {0 nil} > ok {0 0}",
+        "| 1 | A counter decreased | 0 inc 0 > ok {0 0}; 0 inc 0 > ok {0 1}; 1 read {0 nil} > ok {0"
+            + " 0}",
         "| 0 | monotonic | 0 add nil > ok {:val 1 :sts 5}; 0 add nil > ok {:val 2 :sts 6}; 1 read"
             + " nil > ok [{:val 1 :sts 5} {:val 2 :sts 6}]",
         "| 1 | must rise | 0 add nil > ok {:val 1 :sts 6}; 0 add nil > ok {:val 2 :sts 5}; 1 read"
@@ -97,7 +98,7 @@ class JepsenWorkloadsTest {
             + " :link 7 :position 2",
         "| 1 | before process 0 | 1 poll [[:poll]] > ok [[:poll {7 [[0 1]]}]]; 0 send [[:send 7 1]]"
             + " > ok [[:send 7 [0 1]]]",
-        "| 1 | A counter fell | 0 inc 0 > ok {0 1}; 1 read {0 nil} > ok {0 nil}",
+        "| 1 | A counter decreased | 0 inc 0 > ok {0 1}; 1 read {0 nil} > ok {0 nil}",
         "| 0 | found nil after a write | 0 read-init nil > ok 0 + :link :init :position 1; 0 write"
             + " 1 + :link 1 :position 2; 0 read nil > ok nil + :link 2 :position 2",
         "| 0 | set-full | 0 add 1; 1 read nil > ok []; 1 read nil > ok [1] + :final? true",

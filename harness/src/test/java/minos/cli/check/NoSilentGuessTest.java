@@ -33,8 +33,8 @@ class NoSilentGuessTest {
             + " :a 1 :b 3",
         "--fields value=b | 1 | nobody had written 3 | 0 write nil + :a 1 :b 2; 1 read nil + :a 1"
             + " :b 3",
-        "| 1 | took that of their completions | 0 write nil > ok 1; 0 write nil > ok 2; 1 read nil"
-            + " > ok 1",
+        "| 1 | used the values of their completions | 0 write nil > ok 1; 0 write nil > ok 2; 1"
+            + " read nil > ok 1",
         "| 0 | count as writes of nil (1 of them) | 0 write 1; 0 write nil; 1 read nil",
         "| 0 | no check uses the field k; | 0 write 1 + :k \"x\" :node \"n1\"; 1 read nil > ok 1 +"
             + " :k \"y\"",
@@ -159,7 +159,7 @@ class NoSilentGuessTest {
         """
             .replace("@", prefix);
 
-    check(null, log).assertIs(1, "1 events without the prefix");
+    check(null, log).assertIs(1, "1 events without a log prefix");
     check(null, log.replace(":ok :read", ":okay :read")).assertIs(254, ":11:1: expected an event");
   }
 
@@ -175,11 +175,11 @@ class NoSilentGuessTest {
             0 :invoke :write 1
             0 :ok :write 1
             """)
-        .assertIs(0, "2 events without the prefix");
+        .assertIs(0, "2 events without a log prefix");
   }
 
   @ParameterizedTest
-  @CsvSource({"-9223372036854775808, 1, out of range", "1, 1e400, no JSON value"})
+  @CsvSource({"-9223372036854775808, 1, out of range", "1, 1e400, not a JSON value"})
   void in_a_record_with_a_number_that_is_too_large(String call, String value, String said)
       throws IOException {
     check(null, "{\"Op\":\"write\",\"Call\":%s,\"Value\":%s,\"Return\":5}\n".formatted(call, value))
@@ -227,7 +227,7 @@ class NoSilentGuessTest {
         "0 | 4 ops | a,write,1,,1,2; a,write,2,,3,5; a,read,,2,5,6; b,read,,1,5,7",
         "0 | 4 ops | a,write,1,,1,2; b,read,,2,3,5; a,read,,1,4,5; a,write,2,,5,6",
         "0 | 4 ops | a,write,1,,1,2; a,write,2,,3,5; a,read,,1,4,5; a,read,,1,5,6",
-        "0 | record finer times | a,write,1,,1,5; a,read,,1,5,6; b,write,2,,2,5; b,read,,1,5,6"
+        "0 | record finer timestamps | a,write,1,,1,5; a,read,,1,5,6; b,write,2,,2,5; b,read,,1,5,6"
       })
   void in_operations_of_a_client_that_touch_in_time(int code, String text, String rows)
       throws IOException {

@@ -83,7 +83,7 @@ class RecordedElsewhereTest {
       value = {
         "team.jsonl                      | add --fields process=client",
         "porcupine-operations.json       | with --fields get=0,put=1",
-        "etcd-report/client-2/operations.json | has the operations of one client only",
+        "etcd-report/client-2/operations.json | contains only one client's operations",
         "--model register polysi.txt     | use --consistency serializable",
         "--fields f=op,what=arg team.jsonl | \"what=arg\": expected NAME=FIELD",
       })
@@ -118,7 +118,7 @@ class RecordedElsewhereTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"{} | is of a model without state", "{:value 1} | differs: valid"})
+      value = {"{} | used a stateless model", "{:value 1} | differs: valid"})
   void is_not_contradicted_by_a_model_that_accepts_everything(
       String model, String note, @TempDir Path folder) throws IOException {
     Files.copy(Path.of(FOLDER + "failed-write.txt"), folder.resolve("history.txt"));

@@ -26,7 +26,7 @@ class ReportedHistoriesTest {
         "run-that-crashed-in-setup/store/demo/20240101T100000.000Z | 2 | before its first"
             + " operation",
         "--consistency strict-serializable blames-a-later-write/history.edn | 1 | began after the"
-            + " read had ended",
+            + " read ended",
         "several-registers-began-with-0/history.edn | 1 | add --initial a=0,b=0",
         "--initial a=0,b=0 several-registers-began-with-0/history.edn | 0 | 4 ops",
         "log-as-json/jepsen.log | 1 | stale read",
@@ -65,7 +65,7 @@ class ReportedHistoriesTest {
         "inc-returns-the-count/back.edn | 1 | read 1 at 0.006 s, but the state was 2",
         "bank-account-nil/history.edn | 1 | a total of 12",
         "unknown-step/history.edn | 254 | has the step [i, 1, 5], which Minos does not know",
-        "monotonic/history.edn | 1 | A counter fell",
+        "monotonic/history.edn | 1 | A counter decreased",
         "adya-g2/history.edn | 1 | both succeeded",
         "bank-balances-in-a-vector/history.edn | 1 | a total of 28",
         "cas-as-key-old-new/history.edn | 0 | 2 keys",

@@ -174,7 +174,7 @@ class HuntCommandTest {
         "--rate 0 | --rate 0: must be a positive number of operations per second",
         "--budget 0s | --budget 0s: must be longer than 0, such as 10m",
         "--set sruge=10 | --set sruge: workload ",
-        "--set availability=total | --set availability: a hunt would take operations that fail",
+        "--set availability=total | --set availability: a hunt would mistake operations that fail",
         "--compare /nowhere | cannot read /nowhere: no such file"
       })
   void refuses_what_cannot_be_in_one_line(String options, String why) {

@@ -130,7 +130,8 @@ final class GeneratedBatches {
       }
       if (batch.load.size() + batch.finalReads.size() > 10 * BATCH_SIZE) {
         throw program.failure(
-            "wrote far more operations than its request has in \"count\"; it must end after these");
+            "wrote far more than the requested \"count\" operations; it must exit after writing"
+                + " them");
       }
       (fields.path("final").asBoolean() ? batch.finalReads : batch.load)
           .add(

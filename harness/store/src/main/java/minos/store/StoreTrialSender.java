@@ -72,8 +72,8 @@ record StoreTrialSender(
     Optional<Step> correctRead = isRight ? Optional.of(retries.getLast()) : Optional.empty();
     correctRead.ifPresent(any ->
         listener.notice(
-            "the next read was right only when repeated; a run takes an old value for a"
-                + " violation, unless the file has promises: {reads: stale}"));
+            "the following read was correct only on retry; a run reports stale reads as"
+                + " violations, unless the file has promises: {reads: stale}"));
     return correctRead;
   }
 
@@ -94,8 +94,8 @@ record StoreTrialSender(
                 read.request(),
                 read.answer(),
                 read.interpretation(),
-                "another node has this key: the servers form no cluster, this one lags, or 'absent'"
-                    + " also fits a refusal",
+                "another node has this key: either the servers did not form a cluster, this node"
+                    + " lags, or the 'absent' pattern also matches errors",
                 read.isNil()));
         return false;
       }

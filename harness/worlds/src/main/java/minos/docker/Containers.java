@@ -56,7 +56,7 @@ public final class Containers extends HostServers<ContainerNode> {
       Thread shutdownHook,
       Time time)
       throws ClusterFailed {
-    super(objectManager.createTracked(), time);
+    super(objectManager.createAll(), time);
     this.engine = engine;
     this.reachability = ContainerReachability.of(engine);
     this.spec = layout.spec();
@@ -262,9 +262,7 @@ public final class Containers extends HostServers<ContainerNode> {
   @Override
   public Map<Capability, String> lacks() {
     return spec.keep()
-        ? Map.of(
-            Capability.SYSTEM_CALLS,
-            "servers that are kept would outlive the watch over their calls")
+        ? Map.of(Capability.SYSTEM_CALLS, "kept servers would outlive the system call supervisor")
         : Map.of();
   }
 

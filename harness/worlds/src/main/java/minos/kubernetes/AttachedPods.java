@@ -86,7 +86,7 @@ final class AttachedPods implements PodSource {
     }
     if (!Polling.untilAnswered(EARLIER_RUN_TIMEOUT, pods::hasNoOtherRun)) {
       throw new FaultNotInjected(
-          "another run of Minos uses the pods of " + selector + "; wait for its end");
+          "another Minos run uses the pods of " + selector + "; wait for it to finish");
     }
     return pods;
   }

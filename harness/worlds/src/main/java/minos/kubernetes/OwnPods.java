@@ -76,7 +76,7 @@ record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<Json
     return storageClass.isPresent()
         ? Optional.empty()
         : Optional.of(
-            "the cluster has no default storage class, so the data of a pod would go with it");
+            "the cluster has no default storage class, so deleting a pod would erase its data");
   }
 
   @Override

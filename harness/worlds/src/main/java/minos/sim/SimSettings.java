@@ -94,7 +94,7 @@ public record SimSettings(
     }
     description.put(
         "simulated-clients",
-        "when a connection breaks, %s of its messages are lost"
+        "%s of client messages are lost to connection resets"
             .formatted(Fractions.percent(resetRate)));
     description.put(
         "simulated-disk",

@@ -19,10 +19,10 @@ public final class MachineDoctor {
       """
       On a marked machine, a run of Minos may, as root:
         copy the store to %s, run its 'install', and start, kill and pause its server
-        drop and delay packets, by chains of iptables (MINOS-*) and queues of tc
-        prove that by UDP and TCP to port 9 of the other machines, which firewalls must let pass
+        drop and delay packets with iptables chains (MINOS-*) and tc qdiscs
+        verify this by probing UDP and TCP port 9 of the other machines (firewalls must allow it)
         stop the time synchronisation and set the clock, if the run has clock faults
-      Programs that are not part of the test suffer, too. To take the mark back, delete %s.\
+      Other programs on the machine are affected too. To unmark it, delete %s.\
       """
           .formatted(Machine.HOME, MachineSurvey.MARKER_FILE);
 

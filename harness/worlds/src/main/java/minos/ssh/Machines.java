@@ -149,7 +149,7 @@ public final class Machines extends RemoteServers<MachineNode> {
       String node = owners.get(machine.addresses().clientAddress());
       if (node != null) {
         throw new FaultNotInjected(
-            "Minos reaches %s from %s, so faults would cut it off; run it on a machine that is no node"
+            "Minos reaches %s from %s, so faults would cut it off; run Minos on a machine that is not a node"
                 .formatted(machine.destination(), node));
       }
     }

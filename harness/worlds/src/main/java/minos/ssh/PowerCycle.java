@@ -17,18 +17,18 @@ final class PowerCycle {
   private final Limits limits;
 
   /** The result of the 'off' command; empty while the machine is known to be on. */
-  private Optional<CommandResult> off = Optional.empty();
+  private Optional<CommandResult> offResult = Optional.empty();
 
   private boolean isDown;
 
   /**
    * The timeouts of a power cycle.
    *
-   * @param off how soon the machine must stop responding
+   * @param offTimeout how soon the machine must stop responding
    * @param lateOffTimeout how long the end of a run waits for a machine that did not stop in time
    * @param bootTimeout the timeout of each attempt to switch it on
    */
-  record Limits(Duration off, Duration lateOffTimeout, Duration bootTimeout, int attempts) {
+  record Limits(Duration offTimeout, Duration lateOffTimeout, Duration bootTimeout, int attempts) {
     static final Limits DEFAULT =
         new Limits(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofSeconds(30), 10);
   }
@@ -42,9 +42,9 @@ final class PowerCycle {
 
   void switchOff() throws FaultNotInjected {
     CommandResult result = commands.off().run(COMMAND_TIMEOUT);
-    off = Optional.of(result);
+    offResult = Optional.of(result);
     // Ignore the exit code: a reset issued over ssh kills that ssh connection.
-    if (!awaitDown(limits.off)) {
+    if (!awaitDown(limits.offTimeout)) {
       throw new FaultNotInjected(
           "%s still answers after the command 'off', which %s; it must cut the power at once. If the machine goes down after the run, switch it on"
               .formatted(node, result.succeeded() ? "succeeded" : result.failureMessage()));
@@ -59,14 +59,16 @@ final class PowerCycle {
   /** Like {@link #isOff}, but waits for a machine that may still be shutting down. */
   boolean awaitLateShutdown() {
     boolean mayStillGoDown =
-        off.filter(it -> it.succeeded() || it.exitCode() == CommandResult.TIMED_OUT).isPresent();
+        offResult
+            .filter(it -> it.succeeded() || it.exitCode() == CommandResult.TIMED_OUT)
+            .isPresent();
     return awaitDown(mayStillGoDown ? limits.lateOffTimeout : Duration.ZERO);
   }
 
   private boolean awaitDown(Duration timeout) {
     isDown =
         isDown
-            || (off.isPresent()
+            || (offResult.isPresent()
                 && Polling.untilAnswered(timeout, () -> !isReachable.getAsBoolean()));
     return isDown;
   }
@@ -80,7 +82,7 @@ final class PowerCycle {
         break;
       }
       if (Polling.until(limits.bootTimeout, tryLogIn::getAsBoolean)) {
-        off = Optional.empty();
+        offResult = Optional.empty();
         isDown = false;
         return;
       }

@@ -55,7 +55,7 @@ final class SshConnection implements AutoCloseable {
     if (answer.markerLine().isEmpty()) {
       login.close();
       throw new FaultNotInjected(
-          "cannot log in (%s); make 'ssh %s true' work without a question"
+          "cannot log in (%s); make 'ssh %s true' work without a prompt"
               .formatted(answer.lastLine(), destination));
     }
     master = Optional.of(login);

@@ -98,7 +98,7 @@ class SimClusterTest {
             + " 0.1 % retransmitted after 200 to 400 ms, 0 % duplicated",
         description.get("simulated-network"));
     assertEquals(
-        "when a connection breaks, 0.2 % of its messages are lost",
+        "0.2 % of client messages are lost to connection resets",
         description.get("simulated-clients"));
     assertEquals(
         "an fsync takes 1 to 5 ms, 2 % up to 50 ms; 50 % of the kills lose writes not yet fsynced",

@@ -115,7 +115,7 @@ class MachineClockTest {
     assertTrue(
         assertThrows(FaultNotInjected.class, this::connect)
             .toString()
-            .contains("another run of Minos"));
+            .contains("another Minos run"));
     assertThrows(
         FaultNotInjected.class,
         () ->

@@ -62,7 +62,7 @@ final class ConfigFile {
       Set<String> keys = new TreeSet<>();
       knownFlags.stream().filter(o -> !o.equals("--config")).forEach(o -> keys.add(o.substring(2)));
       throw new IllegalArgumentException(
-          file + ":" + value.line() + ": unknown key \"" + key + "\"; known are " + keys);
+          file + ":" + value.line() + ": unknown key \"" + key + "\"; expected one of " + keys);
     }
     set(option, flagValue(file, key, value), location(file, key, value));
   }

@@ -152,7 +152,7 @@ class ConfigFileTest {
         assertThrows(IllegalArgumentException.class, () -> parse("{\n\"peer\": \"x\"}"));
 
     assertEquals(
-        folder.resolve("node.json") + ":2: unknown key \"peer\"; known are [admin,",
+        folder.resolve("node.json") + ":2: unknown key \"peer\"; expected one of [admin,",
         String.valueOf(refused.getMessage()).split(" client", 2)[0]);
   }
 

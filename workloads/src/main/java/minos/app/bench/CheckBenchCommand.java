@@ -70,8 +70,8 @@ final class CheckBenchCommand implements Callable<Integer> {
       names = "--seeds",
       defaultValue = "20",
       description =
-          "Number of histories of registers whose values are written again and again; the slowest"
-              + " counts (default: ${DEFAULT-VALUE}).")
+          "Number of register histories with repeated values; the slowest is"
+              + " reported (default: ${DEFAULT-VALUE}).")
   private int seeds = 20;
 
   @Option(

@@ -66,8 +66,8 @@ public final class InitCommand implements Callable<Integer> {
       names = "--start",
       paramLabel = "COMMAND",
       description =
-          "Starts the cluster or one server, or makes one join; may be repeated. 'Procfile' stands"
-              + " for the commands in that file.")
+          "Command that starts the cluster, starts one server, or joins a server to the cluster;"
+              + " may be repeated. 'Procfile' stands for the commands in that file.")
   private List<String> startCommands = new ArrayList<>();
 
   @Option(
@@ -98,7 +98,7 @@ public final class InitCommand implements Callable<Integer> {
     BadArguments.unless(
         writeCommand.isEmpty() == readCommand.isEmpty()
             && (readCommand.isEmpty() || !startCommands.isEmpty()),
-        "--write and --read need each other, and --start");
+        "--write and --read must be given together, and require --start");
     WatchedDescription.Result description;
     try {
       description = describe(folder.toRealPath());
@@ -124,7 +124,7 @@ public final class InitCommand implements Callable<Integer> {
             .findFirst();
     reusedDataFile.ifPresent(it ->
         console.complain(
-            "%sthe servers still write to %s; make them use {data} before a run, which would begin with old values"
+            "%sthe servers still write to %s; make them use {data}, or a run will start with old values"
                 .formatted(DescriptionText.OPEN_PREFIX, it)));
     return reusedDataFile.isEmpty() ? exitCode : ExitCode.UNKNOWN;
   }

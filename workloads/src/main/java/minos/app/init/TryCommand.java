@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Starts the cluster that a run would start, waits for its first success, carries out each"
           + " operation, and shows the request, the answer, and how Minos interprets the answer."
-          + " The exit code is 2 if an interpreted answer is not that of an empty store.",
+          + " The exit code is 2 if an interpreted answer differs from what an initially empty"
+          + " store should return.",
       ""
     },
     mixinStandardHelpOptions = true,

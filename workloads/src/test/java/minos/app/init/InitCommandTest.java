@@ -263,7 +263,8 @@ class InitCommandTest {
   void needs_both_examples() {
     assertEquals(1, run("--start", "true", "--write", "curl localhost:1/a -d b"));
 
-    assertEquals("minos: --write and --read need each other, and --start\n", out.toString());
+    assertEquals(
+        "minos: --write and --read must be given together, and require --start\n", out.toString());
   }
 
   @Test

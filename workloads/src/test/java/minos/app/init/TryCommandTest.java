@@ -120,7 +120,7 @@ class TryCommandTest {
             """);
 
     assertEquals(0, run(file), out::toString);
-    assertTrue(out.toString().contains("right only when repeated"), out::toString);
+    assertTrue(out.toString().contains("correct only on retry"), out::toString);
   }
 
   @Test
@@ -134,7 +134,8 @@ class TryCommandTest {
 
     assertEquals(2, run(file), out::toString);
     assertTrue(
-        out.toString().matches("(?s).*read 9 at n2.*the servers form no cluster.*"), out::toString);
+        out.toString().matches("(?s).*read 9 at n2.*the servers did not form a cluster.*"),
+        out::toString);
   }
 
   @Test

@@ -60,7 +60,7 @@ class ShellMembersTest {
             minos> start n4
             ok n4 is started, and follows {node} in term {n} (t)
             minos> members
-            node  part   address
+            node  role   address
             n1    voter  127.0.0.1:{n}
             n2    voter  127.0.0.1:{n}
             n3    voter  127.0.0.1:{n}
@@ -86,7 +86,7 @@ class ShellMembersTest {
         minos> kill n2
         ok n2 is killed; n1 leads term {n}, after {text} (t)
         minos> members
-        node  part     address
+        node  role     address
         n1    voter    127.0.0.1:{n}
         n2    voter    127.0.0.1:{n}
         n3    voter    127.0.0.1:{n}
@@ -170,7 +170,7 @@ class ShellMembersTest {
         minos> members replace n1 n4 n1
         failed: n1 cannot be added and removed in one change; remove it first (t)
         minos> members
-        node  part   address
+        node  role   address
         n1    voter  127.0.0.1:{n}
         ok n1 leads term {n} (t)
         minos> status

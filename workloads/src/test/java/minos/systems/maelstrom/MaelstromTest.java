@@ -135,7 +135,7 @@ class MaelstromTest {
   @CsvSource(
       delimiter = '#',
       value = {
-        "echo got an echo              # n0 sent something that is not a JSON object .logs belong"
+        "echo got an echo              # n0 sent something that is not a JSON object .write logs"
             + " to standard error.: got an echo",
         "head -c 2000000 /dev/zero     # n0 wrote a line of more than 1,048,576 bytes",
         "echo '{\"src\":\"n0\",\"dest\":\"n7\",\"body\":{}}' # n0 sent a message to unknown node"

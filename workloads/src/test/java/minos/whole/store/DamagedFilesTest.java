@@ -55,7 +55,7 @@ class DamagedFilesTest {
           disk-flip-log     | exit 1              | the file was restored, and the node started
           disk-truncate-log | exit 1              | the file was restored, and the node started
           disk-flip-log     | true                | the node kept running; the bit was restored
-          disk-flip-log     | seq 1000 >log       | kept running with what it has made of the file
+          disk-flip-log     | seq 1000 >log       | kept running; the file was not restored
           disk-truncate-log | echo >>log; exit 1  | has changed the file, refuses it, and stays down
           """)
   void are_no_failure_of_a_server_that_refuses_or_survives_them(
@@ -75,7 +75,7 @@ class DamagedFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"wal/*, name files of the data folder", "{data}/[a, which is no pattern"})
+  @CsvSource({"wal/*, name files of the data folder", "{data}/[a, which is not a glob"})
   void need_a_pattern_in_the_data_folder(String pattern, String message) throws IOException {
     EmbeddedCommandLine.Result run = run("true", pattern);
 
@@ -97,7 +97,8 @@ class DamagedFilesTest {
     EmbeddedCommandLine.Result run = run("true", "{data}/*", "--fault-script=" + script);
 
     assertEquals("kept", Files.readString(outside));
-    assertTrue(faults().contains("link is none of its logs and snapshots"), run.text() + faults());
+    assertTrue(
+        faults().contains("link is not one of its logs or snapshots"), run.text() + faults());
   }
 
   private EmbeddedCommandLine.Result run(String reaction, String pattern, String... options)

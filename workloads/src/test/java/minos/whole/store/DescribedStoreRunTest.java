@@ -170,7 +170,7 @@ class DescribedStoreRunTest {
     assertTrue(
         run.text()
             .contains(
-                "does not tell who leads, so kill-leader hits a random node and is reported as"
+                "does not report its leader, so kill-leader hits a random node and is reported as"
                     + " kill-one"),
         run.text());
     assertTrue(run.text().contains(" x1 · kill-one · seed"), run.text());

@@ -153,7 +153,7 @@ class NotTestedRunTest {
 
     assertEquals(ExitCode.VALID, run.exitCode(), run.text());
     assertEquals(
-        "the models of locks know no owners", notTested("whether only the owner").reason());
+        "the lock models do not track owners", notTested("whether only the owner").reason());
     assertEquals("the description has no registers", notTested("many keys").reason());
     assertEquals(NotTested.Kind.OPERATIONS, notTested("whether a refused acquire").kind());
     assertTrue(notTested("changed objects").reason().endsWith("no final read for them"));

@@ -62,8 +62,8 @@ public final class AggregateChecks {
               "at-least-once",
               Scope.OBJECT,
               QueueChecks::checkAtLeastOnce,
-              "as total-queue, but unknown if a missing element may be in the queue, or with a"
-                  + " dequeue of unknown outcome"),
+              "like total-queue, but unknown if a missing element may still be queued or an"
+                  + " indeterminate dequeue may have taken it"),
           withoutOptions(
               "counter",
               Scope.OBJECT,
@@ -104,8 +104,8 @@ public final class AggregateChecks {
           new Entry(
               "transfers",
               Scope.HISTORY,
-              "as bank, for accounts that begin at 0; one that only receives has each acknowledged"
-                  + " transfer in the end",
+              "like bank, with accounts that start at 0; a receive-only account must end up with"
+                  + " every acknowledged transfer",
               List.of(LINEARIZABLE),
               (history, options) -> TransfersCheck.of(history, options.contains(LINEARIZABLE))),
           withoutOptions(

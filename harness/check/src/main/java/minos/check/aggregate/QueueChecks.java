@@ -203,7 +203,7 @@ final class QueueChecks {
             unknownDequeues);
       } else if (!missingWhenEmpty.isEmpty()) {
         findings.addDoubt(
-            "Never dequeued: %s. Dequeues of unknown outcome (%,d) may have taken them; let the client say 'fail' where it knows."
+            "Never dequeued: %s. Dequeues of unknown outcome (%,d) may have taken them; have the client report 'fail' when a dequeue definitely failed."
                 .formatted(ObjectHistory.summarize(missingWhenEmpty), unknownDequeues));
       } else {
         findings.addDoubt(

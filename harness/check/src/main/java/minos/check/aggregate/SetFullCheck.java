@@ -27,7 +27,7 @@ final class SetFullCheck {
   private static final int NEVER = -1;
 
   private final ObjectHistory history;
-  private final AddOperationFinder added;
+  private final AddOperationFinder additions;
   private final CheckFindings findings;
   private final Map<Object, ElementTrace> traces = new LinkedHashMap<>();
 
@@ -47,7 +47,7 @@ final class SetFullCheck {
 
   private SetFullCheck(ObjectHistory history, boolean strict) {
     this.history = history;
-    this.added = new AddOperationFinder(history);
+    this.additions = new AddOperationFinder(history);
     this.findings = new CheckFindings(history, strict);
     this.reads =
         history.okByCompletion("read").stream()
@@ -59,7 +59,7 @@ final class SetFullCheck {
   /** The observations of an element since its last add was invoked. */
   private static final class ElementTrace {
     private final Object element;
-    private final int added;
+    private final int addInvokedAt;
 
     /** The first completed operation that proves the element was in the set. */
     private int provenBy = NEVER;
@@ -70,9 +70,9 @@ final class SetFullCheck {
     /** Number of reads that found the element and began after it was known. */
     private int confirmingReads;
 
-    private ElementTrace(Object element, int added) {
+    private ElementTrace(Object element, int addInvokedAt) {
       this.element = element;
-      this.added = added;
+      this.addInvokedAt = addInvokedAt;
     }
   }
 
@@ -88,7 +88,7 @@ final class SetFullCheck {
     for (int event : history.events()) {
       set.onEvent(event >> 1, (event & 1) == 1);
     }
-    set.reads.forEach(read -> set.added.checkRead(read, set.elementsRead(read), set.findings));
+    set.reads.forEach(read -> set.additions.checkRead(read, set.elementsRead(read), set.findings));
     set.indexLatestReads();
     set.traces.values().forEach(set::classify);
     set.reportFindings(linearizable);
@@ -106,7 +106,7 @@ final class SetFullCheck {
       }
     } else if (!isCompletion) {
       Object element = history.element(operation);
-      added.recordAdd(operation);
+      additions.recordAdd(operation);
       traces.put(element, new ElementTrace(element, history.invokedAt(operation)));
     } else if (history.isOk(operation)) {
       markKnown(Objects.requireNonNull(traces.get(history.element(operation))), operation);
@@ -138,7 +138,8 @@ final class SetFullCheck {
   }
 
   private Optional<Integer> lastRead(ElementTrace trace) {
-    return Optional.ofNullable(readsByCompletion.higherEntry(trace.added)).map(Map.Entry::getValue);
+    return Optional.ofNullable(readsByCompletion.higherEntry(trace.addInvokedAt))
+        .map(Map.Entry::getValue);
   }
 
   private void classify(ElementTrace trace) {

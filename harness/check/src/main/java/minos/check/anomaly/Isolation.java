@@ -105,9 +105,7 @@ public record Isolation(Level level, Order order) {
           case CURSOR_STABILITY -> "read-committed without lost updates (G-cursor)";
           case READ_ATOMIC ->
               "read-committed, and a transaction sees all writes of another one or none";
-          case CAUSAL ->
-              "read-atomic, and a transaction sees all that its process and those it reads from had"
-                  + " seen";
+          case CAUSAL -> "read-atomic, and visibility is transitive across reads and session order";
           case PREFIX ->
               "each transaction reads the state after some commit: no read skew or long forks";
           case SNAPSHOT_ISOLATION -> "prefix without lost updates";

@@ -138,7 +138,7 @@ record ObjectCheck(
         ZoneRefutation.findEarliest(input, zones, zones.contradiction().orElseThrow(), budget);
     return noOrderExample(
         input.calls().operation(refuted.refused().call()),
-        "the texts that were read show the order of the appends",
+        "the strings that were read show the order of the appends",
         input.calls().operations(refuted.core()));
   }
 

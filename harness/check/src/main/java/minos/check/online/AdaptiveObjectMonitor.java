@@ -50,7 +50,7 @@ final class AdaptiveObjectMonitor extends ObjectMonitor {
     Op invocation = trackInvocation(op);
     lastIndex = op.index();
     if (isEvicted && uncheckedReason.isEmpty()) {
-      String why = "the object had not been used for long, so its state was removed from memory";
+      String why = "the object had been idle for a long time, so its state was removed from memory";
       uncheckedReason = Optional.of(notCheckedMessage(op.index(), why));
     }
     if (isFinished()) {

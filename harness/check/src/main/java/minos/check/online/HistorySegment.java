@@ -95,7 +95,7 @@ final class HistorySegment<S> {
     Set<SegmentBoundaryState<S>> ends = new LinkedHashSet<>();
     boolean observesState = false;
     for (SegmentBoundaryState<S> start : startStates) {
-      Optional<RegisterCalls> calls = from(start, registerModel).registerCalls(0);
+      Optional<RegisterCalls> calls = callsStartingAt(start, registerModel).registerCalls(0);
       Optional<ZoneCheck> zones = calls.flatMap(ZoneCheck::of);
       if (zones.isEmpty()) {
         return Optional.empty();
@@ -122,7 +122,7 @@ final class HistorySegment<S> {
             .allMatch(boundary -> boundary.settled().isEmpty() && boundary.linearized().isEmpty());
   }
 
-  private CallsByObject from(SegmentBoundaryState<S> start, OneValue registerModel) {
+  private CallsByObject callsStartingAt(SegmentBoundaryState<S> start, OneValue registerModel) {
     Object value = start.state() instanceof Optional<?> held ? held.orElse(null) : null;
     return new CallsByObject(registerModel.startingWith(value), columns);
   }
@@ -137,7 +137,7 @@ final class HistorySegment<S> {
       return Optional.empty();
     }
     return startStates.stream()
-        .flatMap(start -> from(start, registerModel).appendsAsRegisterCalls(0).stream())
+        .flatMap(start -> callsStartingAt(start, registerModel).appendsAsRegisterCalls(0).stream())
         .filter(calls ->
             ZoneCheck.of(calls).filter(zones -> zones.contradiction().isEmpty()).isPresent())
         .findFirst()
@@ -166,7 +166,7 @@ final class HistorySegment<S> {
                   segmentCalls.calls,
                   segmentCalls.resumed.transitions(),
                   budget,
-                  segmentCalls.from());
+                  segmentCalls.resumeStates());
           return segmentCalls.outcome(new SegmentSearchResult(result, List.of()), budget);
         });
   }
@@ -176,7 +176,10 @@ final class HistorySegment<S> {
     SegmentCalls segmentCalls = new SegmentCalls(startStates);
     return segmentCalls.outcome(
         LinearizationSearch.searchSegment(
-            segmentCalls.calls, segmentCalls.resumed.transitions(), budget, segmentCalls.from()),
+            segmentCalls.calls,
+            segmentCalls.resumed.transitions(),
+            budget,
+            segmentCalls.resumeStates()),
         budget);
   }
 
@@ -226,7 +229,7 @@ final class HistorySegment<S> {
       }
     }
 
-    List<ResumeState> from() {
+    List<ResumeState> resumeStates() {
       return startStates.stream()
           .map(boundary ->
               new ResumeState(

@@ -39,13 +39,13 @@ final class ExhaustiveOrderSearch<S> {
   /**
    * The result of trying all orders.
    *
-   * @param prefixLength whether some order is legal; empty if there were too many to try
+   * @param hasLegalOrder whether some order is legal; empty if there were too many to try
    * @param configurations the number of (placed operations, state) pairs tried
    * @param longestPrefixes the longest legal prefixes, each ending in a different state. Only
    *     operations completed before the non-linearizable operation count toward the length
    */
   record Outcome(
-      Optional<Boolean> prefixLength, int configurations, List<List<Step>> longestPrefixes) {}
+      Optional<Boolean> hasLegalOrder, int configurations, List<List<Step>> longestPrefixes) {}
 
   private ExhaustiveOrderSearch(
       Model<S> model, List<Operation> operations, long until, long maxConfigurations) {

@@ -50,7 +50,7 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
               .formatted(missingOp.get().f(), invokedAt(missingOp.get())));
     }
     return ExhaustiveOrderSearch.of(model, certificate.operations(), until, CONFIGURATIONS_MAX)
-        .prefixLength()
+        .hasLegalOrder()
         .map(hasLegalOrder ->
             hasLegalOrder
                 ? Optional.of("The listed operations have a legal order.")

@@ -206,7 +206,7 @@ enum ObjectAnomalyType {
       Certificate.NoOrder.class,
       it -> it.refused().f().equals("pop") && it.listsAllStates(),
       it ->
-          Reason.of("%s, but the stack was %s, with its top last")
+          Reason.of("%s, but the stack was %s (bottom to top)")
               .formatted(phrase(it.refused()), joinWithOr(it.possible()))),
 
   LOST_ELEMENT(

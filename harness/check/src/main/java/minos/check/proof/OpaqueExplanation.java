@@ -64,7 +64,7 @@ public record OpaqueExplanation(
     }
     lines.add(
         Reason.of(
-            "No order has a place for this: ",
+            "This operation cannot be linearized: ",
             OperationFormatter.neutralPhrase(refused),
             ".",
             rejection.map(this::quoted).orElse("")));

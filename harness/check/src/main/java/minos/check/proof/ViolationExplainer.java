@@ -104,7 +104,7 @@ public final class ViolationExplainer {
     ExhaustiveOrderSearch.Outcome outcome =
         ExhaustiveOrderSearch.of(
             model, operations, RealTimeOrder.completedAt(refused), CONFIGURATIONS_MAX);
-    return outcome.prefixLength().orElse(true) ? Optional.empty() : Optional.of(outcome);
+    return outcome.hasLegalOrder().orElse(true) ? Optional.empty() : Optional.of(outcome);
   }
 
   private static List<Operation> nonFailedOperations(Certificate certificate) {

@@ -30,7 +30,7 @@ final class WindowOrders {
   private final Set<Integer> statesAtRefusal = new LinkedHashSet<>();
   private List<OrderedCall> longestOrder = List.of();
 
-  private record Configuration(BitSet members, int state) {}
+  private record Configuration(BitSet placed, int state) {}
 
   /** A call in an order, with the state after it. */
   record OrderedCall(int call, int state) {}

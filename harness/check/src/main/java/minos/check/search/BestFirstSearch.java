@@ -191,7 +191,7 @@ final class BestFirstSearch {
     seen.copyTo(task.entry(), current);
     current[0] = seen.state(task.entry());
     Choice choice = task.choice();
-    int count = choice == Choice.OPEN ? moves.open().size() : moves.crashed().candidates();
+    int count = choice == Choice.OPEN ? moves.open().size() : moves.crashed().candidateCount();
     for (int i = task.from(); i < count; i++) {
       if (choice == Choice.OPEN ? tryOpenCall(i) : tryCrashedCall(count - 1 - i, choice)) {
         int reorderCost = task.reorderCost() + (choice == Choice.OPEN ? REORDER_PENALTY : 0);
@@ -201,7 +201,7 @@ final class BestFirstSearch {
         return true;
       }
     }
-    if (choice != Choice.LONG_CRASHED && moves.crashed().candidates() > 0) {
+    if (choice != Choice.LONG_CRASHED && moves.crashed().candidateCount() > 0) {
       Choice next = choice == Choice.OPEN ? Choice.RECENTLY_CRASHED : Choice.LONG_CRASHED;
       tasks.add(
           new Task(
@@ -229,7 +229,7 @@ final class BestFirstSearch {
   }
 
   private boolean tryCrashedCall(int i, Choice choice) {
-    int kind = moves.crashed().candidates(i);
+    int kind = moves.crashed().candidateKind(i);
     int age = moves.open().returned(0) - calls.invoked()[moves.crashed().lastInvoked(kind)];
     if ((age <= RECENT_EVENTS) != (choice == Choice.RECENTLY_CRASHED)
         || !moves.isNextCrashed(current, kind)) {

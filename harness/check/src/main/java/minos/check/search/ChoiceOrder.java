@@ -182,8 +182,8 @@ final class ChoiceOrder {
   /** Crashed calls are numerous, so only calls on a shortest path to the goal value are added. */
   private void addCrashedChoices(long[] configuration, boolean goalWriters) {
     CrashedCalls crashed = moves.crashed();
-    for (int i = 0; i < crashed.candidates(); i++) {
-      int kind = crashed.candidates(i);
+    for (int i = 0; i < crashed.candidateCount(); i++) {
+      int kind = crashed.candidateKind(i);
       if (writesGoal(kind) == goalWriters
           && transitions.step(SearchMoves.state(configuration), kind) != StateTransitions.ILLEGAL
           && moves.isNextCrashed(configuration, kind)) {
@@ -220,8 +220,8 @@ final class ChoiceOrder {
     distance[goalValue] = 0;
     for (boolean changed = true; changed; ) {
       changed = false;
-      for (int i = 0; i < crashed.candidates(); i++) {
-        int kind = crashed.candidates(i);
+      for (int i = 0; i < crashed.candidateCount(); i++) {
+        int kind = crashed.candidateKind(i);
         int expected = expected(kind);
         int rest = distance[written(kind)];
         if (expected != ANY && rest != UNREACHABLE && rest + 1 < distance[expected]) {

@@ -201,19 +201,19 @@ final class CrashedCalls {
   }
 
   /** The number of kinds that some call may still need. */
-  int active() {
+  int activeCount() {
     return activeCount;
   }
 
-  int active(int i) {
+  int activeKind(int i) {
     return active[i];
   }
 
-  int candidates() {
+  int candidateCount() {
     return candidateCount;
   }
 
-  int candidates(int i) {
+  int candidateKind(int i) {
     return candidates[i];
   }
 

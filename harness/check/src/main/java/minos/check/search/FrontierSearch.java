@@ -264,8 +264,8 @@ final class FrontierSearch {
   }
 
   private void advanceByCrashedCalls() {
-    for (int i = 0; i < moves.crashed().candidates(); i++) {
-      int kind = moves.crashed().candidates(i);
+    for (int i = 0; i < moves.crashed().candidateCount(); i++) {
+      int kind = moves.crashed().candidateKind(i);
       if (!moves.isNextCrashed(current, kind)) {
         continue;
       }

@@ -67,11 +67,11 @@ final class GoalDirectedSearch {
   /**
    * Controls stall handling.
    *
-   * @param transitions the number of steps without progress that counts as a stall
+   * @param steps the number of steps without progress that counts as a stall
    * @param events the minimum number of events to backtrack; the window extends half as far past
    *     the stall
    */
-  record StallLimits(int transitions, int events) {
+  record StallLimits(int steps, int events) {
     static final StallLimits DEFAULT = new StallLimits(2_000, 64);
   }
 
@@ -163,7 +163,7 @@ final class GoalDirectedSearch {
         best = furthestReturn;
         stalledSteps = 0;
         doublings = 0;
-      } else if (stalledSteps++ > (long) stallLimits.transitions() << doublings) {
+      } else if (stalledSteps++ > (long) stallLimits.steps() << doublings) {
         stalledSteps = 0;
         Optional<SearchResult> refuted = escapeStall(WINDOW_CONFIGURATIONS << doublings++);
         if (refuted.isPresent()) {

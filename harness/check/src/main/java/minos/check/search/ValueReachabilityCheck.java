@@ -50,8 +50,8 @@ final class ValueReachabilityCheck {
         availableInRound[written] = round;
       }
     }
-    for (int i = 0; i < crashed.active(); i++) {
-      int kind = crashed.active(i);
+    for (int i = 0; i < crashed.activeCount(); i++) {
+      int kind = crashed.activeKind(i);
       if (moves.hasUnusedCrashed(configuration, kind)) {
         availableInRound[register.written(kind)] = round;
       }

@@ -59,8 +59,8 @@ public record SequentialConsistency(Model<?> model) implements Checker {
       return Verdicts.invalid(
           NAME,
           Reason.of(
-                  "%s Nobody wrote the value that %s needs, and it cannot have been the initial one"
-                      + " by then.")
+                  "%s Nobody wrote the value that %s needs, and the initial value cannot explain"
+                      + " it.")
               .formatted(
                   NO_ORDER_MESSAGE, describe(history, byProcess, impossibleRead.getAsInt())));
     }
@@ -135,9 +135,7 @@ public record SequentialConsistency(Model<?> model) implements Checker {
             .toList();
     return Verdicts.invalid(
         NAME,
-        Reason.of(
-                "%s The longest beginning of such an order that may lead on has %,d of %,d"
-                    + " operations; after it, %s.")
+        Reason.of("%s The longest viable prefix has %,d of %,d operations; after it, %s.")
             .formatted(
                 NO_ORDER_MESSAGE,
                 search.maxOkCount(),

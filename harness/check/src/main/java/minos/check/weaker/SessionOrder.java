@@ -144,7 +144,7 @@ final class SessionOrder {
 
   private Reason sentence(int earlierOp, int read) {
     Object key = history.keyAt(history.key(read));
-    return Reason.of("A client went back%s: %s found %s, although %s had %s %s.")
+    return Reason.of("A client read an older state%s: %s found %s, although %s had %s %s.")
         .formatted(
             key == null ? "" : " at key " + key,
             describe(read),

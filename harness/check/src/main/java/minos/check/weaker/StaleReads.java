@@ -78,7 +78,7 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
     boolean needsFinalReads = IntStream.range(0, history.size()).anyMatch(isRead);
     return verdict.validity() == Validity.VALID && needsFinalReads && firstFinal == history.size()
         ? Verdict.unknown(
-            name(), "No read was made after the nodes had agreed, so a lost change would not show.")
+            name(), "No read ran after the nodes converged, so lost writes cannot be detected.")
         : verdict;
   }
 

@@ -29,7 +29,7 @@ final class ElleWriter implements OpWriter {
   @Override
   public String line(Op op) throws NotRepresentableException {
     if (op.isByNemesis()) {
-      losses.add("has no nemesis");
+      losses.add("omits nemesis events");
       return "";
     }
     Op filled = valueFiller.fillValue(op);

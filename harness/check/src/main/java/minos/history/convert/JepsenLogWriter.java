@@ -22,8 +22,8 @@ record JepsenLogWriter(EdnKeyStyle keyStyle, ConversionLosses losses) implements
     if (containsMap(value)) {
       throw new NotRepresentableException(op, "a Jepsen log cannot represent the value " + value);
     }
-    losses.add("has no index and no time");
-    op.extra().keySet().forEach(name -> losses.add("has no field " + name));
+    losses.add("omits index and time");
+    op.extra().keySet().forEach(name -> losses.add("omits field " + name));
     return "INFO  jepsen.util - %s\t:%s\t:%s\t%s\n"
         .formatted(
             EdnText.process(op),

@@ -62,7 +62,7 @@ final class KnossosObjectWriter {
     for (int event : events) {
       Operation operation = columns.operation(event >> 1);
       if (operation.isFailed() || (isRead(operation.f()) && !operation.isOk())) {
-        losses.add("has no failed operations and no reads of unknown outcome");
+        losses.add("omits failed operations and reads of unknown outcome");
       } else {
         lines.add(line(operation, (event & 1) == 0));
       }

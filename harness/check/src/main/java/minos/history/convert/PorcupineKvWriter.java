@@ -28,15 +28,15 @@ final class PorcupineKvWriter implements OpWriter {
   @Override
   public String line(Op op) throws NotRepresentableException {
     if (op.isByNemesis()) {
-      losses.add("has no nemesis");
+      losses.add("omits nemesis events");
       return "";
     }
     if (failed.contains(op.index()) || op.type() == Op.Type.FAIL) {
-      losses.add("has no operations that failed");
+      losses.add("omits failed operations");
       return "";
     }
     if (op.type() == Op.Type.INFO) {
-      losses.add("has no completions of unknown outcome");
+      losses.add("omits completions of unknown outcome");
       return "";
     }
     if (!(op.key() instanceof String key)) {
@@ -48,8 +48,8 @@ final class PorcupineKvWriter implements OpWriter {
       throw new NotRepresentableException(
           op, "porcupine's kv needs strings as values, not " + op.value());
     }
-    losses.add("has no index and no time");
-    op.extra().keySet().forEach(name -> losses.add("has no field " + name));
+    losses.add("omits index and time");
+    op.extra().keySet().forEach(name -> losses.add("omits field " + name));
     return "{:process %d, :type :%s, :f :%s, :key %s, :value %s}\n"
         .formatted(
             op.process(),

@@ -64,7 +64,7 @@ public final class FilePerClientFolder {
   public static Optional<String> partialFileError(Path file) throws IOException {
     return historyFolderOf(file)
         .map(historyFolder ->
-            "%s has the operations of one client only; check the clients together: %s"
+            "%s contains only one client's operations; check the whole folder: %s"
                 .formatted(file, historyFolder));
   }
 

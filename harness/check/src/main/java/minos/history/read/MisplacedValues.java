@@ -99,6 +99,7 @@ final class MisplacedValues {
     }
     Arrays.stream(writes)
         .forEach(write -> builder.setValue(view.invoked(write), view.result(write)));
-    return Optional.of("writes begin without a value; Minos took that of their completions");
+    return Optional.of(
+        "write invocations have no value; Minos used the values of their completions");
   }
 }

@@ -50,7 +50,7 @@ public final class AggregateCheckInference {
   public static Optional<String> missingEvidence(Columns columns, String check) {
     return Optional.ofNullable(
             new AggregateCheckInference(columns, JepsenTest.NONE).describeMissingEvidence(check))
-        .map("is about %s, and the history has none"::formatted);
+        .map("needs %s, and the history has none"::formatted);
   }
 
   private @Nullable String describeMissingEvidence(String check) {

@@ -230,8 +230,8 @@ class ObjectAnomalyTypeTest {
               ObjectAnomalyType.NOT_LAST_IN,
               new Stack(),
               "0 push 1, 0 ok, 0 push 1, 0 ok, 0 push 2, 0 ok, 1 pop, 1 ok 1",
-              "wrong order: process 1 popped 1 (ops 6-7), but the stack was [1, 1, 2], with its top"
-                  + " last."),
+              "wrong order: process 1 popped 1 (ops 6-7), but the stack was [1, 1, 2] (bottom to"
+                  + " top)."),
           new Example(
               ObjectAnomalyType.UNDER_ANOTHER,
               new Stack(),

@@ -74,8 +74,8 @@ class CrashedCallsTest {
     crashed.retireBefore(calls.returned()[4]);
     crashed.markRetired(configuration, 0);
 
-    assertEquals(1, crashed.active());
-    assertEquals(kind(2), crashed.active(0));
+    assertEquals(1, crashed.activeCount());
+    assertEquals(kind(2), crashed.activeKind(0));
     assertEquals(-1, crashed.nextUnusedBit(kind(0), configuration, 0));
     assertEquals(2, crashed.call(crashed.nextUnusedBit(kind(2), configuration, 0)));
   }
@@ -89,7 +89,7 @@ class CrashedCallsTest {
     crashed.rewind(calls.returned()[3]);
     crashed.markRetired(configuration, 0);
 
-    assertEquals(2, crashed.active());
+    assertEquals(2, crashed.activeCount());
     assertEquals(0, crashed.call(crashed.nextUnusedBit(kind(0), configuration, 0)));
   }
 
@@ -99,7 +99,7 @@ class CrashedCallsTest {
 
     crashed.rewind(calls.returned()[3]);
 
-    assertEquals(0, crashed.active());
+    assertEquals(0, crashed.activeCount());
   }
 
   @Test
@@ -107,10 +107,10 @@ class CrashedCallsTest {
     invokeAll();
 
     crashed.undoInvoke(1, kind(1));
-    assertEquals(2, crashed.active());
+    assertEquals(2, crashed.activeCount());
     crashed.undoInvoke(0, kind(0));
 
-    assertEquals(1, crashed.active());
+    assertEquals(1, crashed.activeCount());
     assertEquals(-1, crashed.nextUnusedBit(kind(0), new long[1], 0));
   }
 }

@@ -110,7 +110,7 @@ class HistoryConverterTest {
     List<String> notes = HistoryConverter.write(columns, HistoryFormat.JEPSEN_LOG, out);
 
     assertEquals(
-        List.of("Jepsen's log has no field node (1)", "Jepsen's log has no index and no time (5)"),
+        List.of("Jepsen's log omits field node (1)", "Jepsen's log omits index and time (5)"),
         notes);
     List<Op> again = ops(read(out.toString()).columns());
     assertEquals(
@@ -138,9 +138,9 @@ class HistoryConverterTest {
     assertEquals(text, out.toString());
     assertEquals(
         List.of(
-            "porcupine's kv has no completions of unknown outcome (1)",
-            "porcupine's kv has no index and no time (3)",
-            "porcupine's kv has no operations that failed (2)"),
+            "porcupine's kv omits completions of unknown outcome (1)",
+            "porcupine's kv omits index and time (3)",
+            "porcupine's kv omits failed operations (2)"),
         notes);
   }
 

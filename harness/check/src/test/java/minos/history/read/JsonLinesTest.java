@@ -184,7 +184,7 @@ class JsonLinesTest {
   void is_refused_when_a_line_in_the_middle_is_cut_short() {
     assertTrue(
         located(INVOKE.substring(0, 30) + "\n" + OK)
-            .matches("h.jsonl:1:\\d+: not JSON, expected one JSON object a line: .*"));
+            .matches("h.jsonl:1:\\d+: not JSON, expected one JSON object per line: .*"));
   }
 
   @ParameterizedTest(name = "{0} for {1}: {2}")
@@ -206,7 +206,7 @@ class JsonLinesTest {
         "\"invoke\"|\"began\"|field \"type\" is \"began\", expected \"invoke\", \"ok\", \"fail\" or"
             + " \"info\"; if it means one of them, add for example --fields ok=began",
         "\"write\"|[]|field \"f\" is a list, expected the name of an operation, such as \"read\"",
-        "3}|3} {}|more than one JSON value in a line; write one object a line",
+        "3}|3} {}|more than one JSON value in a line; write one object per line",
       })
   void is_refused_with_the_field_and_what_was_expected(String was, String is, String message) {
     assertEquals("h.jsonl:1: " + message, refusal(INVOKE.replace(was, is)));
@@ -219,16 +219,16 @@ class JsonLinesTest {
     assertEquals(
         "h.jsonl:2:" + (1 + misspelt.lines().toList().get(1).indexOf("\"done\"")),
         located(misspelt).replaceFirst(": field.*", ""));
-    assertEquals("h.jsonl:1:1: expected one JSON object a line", located("[1]\n"));
+    assertEquals("h.jsonl:1:1: expected one JSON object per line", located("[1]\n"));
     assertTrue(
         located(INVOKE.replace("\"invoke\"", "oops"))
-            .matches("h.jsonl:1:[2-6]\\d: not JSON, expected one JSON object a line: .*"));
+            .matches("h.jsonl:1:[2-6]\\d: not JSON, expected one JSON object per line: .*"));
   }
 
   @Test
   void is_refused_where_a_line_is_no_object() {
-    assertEquals("h.jsonl:1: expected one JSON object a line", refusal("[1]\n"));
-    assertEquals("h.jsonl:3: expected one JSON object a line", refusal(INVOKE + "\n7\n" + OK));
+    assertEquals("h.jsonl:1: expected one JSON object per line", refusal("[1]\n"));
+    assertEquals("h.jsonl:3: expected one JSON object per line", refusal(INVOKE + "\n7\n" + OK));
   }
 
   @ParameterizedTest(name = "{0}")

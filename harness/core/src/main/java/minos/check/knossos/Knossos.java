@@ -108,7 +108,7 @@ public final class Knossos implements AutoCloseable {
     String detail = answer.substring(Math.min(answer.length(), status.length() + 1));
     return switch (status) {
       case "valid" -> Verdict.valid(name);
-      case "invalid" -> Verdict.invalid(name, "Knossos refuses " + detail + ".");
+      case "invalid" -> Verdict.invalid(name, "Knossos cannot linearize " + detail + ".");
       case "unknown" -> Verdict.unknown(name, "Knossos gave up: " + detail + ".");
       default -> Verdict.unknown(name, "unrecognized response from Knossos: " + answer);
     };

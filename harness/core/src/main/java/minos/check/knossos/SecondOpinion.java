@@ -81,7 +81,7 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
         switch (verdict.validity()) {
           case VALID -> "linearizable";
           case INVALID -> "not linearizable";
-          case UNKNOWN -> "undecidable";
+          case UNKNOWN -> "undecided";
         };
     return verdict.reasons().isEmpty()
         ? word

@@ -157,7 +157,7 @@ record DamagedFile(
 
   /** A fault script may name any file, so only logs and snapshots are accepted. */
   private static byte[] read(Node node, StoredFiles files, String name) throws FaultNotInjected {
-    require(isLogOrSnapshot(files, name), node, name + " is none of its logs and snapshots");
+    require(isLogOrSnapshot(files, name), node, name + " is not one of its logs or snapshots");
     return files.read(name);
   }
 

@@ -102,7 +102,7 @@ final class FileCorruptor {
     }
     node.start();
     throw new FaultNotApplicableException(
-        "%s has not changed a %s that it had".formatted(node.name(), kind.label()));
+        "%s did not modify any existing %s".formatted(node.name(), kind.label()));
   }
 
   private Injected restartDamaged(Node node, NodeChange exactChange, DamagedFile damaged)
@@ -196,7 +196,7 @@ final class FileCorruptor {
       return Optional.of(
           damagedFile.isFlippedBit() && restoreWhileRunning(node, damagedFile)
               ? "the node kept running; the bit was restored"
-              : "the node kept running with what it has made of the file");
+              : "the node kept running; the file was not restored");
     }
     if (tryStart(node) && !awaitRejection(node)) {
       return Optional.of("the node has changed the file, and started with it");

@@ -33,8 +33,8 @@ public enum SchedulePattern {
   IN_ORDER("in the given order, each while the previous ones are still active"),
   BURSTS("all faults in quick succession, then a long pause"),
   STAGGERED(
-      "rounds of one to three random faults, each with its own begin and end; one often begins"
-          + " together with another one, or when that one ends"),
+      "rounds of one to three random faults, each with its own start and end; a fault often"
+          + " starts when another starts or ends"),
   KNOWN_SEQUENCES(
       "rounds of faults in orders that published bugs needed, as far as the selected faults allow"),
   PAUSE_THEN_KILL("pauses the leader, then kills a minority"),

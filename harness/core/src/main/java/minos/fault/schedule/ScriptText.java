@@ -48,7 +48,7 @@ public final class ScriptText {
       previousStart = entry.startNanos();
     }
     if (script.repeats()) {
-      lines.add("when the store serves again, the same again");
+      lines.add("repeat once the store is available again");
     }
     return lines;
   }

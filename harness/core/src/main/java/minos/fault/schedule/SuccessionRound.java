@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * the voters. Only the successor can win that election, so whatever its catch-up got wrong becomes
  * the state of the store.
  *
- * <p>With five nodes, where {@code -} is away and {@code *} is a moment for a strike:
+ * <p>With five nodes, where {@code -} is isolated and {@code *} is an extra fault:
  *
  * <pre>
  * leader    ==================--------*===

@@ -101,7 +101,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
   void begin(int slot, Invocation invocation, Consumer<Completion> onCompletion) {
     Slot chosenSlot = slots.get(slot);
     if (!idleSlots.remove(chosenSlot)) {
-      throw new IllegalStateException("place " + slot + " is not free");
+      throw new IllegalStateException("slot " + slot + " is busy");
     }
     chosenSlot.begin(invocation, onCompletion);
   }

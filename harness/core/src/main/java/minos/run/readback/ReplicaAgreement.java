@@ -195,7 +195,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
                     .formatted(state, seconds, differences))
             : Verdict.unknown(
                 Depth.REPLICAS,
-                "The %s of the replicas kept changing after the healing, and was never the same: %s. Let 'state' ask for something that stands still without clients."
+                "The %s of the replicas kept changing after the healing, and was never the same: %s. Make 'state' query a value that is constant while the store is idle."
                     .formatted(state, differences)));
   }
 

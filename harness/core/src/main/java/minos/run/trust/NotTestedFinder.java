@@ -180,7 +180,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
               keptLeader
                   ? "no other node took over from the leader"
                   : "nothing succeeded during a fault that left a majority",
-              "if the store has one, raise 'takeover' or --fault-interval"));
+              "if the store supports failover, raise 'takeover' or --fault-interval"));
     }
     if (describedStore().isPresent()
         && support.nodeCount() > 1
@@ -191,7 +191,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
               Importance.LOW,
               "faults aimed at the leader",
               "no leader was known",
-              "describe 'leads' if the store has one"));
+              "describe 'leads' if the store has a leader"));
     }
     return entries.stream();
   }
@@ -209,7 +209,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
               Importance.HIGH,
               "the data at " + node.getKey(),
               isIdle ? "no request ever succeeded there" : "not all final reads succeeded there",
-              "if only leaders answer, more seeds let other nodes lead in the end");
+              "if only the leader answers, run more seeds so that other nodes finish as leader");
         });
   }
 

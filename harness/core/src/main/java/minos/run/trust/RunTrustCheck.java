@@ -167,8 +167,8 @@ public final class RunTrustCheck {
     return faultsWithOutage(result)
         .filter(fault -> fault.service().afterTakeover() >= OPERATIONS_MIN)
         .map(fault ->
-            ("%s left a majority intact for %s, but none of %d operations succeeded that began"
-                    + " after the first %s; if the store needs longer to elect a leader, raise"
+            ("%s left a majority intact for %s, but none of the %d operations started after"
+                    + " the first %s succeeded; if the store needs longer to elect a leader, raise"
                     + " 'takeover'.")
                 .formatted(
                     FaultTrustCheck.labelWithTime(fault),

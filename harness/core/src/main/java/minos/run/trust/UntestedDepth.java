@@ -59,7 +59,7 @@ record UntestedDepth(
                 Kind.FAULTS,
                 Importance.HIGH,
                 "the loss of " + data.description(),
-                "Minos takes that for durable",
+                "Minos assumes that it is durable",
                 data.remedy()));
   }
 
@@ -234,7 +234,7 @@ record UntestedDepth(
             .map(f ->
                 unchecked(
                     "whether only the owner can release a lock",
-                    "the models of locks know no owners"));
+                    "the lock models do not track owners"));
     Stream<NotTested> refusals =
         successfulOperations("cas", "acquire")
             .map(f ->

@@ -243,7 +243,7 @@ class RunTrustCheckTest {
             .getFirst()
             .matches(
                 "Fault kill-minority at 2.0 s left a majority intact for [3-6].\\d s, but none of"
-                    + " \\d+ operations succeeded that began after the first 3.0 s; .*"),
+                    + " the \\d+ operations started after the first 3.0 s succeeded; .*"),
         reasons::toString);
     Fault flip = Fault.byLabel("disk-flip-log-one").orElseThrow();
     FaultRecord damage =

@@ -62,9 +62,9 @@ public final class CheckOptions {
       names = "--initial",
       paramLabel = "VALUE",
       description =
-          "Initial value of each object: nil, a whole number, a text, or x=0,y=1 for a"
-              + " multi-register or transactions (default: nil; 0 for a counter; the empty text for"
-              + " key-values if reads show it).")
+          "Initial value of each object: nil, an integer, a string, or x=0,y=1 for a"
+              + " multi-register or transactions (default: nil; 0 for a counter; the empty string"
+              + " for key-values if reads show it).")
   private @Nullable String initial;
 
   @Option(
@@ -143,8 +143,8 @@ public final class CheckOptions {
     if (modelProgram != null) {
       BadArguments.unless(
           modelJar == null && initial == null,
-          "--model-program excludes --model-jar and --initial; the program decides what its first"
-              + " state is");
+          "--model-program cannot be combined with --model-jar or --initial; the program defines"
+              + " the initial state");
       modelName = Objects.requireNonNullElse(modelName, "own");
     }
     if (modelJar != null && modelName == null) {

@@ -184,7 +184,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
       return " · Jepsen's results.edn has no checker's result";
     }
     if (jepsenResults.hasStatelessModel()) {
-      return " · Jepsen's results.edn is of a model without state, which accepts every history";
+      return " · Jepsen's results.edn used a stateless model, which accepts every history";
     }
     return jepsenResults.workloadValidity().equalsIgnoreCase(validity.name())
         ? " · Jepsen's results.edn agrees about the workload, but is "

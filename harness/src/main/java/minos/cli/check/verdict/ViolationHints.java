@@ -95,7 +95,7 @@ public record ViolationHints(
     return Models.named(model.name(), choice.model().initial(), NilReads.ANY)
         .filter(lenientModel -> passes(linear.of(lenientModel)))
         .map(lenientModel ->
-            "If a read of nil may have found any value, as in Knossos, add --nil-reads any: the"
+            "If a nil read means an unknown value, as in Knossos, add --nil-reads any: the"
                 + " history is then linearizable.");
   }
 
@@ -112,7 +112,7 @@ public record ViolationHints(
         .filter(check -> AggregateChecks.named(check).filter(this::passes).isPresent())
         .findFirst()
         .map(check ->
-            "If the store promises no more than --checks %s asks for, add that: the history is then valid."
+            "If the store makes a weaker promise, add --checks %s: the history is then valid."
                 .formatted(check));
   }
 

@@ -66,7 +66,7 @@ public final class TracePage {
       if (omittedLines > 0) {
         markup.textTag(
             "p",
-            "Not shown: %,d log lines that are further from the faults and the contradiction. --from and --to select a shorter part; nodes/ has all."
+            "Not shown: %,d log lines that are further from the faults and the contradiction. --from and --to select a shorter part; the full logs are in nodes/."
                 .formatted(omittedLines));
       }
       new TimelineTable(trace, focus, log).write(markup);
@@ -118,7 +118,7 @@ public final class TracePage {
 
   private static String timelineCaption(TraceExcerpt excerpt, List<NodeLogs.Line> log) {
     return (log.isEmpty()
-            ? "The nodes have logged nothing at that time, or not to a place that Minos knows."
+            ? "Minos found no node logs for this period."
             : "%,d log lines, by the nodes' own timestamps; where these are missing or a fault had changed the clock, by the time at which they arrived."
                 .formatted(log.size()))
         + (excerpt.messages().isEmpty()

@@ -97,7 +97,7 @@ public record ComposeFile(
     String text = TextFiles.read(path);
     Stream.of("!reset", "!override").filter(text::contains).forEach(unsupported::add);
     if (unsupported.isEmpty() && failure instanceof InstalledCompose.FileRefused) {
-      unsupported.add("whatever Compose would make of it");
+      unsupported.add("Compose's own interpretation of the file");
     }
     List<String> notes = unsupported.stream().map(feature -> feature + " (" + why + ")").toList();
     return parse(path, resolved.mapping(), variables, notes);

@@ -141,7 +141,7 @@ record ComposeServiceParser(
     for (String network : names("networks")) {
       for (String address : nestedValues("networks", network, "ipv4_address")) {
         if (!address.matches("\\d{1,3}(\\.\\d{1,3}){3}")) {
-          throw service.error("networks", "has '" + address + "', which is no IPv4 address");
+          throw service.error("networks", "has '" + address + "', which is not an IPv4 address");
         }
         return Optional.of(address);
       }

@@ -79,7 +79,7 @@ public record StoreClients(
     String name = StoreOperations.name(op);
     Object key = op.key();
     if (key != null && !(key instanceof Long || key instanceof String)) {
-      return Optional.of("the key of '%s' is neither a whole number nor a text".formatted(name));
+      return Optional.of("the key of '%s' is neither an integer nor a string".formatted(name));
     }
     boolean isInValue = EmbeddedKeys.hasKeysInValue(op);
     RequestDescription call = requests.get(name);

@@ -63,7 +63,7 @@ public final class GrpcMethod {
       parser.merge(json, request);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException(
-          "'body' is no %s: %s; a field of bytes needs {key|base64} or {value|base64}"
+          "'body' is not a valid %s: %s; a field of bytes needs {key|base64} or {value|base64}"
               .formatted(method.getInputType().getName(), e.getMessage()),
           e);
     }

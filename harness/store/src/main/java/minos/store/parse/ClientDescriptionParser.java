@@ -205,9 +205,7 @@ record ClientDescriptionParser(
             || StoreWorkloads.isInstalled(name)
             || StoreOperations.BUILT_IN_OBJECTS.contains(name)) {
           throw workloadsSection.error(
-              name,
-              "is not a name of lowercase letters that Minos does not use itself; choose another"
-                  + " one");
+              name, "must be a lowercase name that is not built in; choose another one");
         }
         YamlFields section = workloadsSection.section(name);
         section.requireKnownKeys(GENERATOR, MODEL, CHECKER);

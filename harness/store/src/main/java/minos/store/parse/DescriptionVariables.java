@@ -73,7 +73,9 @@ record DescriptionVariables(Map<String, String> values, Map<String, List<String>
       throw variable.error("'vary' is missing; write the variable like {vary: [64, 1]}");
     }
     return variable.stringsMatching(
-        VARY, "[^,\"]*", "--var cannot repeat a comma or a quote; use another value");
+        VARY,
+        "[^,\"]*",
+        "values must not contain commas or quotes, which --var cannot express; use another value");
   }
 
   /**

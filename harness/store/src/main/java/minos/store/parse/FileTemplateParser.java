@@ -79,7 +79,7 @@ record FileTemplateParser(DescriptionContext context, List<String> knownPlacehol
           throw new MalformedYamlException(
               file,
               lineNumber,
-              "the template %s; for the text itself, write {%s}"
+              "the template %s; for literal braces, write {%s}"
                   .formatted(mistake.get(), placeholder.text()));
         }
       }

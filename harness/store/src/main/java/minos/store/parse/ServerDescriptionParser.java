@@ -268,7 +268,7 @@ final class ServerDescriptionParser {
     try {
       boolean unused = new FileGlob(text).matches(Path.of("/"));
     } catch (IllegalArgumentException e) {
-      throw section.error(key, "has '" + text + "', which is no pattern such as {data}/wal/*");
+      throw section.error(key, "has '" + text + "', which is not a glob such as {data}/wal/*");
     }
     return pattern;
   }

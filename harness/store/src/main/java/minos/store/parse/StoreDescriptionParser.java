@@ -241,7 +241,8 @@ public final class StoreDescriptionParser {
     }
     Optional<String> unsafeReason = workloads.unsafeReasons().findFirst();
     if (unsafeReason.isPresent()) {
-      throw root.error(unsafeReason.get() + "; add it, or let Minos start the servers");
+      throw root.error(
+          unsafeReason.get() + "; make the request use the key, or let Minos start the servers");
     }
     if (root.has(ClientDescriptionParser.OPERATIONS)) {
       throw root.error(

@@ -65,7 +65,7 @@ public final class BridgeNetworks {
     Subnet subnet = Subnet.of(fixedAddresses.iterator().next());
     if (usedSubnets.stream().anyMatch(subnet::overlaps)) {
       throw new ClusterFailed(
-          "the fixed addresses are in %s, which another network of this machine uses; remove that, as with 'docker compose down'"
+          "the fixed addresses are in %s, which another network of this machine uses; remove that network, for example with 'docker compose down'"
               .formatted(subnet));
     }
     return subnet;

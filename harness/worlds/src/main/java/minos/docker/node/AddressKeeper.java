@@ -85,7 +85,7 @@ public final class AddressKeeper {
       String newAddress = addressIn(network, container);
       if (!newAddress.isEmpty() && !newAddress.equals(originalAddress(container))) {
         throw new FaultNotInjected(
-            "%s restarted at %s instead of %s; give its network to no other test, or leave out kills"
+            "%s restarted at %s instead of %s; do not share its network with other tests, or disable kill faults"
                 .formatted(node, newAddress, originalAddress(container)));
       }
     } catch (DockerException e) {

@@ -83,9 +83,9 @@ public final class DockerObjectManager {
   }
 
   /** Creates the network, then all volumes and containers concurrently, without starting them. */
-  public List<ContainerNode> createTracked() throws ClusterFailed {
+  public List<ContainerNode> createAll() throws ClusterFailed {
     try {
-      Map<String, String> addresses = layout.addresses(network());
+      Map<String, String> addresses = layout.addresses(createNetwork());
       return ParallelTasks.map(
           spec.nodes(),
           ClusterFailed.class,
@@ -101,7 +101,7 @@ public final class DockerObjectManager {
     }
   }
 
-  private Subnet network() throws ClusterFailed {
+  private Subnet createNetwork() throws ClusterFailed {
     String name = spec.runName();
     return BridgeNetworks.createInFreeSubnet(
         engine,
@@ -126,7 +126,7 @@ public final class DockerObjectManager {
     String address = Objects.requireNonNull(addresses.get(node.name()));
     try {
       Optional<String> sidecar = Optional.empty();
-      HostConfig hostConfig = network(node, addresses, address);
+      HostConfig hostConfig = networkConfig(node, addresses, address);
       List<Bind> binds = new ArrayList<>(createToolsVolume(node, name, nodeLabels));
       hostConfig.withBinds(binds);
       CreateContainerCmd command = engine.client().createContainerCmd(image(node));
@@ -215,7 +215,7 @@ public final class DockerObjectManager {
     return new Bind(bind.getPath(), new Volume(path), bind.getAccessMode());
   }
 
-  private HostConfig network(NodeSpec node, Map<String, String> addresses, String address) {
+  private HostConfig networkConfig(NodeSpec node, Map<String, String> addresses, String address) {
     return HostConfig.newHostConfig()
         .withNetworkMode(spec.runName())
         .withCapAdd(Capability.NET_ADMIN)
@@ -313,7 +313,7 @@ public final class DockerObjectManager {
   }
 
   /**
-   * Removes everything created so far. Idempotent; may be called while {@link #createTracked()} is
+   * Removes everything created so far. Idempotent; may be called while {@link #createAll()} is
    * running. Returns when everything is removed.
    */
   public void remove() {

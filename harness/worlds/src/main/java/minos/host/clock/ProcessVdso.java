@@ -89,7 +89,7 @@ final class ProcessVdso implements AutoCloseable {
     byte[] zeros = new byte[ClockShiftCode.BYTES];
     ByteBuffer header = read(vdso.start(), SECTION_BYTES);
     if (header.getInt(0) != ELF_MAGIC || header.getShort(18) != ELF_X86_64) {
-      throw new IOException("it is no program for x86-64");
+      throw new IOException("it is not an x86-64 program");
     }
     if (!Arrays.equals(readBytes(codeAddress, zeros.length), zeros)) {
       throw new IOException("the vDSO of this kernel has no room for more code");

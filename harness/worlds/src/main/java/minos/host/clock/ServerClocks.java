@@ -201,7 +201,7 @@ public final class ServerClocks implements NodeClock {
       }
     }
     throw new FaultNotInjected(
-        "%s: this clock would break the node's timers: one of %d ms fires after %.0f, not %.0f ms"
+        "%s: this clock would break the node's timers: a %d ms timer fires after %.0f ms instead of %.0f ms"
             .formatted(node.name(), PROBE_MILLIS, shortestMillis, expectedMillis));
   }
 

@@ -74,8 +74,8 @@ public final class VdsoClock implements NodeClock {
         () -> processes.pids().stream().anyMatch(VdsoClock::hasWallClockDeadline))) {
       throw new FaultNotInjected(
           node
-              + ": a shifted wall clock would break the timers of its server, which the kernel ends"
-              + " by the true one; containers with glibc have no such limit");
+              + ": a shifted wall clock would break its server's timers, since the kernel expires"
+              + " them by the real clock; containers with glibc have no such limit");
     }
   }
 

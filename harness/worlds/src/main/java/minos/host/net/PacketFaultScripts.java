@@ -85,7 +85,7 @@ final class PacketFaultScripts {
     case $(tc qdisc show dev $dev root) in
       *' %2$s '*) tc qdisc del dev $dev root ;;
       '' | *' 0: '*) ;;
-      *) echo "$dev has a queue that is not Minos's, which stays as it is"; exit 1 ;;
+      *) echo "$dev has a custom qdisc; Minos will not replace it"; exit 1 ;;
     esac
     tc qdisc add dev $dev root handle %2$s htb default 10
     tc class add dev $dev parent %2$s classid %2$s10 htb rate 10gbit quantum 60000

@@ -39,7 +39,7 @@ final class HostLease {
       guard.close();
       throw new FaultNotInjected(answer.lastLine());
     }
-    firstLeftover(answer).ifPresent(line -> LOG.warn("an earlier run has left this: {}", line));
+    firstLeftover(answer).ifPresent(line -> LOG.warn("leftover from an earlier run: {}", line));
     Thread.ofPlatform().daemon().name("minos-lease").start(this::sendHeartbeats);
   }
 
@@ -48,7 +48,7 @@ final class HostLease {
     return """
     umask 022
     mkdir -p %1$s && exec 8>%1$s.lock || exit
-    flock -w 3 8 || { echo "another run of Minos uses it; wait for its end"; exit; }
+    flock -w 3 8 || { echo "in use by another Minos run; wait for it to finish"; exit; }
     cd %1$s && printf %%s %2$s >node.new && printf %%s %3$s >heal || exit
     mv node.new node
     bash %1$s/node recover %4$s

@@ -68,7 +68,7 @@ public final class CallKinds {
    * @param lastCalls the server's last call per pattern; updated here
    * @param isSteady see {@link SystemCalls#setSteadyLeader}
    */
-  synchronized String count(
+  synchronized String recordCall(
       String call, Path file, Map<String, String> lastCalls, boolean isSteady) {
     String pattern = pattern(file);
     String previousCall = lastCalls.put(pattern, call);
@@ -152,7 +152,7 @@ public final class CallKinds {
     earlierHits.merge(hitKey(point.kind(), point), 1, Integer::sum);
   }
 
-  synchronized SystemCalls.Kinds count() {
+  synchronized SystemCalls.Kinds summary() {
     return new SystemCalls.Kinds(counts.size(), hitKinds.size(), Set.copyOf(sparedReasons));
   }
 }

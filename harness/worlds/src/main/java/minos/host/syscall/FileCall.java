@@ -94,7 +94,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   }
 
   /** Reads a path argument, and rewrites {@code /proc/self} so that it still means the caller. */
-  private static String name(CallListener.Call call, int argIndex, Charset charset)
+  private static String readPath(CallListener.Call call, int argIndex, Charset charset)
       throws IOException {
     String text = new String(call.readMemory(argIndex, PATH_MAX), charset);
     return PROC_SELF
@@ -111,7 +111,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
     boolean hasDirFd = call.syscall.target == SystemCall.Target.PATH_AT;
     int argIndex = call.syscall.targetArgument + (hasDirFd ? 2 * ordinal + 1 : ordinal);
     Path baseFolder = baseFolder(call, argIndex);
-    Path name = Path.of(name(call, argIndex, StandardCharsets.UTF_8));
+    Path name = Path.of(readPath(call, argIndex, StandardCharsets.UTF_8));
     if (isInContainer) {
       return (name.isAbsolute() ? name : Files.readSymbolicLink(baseFolder).resolve(name))
           .normalize();
@@ -139,7 +139,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
    */
   static byte[] rawPath(CallListener.Call call) throws IOException {
     int argIndex = call.syscall.target == SystemCall.Target.PATH_AT ? 1 : 0;
-    String name = name(call, argIndex, StandardCharsets.ISO_8859_1) + '\0';
+    String name = readPath(call, argIndex, StandardCharsets.ISO_8859_1) + '\0';
     return (name.startsWith("/") ? name : baseFolder(call, argIndex) + "/" + name)
         .getBytes(StandardCharsets.ISO_8859_1);
   }
@@ -204,7 +204,7 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   }
 
   /** The call's name as it appears in a call kind; empty if the call is not a crash point. */
-  String name() {
+  String kindName() {
     return switch (effect) {
       case OPEN -> createsFile() ? "create" : hasOpenFlag(O_TRUNC) ? "truncate" : "";
       case SYNC_ALL, ASYNCHRONOUS, CONNECT, MAP, DUPLICATE, MKDIR, SYMLINK -> "";

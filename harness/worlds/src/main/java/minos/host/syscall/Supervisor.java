@@ -104,7 +104,7 @@ public abstract sealed class Supervisor implements AutoCloseable
 
   /** Counts a call and returns its kind; empty if the call is not a crash point. */
   private Optional<String> recordCall(CallListener.Call call, FileCall fileCall) {
-    String name = fileCall.name();
+    String name = fileCall.kindName();
     if (name.isEmpty() || isLog.test(fileCall.file())) {
       return Optional.empty();
     }
@@ -116,10 +116,10 @@ public abstract sealed class Supervisor implements AutoCloseable
           fileCall,
           bytes -> {
             writtenBytes += bytes;
-            String unused = kinds.count(name, file, latestCalls, hasSteadyLeader);
+            String unused = kinds.recordCall(name, file, latestCalls, hasSteadyLeader);
           });
     }
-    return Optional.of(kinds.count(name, file, latestCalls, hasSteadyLeader));
+    return Optional.of(kinds.recordCall(name, file, latestCalls, hasSteadyLeader));
   }
 
   private Path relativePath(FileCall call) {
@@ -157,7 +157,7 @@ public abstract sealed class Supervisor implements AutoCloseable
   }
 
   SystemCalls.Kinds kindCounts() {
-    return kinds.count();
+    return kinds.summary();
   }
 
   @Override

@@ -76,7 +76,7 @@ public record SupervisorProbe(Optional<String> whyCannotWatch, Optional<String> 
               .prepareLaunch(LocalProgram.of("perl", "-e", PROGRAM).inFolder(data))
               .run(Duration.ofSeconds(20));
       // Linux 5.0 to 5.4 can intercept a call, but cannot resume it.
-      if (kinds.count().seen() == 0 || !Files.exists(data.resolve("folder/file"))) {
+      if (kinds.summary().seen() == 0 || !Files.exists(data.resolve("folder/file"))) {
         return unsupported(
             "this kernel or container does not let Minos watch system calls ("
                 + result.output().strip()

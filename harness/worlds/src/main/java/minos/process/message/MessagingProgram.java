@@ -140,7 +140,7 @@ final class MessagingProgram implements RunningProgram, MessageTransport.Message
         "sent something that is not a JSON object%s: %s"
             .formatted(
                 launcher.protocol().transport() == MessageProtocol.TransportKind.LINES
-                    ? " (logs belong to standard error)"
+                    ? " (write logs to standard error)"
                     : "",
                 quoted(message)));
   }

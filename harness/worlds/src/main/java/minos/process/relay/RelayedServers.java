@@ -193,7 +193,7 @@ public final class RelayedServers implements Servers {
         return portNumbers;
       }
     }
-    throw new IOException("a port that follows from another is taken, or is no port number");
+    throw new IOException("a port derived from another port is in use or out of range");
   }
 
   /** Why network faults between servers are not available on this machine; empty if they are. */

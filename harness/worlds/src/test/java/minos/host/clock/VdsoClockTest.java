@@ -112,7 +112,7 @@ class VdsoClockTest {
 
     FaultNotInjected refusal = assertThrows(FaultNotInjected.class, clock::selfTest);
 
-    assertTrue(String.valueOf(refusal.getMessage()).contains("would break the timers"));
+    assertTrue(String.valueOf(refusal.getMessage()).contains("would break its server's timers"));
   }
 
   private Process start(String script) throws IOException {

@@ -34,8 +34,8 @@ class CallTrapTest {
   @Test
   void that_is_armed_prefers_calls_that_no_steady_leader_makes() {
     CallKinds kinds = new CallKinds();
-    String routine = kinds.count("write", Path.of("wal"), new HashMap<>(), true);
-    String ofElection = kinds.count("write", Path.of("vote"), new HashMap<>(), false);
+    String routine = kinds.recordCall("write", Path.of("wal"), new HashMap<>(), true);
+    String ofElection = kinds.recordCall("write", Path.of("vote"), new HashMap<>(), false);
     CallPoint fault =
         new CallPoint(
             CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.ARMED);
@@ -48,7 +48,7 @@ class CallTrapTest {
     Path file = Path.of("snapshot-3f2b8c1e-bf07-4d2a-a9dd-0c5e7a1b9f44/data");
 
     assertEquals(
-        "write snapshot-*/data", new CallKinds().count("write", file, new HashMap<>(), false));
+        "write snapshot-*/data", new CallKinds().recordCall("write", file, new HashMap<>(), false));
   }
 
   @Test

@@ -247,9 +247,9 @@ class SupervisorTest {
             CallPoint.ANY_KIND_PREFIX + 1, false, 0, CallPoint.Action.KILL, CallPoint.Timing.NOW);
     String frequent = "";
     for (int write = 0; write < 10_000; write++) {
-      frequent = kinds.count("write", Path.of("wal/" + write + ".log"), latest, false);
+      frequent = kinds.recordCall("write", Path.of("wal/" + write + ".log"), latest, false);
     }
-    String rare = kinds.count("rename", Path.of("wal/7.log"), latest, false);
+    String rare = kinds.recordCall("rename", Path.of("wal/7.log"), latest, false);
     double before = kinds.pickProbability(frequent, fault, 0);
     for (int hits = 0; hits < 100; hits++) {
       kinds.recordHit(fault.withKind(frequent));
@@ -272,7 +272,7 @@ class SupervisorTest {
     earlier.shareHitCounts(shared);
     for (int call = 0; call < 1_000; call++) {
       earlier.recordHit(fault);
-      later.count(call % 2 == 0 ? "write" : "fsync", Path.of("wal"), new HashMap<>(), false);
+      later.recordCall(call % 2 == 0 ? "write" : "fsync", Path.of("wal"), new HashMap<>(), false);
     }
     double alone = later.pickProbability("write wal", fault, 0);
 

@@ -108,7 +108,7 @@ final class ServerCommand {
         .flatMap(word -> {
           if (project.resolve(word).toFile().lastModified() > startTime.toEpochMilli()) {
             return Stream.of(
-                "who builds %s? Your start did, but a run does not, and would test old code"
+                "what builds %s? Your --start command did, but a run will not, so it would test stale code"
                     .formatted(word));
           }
           return word.matches("/(?!(usr|bin|etc)/).*")

@@ -182,7 +182,7 @@ final class MemberVerbs {
 
   private static List<String> table(Membership membership) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("node", "part", "address"));
+    rows.add(List.of("node", "role", "address"));
     membership.members().entrySet().stream()
         .sorted(Map.Entry.comparingByKey(ClusterStatus.BY_NUMBER))
         .forEach(member -> {

@@ -81,8 +81,8 @@ public final class KafkaCheck {
     history.operations().forEach(check::recordAbortedPolls);
     history.operations().filter(history::isOk).forEach(check::checkClientPosition);
     check.findings.checkAcyclic(
-        "Each of these polled a message of the one before it, and the first one of the last (G1c):"
-            + " %s.",
+        "These transactions form a cycle in which each polled a message sent by the previous one"
+            + " (G1c): %s.",
         check.deliveryGraph, history::describe);
     history.operations().filter(history::isOk).forEach(check::checkSentBeforePolled);
     new KafkaLossCheck(history, check.steps, check.findings).check(check.logs.values());

@@ -67,7 +67,8 @@ final class KafkaLog {
     KafkaSteps.Message samePayload = firstByPayload.putIfAbsent(message.payload(), message);
     if (samePayload != null && samePayload.knownOffset() != message.knownOffset()) {
       findings.addViolation(
-          Reason.of("Message %s is twice in log %s: at offset %d in %s, and at offset %d in %s.")
+          Reason.of(
+                  "Message %s appears twice in log %s: at offset %d in %s, and at offset %d in %s.")
               .formatted(
                   message.payload(),
                   message.log(),

@@ -44,7 +44,7 @@ record KafkaLossCheck(ObjectHistory history, KafkaSteps steps, CheckFindings fin
       findings.addDoubt("Not checked for lost messages: no final read of all logs completed.");
     } else if (finalRead.isEmpty() && unpolledCount > 0) {
       findings.addNote(
-          "No final read returned messages, so it is open whether the last %,d would have arrived."
+          "No final read returned messages, so delivery of the last %,d messages is unverified."
               .formatted(unpolledCount));
     }
   }

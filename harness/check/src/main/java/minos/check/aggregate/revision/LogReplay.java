@@ -117,7 +117,7 @@ final class LogReplay {
       if (!matchesModel) {
         violations.add(
             Violations.Rule.RESULTS,
-            Reason.of("%s, but no transaction makes that revision of %s.")
+            Reason.of("%s, but no transaction produces that revision from state %s.")
                 .formatted(change.describe(history), MODEL.describe(state)),
             change.observer());
       }
@@ -135,7 +135,7 @@ final class LogReplay {
     if (!MODEL.resultMatches(state, call)) {
       violations.add(
           Violations.Rule.RESULTS,
-          Reason.of("%s of %s returned %s, but the changes until then leave %s.")
+          Reason.of("%s of %s returned %s, but the preceding changes produce state %s.")
               .formatted(
                   history.describe(operation),
                   TextExcerpt.ofJson(call.argument()),

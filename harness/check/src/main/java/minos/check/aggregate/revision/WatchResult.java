@@ -99,7 +99,7 @@ record WatchResult(
           || !keysInRevision.add(change.key())) {
         violations.add(
             Violations.Rule.ONCE_IN_ORDER,
-            Reason.of("%s after revision %d: again, or out of order.")
+            Reason.of("%s after revision %d: duplicate or out of order.")
                 .formatted(change.describe(history), reachedRevision),
             operation);
         return;

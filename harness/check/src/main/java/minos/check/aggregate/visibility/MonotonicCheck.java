@@ -84,8 +84,8 @@ public final class MonotonicCheck {
       }
     }
     findings.checkAcyclic(
-        "A counter fell. Each of these found a lower value than the next or ended before it began,"
-            + " and so did the last one with the first: %s.",
+        "A counter decreased. In this cycle, each operation saw a lower value than the next, or"
+            + " completed before the next began: %s.",
         graph, op -> Reason.of(history.describe(op), " with ", counters(op)));
   }
 

@@ -140,14 +140,14 @@ final class VisibilityCheck {
         findViolation(
             AnomalyType.Kind.FRACTURED_READ,
             Isolation.Order.NONE,
-            "of which it read another write");
+            "although it read another write of that transaction");
     if (found.isEmpty() && isolation.order() == Isolation.Order.SESSION) {
       markSessionVisible(order);
       found =
           findViolation(
               AnomalyType.Kind.FRACTURED_READ,
               Isolation.Order.SESSION,
-              "which was before it in its process");
+              "which ran earlier in the same process");
     }
     if (found.isEmpty() && isolation.level() == Isolation.Level.CAUSAL) {
       CausalPast past = new CausalPast(transactions, readSources, order, previousInProcess);

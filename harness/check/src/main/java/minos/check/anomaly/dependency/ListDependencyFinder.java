@@ -57,14 +57,14 @@ final class ListDependencyFinder extends DependencyFinder {
     for (RecordedTransaction transaction : transactions.all()) {
       for (TransactionKeyEffect access : accesses.get(transaction.number())) {
         if (access.writes() && tookEffect(transaction)) {
-          of(accessesByKey, access.key()).appenders.add(transaction.number());
+          accessesOf(accessesByKey, access.key()).appenders.add(transaction.number());
         }
       }
     }
     accessesByKey.forEach(this::addKeyEdges);
   }
 
-  private static KeyAccesses of(Map<Integer, KeyAccesses> accessesByKey, int keyId) {
+  private static KeyAccesses accessesOf(Map<Integer, KeyAccesses> accessesByKey, int keyId) {
     return accessesByKey.computeIfAbsent(keyId, none -> new KeyAccesses());
   }
 
@@ -73,14 +73,14 @@ final class ListDependencyFinder extends DependencyFinder {
     forEachRead(
         transaction,
         (step, ownAppends) ->
-            of(accessesByKey, step.key())
+            accessesOf(accessesByKey, step.key())
                 .reads
                 .add(new ListRead(transaction.number(), step.list(), ownAppends)));
     for (TransactionKeyEffect access : accesses.get(transaction.number())) {
       if (hasAntiDependencies(access)) {
         ExternalRead externalRead =
             new ExternalRead(transaction.number(), access.externalList().size());
-        of(accessesByKey, access.key()).externalReads.add(externalRead);
+        accessesOf(accessesByKey, access.key()).externalReads.add(externalRead);
       }
     }
   }

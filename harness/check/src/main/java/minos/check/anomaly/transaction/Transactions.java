@@ -246,8 +246,8 @@ public final class Transactions {
    */
   public String lateWriteHint(int writer, int reader) {
     return columns.hasRealTime() && get(writer).invokedAt() > get(reader).completedAt()
-        ? ", and this only write of it began after the read had ended; so the value may be left"
-            + " from an earlier run"
+        ? "; the only write of this value began after the read ended, so the value may be left"
+            + " over from an earlier run"
         : "";
   }
 }

@@ -210,7 +210,7 @@ public final class CsvHistoryReader {
         && !value.toString().equals(text)
         && warnedColumns.add(column)) {
       problems.warn(
-          "column %s has %s, which is read as the number %s; write a text in three pairs of quotes, such as \"\"\"%2$s\"\"\""
+          "column %s has %s, which is read as the number %s; to keep it a string, use triple quotes, such as \"\"\"%2$s\"\"\""
               .formatted(column, text, value));
     }
   }

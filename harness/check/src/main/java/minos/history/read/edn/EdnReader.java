@@ -156,7 +156,7 @@ public final class EdnReader {
     }
     if (in.peek() == '#') {
       String word = "#" + tokens.readWord();
-      return new UnsupportedForm(word, line, column, word + " is no valid number");
+      return new UnsupportedForm(word, line, column, word + " is not a valid number");
     }
     if (!Character.isLetter(in.peek())) {
       throw in.malformed("found # without a tag or set, expected a value");
@@ -195,7 +195,7 @@ public final class EdnReader {
         return number(text);
       } catch (NumberFormatException e) {
         return new UnsupportedForm(
-            text, beginLine, beginColumn, TextExcerpt.of(text) + " is no valid number");
+            text, beginLine, beginColumn, TextExcerpt.of(text) + " is not a valid number");
       }
     }
     return switch (text) {

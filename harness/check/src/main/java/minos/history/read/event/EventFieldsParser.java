@@ -76,7 +76,7 @@ public final class EventFieldsParser {
       StringBuilder text = new StringBuilder();
       usedAliases.forEach((field, name) ->
           text.append(text.isEmpty() ? "" : ",").append(field).append('=').append(name));
-      problems.warn("some fields have other names than usual; Minos assumed --fields " + text);
+      problems.warn("some fields have non-standard names; Minos assumed --fields " + text);
     }
   }
 

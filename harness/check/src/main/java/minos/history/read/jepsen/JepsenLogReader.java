@@ -119,7 +119,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     }
     if (log.quotedEventCount > 0) {
       problems.warn(
-          "%,d events without the prefix of the log were taken for a report, and left out"
+          "%,d events without a log prefix were skipped; they seem to be quoted in a report"
               .formatted(log.quotedEventCount));
     }
     log.converter.addNote(notes);

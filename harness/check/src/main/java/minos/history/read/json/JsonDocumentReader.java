@@ -95,7 +95,7 @@ public final class JsonDocumentReader {
                     problems.file(),
                     1,
                     1,
-                    "an HTML page without a history; only those of porcupine have one"));
+                    "HTML page contains no history; only porcupine visualizations are supported"));
     long line = 1 + page.substring(0, start).chars().filter(c -> c == '\n').count();
     OperationHistoryBuilder builder = new OperationHistoryBuilder();
     OperationRecordParser recordParser =
@@ -111,7 +111,7 @@ public final class JsonDocumentReader {
           problems.file(),
           line,
           1,
-          "the data of the page are not JSON: " + JsonOpParser.describeError(e));
+          "the page's data is not valid JSON: " + JsonOpParser.describeError(e));
     } catch (IllegalArgumentException e) {
       throw new MalformedHistoryException(problems.file(), line, 1, String.valueOf(e.getMessage()));
     }

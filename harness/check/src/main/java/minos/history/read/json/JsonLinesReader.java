@@ -152,7 +152,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     problems.report(
         line,
         column,
-        "not JSON, expected one JSON object a line: " + JsonOpParser.describeError(e),
+        "not JSON, expected one JSON object per line: " + JsonOpParser.describeError(e),
         omission);
   }
 }

@@ -41,13 +41,13 @@ public final class JsonOpParser {
     errorColumn = 1;
     try (JsonParser json = JSON.createParser(bytes, from, length)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
-        throw new IllegalArgumentException("expected one JSON object a line");
+        throw new IllegalArgumentException("expected one JSON object per line");
       }
       fields = parseObject(json);
       if (json.nextToken() != null) {
         errorColumn = json.currentTokenLocation().getColumnNr();
         throw new IllegalArgumentException(
-            "more than one JSON value in a line; write one object a line");
+            "more than one JSON value in a line; write one object per line");
       }
     }
     try {

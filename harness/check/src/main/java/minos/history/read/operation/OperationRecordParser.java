@@ -77,7 +77,7 @@ public final class OperationRecordParser {
         operations.forEach(historyBuilder::markUnknown);
       }
       problems.warn(
-          "\"ok\" is false in %s output of %s, which fails only a cas; %s"
+          "\"ok\" is false in %s output of %s, but that means failure only for cas; %s"
               .formatted(
                   recorderUsesFlag ? "some" : "every",
                   f,
@@ -88,7 +88,7 @@ public final class OperationRecordParser {
     int unordered = historyBuilder.unorderedTies();
     if (unordered > 0) {
       problems.warn(
-          "%,d operations begin at the very time at which the previous one of their client ends, and count as concurrent with it, since other clients have such operations at that time, too; record finer times"
+          "%,d operations start exactly when their client's previous operation ends; they count as concurrent with it because other clients have the same tie; record finer timestamps"
               .formatted(unordered));
     }
     if (errorCount > 0) {

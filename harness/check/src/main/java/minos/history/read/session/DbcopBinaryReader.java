@@ -90,7 +90,7 @@ public final class DbcopBinaryReader {
       }
     }
     if (in.readByte() >= 0) {
-      throw malformed("more follows after the last session");
+      throw malformed("trailing data after the last session");
     }
   }
 

@@ -60,17 +60,17 @@ class WatchCheckTest {
               [3,3,"b"],[4]                  | [4]                                | it has missed that change
               [4],[5,null,"b"]               | [5],[5,null,"b"]                   | had all changes up to revision 5
               [4],[5,null,"b"]               | [2],[5,null,"b"]                   | its progress goes back
-              "changes":[[6,4,"c"]]          | "changes":[[3,2,"a"]]              | again, or out of order
+              "changes":[[6,4,"c"]]          | "changes":[[3,2,"a"]]              | duplicate or out of order
               "start":1,"after":5            | "start":9,"after":9                | had asked for the changes after revision 9
               "changes":[[6,4,"c"]]          | "changes":[[6,9,"c"]]              | which nobody wrote
               "changes":[[6,4,"c"]]          | "changes":[[7,4,"c"]]              | got the value 4 of c at revision 7
               {"revision":5,"succeeded"      | {"revision":3,"succeeded"          | at revision 3, but
               {"revision":6,"at":2           | {"revision":3,"at":2               | saw revision 3
-              "found":[["a",1,2,1]]          | "found":[["a",2,3,2]]              | the changes until then leave
+              "found":[["a",1,2,1]]          | "found":[["a",2,3,2]]              | the preceding changes produce
               ["a",2,3,2],["c"               | ["a",1,2,1],["c"                   | unchanged from revision 2 to 6
-              ["a",2,3,2],["c"               | ["a",2,3,1],["c"                   | the changes until then leave
+              ["a",2,3,2],["c"               | ["a",2,3,1],["c"                   | the preceding changes produce
               2,"found":[["a",2,3,2],["c"    | 1,"found":[["c"                    | did not find a at revision 6
-              ["a","version",2]              | ["a","version",1]                  | the changes until then leave
+              ["a","version",2]              | ["a","version",1]                  | the preceding changes produce
           "changes":[[6,4,"c"] ]         | "changes":[[6,4,"c"],[7,null,"a"]] | which nobody made
           {"after":5,"changes":[[6,4,"c"] ] | {"after":3,"changes":[]         | had made revision 5 before
           [["put","c",4]]                | [["put","c",4],["put","d",5]]      | no transaction makes that revision
