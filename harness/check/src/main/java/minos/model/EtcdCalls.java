@@ -36,15 +36,19 @@ public final class EtcdCalls {
    * the entries found.
    */
   public static boolean isFullyCheckable(Call call) {
+    Object result = Objects.requireNonNullElse(call.result(), Map.of());
     return switch (call.f()) {
-      case "range" -> isFullyCheckable(result(call));
-      case "txn" ->
-          Set.of("revision", "succeeded", "results").containsAll(result(call).keySet())
-              && list(result(call).get("results")).stream()
-                  .allMatch(reported ->
-                      !(reported instanceof Map<?, ?> range) || isFullyCheckable(range));
+      case "range" -> result instanceof Map<?, ?> range && isFullyCheckable(range);
+      case "txn" -> result instanceof Map<?, ?> txn && isTransactionFullyCheckable(txn);
       default -> true;
     };
+  }
+
+  private static boolean isTransactionFullyCheckable(Map<?, ?> txn) {
+    return Set.of("revision", "succeeded", "results").containsAll(txn.keySet())
+        && Objects.requireNonNullElse(txn.get("results"), List.of()) instanceof List<?> results
+        && results.stream()
+            .allMatch(it -> !(it instanceof Map<?, ?> range) || isFullyCheckable(range));
   }
 
   private static boolean isFullyCheckable(Map<?, ?> range) {
@@ -162,7 +166,7 @@ public final class EtcdCalls {
     if (value instanceof String text) {
       return text;
     }
-    throw unexpected("a text", value);
+    throw unexpected("a string", value);
   }
 
   static long number(@Nullable Object value) {

@@ -1,6 +1,8 @@
 package minos.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,14 @@ class EtcdStoreTest {
     EtcdStore.State one = txn(ETCD.initial(), List.of("x", "revision", 0L), true, 2).orElseThrow();
 
     assertEquals(Optional.of(one), ETCD.step(one, ok("revoke", 0L, 2L)));
+  }
+
+  @Test
+  void cannot_check_a_result_of_another_shape() {
+    assertFalse(EtcdCalls.isFullyCheckable(ok("txn", Map.of(), List.of(1L))));
+    assertFalse(EtcdCalls.isFullyCheckable(ok("txn", Map.of(), Map.of("results", 1L))));
+    assertFalse(EtcdCalls.isFullyCheckable(ok("range", Map.of(), 1L)));
+    assertTrue(EtcdCalls.isFullyCheckable(ok("txn", Map.of(), Map.of("revision", 2L))));
   }
 
   private static Map<String, Object> found(List<?> entries) {
