@@ -47,12 +47,12 @@ final class SessionOrder {
   /** A process's current node, and its operations on that node, by object. */
   private record Session(String node, Map<Integer, List<Integer>> earlierOps) {}
 
-  SessionOrder(Columns history, IntPredicate isRead) {
+  SessionOrder(Columns history, IntPredicate isRead, @Nullable Object initialValue) {
     this.history = history;
     this.isRead = isRead;
     for (int op = 0; op < history.size(); op++) {
       int key = history.key(op);
-      writeSpans.putIfAbsent(new State(key, null), Span.INITIAL);
+      writeSpans.putIfAbsent(new State(key, initialValue), Span.INITIAL);
       if (f(op).equals("add")) {
         counters.add(key);
         if (argument(op) instanceof Long amount && amount < 0) {

@@ -10,6 +10,8 @@ import minos.check.Verdicts;
 import minos.check.calls.CallsByObject;
 import minos.check.linear.Linearizability;
 import minos.history.Columns;
+import minos.model.OneValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a store whose reads may return any past state. Updates must be linearizable, and the
@@ -43,7 +45,7 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
                       .onlyReads(CallsByObject.call(baseChecker.model(), history, op));
       Verdict stateVerdict = checkStates(history, isRead, budget);
       return checksSessions && stateVerdict.validity() != Validity.INVALID
-          ? new SessionOrder(history, isRead)
+          ? new SessionOrder(history, isRead, initialValue())
               .violation()
               .map(why -> Verdicts.invalid(name(), why))
               .orElse(stateVerdict)
@@ -80,6 +82,12 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
         ? Verdict.unknown(
             name(), "No read ran after the nodes converged, so lost writes cannot be detected.")
         : verdict;
+  }
+
+  private @Nullable Object initialValue() {
+    return baseChecker.model() instanceof OneValue register
+        ? register.initial().orElse(null)
+        : null;
   }
 
   private static boolean isFinal(Columns history, int op) {

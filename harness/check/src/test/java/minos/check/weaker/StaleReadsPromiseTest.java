@@ -12,10 +12,12 @@ import java.util.stream.Stream;
 import minos.check.Budget;
 import minos.check.Limits;
 import minos.check.Validity;
+import minos.check.Verdict;
 import minos.check.linear.Linearizability;
 import minos.history.History;
 import minos.history.Op;
 import minos.model.Models;
+import minos.model.Register;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
@@ -94,6 +96,21 @@ class StaleReadsPromiseTest {
     finalRead(9, 1L);
 
     assertEquals(List.of(Validity.VALID, Validity.VALID), staleAndSequential());
+  }
+
+  @Test
+  void may_return_an_initial_value_that_is_written_again_later() {
+    done(1, "n2", "read", 0L);
+    done(0, "n1", "write", 1L);
+    done(1, "n2", "read", 1L);
+    done(0, "n1", "write", 0L);
+    finalRead(9, 0L);
+
+    Verdict verdict =
+        new StaleReads(new Linearizability(new Register(0L)), true)
+            .check(new History(ops), new Budget(Limits.DEFAULT, () -> 0));
+
+    assertEquals(Validity.VALID, verdict.validity(), verdict.reasons()::toString);
   }
 
   @Test
