@@ -66,11 +66,11 @@ public record ConsoleTestRun(
       StatusLine status, String stopMessage, Runnable stop, Runnable abort) {
     InterruptHandlers.installStopThenAbort(
         () -> {
-          status.warning("stopping: " + stopMessage + " (Ctrl-C again to abort)");
+          status.onWarning("stopping: " + stopMessage + " (Ctrl-C again to abort)");
           stop.run();
         },
         () -> {
-          status.warning(
+          status.onWarning(
               "aborting: removing the cluster (Ctrl-C again to exit at once; the next run "
                   + "removes it then)");
           abort.run();

@@ -190,7 +190,7 @@ final class ConvertCommand implements Callable<Integer> {
       Files.move(tempFile, target, StandardCopyOption.REPLACE_EXISTING);
       return notes;
     } catch (IOException e) {
-      throw FileAccessException.writingUserFile(target, e);
+      throw FileAccessException.userFileWriteError(target, e);
     } finally {
       tempFile.toFile().delete();
     }

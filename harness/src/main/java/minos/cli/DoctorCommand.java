@@ -162,6 +162,7 @@ final class DoctorCommand implements Callable<Integer> {
 
   private void print(DoctorFinding finding) {
     String remedy = finding.remedy().isEmpty() ? "" : "  -> " + finding.remedy();
-    console.say(TABLE.line(finding.status().label(), finding.subject(), finding.detail() + remedy));
+    console.say(
+        TABLE.formatRow(finding.status().label(), finding.subject(), finding.detail() + remedy));
   }
 }

@@ -48,7 +48,7 @@ final class ExportFolderWriter {
         Folders.delete(tempFolder);
       }
     } catch (IOException e) {
-      throw FileAccessException.writingUserFile(target, e);
+      throw FileAccessException.userFileWriteError(target, e);
     }
   }
 

@@ -23,7 +23,7 @@ public record HistoryLoader(boolean lenient, FieldNames fieldNames) {
     } catch (HistoryTooLongException e) {
       throw new FileAccessException(String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      throw FileAccessException.reading(file, e);
+      throw FileAccessException.readError(file, e);
     } catch (MalformedHistoryException e) {
       throw new BadArguments(String.valueOf(e.getMessage()));
     }

@@ -51,7 +51,7 @@ record HostsCheck(Console console, TextTable table) {
 
   private void print(String host, String feature, Optional<String> missingReason) {
     console.say(
-        table.line(
+        table.formatRow(
             missingReason.isEmpty() ? "ok" : "missing",
             host,
             feature + missingReason.map("  -> "::concat).orElse("")));

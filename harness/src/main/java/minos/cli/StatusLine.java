@@ -86,7 +86,7 @@ public final class StatusLine implements RunListener {
   }
 
   @Override
-  public void warning(String message) {
+  public void onWarning(String message) {
     clear();
     console.complain(message);
   }
@@ -96,8 +96,8 @@ public final class StatusLine implements RunListener {
     StatusLine delegate = this;
     return new RunListener() {
       @Override
-      public synchronized void warning(String message) {
-        delegate.warning(message);
+      public synchronized void onWarning(String message) {
+        delegate.onWarning(message);
       }
     };
   }
@@ -140,7 +140,7 @@ public final class StatusLine implements RunListener {
         status.counts().ok(),
         status.counts().fail(),
         status.counts().info(),
-        status.endedLastSecond(),
+        status.opsLastSecond(),
         faults,
         leader,
         format(checkProgress));

@@ -74,7 +74,7 @@ public record FaultPeriod(
         fault.label(),
         (fault.label() + " " + formatTarget(fault)).strip(),
         fault.requestedNanos(),
-        Objects.requireNonNullElse(fault.appliedNanos(), fault.requestedNanos()),
+        Objects.requireNonNullElse(fault.injectedNanos(), fault.requestedNanos()),
         Objects.requireNonNullElse(fault.healedNanos(), Math.max(end, fault.requestedNanos())),
         new Proof(!fault.hitNoNode(), fault.proven(), fault.healed(), evidence),
         fault.exposure());

@@ -34,7 +34,7 @@ public final class VerdictReasons {
     List<Contradiction> all = Contradiction.all(verdict);
     List<String> lines = new ArrayList<>();
     shown.ifPresent(contradiction -> {
-      lines.add(formatter.apply(contradiction.keyedSentence()));
+      lines.add(formatter.apply(contradiction.sentenceWithKey()));
       otherKeysNote(all, contradiction, fullListSource).ifPresent(lines::add);
     });
     List<Reason> others =

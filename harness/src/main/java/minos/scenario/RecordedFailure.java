@@ -79,7 +79,7 @@ public record RecordedFailure(
     List<Finding> findings =
         VerdictJson.readRunOutcome(recorded.folder())
             .orElse(Outcome.EMPTY)
-            .withHistory(verdict, recorded.history().operations())
+            .withHistoryVerdict(verdict, recorded.history().operations())
             .distinctFindings();
     if (findings.isEmpty()
         && VerdictJson.readValidity(recorded.folder()).equals(Optional.of(Validity.INVALID))) {
@@ -110,7 +110,7 @@ public record RecordedFailure(
   /** The operations and faults of a run; faults target nodes by role. */
   public static RunSchedule schedule(RecordedRun recorded, SystemUnderTest system) {
     return RecordedSchedules.of(
-            recorded.info().actualTest(), recorded.history(), recorded.faults(), true)
+            recorded.info().testWithActualTime(), recorded.history(), recorded.faults(), true)
         .retargetLeader(system);
   }
 

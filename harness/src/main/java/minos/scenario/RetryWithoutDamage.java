@@ -32,7 +32,7 @@ public final class RetryWithoutDamage {
         RecordedFailure.schedule(RecordedRun.read(unknownRun), retry.system()).faults().stream()
             .map(WeakerFaults::withoutDamage)
             .toList();
-    FaultScript script = new FaultScript(FaultScript.SHRUNK, faults).withoutConflicts();
+    FaultScript script = new FaultScript(FaultScript.SHRUNK_SOURCE, faults).withoutConflicts();
     FaultSelection selected = retry.test().faults();
     // Under the name "available", a crash point that is not reached again leaves no doubt.
     return retry.with(

@@ -91,20 +91,20 @@ final class RunsPage {
     markup.open("td", "class", "v " + run.outcome().verdict());
     markup.textTag("a", run.outcome().verdict(), "href", PageLayout.reportUrl(run.path()));
     markup.close();
-    markup.textTag("td", run.tested().name()).textTag("td", run.tested().world());
+    markup.textTag("td", run.setup().name()).textTag("td", run.setup().world());
     String started = run.started().replace('T', ' ');
     markup.textTag(
         "td", started.substring(0, Math.min(TIMESTAMP_CHARS, started.length())), "class", "number");
-    markup.textTag("td", run.isReadable() ? run.tested().seed() : "", "class", "number");
-    markup.textTag("td", run.tested().faults()).textTag("td", run.tested().flaws());
+    markup.textTag("td", run.isReadable() ? run.setup().seed() : "", "class", "number");
+    markup.textTag("td", run.setup().faults()).textTag("td", run.setup().flaws());
     String ops =
-        run.figures().ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.figures().ops());
+        run.metrics().ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.metrics().ops());
     markup.textTag("td", ops, "class", "number");
-    markup.textTag("td", RunTable.formatPercent(run.figures().availability()), "class", "number");
-    markup.textTag("td", RunTable.formatNanos(run.figures().p99Nanos()), "class", "number");
-    markup.textTag("td", RunTable.formatNanos(run.figures().recoveryNanos()), "class", "number");
-    String why = run.outcome().reason();
-    markup.textTag("td", why, "class", "why", "title", run.outcome().why());
+    markup.textTag("td", RunTable.formatPercent(run.metrics().availability()), "class", "number");
+    markup.textTag("td", RunTable.formatNanos(run.metrics().p99Nanos()), "class", "number");
+    markup.textTag("td", RunTable.formatNanos(run.metrics().recoveryNanos()), "class", "number");
+    String why = run.outcome().shortReason();
+    markup.textTag("td", why, "class", "why", "title", run.outcome().firstReason());
     markup.open("td").textTag("a", "files", "href", "/files/" + folder + "/");
     markup.text(" ").textTag("a", "zip", "href", "/zip/" + folder + ".zip").close().close();
   }

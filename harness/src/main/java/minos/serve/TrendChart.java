@@ -76,7 +76,7 @@ record TrendChart(
             .formatted(
                 run.outcome().verdict(),
                 formatter.apply(point.value()),
-                run.tested().seed(),
+                run.setup().seed(),
                 run.started()));
     markup.close().close();
   }

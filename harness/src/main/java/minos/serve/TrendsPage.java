@@ -32,10 +32,10 @@ final class TrendsPage {
   private static final List<Metric> METRICS =
       List.of(
           new Metric(
-              "availability", 1, run -> run.figures().availability(), RunTable::formatPercent),
-          durationMetric("longest recovery", run -> run.figures().recoveryNanos()),
-          durationMetric("p99 latency of successful operations", run -> run.figures().p99Nanos()),
-          durationMetric("time until the contradiction", run -> run.figures().detectedNanos()));
+              "availability", 1, run -> run.metrics().availability(), RunTable::formatPercent),
+          durationMetric("longest recovery", run -> run.metrics().recoveryNanos()),
+          durationMetric("p99 latency of successful operations", run -> run.metrics().p99Nanos()),
+          durationMetric("time until the contradiction", run -> run.metrics().detectedNanos()));
 
   private TrendsPage() {}
 
@@ -49,11 +49,10 @@ final class TrendsPage {
     PageLayout.writeSearchForm(markup, "/trends", query);
     Map<String, List<RunSummary>> tests = new TreeMap<>();
     for (RunSummary run : runs) {
-      String flaws = run.tested().flaws().isEmpty() ? "" : " · flaw " + run.tested().flaws();
+      String flaws = run.setup().flaws().isEmpty() ? "" : " · flaw " + run.setup().flaws();
       List<RunSummary> testRuns =
           tests.computeIfAbsent(
-              run.tested().name() + " · " + run.tested().world() + flaws,
-              none -> new ArrayList<>());
+              run.setup().name() + " · " + run.setup().world() + flaws, none -> new ArrayList<>());
       if (testRuns.size() < RUNS_MAX) {
         testRuns.add(run);
       }

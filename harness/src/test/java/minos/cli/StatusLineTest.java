@@ -124,7 +124,7 @@ class StatusLineTest {
     now.set(2 * SECOND);
     line.onPhase("running");
 
-    line.warning("the disk is slow");
+    line.onWarning("the disk is slow");
 
     assertEquals("minos: the disk is slow\n", err.toString());
     assertTrue(

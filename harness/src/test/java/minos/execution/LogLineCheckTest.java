@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import minos.check.Validity;
 import minos.check.Verdict;
-import minos.cluster.LogLines;
+import minos.cluster.LogLineRules;
 import minos.history.History;
 import minos.outcome.Outcome;
 import minos.report.run.SampleReports;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LogLineCheckTest {
   private static final LogLineCheck CHECK =
       new LogLineCheck(
-          new LogLines(
+          new LogLineRules(
               List.of(), List.of(Pattern.compile("panic")), List.of(Pattern.compile("snapshot"))),
           List.of());
 

@@ -102,7 +102,8 @@ class FlawResultBuilderTest {
     String json = HuntResultJson.toJson(List.of(tally.result()));
 
     assertEquals(
-        Map.of("XX01", new HuntResultJson.Earlier(1, 2)), HuntResultJson.read("hunt.json", json));
+        Map.of("XX01", new HuntResultJson.PreviousResult(1, 2)),
+        HuntResultJson.read("hunt.json", json));
   }
 
   private void addUnknown(long seed, String reason) {

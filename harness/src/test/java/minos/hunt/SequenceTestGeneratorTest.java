@@ -67,6 +67,6 @@ class SequenceTestGeneratorTest {
 
   private static minos.run.Test drawn(long seed, Map<Capability, String> lacks) {
     return new TargetedTestGenerator(SampleReports.TEST.withSeed(seed), true, lacks)
-        .knownSequences();
+        .drawKnownSequences();
   }
 }

@@ -74,7 +74,8 @@ class SwarmTestGeneratorTest {
       List<NamedFaults> kinds =
           NamedFaults.of(
               test.faults().names(), new FaultSupport(test.deployment().nodes(), Map.of()));
-      assertEquals(Optional.empty(), SchedulePattern.IN_ORDER.conflict(kinds, 5), test::toString);
+      assertEquals(
+          Optional.empty(), SchedulePattern.IN_ORDER.findConflict(kinds, 5), test::toString);
       assertTrue(kinds.size() > 1, test::toString);
     }
   }

@@ -24,7 +24,7 @@ public record Codec<T>(
     return to.toBytes();
   }
 
-  /** Decodes exactly one value; all bytes must belong to it. */
+  /** Decodes exactly one value; fails on trailing bytes. */
   public T fromBytes(byte[] bytes) throws MalformedBytesException {
     Decoder from = new Decoder(bytes);
     T value = decode(from);

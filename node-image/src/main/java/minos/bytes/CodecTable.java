@@ -38,8 +38,8 @@ public final class CodecTable<T> {
   }
 
   /**
-   * Registers a record that only wraps a value of another table. The wrapper has no tag of its own
-   * and uses that table's tags.
+   * Registers a wrapper record around another table's type. It is encoded as the wrapped value,
+   * with no extra tag.
    */
   public <R extends T, U> CodecTable<T> addWrapper(
       Class<R> subtype, Function<U, R> wrap, Function<R, U> unwrap, CodecTable<U> table) {
@@ -65,7 +65,7 @@ public final class CodecTable<T> {
   /**
    * Builds the codec.
    *
-   * @throws IllegalStateException if the type permits a record that was not registered
+   * @throws IllegalStateException if a permitted subtype was not registered
    */
   public Codec<T> build() {
     requireWriters(type);

@@ -14,7 +14,7 @@ import java.util.Optional;
  * left.
  */
 public final class Decoder {
-  /** The character that replaces invalid UTF-8, which may also be part of valid text. */
+  /** Replaces invalid UTF-8 when decoding, but can also occur in valid text. */
   private static final char REPLACEMENT = '\uFFFD';
 
   private final byte[] bytes;
@@ -47,24 +47,27 @@ public final class Decoder {
     throw malformed("number with more than 64 bits");
   }
 
-  /** Reads the number of elements that follow, each of which has at least one byte. */
-  public int count() throws MalformedBytesException {
+  /**
+   * Reads an element count. Each element takes at least one byte, so the count cannot exceed the
+   * remaining bytes.
+   */
+  public int readCount() throws MalformedBytesException {
     long count = varint();
-    int left = bytes.length - position;
-    if (count < 0 || count > left) {
-      throw malformed("count of " + count + " exceeds the " + left + " bytes left");
+    int remaining = bytes.length - position;
+    if (count < 0 || count > remaining) {
+      throw malformed("count of " + count + " exceeds the " + remaining + " bytes left");
     }
     return (int) count;
   }
 
   public byte[] blob() throws MalformedBytesException {
-    int length = count();
+    int length = readCount();
     position += length;
     return Arrays.copyOfRange(bytes, position - length, position);
   }
 
   public String string() throws MalformedBytesException {
-    int length = count();
+    int length = readCount();
     String text = new String(bytes, position, length, StandardCharsets.UTF_8);
     if (text.indexOf(REPLACEMENT) >= 0) {
       requireValidUtf8(ByteBuffer.wrap(bytes, position, length));
@@ -104,7 +107,7 @@ public final class Decoder {
 
   /** Reads a count, and then that many elements. */
   public <T> List<T> list(ElementReader<T> element) throws MalformedBytesException {
-    int count = count();
+    int count = readCount();
     List<T> elements = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       elements.add(element.read(this));

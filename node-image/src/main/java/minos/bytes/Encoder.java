@@ -18,10 +18,7 @@ public final class Encoder {
     return this;
   }
 
-  /**
-   * Writes a number in groups of 7 bits, lowest first: small numbers are short, negative ones take
-   * ten bytes.
-   */
+  /** Writes an LEB128 varint. Small numbers are short; negative numbers take ten bytes. */
   public Encoder varint(long value) {
     ensureCapacity(10);
     long rest = value;
@@ -33,12 +30,12 @@ public final class Encoder {
     return this;
   }
 
-  /** Writes bytes, preceded by their count. */
+  /** Writes length-prefixed bytes. */
   public Encoder blob(byte[] value) {
     return varint(value.length).raw(value);
   }
 
-  /** Writes bytes without their count, for a reader that knows where they end. */
+  /** Writes bytes without a length prefix. */
   public Encoder raw(byte[] value) {
     ensureCapacity(value.length);
     System.arraycopy(value, 0, bytes, size, value.length);
@@ -82,9 +79,9 @@ public final class Encoder {
     return Arrays.copyOf(bytes, size);
   }
 
-  private void ensureCapacity(int more) {
-    if (size + more > bytes.length) {
-      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
+  private void ensureCapacity(int extraBytes) {
+    if (size + extraBytes > bytes.length) {
+      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + extraBytes));
     }
   }
 }

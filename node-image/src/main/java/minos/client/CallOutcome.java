@@ -7,7 +7,7 @@ public sealed interface CallOutcome {
   /** The call succeeded with this reply. */
   record Ok(Reply reply) implements CallOutcome {}
 
-  /** The operator's request was carried out; {@code cluster} is the state afterwards. */
+  /** The admin request succeeded; {@code cluster} is the resulting state. */
   record Administered(ClusterView cluster) implements CallOutcome {}
 
   /** The call had no effect and never will have. */

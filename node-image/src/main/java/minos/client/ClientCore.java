@@ -34,7 +34,7 @@ public final class ClientCore {
     record Call(long number, ClientCall call) implements Event {}
 
     /** Sets the server to try first for follower reads. */
-    record ReadFrom(NodeId server) implements Event {}
+    record SetReadServer(NodeId server) implements Event {}
 
     record Received(NodeId from, ClientResponse response) implements Event {}
 
@@ -66,7 +66,7 @@ public final class ClientCore {
   private final long callTimeoutNanos;
   private final long attemptTimeoutNanos;
   private final RequestRouting routing;
-  private final UnfinishedCalls attempts = new UnfinishedCalls();
+  private final UnfinishedCalls unfinished = new UnfinishedCalls();
   private final RaftRules rules;
   private long nowNanos;
   private long lastOrdinal;
@@ -79,8 +79,7 @@ public final class ClientCore {
   private Optional<PendingCall> openSessionCall = Optional.empty();
 
   /**
-   * Creates a client that tries the next server if there is no answer after a fifth of the call
-   * timeout.
+   * Creates a client whose attempt timeout is {@code callTimeout / 5}.
    *
    * @param rules only the client rules are used
    */
@@ -125,9 +124,9 @@ public final class ClientCore {
     effects = consumer;
     switch (event) {
       case Event.Call(long number, ClientCall call) -> startCall(number, call);
-      case Event.ReadFrom(NodeId server) -> routing.readFrom(server);
+      case Event.SetReadServer(NodeId server) -> routing.setReadServer(server);
       case Event.Received(NodeId from, ClientResponse response) ->
-          attempts
+          unfinished
               .removeAnswered(from, response)
               .ifPresent(answered -> onResponse(from, answered, response));
       case Event.Disconnected(NodeId from, String why) -> onConnectionFailure(from, true, why);
@@ -153,33 +152,33 @@ public final class ClientCore {
     PendingCall pending =
         new PendingCall(++lastOrdinal, call, request, nowNanos + callTimeoutNanos);
     calls.put(call, pending);
-    attempts.enqueue(pending);
+    unfinished.enqueue(pending);
   }
 
   // Sending
 
   private void sendQueued() {
-    if (routing.backoffUntil() > nowNanos || !attempts.hasQueued()) {
+    if (routing.backoffUntil() > nowNanos || !unfinished.hasQueued()) {
       return;
     }
-    for (PendingCall call : attempts.queued()) {
+    for (PendingCall call : unfinished.queued()) {
       if (tryPrepareToSend(call)) {
         NodeId to = routing.serverFor(call);
-        ClientRequest request = attempts.startAttempt(call, to, nowNanos + attemptTimeoutNanos);
+        ClientRequest request = unfinished.startAttempt(call, to, nowNanos + attemptTimeoutNanos);
         effects.accept(new Effect.Send(to, request));
       }
     }
-    if (openSessionCall.isEmpty() && session.isEmpty() && attempts.hasQueued()) {
-      PendingCall open = new PendingCall(++lastOrdinal, 0, new ClientCall.Open(), NEVER);
+    if (openSessionCall.isEmpty() && session.isEmpty() && unfinished.hasQueued()) {
+      PendingCall open = new PendingCall(++lastOrdinal, 0, new ClientCall.OpenSession(), NEVER);
       openSessionCall = Optional.of(open);
-      attempts.enqueue(open);
+      unfinished.enqueue(open);
       sendQueued();
     }
   }
 
   /**
-   * Assigns a session and a sequence number to a change if possible; returns whether the call can
-   * be sent.
+   * Returns whether the call can be sent. A change first needs a session and a sequence number,
+   * which this tries to assign.
    */
   private boolean tryPrepareToSend(PendingCall pending) {
     if (pending.needsSession()) {
@@ -202,21 +201,21 @@ public final class ClientCore {
         finish(pending, new CallOutcome.Administered(cluster));
       }
       case ClientResponse.Declined(long id, String why) ->
-          finish(pending, failureOutcome(pending.isIndeterminate(), why));
+          finish(pending, failureOutcome(pending.mayHaveChangedState(), why));
       case ClientResponse.Rejected(long id, Optional<NodeId> leader) -> {
         pending.recordFailure("no leader accepted the request");
-        attempts.enqueue(pending);
+        unfinished.enqueue(pending);
         routing.failOverFrom(from, pending, leader, nowNanos);
       }
       case ClientResponse.NoSpace(long id) -> {
         pending.recordFailure("the leader's disk is full");
-        attempts.enqueue(pending);
+        unfinished.enqueue(pending);
         routing.failOverFrom(from, pending, Optional.empty(), nowNanos);
       }
       case ClientResponse.Indeterminate(long id, Optional<NodeId> leader) -> {
         pending.markInDoubt();
         pending.recordFailure("the leader lost its leadership");
-        attempts.enqueue(pending);
+        unfinished.enqueue(pending);
         routing.failOverFrom(from, pending, leader, nowNanos);
         finishIfNotRetryable(pending);
       }
@@ -225,8 +224,8 @@ public final class ClientCore {
 
   private void onReply(PendingCall pending, Reply reply) {
     if (reply instanceof Reply.SessionOpened(long id)
-        && pending.clientCall() instanceof ClientCall.Open) {
-      attempts.removeTimedOut(pending);
+        && pending.clientCall() instanceof ClientCall.OpenSession) {
+      unfinished.removeTimedOut(pending);
       session = Optional.of(new SessionSequence(id));
       openSessionCall = Optional.empty();
     } else if (reply instanceof Reply.NoSession) {
@@ -244,13 +243,13 @@ public final class ClientCore {
       finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     } else {
       pending.leaveSession();
-      attempts.enqueue(pending);
+      unfinished.enqueue(pending);
       routing.backOff(nowNanos);
     }
   }
 
   private void onConnectionFailure(NodeId server, boolean mayHaveArrived, String why) {
-    List<PendingCall> requeued = attempts.requeueSentTo(server);
+    List<PendingCall> requeued = unfinished.requeueInFlight(server);
     for (PendingCall pending : requeued) {
       pending.recordFailure(server + ": " + why);
       if (mayHaveArrived) {
@@ -263,7 +262,7 @@ public final class ClientCore {
 
   private void finishIfNotRetryable(PendingCall pending) {
     if (pending.isUnsafeToRetry()) {
-      attempts.remove(pending);
+      unfinished.remove(pending);
       finish(pending, new CallOutcome.Indeterminate(pending.lastFailure()));
     }
   }
@@ -273,13 +272,13 @@ public final class ClientCore {
   private void handleTimeouts() {
     while (!calls.isEmpty() && calls.firstEntry().getValue().deadline() <= nowNanos) {
       PendingCall overdue = calls.firstEntry().getValue();
-      if (attempts.remove(overdue)) {
+      if (unfinished.remove(overdue)) {
         overdue.markInDoubt();
       }
       finish(overdue, timeoutOutcome(overdue));
     }
-    while (attempts.nextDeadline() <= nowNanos) {
-      onAttemptTimeout(attempts.requeueOldest());
+    while (unfinished.nextDeadline() <= nowNanos) {
+      onAttemptTimeout(unfinished.requeueOldest());
     }
   }
 
@@ -293,8 +292,8 @@ public final class ClientCore {
 
   private CallOutcome timeoutOutcome(PendingCall overdue) {
     String why = overdue.lastFailure() + "; gave up after " + callTimeoutNanos / 1_000_000 + " ms";
-    boolean isRead = overdue.clientCall() instanceof ClientCall.Ask;
-    return failureOutcome(!isRead && rules.isUnknownAtTheLimit(overdue.isIndeterminate()), why);
+    boolean isRead = overdue.clientCall() instanceof ClientCall.Read;
+    return failureOutcome(!isRead && rules.isUnknownAtTheLimit(overdue.mayHaveChangedState()), why);
   }
 
   private static CallOutcome failureOutcome(boolean inDoubt, String why) {
@@ -302,13 +301,13 @@ public final class ClientCore {
   }
 
   private void finish(PendingCall pending, CallOutcome outcome) {
-    boolean ended = calls.remove(pending.callNumber(), pending);
-    Assertion.that(ended, "a call must end only once");
+    boolean wasPending = calls.remove(pending.callNumber(), pending);
+    Assertion.that(wasPending, "a call must end only once");
     pending.releaseSequence();
-    attempts.removeTimedOut(pending);
+    unfinished.removeTimedOut(pending);
     if (calls.isEmpty()) {
       // Stop opening a session; if it opens anyway, that is harmless.
-      openSessionCall.ifPresent(attempts::remove);
+      openSessionCall.ifPresent(unfinished::remove);
       openSessionCall = Optional.empty();
     }
     effects.accept(new Effect.Finish(pending.callNumber(), outcome));
@@ -323,7 +322,7 @@ public final class ClientCore {
   public long nextDeadlineNanos() {
     long callDeadline = calls.isEmpty() ? NEVER : calls.firstEntry().getValue().deadline();
     long backoffEnd = routing.backoffUntil();
-    long sendDeadline = attempts.hasQueued() && nowNanos < backoffEnd ? backoffEnd : NEVER;
-    return Math.min(callDeadline, Math.min(attempts.nextDeadline(), sendDeadline));
+    long sendDeadline = unfinished.hasQueued() && nowNanos < backoffEnd ? backoffEnd : NEVER;
+    return Math.min(callDeadline, Math.min(unfinished.nextDeadline(), sendDeadline));
   }
 }

@@ -13,8 +13,7 @@ public sealed interface ClientRequest {
   /**
    * A read.
    *
-   * @param anywhere whether any server may answer, after it has asked the leader; otherwise only
-   *     the leader may
+   * @param anywhere whether a follower may serve it via ReadIndex
    */
   record Read(long id, StateQuery query, boolean anywhere) implements ClientRequest {
     /** Creates a read that only the leader may answer. */

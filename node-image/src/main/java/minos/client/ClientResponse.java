@@ -12,13 +12,13 @@ public sealed interface ClientResponse {
   /** The command was applied, or the read was served. */
   record Answered(long id, Reply reply) implements ClientResponse {}
 
-  /** The operator's request was carried out; {@code cluster} is the state afterwards. */
+  /** The admin request succeeded; {@code cluster} is the resulting state. */
   record Administered(long id, ClusterView cluster) implements ClientResponse {}
 
   /**
-   * The operator's request will not be carried out.
+   * The admin request was refused.
    *
-   * @param why one line for the operator
+   * @param why a one-line reason for the operator
    */
   record Declined(long id, String why) implements ClientResponse {}
 

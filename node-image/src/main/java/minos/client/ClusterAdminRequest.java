@@ -10,7 +10,8 @@ public sealed interface ClusterAdminRequest {
   record Members() implements ClusterAdminRequest {}
 
   /**
-   * Changes the membership; completes when quorums no longer need the removed members. Idempotent.
+   * Changes the membership; completes once removed members no longer count toward any quorum.
+   * Idempotent.
    */
   record Change(MembershipChange change) implements ClusterAdminRequest {}
 

@@ -50,7 +50,7 @@ final class PendingCall {
 
   /** Whether a follower may serve this call. */
   boolean allowsAnyServer() {
-    return clientCall instanceof ClientCall.Ask read && read.anywhere();
+    return clientCall instanceof ClientCall.Read read && read.allowsFollower();
   }
 
   boolean needsSession() {
@@ -85,20 +85,21 @@ final class PendingCall {
 
   ClientRequest toRequest(long id) {
     return switch (clientCall) {
-      case ClientCall.Ask read -> new ClientRequest.Read(id, read.query(), read.anywhere());
+      case ClientCall.Read read -> new ClientRequest.Read(id, read.query(), read.allowsFollower());
       case ClientCall.Administer administer ->
           new ClientRequest.Administer(id, administer.request());
-      case ClientCall.Open() -> new ClientRequest.Propose(id, new Command.OpenSession());
+      case ClientCall.OpenSession() -> new ClientRequest.Propose(id, new Command.OpenSession());
       case ClientCall.Change change -> {
         SessionSequence current = session.orElseThrow();
         yield new ClientRequest.Propose(
             id,
-            new Command.InSession(current.id(), sequence, current.acknowledged(), change.change()));
+            new Command.InSession(
+                current.id(), sequence, current.acknowledgedUpTo(), change.change()));
       }
     };
   }
 
-  /** Records that an attempt was sent whose result will never be known. */
+  /** Records that an attempt may have executed, with an unknown result. */
   void markInDoubt() {
     inDoubt = true;
   }
@@ -109,19 +110,19 @@ final class PendingCall {
   }
 
   /** Whether the call may have changed user-visible state; never true for a read. */
-  boolean isIndeterminate() {
+  boolean mayHaveChangedState() {
     return switch (clientCall) {
-      case ClientCall.Ask read -> false;
-      case ClientCall.Open open -> false;
+      case ClientCall.Read read -> false;
+      case ClientCall.OpenSession open -> false;
       case ClientCall.Change change -> inDoubt;
       case ClientCall.Administer(ClusterAdminRequest request) ->
           inDoubt && !(request instanceof ClusterAdminRequest.Members);
     };
   }
 
-  /** Whether a retry could take effect again, as for a leadership transfer without a target. */
+  /** Whether a retry could apply the call twice, as with a leadership transfer without a target. */
   boolean isUnsafeToRetry() {
-    return isIndeterminate()
+    return mayHaveChangedState()
         && clientCall instanceof ClientCall.Administer(ClusterAdminRequest.Transfer transfer)
         && transfer.target().isEmpty();
   }

@@ -35,7 +35,7 @@ final class RequestRouting {
     this.backoffUntil = now;
   }
 
-  /** Ends and resets the backoff, because a call starts after an idle period. */
+  /** Cancels any backoff when a call starts after an idle period. */
   void resetAfterIdle(long now) {
     resetBackoff();
     backoffUntil = now;
@@ -68,7 +68,7 @@ final class RequestRouting {
   }
 
   /** Selects the server for follower reads; ignores an unknown server. */
-  void readFrom(NodeId server) {
+  void setReadServer(NodeId server) {
     readSelector.select(server);
   }
 
@@ -78,9 +78,9 @@ final class RequestRouting {
   }
 
   /**
-   * Switches to another server, unless an earlier response has already caused the switch.
+   * Switches away from this server, if it is still the target.
    *
-   * @param leader the leader that this server named
+   * @param leader the server's leader hint
    */
   void failOverFrom(NodeId server, PendingCall call, Optional<NodeId> leader, long now) {
     ServerSelector selector = selectorFor(call);

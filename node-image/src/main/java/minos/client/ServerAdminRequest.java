@@ -1,8 +1,8 @@
 package minos.client;
 
 /**
- * A request to one server about itself; needs no leader and no majority. Only one may be in flight
- * per connection.
+ * An admin request that one server handles locally, without a leader or quorum. Only one may be in
+ * flight per connection.
  */
 public sealed interface ServerAdminRequest {
   /** The current state of the server; answered by {@link ServerAdminResponse.ServerStatus}. */

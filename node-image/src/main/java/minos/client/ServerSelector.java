@@ -13,8 +13,8 @@ final class ServerSelector {
   private int target;
 
   /**
-   * The server last chosen without a redirect. Redirects do not change it: otherwise two removed
-   * servers that name each other would be asked forever.
+   * The round-robin position. Redirects leave it unchanged, so the client escapes two removed
+   * servers that redirect to each other.
    */
   private int roundRobinIndex;
 

@@ -4,14 +4,14 @@ import java.util.TreeSet;
 import minos.raft.Assertion;
 
 /**
- * Assigns the sequence numbers of a client's session, and records which changes may still be
- * retried. No number is ever used for two changes.
+ * Assigns a unique sequence number to each change (write) in a client session, and tracks which may
+ * still be retried.
  */
 final class SessionSequence {
   /**
    * The maximum span of unacknowledged sequence numbers; the store keeps only this many replies.
    */
-  static final int WINDOW = 1_000;
+  static final int WINDOW_SIZE = 1_000;
 
   private final long id;
   private final TreeSet<Long> outstanding = new TreeSet<>();
@@ -26,9 +26,9 @@ final class SessionSequence {
     return id;
   }
 
-  /** Whether the window allows another number. */
+  /** Whether the window has room for another sequence number. */
   boolean hasFreeNumber() {
-    return lastSequence - acknowledged() < WINDOW;
+    return lastSequence - acknowledgedUpTo() < WINDOW_SIZE;
   }
 
   long allocateNumber() {
@@ -37,18 +37,16 @@ final class SessionSequence {
     return lastSequence;
   }
 
-  /**
-   * Records that a change has an outcome or will not be retried, so that the store may forget its
-   * reply.
-   */
+  /** Marks a change as finished or abandoned, so that the store may drop its cached reply. */
   void release(long sequence) {
     outstanding.remove(sequence);
   }
 
   /**
-   * The number up to which all changes have an outcome, so that the store may forget their replies.
+   * The low-water mark: all changes up to this sequence number are finished, so the store may drop
+   * their replies.
    */
-  long acknowledged() {
+  long acknowledgedUpTo() {
     return outstanding.isEmpty() ? lastSequence : outstanding.first() - 1;
   }
 }

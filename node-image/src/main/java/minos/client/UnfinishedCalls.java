@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import minos.kv.Reply;
 import minos.raft.NodeId;
 
-/** The unfinished calls of a client, in order: each waits either to be sent or for an answer. */
+/** A client's unfinished calls, in order. Each is either queued or in flight. */
 final class UnfinishedCalls {
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -54,17 +54,16 @@ final class UnfinishedCalls {
   }
 
   /**
-   * Removes and returns the call that this response answers. After an attempt times out, a late
-   * rejection is ignored, but a late result is accepted. Otherwise a client whose attempts all time
-   * out would starve.
+   * Removes and returns the call that this response answers. A timed-out attempt's result is still
+   * accepted, or a slow server could starve the client. Its rejection is ignored.
    */
   Optional<PendingCall> removeAnswered(NodeId server, ClientResponse response) {
-    boolean inTime = inFlight.containsKey(response.id());
-    Attempt attempt = inTime ? inFlight.get(response.id()) : timedOut.get(response.id());
-    if (attempt == null || !attempt.server.equals(server) || !(inTime || isStoreReply(response))) {
+    boolean isInFlight = inFlight.containsKey(response.id());
+    Attempt attempt = isInFlight ? inFlight.get(response.id()) : timedOut.get(response.id());
+    if (attempt == null || !attempt.server.equals(server) || !(isInFlight || hasResult(response))) {
       return Optional.empty();
     }
-    if (inTime) {
+    if (isInFlight) {
       inFlight.remove(response.id());
     } else {
       boolean ignored = remove(attempt.pending);
@@ -72,13 +71,13 @@ final class UnfinishedCalls {
     return Optional.of(attempt.pending);
   }
 
-  private static boolean isStoreReply(ClientResponse response) {
+  private static boolean hasResult(ClientResponse response) {
     return response instanceof ClientResponse.Answered(long id, Reply reply)
         && !(reply instanceof Reply.NoSession);
   }
 
   /** Requeues and returns all calls in flight to this server. */
-  List<PendingCall> requeueSentTo(NodeId server) {
+  List<PendingCall> requeueInFlight(NodeId server) {
     List<PendingCall> requeued =
         inFlight.values().stream()
             .filter(attempt -> attempt.server.equals(server))

@@ -14,8 +14,8 @@ import minos.raft.Payload;
 import minos.raft.SnapshotMetadata;
 
 /**
- * Checks that all servers commit the same entries, give the same replies and have equal states, and
- * that reads see everything that was acknowledged before them.
+ * Checks that all servers commit the same entries, give the same replies and have equal states.
+ * Also checks that reads see all earlier acknowledged writes.
  */
 public final class CommitChecker {
   /**
@@ -23,12 +23,12 @@ public final class CommitChecker {
    *
    * @param term the term in which it was first committed
    */
-  public record Committed(EntryId id, long term) {}
+  public record CommittedEntry(EntryId id, long term) {}
 
-  /** The states of servers are compared once per this many entries, since digests take time. */
+  /** The number of entries between state comparisons, since digests are expensive. */
   private static final int DIGEST_INTERVAL = 32;
 
-  private final List<Committed> entries = new ArrayList<>();
+  private final List<CommittedEntry> entries = new ArrayList<>();
   private final List<Optional<Reply>> replies = new ArrayList<>();
   private final List<Long> digests = new ArrayList<>();
   private final StoreModel model;
@@ -39,7 +39,7 @@ public final class CommitChecker {
     this.model = model;
   }
 
-  public List<Committed> entries() {
+  public List<CommittedEntry> entries() {
     return entries;
   }
 
@@ -58,7 +58,7 @@ public final class CommitChecker {
     }
     PropertyViolationError.throwUnless(
         index == entries.size() + 1, "Commit", "entries are missing before", entry);
-    entries.add(new Committed(entry.id(), term));
+    entries.add(new CommittedEntry(entry.id(), term));
     replies.add(
         entry.kind() == Entry.Kind.COMMAND
             ? Optional.of(model.apply(entry.index(), decodeCommand(entry.payload())))
@@ -99,7 +99,7 @@ public final class CommitChecker {
   }
 
   /** Records that a server has replaced its state by a leader's snapshot. */
-  public void onInstalled(NodeId server, SnapshotMetadata snapshot, long digest) {
+  public void onSnapshotInstalled(NodeId server, SnapshotMetadata snapshot, long digest) {
     installedSnapshots++;
     onSnapshot(server, snapshot, digest);
   }
@@ -127,9 +127,9 @@ public final class CommitChecker {
   /**
    * Checks the read index, not the value, since a stale read may return the right value by luck.
    */
-  public void onRead(NodeId server, long minReadIndex, long readIndex, long applied) {
+  public void onRead(NodeId server, long minReadIndex, long readIndex, long appliedIndex) {
     PropertyViolationError.throwUnless(
         readIndex >= minReadIndex, "Reads", server, "read at", readIndex, "after", minReadIndex);
-    acknowledgedIndex = Math.max(acknowledgedIndex, applied);
+    acknowledgedIndex = Math.max(acknowledgedIndex, appliedIndex);
   }
 }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeviationCounter {
   /**
-   * The constructor of each flaw class's delegate. The delegate sends overridden rules to the
-   * counting proxy, and the rest directly to the flaw.
+   * Caches a generated {@link RulesDelegate} constructor per flaw class. Only the rules that the
+   * flaw overrides go through the counting proxy.
    */
   private static final ClassValue<Constructor<?>> DELEGATE_CONSTRUCTORS =
       new ClassValue<>() {
@@ -46,13 +46,14 @@ public final class DeviationCounter {
 
   /** Returns rules that behave like the flaw and count its deviations. */
   public RaftRules rules() {
-    Object counting =
+    Object countingProxy =
         Proxy.newProxyInstance(
             RaftRules.class.getClassLoader(),
             new Class<?>[] {RaftRules.class},
             (proxy, rule, arguments) -> invokeAndCount(rule, arguments));
     try {
-      return (RaftRules) DELEGATE_CONSTRUCTORS.get(flaw.getClass()).newInstance(counting, flaw);
+      return (RaftRules)
+          DELEGATE_CONSTRUCTORS.get(flaw.getClass()).newInstance(countingProxy, flaw);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot create rules that count: " + e, e);
     }
@@ -77,8 +78,8 @@ public final class DeviationCounter {
   }
 
   /**
-   * Whether the paper gives a different answer. A random answer always counts as different, because
-   * drawing a second random number would change the run.
+   * Whether the flaw's result differs from correct Raft's. Randomized rules always count as
+   * different, since calling them again would change the run.
    */
   private static boolean deviates(
       @Nullable Object flawResult, Method rule, @Nullable Object @Nullable [] arguments)

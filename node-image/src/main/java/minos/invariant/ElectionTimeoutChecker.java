@@ -9,29 +9,29 @@ import minos.raft.RaftCore;
 import minos.raft.Role;
 
 /**
- * Checks that each server starts a Pre-Vote or an election after an election timeout without a
- * leader, and that not all timeouts are equal.
+ * Checks that a leaderless server starts a Pre-Vote or election within its election timeout, and
+ * that timeouts are randomized.
  */
 final class ElectionTimeoutChecker {
   private static final long SLACK_NANOS = 2_000_000;
-  private static final int EQUAL_WAITS_MAX = 5;
+  private static final int EQUAL_TIMEOUTS_MAX = 5;
 
   /** The election timeout of one server, by its monotonic clock. */
   private static final class Timer {
     private long startedAt;
     private long lastPreVoteAt;
-    private boolean notResetSincePreVote;
+    private boolean startedByPreVote;
   }
 
   private final Map<NodeId, Timer> timers = new HashMap<>();
-  private long lastWait;
-  private int equalWaits;
+  private long lastTimeout;
+  private int equalTimeouts;
 
   /** Records that the election timeout of a server starts again. */
   void resetTimer(ObservedServer server) {
     Timer timer = timers.computeIfAbsent(server.id(), id -> new Timer());
     timer.startedAt = server.monotonicNanos();
-    timer.notResetSincePreVote = false;
+    timer.startedByPreVote = false;
   }
 
   void onMessageProduced(ObservedServer from, Message message) {
@@ -43,26 +43,23 @@ final class ElectionTimeoutChecker {
     }
   }
 
-  /**
-   * Checks that election timeouts vary; Pre-Vote requests of a server at the same instant count as
-   * one.
-   */
+  /** Checks that election timeouts vary. A Pre-Vote broadcast counts only once. */
   private void onPreVoteRequest(ObservedServer server) {
     Timer timer = timers.computeIfAbsent(server.id(), id -> new Timer());
     long now = server.monotonicNanos();
     if (timer.lastPreVoteAt == now) {
       return;
     }
-    if (timer.notResetSincePreVote) {
-      long wait = now - timer.lastPreVoteAt;
-      equalWaits = Math.abs(wait - lastWait) <= 4 ? equalWaits + 1 : 0;
-      lastWait = wait;
+    if (timer.startedByPreVote) {
+      long timeout = now - timer.lastPreVoteAt;
+      equalTimeouts = Math.abs(timeout - lastTimeout) <= 4 ? equalTimeouts + 1 : 0;
+      lastTimeout = timeout;
       PropertyViolationError.throwUnless(
-          equalWaits < EQUAL_WAITS_MAX, "Election timeouts must be random", wait);
+          equalTimeouts < EQUAL_TIMEOUTS_MAX, "Election timeouts must be random", timeout);
     }
     timer.startedAt = now;
     timer.lastPreVoteAt = now;
-    timer.notResetSincePreVote = true;
+    timer.startedByPreVote = true;
   }
 
   void onStep(ObservedServer server, RaftCore.Status before, Event event, RaftCore.Status after) {

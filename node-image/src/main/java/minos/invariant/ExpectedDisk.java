@@ -14,19 +14,19 @@ import minos.raft.SnapshotMetadata;
 import minos.raft.TermAndVote;
 
 /**
- * The content that a server's disk must have, according to its writes and the fsyncs that it
- * reported. Compared with the actual content when the server restarts.
+ * Tracks what a server's disk must hold, given its writes and reported fsyncs. Compared with the
+ * real disk on restart.
  */
 public final class ExpectedDisk implements PersistentState {
-  private final Deque<Effect> pending = new ArrayDeque<>();
+  private final Deque<Effect> unsyncedChanges = new ArrayDeque<>();
   private final List<EntryId> log = new ArrayList<>();
 
   /**
    * Entries lost to disk damage. The server must fetch them again before it counts as a replica.
    */
-  private final Set<EntryId> lost = new HashSet<>();
+  private final Set<EntryId> lostEntries = new HashSet<>();
 
-  /** The highest index in a damaged snapshot, which held only committed entries. */
+  /** The last index of a snapshot lost to damage. Entries up to it were committed. */
   private long lostUpTo;
 
   private Optional<SnapshotMetadata> snapshotMetadata = Optional.empty();
@@ -37,20 +37,21 @@ public final class ExpectedDisk implements PersistentState {
    * order.
    */
   public void submit(Effect change) {
-    pending.addLast(change);
+    unsyncedChanges.addLast(change);
   }
 
   /** Records that the disk has reported all writes up to this number as durable. */
   public void onFsynced(long writeNumber) {
-    while (!pending.isEmpty()
-        && !(pending.getFirst() instanceof Effect.Write write && write.number() > writeNumber)) {
-      applyDurable(pending.removeFirst());
+    while (!unsyncedChanges.isEmpty()
+        && !(unsyncedChanges.getFirst() instanceof Effect.Write write
+            && write.number() > writeNumber)) {
+      applyDurable(unsyncedChanges.removeFirst());
     }
   }
 
   private void applyDurable(Effect change) {
     if (change instanceof Effect.Write write) {
-      write.ballot().ifPresent(next -> termAndVote = next);
+      write.termAndVote().ifPresent(next -> termAndVote = next);
       write.truncateFrom().ifPresent(from -> log.removeIf(id -> id.index() >= from));
       write.append().forEach(entry -> log.add(entry.id()));
     } else if (change instanceof Effect.Compact compact) {
@@ -70,21 +71,20 @@ public final class ExpectedDisk implements PersistentState {
   }
 
   /**
-   * Checks the content of the disk with which the server restarts. Everything that was durable must
-   * be there, unless the disk reports damage.
+   * Checks that all durable data survived a restart, unless the disk was damaged.
    *
    * @param filesDamaged whether a fault changed the files while the server was down
    */
   public void onRecovered(RecoveredState contents, boolean filesDamaged) {
-    if (filesDamaged || contents.damagedIn() != 0) {
-      lost.addAll(log);
+    if (filesDamaged || contents.damagedInTerm() != 0) {
+      lostEntries.addAll(log);
       lostUpTo = Math.max(lostUpTo, snapshotIndex());
     } else {
-      assertTermAndVote(contents.ballot());
+      assertTermAndVote(contents.termAndVote());
       assertLog(contents);
     }
-    pending.clear();
-    termAndVote = contents.ballot();
+    unsyncedChanges.clear();
+    termAndVote = contents.termAndVote();
     snapshotMetadata = contents.snapshot();
     log.clear();
     contents.log().forEach(entry -> log.add(entry.id()));
@@ -125,7 +125,7 @@ public final class ExpectedDisk implements PersistentState {
   /** The lowest index that a pending change may have truncated. */
   private long lowestPendingTruncation() {
     long truncatedFrom = Long.MAX_VALUE;
-    for (Effect change : pending) {
+    for (Effect change : unsyncedChanges) {
       if (change instanceof Effect.Write write) {
         truncatedFrom = Math.min(truncatedFrom, write.truncateFrom().orElse(truncatedFrom));
       } else if (change instanceof Effect.ResetLog) {
@@ -155,6 +155,6 @@ public final class ExpectedDisk implements PersistentState {
     long at = log.isEmpty() ? -1 : id.index() - log.getFirst().index();
     return id.index() <= Math.max(lostUpTo, snapshotIndex())
         || (at >= 0 && at < log.size() && log.get((int) at).equals(id))
-        || lost.contains(id);
+        || lostEntries.contains(id);
   }
 }

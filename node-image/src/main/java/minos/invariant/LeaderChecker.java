@@ -14,8 +14,9 @@ import minos.raft.RaftCore;
 import minos.raft.Role;
 
 /**
- * Checks that leaders send heartbeats, step down without a majority, commit what a majority has
- * acknowledged, accept commands, and serve reads only after a majority has confirmed them.
+ * Checks a leader's duties. It must send heartbeats, accept commands, and commit
+ * majority-acknowledged entries. It must step down without a majority, and confirm its leadership
+ * before serving reads.
  */
 public final class LeaderChecker {
   private static final long HEARTBEAT_GAP_MAX_NANOS = Duration.ofMillis(150).toNanos();
@@ -122,7 +123,7 @@ public final class LeaderChecker {
                 server.id()));
   }
 
-  /** Records a read request of another server, or an answer that may confirm reads. */
+  /** Records a ReadIndex request, or a heartbeat reply that may confirm leadership. */
   public void beforeReceive(ObservedServer server, Event.Received received) {
     if (received.message() instanceof Message.ReadIndexRequest request) {
       readIndexRequestedAt.putIfAbsent(
@@ -182,8 +183,8 @@ public final class LeaderChecker {
   }
 
   /**
-   * Checks that the leader has committed the last entry that a majority holds, if that entry is
-   * from its own term (figure 2).
+   * Checks that commitIndex has reached the majority's match index, if that entry is from the
+   * leader's term (Raft paper, figure 2).
    */
   private void assertCommitted(
       ObservedServer leader, Leadership leadership, RaftCore.Status after) {
@@ -210,13 +211,15 @@ public final class LeaderChecker {
         leadership.matchIndex);
   }
 
-  /** Checks that a majority has confirmed the leader for a read that was requested at this time. */
+  /**
+   * Checks that a majority confirmed the leadership after the read arrived, or within the lease.
+   */
   public void onReadServed(ObservedServer server, long requestedAt) {
     leadershipOf(server).ifPresent(leadership -> assertConfirmed(server, leadership, requestedAt));
   }
 
   /** Checks a read index that a leader has sent to another server. */
-  public void onReadIndexGiven(ObservedServer server, NodeId requester, long id) {
+  public void onReadIndexSent(ObservedServer server, NodeId requester, long id) {
     Long requestedAt = readIndexRequestedAt.get(new ReadIndexKey(server.id(), requester, id));
     if (requestedAt != null) {
       onReadServed(server, requestedAt);
@@ -228,9 +231,10 @@ public final class LeaderChecker {
     if (now - leadership.membershipChangedAt < LivenessChecker.ELECTION_TIMEOUT_MAX) {
       return; // a lease may still rely on the old majority
     }
-    boolean mayUseLease = timing.leases() && !leadership.sentTimeoutNow;
-    long leasedSince = now - (long) (LivenessChecker.ELECTION_TIMEOUT_MIN / (1 + timing.drift()));
-    long minConfirmedAt = mayUseLease ? Math.min(requestedAt, leasedSince) : requestedAt;
+    boolean mayUseLease = timing.usesLeases() && !leadership.sentTimeoutNow;
+    long earliestLeaseStart =
+        now - (long) (LivenessChecker.ELECTION_TIMEOUT_MIN / (1 + timing.drift()));
+    long minConfirmedAt = mayUseLease ? Math.min(requestedAt, earliestLeaseStart) : requestedAt;
     Membership membership = server.membership();
     PropertyViolationError.throwUnless(
         MembershipChecker.hasQuorum(

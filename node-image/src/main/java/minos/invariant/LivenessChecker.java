@@ -12,10 +12,9 @@ import minos.raft.RaftCore;
 import minos.raft.Role;
 
 /**
- * Checks that servers act in time, so that the cluster makes progress: for example that they start
- * elections and answer requests. This class checks elections, {@link LeaderChecker} checks leaders,
- * and {@link ElectionTimeoutChecker} checks timeouts. Each limit is what a correct server needs
- * plus some tolerance, measured on the server's own monotonic clock.
+ * Checks that servers start elections and answer requests in time. This class checks elections,
+ * {@link LeaderChecker} checks leaders, and {@link ElectionTimeoutChecker} checks timeouts.
+ * Deadlines include some slack, and use each server's own monotonic clock.
  */
 public final class LivenessChecker {
   static final long ELECTION_TIMEOUT_MIN = Duration.ofMillis(300).toNanos();
@@ -29,7 +28,7 @@ public final class LivenessChecker {
   private final ElectionTimeoutChecker timeoutChecker = new ElectionTimeoutChecker();
   private final LastContact lastContact = new LastContact();
   private final Map<NodeId, Long> lastHeardLeaderAt = new HashMap<>();
-  private final Set<NodeId> usedPauseGrace = new HashSet<>();
+  private final Set<NodeId> serversWithGraceUsed = new HashSet<>();
 
   /** The maximum duration of a Pre-Vote, including the longest possible pause of the server. */
   private final long preVoteMaxNanos;
@@ -73,8 +72,8 @@ public final class LivenessChecker {
   }
 
   /**
-   * Called when a server has rejected a request at once. A member that knows no leader must hold
-   * requests instead, or all clients would retry all the time during an election.
+   * Checks an immediate rejection. A member with no known leader must queue requests instead, to
+   * avoid a retry storm during elections.
    */
   public void onImmediateRejection(RaftCore.Status before, int pendingRequests) {
     PropertyViolationError.throwUnless(
@@ -122,16 +121,17 @@ public final class LivenessChecker {
   }
 
   /**
-   * Called after a paused server sees the new time, but before it receives any message. After a
-   * long pause, a follower must wait once for its leader's queued messages before it campaigns.
-   * With a short election timeout, an earlier, shorter pause may have used up this grace period.
+   * Called when a resumed server has seen the new time, but no messages yet. After a long pause, a
+   * follower must wait for its leader's queued messages before campaigning. It waits only once
+   * between leader messages, so an earlier pause may have used up this grace period.
    */
   public void afterResume(ObservedServer server, RaftCore.Status before) {
     Long heardAt = lastHeardLeaderAt.get(server.id());
     long overdueNanos =
         heardAt == null ? 0 : server.monotonicNanos() - heardAt - ELECTION_TIMEOUT_MIN / 2;
-    boolean isFirstGrace = overdueNanos >= ELECTION_TIMEOUT_MIN && usedPauseGrace.add(server.id());
-    if (isFirstGrace && overdueNanos >= ELECTION_TIMEOUT_MAX && before.role() == Role.FOLLOWER) {
+    boolean graceApplies =
+        overdueNanos >= ELECTION_TIMEOUT_MIN && serversWithGraceUsed.add(server.id());
+    if (graceApplies && overdueNanos >= ELECTION_TIMEOUT_MAX && before.role() == Role.FOLLOWER) {
       PropertyViolationError.throwUnless(
           before.leader().equals(server.raftStatus().leader()),
           "A paused server must hear its leader before it starts an election",
@@ -165,7 +165,7 @@ public final class LivenessChecker {
           before,
           after);
     } else if (message instanceof Message.TimeoutNow request) {
-      // An earlier leader's request that arrives late would depose the current leader.
+      // A delayed TimeoutNow from an old leader must not depose the current leader.
       boolean campaigns = after.term() > Math.max(before.term(), request.term());
       boolean isNextTerm = after.term() == request.term() + 1;
       PropertyViolationError.throwUnless(
@@ -196,7 +196,7 @@ public final class LivenessChecker {
   private void onLeaderMessage(ObservedServer server, Message message, RaftCore.Status after) {
     if (message.term() == after.term()) {
       lastHeardLeaderAt.put(server.id(), server.monotonicNanos());
-      usedPauseGrace.remove(server.id());
+      serversWithGraceUsed.remove(server.id());
     }
   }
 

@@ -16,16 +16,16 @@ import minos.raft.MembershipCodec;
 import minos.raft.NodeId;
 
 /**
- * Checks that memberships change one at a time, that the majorities before and after a change
- * overlap, and that a majority has every committed entry on disk. A replaced disk counts only for
- * the incarnation that it belonged to.
+ * Checks that membership changes happen one at a time, with overlapping majorities. Also checks
+ * that a majority has every committed entry on disk. A server with a replaced disk is a new
+ * incarnation, and its old disk does not count for it.
  */
 public final class MembershipChecker {
   private final CommitChecker commitChecker;
   private final Map<ServerIncarnation, PersistentState> disks = new HashMap<>();
   private final Map<NodeId, PersistentState> currentDisks = new HashMap<>();
   private Optional<EntryId> committedEntry = Optional.empty();
-  private Optional<Membership> committed = Optional.empty();
+  private Optional<Membership> committedMembership = Optional.empty();
   private long changeCount;
 
   public MembershipChecker(CommitChecker commitChecker) {
@@ -51,7 +51,10 @@ public final class MembershipChecker {
         : List.of(membership.voters());
   }
 
-  /** Whether these servers contain a majority of each group of voters. */
+  /**
+   * Whether the matching servers form a quorum; joint consensus needs a majority of both
+   * configurations.
+   */
   public static boolean hasQuorum(Membership membership, Predicate<NodeId> isIncluded) {
     return hasQuorum(membership.voters(), isIncluded)
         && (!membership.isJoint() || hasQuorum(membership.outgoing(), isIncluded));
@@ -96,7 +99,7 @@ public final class MembershipChecker {
     }
   }
 
-  /** New voters must hold everything that the log held when they joined as learners. */
+  /** Checks that each new voter has caught up to the index at which it joined as a learner. */
   private void assertCaughtUp(ObservedLog log, Membership before, Membership after) {
     SortedSet<NodeId> newVoters = new TreeSet<>(after.voters());
     newVoters.removeAll(before.voters());
@@ -133,15 +136,15 @@ public final class MembershipChecker {
         "under",
         membership);
     if (entry.kind() == Entry.Kind.MEMBERSHIP) {
-      committed = Optional.of(decode(entry));
+      committedMembership = Optional.of(decode(entry));
       committedEntry = Optional.of(entry.id());
     }
   }
 
   /** Checks that a majority of the current voters holds every committed entry. */
   public void assertAllDurable() {
-    committed.ifPresent(membership -> {
-      for (CommitChecker.Committed each : commitChecker.entries()) {
+    committedMembership.ifPresent(membership -> {
+      for (CommitChecker.CommittedEntry each : commitChecker.entries()) {
         boolean isDurable =
             voterGroups(membership).stream()
                 .anyMatch(
@@ -152,8 +155,8 @@ public final class MembershipChecker {
   }
 
   /** The latest committed membership. */
-  public Optional<Membership> committed() {
-    return committed;
+  public Optional<Membership> committedMembership() {
+    return committedMembership;
   }
 
   /** The log entry that contains the latest committed membership. */
@@ -161,7 +164,7 @@ public final class MembershipChecker {
     return committedEntry;
   }
 
-  /** Whether the membership lists this incarnation for the server, or none. */
+  /** Whether the server's incarnation (disk id) matches the membership's, or none is recorded. */
   public static boolean matchesIncarnation(Membership membership, ServerIncarnation server) {
     long expectedIncarnation = membership.incarnationOf(server.id());
     return expectedIncarnation == Member.UNKNOWN || expectedIncarnation == server.number();

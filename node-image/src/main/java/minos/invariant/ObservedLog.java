@@ -26,16 +26,16 @@ final class ObservedLog {
   private EntryId base;
 
   /**
-   * Creates a server's recovered log. If the first entry's predecessor is unknown, the first entry
-   * serves as {@code base}.
+   * Creates a server's recovered log. If the entry before the first is unknown, treats the first
+   * entry as compacted.
    */
-  ObservedLog(RecoveredState durable, Membership initial) {
-    EntryId snapshot = durable.snapshot().map(SnapshotMetadata::last).orElse(EntryId.NONE);
+  ObservedLog(RecoveredState recovered, Membership initial) {
+    EntryId snapshot = recovered.snapshot().map(SnapshotMetadata::last).orElse(EntryId.NONE);
     memberships.add(
         new IndexedMembership(
             snapshot.index(),
-            durable.snapshot().map(SnapshotMetadata::membership).orElse(initial)));
-    entries = new ArrayList<>(durable.log());
+            recovered.snapshot().map(SnapshotMetadata::membership).orElse(initial)));
+    entries = new ArrayList<>(recovered.log());
     entries.stream()
         .filter(entry -> entry.index() > snapshot.index())
         .forEach(this::trackMembership);
@@ -72,7 +72,7 @@ final class ObservedLog {
    * Whether this is the latest membership in the log. If so, caches this instance to speed up the
    * next comparison.
    */
-  boolean isLatest(Membership claimed) {
+  boolean isLatestMembership(Membership claimed) {
     IndexedMembership latest = memberships.getLast();
     boolean equal = claimed.equals(latest.membership());
     if (equal) {
@@ -85,7 +85,7 @@ final class ObservedLog {
     return memberships.getLast().index();
   }
 
-  /** The earliest known index since which the server has continuously been a member. */
+  /** The index at which the server last joined, as far as this log shows. */
   long joinIndex(NodeId server) {
     long joined = memberships.getLast().index();
     for (IndexedMembership indexed : memberships.reversed()) {

@@ -14,7 +14,7 @@ public interface ObservedServer {
   /** What the server currently knows about the cluster; called only while it is running. */
   RaftCore.Status raftStatus();
 
-  /** The membership that the server last reported to its driver. */
+  /** The membership that the Raft core last announced. */
   Membership membership();
 
   /** The time of the server's monotonic clock, in nanoseconds. */
@@ -24,8 +24,8 @@ public interface ObservedServer {
   Membership initialMembership();
 
   /**
-   * Whether the server has lost acknowledged entries, so that it must not start an election until
-   * it has them again.
+   * Whether the server has lost acknowledged entries. It must not campaign until it has recovered
+   * them.
    */
   default boolean hasLostEntries() {
     return false;

@@ -22,9 +22,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Type;
 
 /**
- * Generates a class that implements {@link RaftRules} by delegating some rules to one object and
- * the rest to another. A {@link java.lang.reflect.Proxy} for all rules would make simulations take
- * 50 % longer, since servers call the rules so often.
+ * Generates a {@link RaftRules} class that forwards selected methods to one delegate and the rest
+ * to another. The rules are hot, so a {@link java.lang.reflect.Proxy} for all of them would make
+ * simulations take 50% longer.
  */
 final class RulesDelegate {
   private static final String CLASS_NAME = "minos/invariant/DelegatedRules";

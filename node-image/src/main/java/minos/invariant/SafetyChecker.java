@@ -63,10 +63,10 @@ public final class SafetyChecker {
     return membershipChecker;
   }
 
-  public void onStart(ObservedServer server, RecoveredState durable) {
+  public void onStart(ObservedServer server, RecoveredState persisted) {
     lastStatus.remove(server.id());
-    termsAndVotes.put(server.id(), durable.ballot());
-    logs.put(server.id(), new ObservedLog(durable, server.initialMembership()));
+    termsAndVotes.put(server.id(), persisted.termAndVote());
+    logs.put(server.id(), new ObservedLog(persisted, server.initialMembership()));
     membershipChecker.onStart(server.incarnation(), server.disk());
   }
 
@@ -100,23 +100,23 @@ public final class SafetyChecker {
   }
 
   /** Called when all effects of a step have been carried out. */
-  public void afterEffects(RaftCore.Status status, long applied) {
+  public void afterEffects(RaftCore.Status status, long appliedIndex) {
     PropertyViolationError.throwUnless(
-        status.log().snapshotIndex() <= applied && applied <= status.commitIndex(),
+        status.log().snapshotIndex() <= appliedIndex && appliedIndex <= status.commitIndex(),
         "Log indexes must be contiguous",
         "applied",
-        applied,
+        appliedIndex,
         status);
     ObservedLog log = logOf(status.self());
     PropertyViolationError.throwUnless(
-        log.isLatest(status.membership()),
+        log.isLatestMembership(status.membership()),
         "A server must use the latest membership in its log",
         status,
         log.membership());
   }
 
   public void onWrite(RaftCore.Status server, Effect.Write write) {
-    write.ballot().ifPresent(ballot -> onTermAndVote(server.self(), ballot));
+    write.termAndVote().ifPresent(termAndVote -> onTermAndVote(server.self(), termAndVote));
     ObservedLog log = logOf(server.self());
     write
         .truncateFrom()
@@ -163,23 +163,23 @@ public final class SafetyChecker {
     logOf(server).reset(lastIncluded, disk.snapshotMetadata().orElseThrow().membership());
   }
 
-  private void onTermAndVote(NodeId server, TermAndVote ballot) {
+  private void onTermAndVote(NodeId server, TermAndVote termAndVote) {
     TermAndVote before = termsAndVotes.getOrDefault(server, TermAndVote.NONE);
     PropertyViolationError.throwUnless(
-        ballot.term() >= before.term(), "Monotonic term", server, before, ballot);
+        termAndVote.term() >= before.term(), "Monotonic term", server, before, termAndVote);
     PropertyViolationError.throwUnless(
-        ballot.term() > before.term()
+        termAndVote.term() > before.term()
             || before.votedFor().isEmpty()
-            || before.votedFor().equals(ballot.votedFor()),
+            || before.votedFor().equals(termAndVote.votedFor()),
         "A server must not vote twice in a term",
         server,
         before,
-        ballot);
-    termsAndVotes.put(server, ballot);
-    ballot
+        termAndVote);
+    termsAndVotes.put(server, termAndVote);
+    termAndVote
         .votedFor()
         .filter(candidate -> !candidate.equals(server))
-        .ifPresent(candidate -> onVote(server, candidate, ballot.term()));
+        .ifPresent(candidate -> onVote(server, candidate, termAndVote.term()));
   }
 
   /** "The voter denies its vote if its own log is more up-to-date" (§5.4.1). */
@@ -208,7 +208,7 @@ public final class SafetyChecker {
         previous == null || previous.equals(leader), "Election Safety", term, previous, leader);
     ObservedLog log = logOf(leader.id());
     assertElected(leader.id(), term, log.membership());
-    for (CommitChecker.Committed committed : commitChecker.entries()) {
+    for (CommitChecker.CommittedEntry committed : commitChecker.entries()) {
       if (committed.term() < term) {
         PropertyViolationError.throwUnless(
             log.holds(committed.id()),
@@ -252,18 +252,18 @@ public final class SafetyChecker {
     }
   }
 
-  /** Checks a sent message. A vote or acknowledgement in it must survive a crash of the sender. */
+  /** Checks that a vote or acknowledgement is durable before it is sent. */
   public void onMessage(ObservedServer from, NodeId to, Message message) {
     ServerTerm senderAndTerm = new ServerTerm(from.incarnation(), message.term());
     if (message instanceof Message.VoteReply reply && reply.granted()) {
-      TermAndVote durable = from.disk().termAndVote();
+      TermAndVote persisted = from.disk().termAndVote();
       PropertyViolationError.throwUnless(
-          durable.term() > reply.term()
-              || durable.equals(new TermAndVote(reply.term(), Optional.of(to))),
+          persisted.term() > reply.term()
+              || persisted.equals(new TermAndVote(reply.term(), Optional.of(to))),
           "A vote must be durable before it is sent",
           senderAndTerm,
           to,
-          durable);
+          persisted);
       NodeId previous = votes.putIfAbsent(senderAndTerm, to);
       PropertyViolationError.throwUnless(
           previous == null || previous.equals(to),
@@ -277,9 +277,9 @@ public final class SafetyChecker {
     } else if (message instanceof Message.VoteRequest request) {
       candidateLastEntries.put(senderAndTerm, request.lastEntry());
     } else if (message instanceof Message.AppendReply reply && reply.matched()) {
-      // One fsync may cover both an append and its truncation by a newer leader, so an ack may
-      // refer to a truncated entry. That is safe. Until the server saw the newer term, it held the
-      // entry and voted only for candidates that had it too.
+      // The acked entry may be gone if the disk has a newer term: one fsync can cover both the
+      // append and a new leader's truncation. This is safe. Until that term, the server held the
+      // entry and voted only for candidates that had it.
       PropertyViolationError.throwUnless(
           from.disk().termAndVote().term() > reply.term() || from.disk().coversIndex(reply.index()),
           "Entries must be durable before they are acknowledged",

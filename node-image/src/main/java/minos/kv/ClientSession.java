@@ -14,7 +14,7 @@ import minos.bytes.MalformedBytesException;
 final class ClientSession {
   private final int repliesMax;
   private final SortedMap<Long, Reply> replies = new TreeMap<>();
-  private long acknowledged;
+  private long acknowledgedUpTo;
   private long lastUsedNanos;
 
   ClientSession(int repliesMax) {
@@ -23,18 +23,17 @@ final class ClientSession {
 
   /** Removes all replies up to this sequence number, because the client has received them. */
   void acknowledge(long upTo) {
-    if (upTo > acknowledged) {
-      acknowledged = upTo;
+    if (upTo > acknowledgedUpTo) {
+      acknowledgedUpTo = upTo;
       replies.headMap(upTo + 1).clear();
     }
   }
 
   /**
-   * Whether the change with this number must not be executed: it was executed before, or its client
-   * will not retry it.
+   * Whether this sequence number was already executed or acknowledged, and so must not run again.
    */
   boolean isFinished(long sequence) {
-    return sequence <= acknowledged || replies.containsKey(sequence);
+    return sequence <= acknowledgedUpTo || replies.containsKey(sequence);
   }
 
   /**
@@ -46,7 +45,7 @@ final class ClientSession {
   }
 
   void storeReply(long sequence, Reply reply) {
-    if (sequence > acknowledged) {
+    if (sequence > acknowledgedUpTo) {
       replies.put(sequence, reply);
       if (replies.size() > repliesMax) {
         acknowledge(replies.firstKey());
@@ -54,7 +53,7 @@ final class ClientSession {
     }
   }
 
-  /** Records the time of a request of the client. */
+  /** Records the time of the client's latest request. */
   void touch(long timeNanos) {
     lastUsedNanos = timeNanos;
   }
@@ -65,15 +64,15 @@ final class ClientSession {
   }
 
   void encode(Encoder to) {
-    to.varint(lastUsedNanos).varint(acknowledged).varint(replies.size());
+    to.varint(lastUsedNanos).varint(acknowledgedUpTo).varint(replies.size());
     replies.forEach((sequence, reply) -> StoreCodecs.REPLY.encode(reply, to.varint(sequence)));
   }
 
   static ClientSession decode(Decoder from, int repliesMax) throws MalformedBytesException {
     ClientSession session = new ClientSession(repliesMax);
     session.lastUsedNanos = from.varint();
-    session.acknowledged = from.varint();
-    int count = from.count();
+    session.acknowledgedUpTo = from.varint();
+    int count = from.readCount();
     for (int i = 0; i < count; i++) {
       session.replies.put(from.varint(), StoreCodecs.REPLY.decode(from));
     }

@@ -36,7 +36,7 @@ final class ClientSessions {
    * The ids of expired sessions that {@link #drainExpired} has not returned yet; not part of the
    * replicated state.
    */
-  private final List<Long> expired = new ArrayList<>();
+  private final List<Long> expiredIds = new ArrayList<>();
 
   /**
    * The sessions by id, in LRU order. The order is replicated state: it decides which session is
@@ -61,19 +61,17 @@ final class ClientSessions {
 
   /** Removes and returns the ids of sessions that have expired since the last call. */
   List<Long> drainExpired() {
-    List<Long> drained = List.copyOf(expired);
-    expired.clear();
+    List<Long> drained = List.copyOf(expiredIds);
+    expiredIds.clear();
     return drained;
   }
 
-  /**
-   * Advances the time monotonically, even if an entry's timestamp is older than its predecessor's.
-   */
+  /** Advances the time and expires idle sessions. Older timestamps never move the time back. */
   void advanceTimeTo(long nanos) {
     timeNanos = Math.max(timeNanos, nanos);
     while (!byId.isEmpty()
         && timeNanos - byId.firstEntry().getValue().lastUsedNanos() >= EXPIRY_NANOS) {
-      expired.add(byId.pollFirstEntry().getKey());
+      expiredIds.add(byId.pollFirstEntry().getKey());
     }
   }
 
@@ -82,13 +80,13 @@ final class ClientSessions {
     session.touch(timeNanos);
     byId.put(id, session);
     if (byId.size() > sessionsMax) {
-      expired.add(byId.pollFirstEntry().getKey());
+      expiredIds.add(byId.pollFirstEntry().getKey());
     }
     return session;
   }
 
   /** Finds a session and marks it as the most recently used. */
-  Optional<ClientSession> access(long id) {
+  Optional<ClientSession> findAndMarkUsed(long id) {
     return Optional.ofNullable(byId.get(id));
   }
 

@@ -7,20 +7,19 @@ public sealed interface Command {
   record OpenSession() implements Command {}
 
   /**
-   * A change that a client requests in its session.
+   * A change within a client session.
    *
    * @param session the id from {@link Reply.SessionOpened}
-   * @param sequence the sequence number, from 1; a repeated number is a retry and gets the first
-   *     reply again
-   * @param acknowledged the client has received all replies up to this number
+   * @param sequence the sequence number, from 1; a retry reuses it and gets the cached reply
+   * @param acknowledged the sequence number up to which the client has all replies
    */
   record InSession(long session, long sequence, long acknowledged, Change change)
       implements Command {}
 
   /**
-   * A change of one or more objects. Register changes are declared here, the other changes in the
-   * class of their object. If the name belongs to an object of another kind, nothing is done and
-   * the reply is {@link Reply.WrongKind}.
+   * A write to one or more named objects. Register writes are declared here; the others are in
+   * classes such as {@link StoredSet}. A write to an object of the wrong kind does nothing and
+   * returns {@link Reply.WrongKind}.
    */
   sealed interface Change
       permits StoredRegister.Change,
@@ -38,7 +37,7 @@ public sealed interface Command {
     record CompareAndSet(String key, String expected, String value)
         implements StoredRegister.Change {}
 
-    /** Removes the key; the reply is {@link Reply.Done}, even if there was none. */
+    /** Removes the key; the reply is {@link Reply.Done}, even if the key was absent. */
     record Delete(String key) implements StoredRegister.Change {}
   }
 }

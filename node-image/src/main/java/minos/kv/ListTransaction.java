@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Appends to several lists and reads them, atomically and in order; a read sees the appends before
- * it. The reply is {@link Reply.Reads}. If a name does not belong to a list, nothing is done and
- * the reply is {@link Reply.WrongKind}.
+ * Atomically runs a sequence of list appends and reads; reads see earlier appends. The reply is
+ * {@link Reply.Reads}. If any named object is not a list, does nothing and returns {@link
+ * Reply.WrongKind}.
  */
 public record ListTransaction(List<Step> steps) implements Command.Change {
   public ListTransaction {

@@ -12,9 +12,7 @@ import java.util.stream.Stream;
 import minos.bytes.MalformedBytesException;
 import minos.kv.Command.Change;
 
-/**
- * The stored objects by name. A name belongs to one object of one kind until the object is removed.
- */
+/** The stored objects by name. All kinds share one namespace. */
 final class NamedObjects {
   private final NavigableMap<String, StoredObject> objects;
   private final StoredQueue.QueuesById queues = new StoredQueue.QueuesById();
@@ -65,10 +63,10 @@ final class NamedObjects {
   /** Applies an operation to the object of this name, and creates it if there is none. */
   <T extends StoredObject> Reply withObjectOrCreate(
       String name, Supplier<T> factory, Function<T, Reply> operation) {
-    T fresh = factory.get();
+    T newObject = factory.get();
     return withObjectOrDefault(
         name,
-        fresh,
+        newObject,
         object -> {
           objects.putIfAbsent(name, object);
           return operation.apply(object);
@@ -76,9 +74,9 @@ final class NamedObjects {
   }
 
   /**
-   * Applies an operation to the object of this name.
+   * Applies an operation to the named object.
    *
-   * @param fallback a stand-in that is used if there is no such object, and then discarded
+   * @param fallback used if the object does not exist; never stored
    */
   <T extends StoredObject> Reply withObjectOrDefault(
       String name, T fallback, Function<T, Reply> operation) {

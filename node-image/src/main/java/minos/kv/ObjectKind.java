@@ -4,7 +4,7 @@ import java.util.List;
 import minos.bytes.Decoder;
 import minos.bytes.MalformedBytesException;
 
-/** The kind of a stored object, which its first change determines. */
+/** The kind of a stored object, fixed by its first write. */
 public enum ObjectKind {
   REGISTER(1),
   COUNTER(2),

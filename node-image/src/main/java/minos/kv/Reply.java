@@ -9,8 +9,8 @@ public sealed interface Reply {
   record SessionOpened(long session) implements Reply {}
 
   /**
-   * The session is unknown or has expired, or the client has already acknowledged this sequence
-   * number. Nothing was done now; an earlier attempt may have been executed.
+   * The session is unknown or expired, or this sequence number was already acknowledged. This
+   * attempt had no effect, but an earlier one may have executed.
    */
   record NoSession() implements Reply {}
 
@@ -53,7 +53,7 @@ public sealed interface Reply {
    */
   record Acquired(long token) implements Reply {}
 
-  /** The lock is held by this owner; nothing was done. */
+  /** The acquire failed because this owner holds the lock. */
   record Held(String owner) implements Reply {}
 
   /**

@@ -9,7 +9,7 @@ import minos.bytes.MalformedBytesException;
 import minos.raft.RaftRules;
 import org.jspecify.annotations.Nullable;
 
-/** Restores the state machine from a snapshot, which it receives in pieces of any size. */
+/** Restores the state machine from a snapshot, fed in chunks of any size. */
 public final class SnapshotDecoder {
   private static final int LENGTH_BYTES = 4;
 
@@ -33,9 +33,9 @@ public final class SnapshotDecoder {
    *
    * @throws MalformedBytesException if they are not valid {@link SnapshotEncoder} output
    */
-  public void add(byte[] piece) throws MalformedBytesException {
-    byte[] bytes = Arrays.copyOf(pendingBytes, pendingBytes.length + piece.length);
-    System.arraycopy(piece, 0, bytes, pendingBytes.length, piece.length);
+  public void add(byte[] chunk) throws MalformedBytesException {
+    byte[] bytes = Arrays.copyOf(pendingBytes, pendingBytes.length + chunk.length);
+    System.arraycopy(chunk, 0, bytes, pendingBytes.length, chunk.length);
     int start = 0;
     while (bytes.length - start >= LENGTH_BYTES) {
       int length = ByteBuffer.wrap(bytes).getInt(start);
@@ -110,7 +110,7 @@ public final class SnapshotDecoder {
       case COUNTER -> StoredCounter.decode(from);
       case SET -> withElements(new StoredSet(), from);
       case LIST -> withElements(new StoredList(), from);
-      case QUEUE -> withElements(StoredQueue.decodeHead(name, from), from);
+      case QUEUE -> withElements(StoredQueue.decodeHeader(name, from), from);
       case LOCK -> StoredLock.decode(from);
     };
   }

@@ -14,13 +14,12 @@ import minos.raft.RaftRules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a snapshot of the state machine piece by piece, while commands are still applied
- * ("copy-on-write", §7). Equal states give equal bytes.
+ * Writes a snapshot of the state machine in chunks, while commands continue (copy-on-write, Raft
+ * paper §7). Equal states give equal bytes.
  *
- * <p>The output consists of blocks, each with a four-byte length prefix. Blocks hold whole records:
- * a header, the sessions in LRU order, the objects by name, and an end record with the count of
- * sessions and objects. Elements that do not fit into an object's record follow in separate
- * records.
+ * <p>The output is a series of blocks, each with a four-byte length prefix. Blocks hold whole
+ * records: a header, the sessions in LRU order, the objects by name, and an end record. The end
+ * record counts the sessions and objects. Large collections continue in extra records.
  */
 public final class SnapshotEncoder {
   /** Version of this format. */
@@ -48,8 +47,8 @@ public final class SnapshotEncoder {
   private final Map<Long, byte[]> sessionCopies = new HashMap<>();
 
   /**
-   * Copies of the objects that changed before they were written, by name; a value is empty if the
-   * object did not exist.
+   * The old versions of objects that changed before being encoded. Empty means that the object did
+   * not exist.
    */
   private final NavigableMap<String, Optional<ObjectCopy>> objectCopies = new TreeMap<>();
 
@@ -57,25 +56,25 @@ public final class SnapshotEncoder {
   private Iterator<String> elements = Collections.emptyIterator();
 
   private Stage stage = Stage.BEGIN;
-  private @Nullable String cursor;
+  private @Nullable String lastWrittenName;
   private long recordsWritten;
 
   /**
    * A point-in-time copy of an object.
    *
-   * @param head the object's encoding without its elements
+   * @param header the object's encoding without its elements
    * @param elements empty unless the object is a collection
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record ObjectCopy(byte[] head, Optional<Iterator<String>> elements) {
+  private record ObjectCopy(byte[] header, Optional<Iterator<String>> elements) {
     static ObjectCopy of(StoredObject object) {
-      Encoder head = new Encoder().octet(object.kind().code());
+      Encoder header = new Encoder().octet(object.kind().code());
       if (object instanceof StoredCollection collection) {
-        collection.encodeHead(head);
-        return new ObjectCopy(head.toBytes(), Optional.of(collection.elements().iterator()));
+        collection.encodeHeader(header);
+        return new ObjectCopy(header.toBytes(), Optional.of(collection.elements().iterator()));
       }
-      object.encode(head);
-      return new ObjectCopy(head.toBytes(), Optional.empty());
+      object.encode(header);
+      return new ObjectCopy(header.toBytes(), Optional.empty());
     }
   }
 
@@ -94,7 +93,7 @@ public final class SnapshotEncoder {
   }
 
   /** Copies a session if the snapshot still needs it; to be called before the session is used. */
-  void beforeUse(long id, ClientSession session) {
+  void beforeSessionUse(long id, ClientSession session) {
     boolean isStillNeeded = (stage == Stage.BEGIN || stage == Stage.SESSIONS) && id <= appliedIndex;
     if (isStillNeeded && !sessionCopies.containsKey(id)) {
       sessionCopies.put(id, encode(session));
@@ -107,18 +106,18 @@ public final class SnapshotEncoder {
    */
   void beforeChange(String name) {
     boolean isAlreadyWritten =
-        stage == Stage.DONE || (cursor != null && name.compareTo(cursor) <= 0);
+        stage == Stage.DONE || (lastWrittenName != null && name.compareTo(lastWrittenName) <= 0);
     if (!isAlreadyWritten && !objectCopies.containsKey(name)) {
       objectCopies.put(name, Optional.ofNullable(objects.get(name)).map(ObjectCopy::of));
     }
   }
 
   /**
-   * Encodes the next piece; empty after the last one.
+   * Encodes the next chunk; empty after the last one.
    *
    * @param targetBytes approximate size
    */
-  public Optional<byte[]> nextPiece(int targetBytes) {
+  public Optional<byte[]> nextChunk(int targetBytes) {
     if (stage == Stage.DONE) {
       return Optional.empty();
     }
@@ -139,7 +138,7 @@ public final class SnapshotEncoder {
         ByteBuffer.allocate(4 + content.length).putInt(content.length).put(content).array());
   }
 
-  /** Stops copying objects, because the rest of the snapshot is not needed. */
+  /** Abandons the snapshot and stops copy-on-write. */
   public void abort() {
     stage = Stage.DONE;
     sessions.clear();
@@ -169,9 +168,12 @@ public final class SnapshotEncoder {
       block.octet(ELEMENTS);
       writeElements(block, targetBytes);
     }
-    Iterator<Map.Entry<String, StoredObject>> live =
-        (cursor == null ? objects : objects.tailMap(cursor, false)).entrySet().iterator();
-    Map.@Nullable Entry<String, StoredObject> next = live.hasNext() ? live.next() : null;
+    Iterator<Map.Entry<String, StoredObject>> liveObjects =
+        (lastWrittenName == null ? objects : objects.tailMap(lastWrittenName, false))
+            .entrySet()
+            .iterator();
+    Map.@Nullable Entry<String, StoredObject> next =
+        liveObjects.hasNext() ? liveObjects.next() : null;
     while (block.size() < targetBytes) {
       Map.Entry<String, Optional<ObjectCopy>> copy = objectCopies.firstEntry();
       if (next == null && copy == null) {
@@ -181,14 +183,14 @@ public final class SnapshotEncoder {
       }
       if (copy != null && (next == null || copy.getKey().compareTo(next.getKey()) <= 0)) {
         objectCopies.remove(copy.getKey());
-        cursor = copy.getKey();
+        lastWrittenName = copy.getKey();
         copy.getValue().ifPresent(saved -> writeObject(block, copy.getKey(), saved, targetBytes));
       } else if (next != null) {
-        cursor = next.getKey();
+        lastWrittenName = next.getKey();
         writeObject(block, next.getKey(), next.getValue(), targetBytes);
       }
-      if (next != null && next.getKey().equals(cursor)) {
-        next = live.hasNext() ? live.next() : null;
+      if (next != null && next.getKey().equals(lastWrittenName)) {
+        next = liveObjects.hasNext() ? liveObjects.next() : null;
       }
     }
   }
@@ -204,7 +206,7 @@ public final class SnapshotEncoder {
   }
 
   private void writeObject(Encoder block, String name, ObjectCopy object, int targetBytes) {
-    block.octet(OBJECT).string(name).raw(object.head());
+    block.octet(OBJECT).string(name).raw(object.header());
     recordsWritten++;
     if (object.elements().isPresent()) {
       elements = object.elements().get();

@@ -50,8 +50,8 @@ final class SortedStringSet implements StringCollection {
   }
 
   /**
-   * Replaces a leaf after an insert. Splits an oversized leaf in half; after an append, splits off
-   * only the new string.
+   * Replaces a leaf after an insert, splitting it in half if too large. A string inserted at the
+   * end starts a new leaf instead.
    */
   private void setOrSplit(int leafIndex, String[] leaf, int insertIndex) {
     if (leaf.length <= LEAF_SIZE_MAX) {

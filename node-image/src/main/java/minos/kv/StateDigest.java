@@ -2,10 +2,7 @@ package minos.kv;
 
 import minos.bytes.Encoder;
 
-/**
- * Computes a digest of the state (FNV-1a, 64 bits): equal for equal states, and almost certainly
- * different for others.
- */
+/** Computes a 64-bit FNV-1a digest of the state. */
 final class StateDigest {
   private long hash = 0xcbf29ce484222325L;
 

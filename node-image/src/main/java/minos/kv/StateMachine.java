@@ -46,10 +46,9 @@ public final class StateMachine {
   /**
    * Applies the next committed command.
    *
-   * @param index the index of its log entry; the id of a session is the index of the command that
-   *     opened it
-   * @return the reply: the original reply for a repeated sequence number; {@link Reply.NoSession}
-   *     if the session is unknown, or if the client had acknowledged the number
+   * @param index its log index, which also becomes the id of a newly opened session
+   * @return the reply, cached if this is a retry. {@link Reply.NoSession} if the session is unknown
+   *     or the sequence number was already acknowledged
    */
   public Reply apply(long index, Command command) {
     if (rules.stopsOnViolation()) {
@@ -64,7 +63,7 @@ public final class StateMachine {
       }
       case InSession(long id, long sequence, long acknowledged, Change change) ->
           sessions
-              .access(id)
+              .findAndMarkUsed(id)
               .or(() -> tryRecreateSession(id))
               .map(session -> executeOnce(id, session, sequence, acknowledged, change))
               .orElseGet(Reply.NoSession::new);
@@ -85,7 +84,7 @@ public final class StateMachine {
     return rules.recreatesExpiredSessions() ? Optional.of(sessions.open(id)) : Optional.empty();
   }
 
-  private static ClientRules.Nature natureOf(Change change) {
+  private static ClientRules.Nature changeKind(Change change) {
     return switch (change) {
       case Change.CompareAndSet cas -> ClientRules.Nature.COMPARES;
       case StoredQueue.Pop pop -> ClientRules.Nature.TAKES;
@@ -104,8 +103,8 @@ public final class StateMachine {
    * other commands are applied first.
    */
   public Optional<Reply> predictReply(Command command) {
-    if (!(command instanceof InSession in)
-        || !(in.change() instanceof StoredRegister.Change change)) {
+    if (!(command instanceof InSession inSession)
+        || !(inSession.change() instanceof StoredRegister.Change change)) {
       return Optional.empty();
     }
     return switch (change) {
@@ -123,10 +122,10 @@ public final class StateMachine {
    */
   private Reply executeOnce(
       long id, ClientSession session, long sequence, long acknowledged, Change change) {
-    activeSnapshot.ifPresent(encoder -> encoder.beforeUse(id, session));
+    activeSnapshot.ifPresent(encoder -> encoder.beforeSessionUse(id, session));
     session.touch(sessions.timeNanos());
     session.acknowledge(acknowledged);
-    if (!rules.mayExecute(session.isFinished(sequence), natureOf(change))) {
+    if (!rules.mayExecute(session.isFinished(sequence), changeKind(change))) {
       return session.replyTo(sequence).orElseGet(Reply.NoSession::new);
     }
     activeSnapshot.ifPresent(encoder -> store.affectedNames(change).forEach(encoder::beforeChange));

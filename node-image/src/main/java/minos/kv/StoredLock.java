@@ -6,8 +6,8 @@ import minos.bytes.Encoder;
 import minos.bytes.MalformedBytesException;
 
 /**
- * A lock with fencing tokens. Each acquisition gets a higher token than all before, so a resource
- * can reject requests with a lower token than it has seen. A lock does not expire.
+ * A lock with strictly increasing fencing tokens, so a resource can reject stale holders. Locks do
+ * not expire.
  */
 public final class StoredLock implements StoredObject {
   private Optional<String> owner = Optional.empty();

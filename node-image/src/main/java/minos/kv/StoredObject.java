@@ -16,6 +16,9 @@ sealed interface StoredObject permits StoredRegister, StoredCounter, StoredColle
     };
   }
 
-  /** Writes the whole state. Objects of one kind have equal bytes if and only if they are equal. */
+  /**
+   * Writes the whole state canonically: two objects of one kind are equal exactly if their bytes
+   * are.
+   */
   void encode(Encoder to);
 }

@@ -94,7 +94,7 @@ public final class StoredQueue implements StoredCollection {
   }
 
   @Override
-  public void encodeHead(Encoder to) {
+  public void encodeHeader(Encoder to) {
     to.varint(id);
   }
 
@@ -103,7 +103,7 @@ public final class StoredQueue implements StoredCollection {
     return elements;
   }
 
-  static StoredQueue decodeHead(String label, Decoder from) throws MalformedBytesException {
+  static StoredQueue decodeHeader(String label, Decoder from) throws MalformedBytesException {
     return new StoredQueue(from.varint(), label);
   }
 
@@ -111,9 +111,7 @@ public final class StoredQueue implements StoredCollection {
   static final class QueuesById {
     private final List<StoredQueue> queues = new ArrayList<>();
 
-    /**
-     * Creates a queue with the next id; the id is taken only when {@link #register} adds the queue.
-     */
+    /** Creates a queue with the next id, without reserving the id; {@link #register} does that. */
     private StoredQueue createNext(String label) {
       return new StoredQueue(queues.size() + 1L, label);
     }

@@ -6,7 +6,7 @@ import minos.bytes.Encoder;
 import minos.bytes.MalformedBytesException;
 import org.jspecify.annotations.Nullable;
 
-/** A register: one value or none. A key of the key-value store. */
+/** The value of one key in the store; may be absent. */
 public final class StoredRegister implements StoredObject {
   /** The value, or null if there is none; an Optional would cost 16 MB for a million registers. */
   private @Nullable String value;

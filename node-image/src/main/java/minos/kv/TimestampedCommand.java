@@ -6,8 +6,8 @@ import minos.bytes.RecordLayout;
 import minos.raft.Payload;
 
 /**
- * A command as stored in the log, with the time when the leader accepted it, so that all servers
- * expire the same sessions (dissertation §6.3).
+ * A logged command with the leader's timestamp, so that all servers expire the same sessions (Raft
+ * dissertation §6.3).
  *
  * @param timeNanos cluster time when the leader accepted the command; not negative
  */

@@ -7,10 +7,7 @@ import java.lang.management.ManagementFactory;
 final class ClientLimit {
   private static final int MAX_CLIENTS = 16_384;
 
-  /**
-   * The number of file descriptors reserved for the log, peers, the admin endpoint, and connections
-   * without a hello.
-   */
+  /** File descriptors reserved for the log, peers, the admin endpoint, and pending handshakes. */
   private static final long RESERVED_DESCRIPTORS = 2048;
 
   private ClientLimit() {}

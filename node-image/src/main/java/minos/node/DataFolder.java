@@ -34,7 +34,7 @@ record DataFolder(
     EventRecorder recorder,
     Consumer<String> log) {
 
-  /** What a server finds in its folder when it starts. */
+  /** The state recovered at startup. */
   record Contents(long incarnation, ServerStorage storage, StateMachine machine) {}
 
   /**
@@ -75,21 +75,23 @@ record DataFolder(
             options.id(),
             System.nanoTime(),
             options.storage().segmentBytes(),
-            options.peers().joins() || options.peers().servers().size() > 1,
+            options.peers().joinsExisting() || options.peers().servers().size() > 1,
             rules);
     ServerStorage storage = ServerStorage.open(disk, settings, log);
-    RecoveredState recovered = storage.durable();
+    RecoveredState recovered = storage.recovered();
     log.accept(
         "recovered from %s: term %s%s, %s log entries"
             .formatted(
                 options.storage().folder(),
-                recovered.ballot().term(),
+                recovered.termAndVote().term(),
                 recovered
                     .snapshot()
                     .map(snapshot -> ", snapshot up to " + snapshot.index())
                     .orElse(""),
                 recovered.log().size()));
-    if (recovered.isEmpty() && !options.peers().joins() && options.peers().servers().size() > 1) {
+    if (recovered.isEmpty()
+        && !options.peers().joinsExisting()
+        && options.peers().servers().size() > 1) {
       log.accept(
           "new cluster: starts once all of"
               + options.peers().servers().keySet().stream().map(id -> " " + id).collect(joining())

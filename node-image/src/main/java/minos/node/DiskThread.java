@@ -27,10 +27,7 @@ final class DiskThread {
   private final SegmentPreallocator preallocator;
   private final Thread thread;
 
-  /**
-   * The queued steps; bounded in practice, since the event loop rejects requests while {@link
-   * #backlogBytes} is high.
-   */
+  /** Unbounded, but the event loop rejects requests while {@link #backlogBytes} is high. */
   private final BlockingQueue<Step> queue = new LinkedBlockingQueue<>();
 
   private volatile DiskSpace space = DiskSpace.ENOUGH;
@@ -74,11 +71,11 @@ final class DiskThread {
     });
   }
 
-  /** Removes the whole log, after all earlier writes; new entries follow {@code at}. */
-  void resetLog(EntryId at) {
+  /** Removes the whole log, after all earlier writes. New entries follow the given entry. */
+  void resetLog(EntryId base) {
     queue.add(() -> {
       commitBatch();
-      log.reset(at);
+      log.reset(base);
     });
   }
 
@@ -137,7 +134,7 @@ final class DiskThread {
     }
     batch.forEach(log::stage);
     log.commit();
-    if (log.needsSpare()) {
+    if (log.needsSpareSegment()) {
       preallocator.wake();
     }
     lastDurableWrite = batch.getLast().number();

@@ -25,11 +25,11 @@ import minos.raft.Role;
 import minos.raft.TermAndVote;
 
 /**
- * Records the events of a real or simulated server as metrics and in the event log; some also go to
- * the operator's log. Thread-safe.
+ * Records a real or simulated server's events as metrics and in the event log; some also go to the
+ * console log. Thread-safe.
  *
- * <p>Commit events are throttled to one per second. Any other event first flushes the latest
- * commit.
+ * <p>Commit events are throttled to one per second. A held-back commit is recorded before any other
+ * event.
  */
 public final class EventRecorder implements ReplicaListener, Closeable {
   private static final long COMMIT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -63,10 +63,10 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   }
 
   /**
-   * Creates the recorder of a real server, not a simulated one.
+   * Creates the recorder for a real server.
    *
    * @param eventFile file for the event log, if any
-   * @throws IOException with one line for the user
+   * @throws IOException with a one-line message for the user
    */
   static EventRecorder open(NodeId self, Optional<Path> eventFile, Consumer<String> log)
       throws IOException {
@@ -98,11 +98,11 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   }
 
   private void record(Kind kind, EntryId entry, Map<String, Object> details) {
-    recordCommit();
+    flushCommitEvent();
     eventSink.accept(new NodeEvent(kind, term, entry.index(), details));
   }
 
-  private void recordCommit() {
+  private void flushCommitEvent() {
     if (!lastApplied.equals(lastRecorded)) {
       lastRecorded = lastApplied;
       eventSink.accept(
@@ -112,8 +112,8 @@ public final class EventRecorder implements ReplicaListener, Closeable {
   }
 
   /** Records a change of the server's role, term or known leader. */
-  public synchronized void roleChanged(Effect.Transition change) {
-    recordCommit();
+  public synchronized void roleChanged(Effect.RoleChanged change) {
+    flushCommitEvent();
     if (role == Role.LEADER && change.role() != Role.LEADER) {
       record(Kind.STEPPED_DOWN, Map.of());
     } else if (leader.isPresent() && change.leader().isEmpty()) {
@@ -142,10 +142,10 @@ public final class EventRecorder implements ReplicaListener, Closeable {
 
   /** Records a vote for another server and a log truncation, if this write contains them. */
   public synchronized void recordWrite(Effect.Write write) {
-    Optional<NodeId> vote = write.ballot().flatMap(TermAndVote::votedFor);
-    // A self-vote is part of an election, which is already recorded.
+    Optional<NodeId> vote = write.termAndVote().flatMap(TermAndVote::votedFor);
+    // Skip self-votes: ELECTION_STARTED already covers them.
     if (vote.isPresent() && !vote.get().equals(self)) {
-      term = Math.max(term, write.ballot().orElseThrow().term());
+      term = Math.max(term, write.termAndVote().orElseThrow().term());
       record(Kind.VOTED, Map.of("for", vote.get()));
     }
     write.truncateFrom().ifPresent(from -> record(Kind.LOG_TRUNCATED, Map.of("from", from)));
@@ -164,7 +164,7 @@ public final class EventRecorder implements ReplicaListener, Closeable {
     long now = clock.getAsLong();
     if (lastRecordedNanos == Long.MIN_VALUE || now - lastRecordedNanos >= COMMIT_INTERVAL_NANOS) {
       lastRecordedNanos = now;
-      recordCommit();
+      flushCommitEvent();
     }
     if (reply.isPresent() && reply.get() instanceof Reply.SessionOpened(long session)) {
       record(Kind.SESSION_OPENED, Map.of("session", session));

@@ -27,8 +27,8 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
   private static final long POLL_MILLIS = 5;
 
   /**
-   * Waits until pending requests are answered, transfers the leadership, and waits for the
-   * remaining answers; each step has a time limit. New requests must be rejected meanwhile.
+   * Drains pending requests, transfers leadership, and drains again, each with a timeout. The
+   * caller must reject new requests meanwhile.
    */
   void drainAndTransfer() throws InterruptedException {
     awaitDrained();
@@ -46,12 +46,12 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
   }
 
   /**
-   * Whether all requests are answered and all responses sent; also true if the event loop is
-   * unresponsive, since waiting is then useless.
+   * Whether all responses were sent. Also true if the event loop is unresponsive, since waiting
+   * would not help.
    */
   private boolean isDrained() throws InterruptedException {
     Optional<Integer> pending =
-        queryLoop((replica, answer) -> answer.accept(replica.pendingRequests()));
+        queryLoop((replica, answer) -> answer.accept(replica.pendingRequestCount()));
     return pending.isEmpty() || (pending.get() == 0 && clients.areResponsesSent());
   }
 
@@ -84,7 +84,7 @@ record GracefulShutdown(ReplicaLoop loop, ConnectedClients clients, Consumer<Str
   private <T> Optional<T> queryLoop(BiConsumer<Replica, Consumer<T>> query)
       throws InterruptedException {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    if (!loop.offer(replica -> query.accept(replica, answer::complete))) {
+    if (!loop.trySubmit(replica -> query.accept(replica, answer::complete))) {
       return Optional.empty();
     }
     try {

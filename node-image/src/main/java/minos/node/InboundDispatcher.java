@@ -43,7 +43,7 @@ record InboundDispatcher(
     Message message = frame.message();
     // If the loop is overloaded, the message is lost, as in a network.
     boolean ignored =
-        loop.post(
+        loop.tryEnqueue(
             FrameSizeEstimate.bytes(frame),
             replica -> replica.onMessage(peer.id(), peer.incarnation(), message));
   }
@@ -57,11 +57,11 @@ record InboundDispatcher(
           counters.recordResponse(request, response, System.nanoTime() - start);
           callback.accept(response);
         };
-    Optional<String> addressError = PeerLinks.invalidAddressIn(request);
+    Optional<String> addressError = PeerLinks.findAddressError(request);
     if (addressError.isPresent()) {
       countingCallback.accept(new ClientResponse.Declined(request.id(), addressError.get()));
     } else if (shuttingDown.getAsBoolean()
-        || !loop.post(
+        || !loop.tryEnqueue(
             FrameSizeEstimate.bytes(frame),
             replica -> replica.onRequest(request, countingCallback))) {
       countingCallback.accept(new ClientResponse.Rejected(request.id(), Optional.empty()));
@@ -70,21 +70,21 @@ record InboundDispatcher(
 
   @Override
   public void onRequest(ServerAdminRequest request, Consumer<ServerAdminResponse> callback) {
-    // On the event loop, so that an answer proves that the loop is running.
-    if (!loop.offer(replica -> callback.accept(handleAdmin(request, replica)))) {
+    // Run on the event loop, so that a response proves the loop is alive.
+    if (!loop.trySubmit(replica -> callback.accept(handleAdmin(request, replica)))) {
       callback.accept(new ServerAdminResponse.Refused("the server is overloaded; try again later"));
     }
   }
 
   @Override
   public boolean watchEntries(long from, Consumer<WatchUpdate> watcher) {
-    return loop.offer(replica -> replica.watchers().add(from, watcher));
+    return loop.trySubmit(replica -> replica.watchers().add(from, watcher));
   }
 
   @Override
   public void cancelWatch(Consumer<WatchUpdate> watcher) {
     // If the loop is overloaded, the watcher stays until the next committed entry removes it.
-    boolean ignored = loop.offer(replica -> replica.watchers().remove(watcher));
+    boolean ignored = loop.trySubmit(replica -> replica.watchers().remove(watcher));
   }
 
   private ServerAdminResponse handleAdmin(ServerAdminRequest request, Replica replica) {

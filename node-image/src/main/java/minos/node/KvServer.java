@@ -109,7 +109,7 @@ public final class KvServer implements AutoCloseable {
         new DataFolder(
             options,
             options.logAndSecurity().acceptsFaultCommands()
-                ? disk -> enableSabotage(diskWrapper.apply(disk))
+                ? disk -> enableFaultCommands(diskWrapper.apply(disk))
                 : diskWrapper,
             recorder,
             log);
@@ -167,10 +167,10 @@ public final class KvServer implements AutoCloseable {
     }
   }
 
-  private Disk enableSabotage(Disk disk) {
+  private Disk enableFaultCommands(Disk disk) {
     String kind = options.storage().diskKind().name().toLowerCase(Locale.ROOT);
     SabotageCommands sabotage = new SabotageCommands(disk, kind, log);
-    admin.ifPresent(endpoint -> endpoint.enableSabotage(sabotage::execute));
+    admin.ifPresent(endpoint -> endpoint.enableFaultCommands(sabotage::execute));
     log.accept("*** FOR TESTS ONLY: requests to --admin can make this server fail ***");
     return sabotage.disk();
   }
@@ -195,7 +195,7 @@ public final class KvServer implements AutoCloseable {
     RaftCore core =
         new RaftCore(
             drift.isPresent() ? config.withLeases(drift.getAsDouble()) : config,
-            recovered.storage().durable(),
+            recovered.storage().recovered(),
             rules,
             now);
     peers.membershipChanged(core.status().membership());
@@ -203,13 +203,13 @@ public final class KvServer implements AutoCloseable {
         new QueuedSnapshotOperations(
             recovered.storage().snapshots(),
             rules,
-            loop.snapshots()::add,
+            loop.snapshotThread()::add,
             peers::send,
-            loop::postUrgent);
+            loop::submitUrgent);
     return new Replica(
         core,
         recovered.machine(),
-        new RealReplicaEnvironment(loop.disk(), peers, recorder, snapshots));
+        new RealReplicaEnvironment(loop.diskThread(), peers, recorder, snapshots));
   }
 
   /** The address of the admin endpoint, if there is one. */
@@ -226,10 +226,7 @@ public final class KvServer implements AutoCloseable {
     return report.status();
   }
 
-  /**
-   * Stops the server like {@code kill -9}: closes nothing gracefully, and loses what is not written
-   * yet.
-   */
+  /** Stops the server like {@code kill -9}: no graceful shutdown, and queued writes are lost. */
   public void kill() throws IOException {
     stop(loop::kill);
   }

@@ -15,7 +15,7 @@ import minos.node.memory.InMemoryServerOptions;
 import minos.raft.RaftRules;
 import minos.raft.flaw.Flaws;
 
-/** Runs a server as a process of its own. */
+/** The entry point of a standalone server process. */
 public final class NodeMain {
   private static final int EXIT_BAD_ARGUMENTS = 254;
   private static final int EXIT_FAILED = 255;
@@ -108,8 +108,7 @@ public final class NodeMain {
   }
 
   /**
-   * Ends the process at once: if disk or memory cannot be trusted, the server must not send
-   * messages.
+   * Halts the process at once, so that a server with suspect disk or memory sends no more messages.
    */
   private static void die(ConsoleLog log, Throwable cause) {
     log.accept("FATAL: " + cause);

@@ -25,7 +25,7 @@ final class OpenedResources implements Closeable {
   /**
    * Opens the port for peers and clients.
    *
-   * @throws IOException with one line for the user
+   * @throws IOException with a one-line message for the user
    */
   ServerSocket listen(HostPort address) throws IOException {
     InetSocketAddress resolved = address.resolve();
@@ -43,7 +43,7 @@ final class OpenedResources implements Closeable {
     return add(socket);
   }
 
-  /** Keeps all resources open, because the start has succeeded. */
+  /** Call after a successful startup; {@link #close} then does nothing. */
   void keepOpen() {
     resources.clear();
   }

@@ -9,7 +9,7 @@ import minos.raft.Membership;
 import minos.raft.Message;
 import minos.raft.NodeId;
 
-/** Connects the replica of a real server with its connections, disk threads and event log. */
+/** Wires a real server's replica to its peer links, disk threads and event log. */
 record RealReplicaEnvironment(
     DiskThread disk, PeerLinks peers, EventRecorder listener, QueuedSnapshotOperations snapshots)
     implements ReplicaEnvironment {
@@ -42,7 +42,7 @@ record RealReplicaEnvironment(
   }
 
   @Override
-  public void roleChanged(Effect.Transition change) {
+  public void roleChanged(Effect.RoleChanged change) {
     listener.roleChanged(change);
   }
 }

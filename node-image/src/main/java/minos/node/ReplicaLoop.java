@@ -18,11 +18,11 @@ import minos.node.replica.Replica;
 import minos.node.storage.ServerStorage;
 
 /**
- * The event loop of a {@link Replica}, run by one thread at a time. Other threads post tasks
- * without blocking; if the queue is full, they drop the message or reject the request.
+ * The event loop of a {@link Replica}, run by one thread at a time. Posting a task never blocks. If
+ * the queue is full, the caller drops its message or rejects its request.
  *
- * <p>If the loop is idle, the posting thread runs it for one or two turns (iterations), which is
- * faster than waking a thread. The loop's own thread handles timeouts and remaining tasks.
+ * <p>If the loop is idle, the posting thread runs one or two turns (iterations) itself, which is
+ * faster than waking a thread. A dedicated loop thread handles timeouts and leftover tasks.
  */
 final class ReplicaLoop {
   private static final int INBOX_CAPACITY = 8192;
@@ -52,8 +52,8 @@ final class ReplicaLoop {
   private final Consumer<Throwable> onFatal;
   private final LongSupplier clock;
   private final FlushBatcher flushBatcher;
-  private final DiskThread disk;
-  private final SnapshotThread snapshots;
+  private final DiskThread diskThread;
+  private final SnapshotThread snapshotThread;
   private final Replica replica;
   private final Thread thread;
 
@@ -63,7 +63,7 @@ final class ReplicaLoop {
   /** The tasks of the current turn; only the thread that holds {@link #turnLock} uses them. */
   private final List<Task> tasks = new ArrayList<>();
 
-  /** When the loop's thread wakes up by itself. */
+  /** The loop thread's next scheduled wake-up. */
   private volatile long wakeUpNanos = Long.MIN_VALUE;
 
   private volatile boolean started;
@@ -87,8 +87,8 @@ final class ReplicaLoop {
     this.onFatal = onFatal;
     this.clock = clock;
     this.flushBatcher = flushBatcher;
-    this.disk = new DiskThread(name + "-disk", storage.log(), this::onDurable, this::fail);
-    this.snapshots =
+    this.diskThread = new DiskThread(name + "-disk", storage.log(), this::onDurable, this::fail);
+    this.snapshotThread =
         new SnapshotThread(
             name + "-snapshots",
             storage.snapshots(),
@@ -100,41 +100,40 @@ final class ReplicaLoop {
   }
 
   void start() {
-    disk.start();
-    snapshots.start();
+    diskThread.start();
+    snapshotThread.start();
     started = true;
     thread.start();
   }
 
   /** The thread that writes the log. */
-  DiskThread disk() {
-    return disk;
+  DiskThread diskThread() {
+    return diskThread;
   }
 
-  /** The thread for operations on snapshots. */
-  SnapshotThread snapshots() {
-    return snapshots;
+  SnapshotThread snapshotThread() {
+    return snapshotThread;
   }
 
   /**
-   * Runs a task soon, on this or another thread; drops it if the loop is overloaded.
+   * Runs a task soon, on this or another thread.
    *
-   * @return false if the server is overloaded; the task is then dropped
+   * @return false if the task was dropped because of overload
    */
-  boolean offer(Consumer<Replica> task) {
-    boolean accepted = post(0, task);
+  boolean trySubmit(Consumer<Replica> task) {
+    boolean accepted = tryEnqueue(0, task);
     runOnCallerThread();
     return accepted;
   }
 
   /**
-   * Like {@link #offer}, but only queues the task, which may wait until the next {@link
-   * #runOnCallerThread}.
+   * Queues a task without running the loop; it may wait until the next {@link #runOnCallerThread}.
+   * Returns false on overload.
    *
-   * @param bytes memory that the task uses
+   * @param bytes the task's memory use
    */
-  boolean post(long bytes, Consumer<Replica> task) {
-    if (stopping || disk.backlogBytes() + inboxBytes.get() >= MAX_BACKLOG_BYTES) {
+  boolean tryEnqueue(long bytes, Consumer<Replica> task) {
+    if (stopping || diskThread.backlogBytes() + inboxBytes.get() >= MAX_BACKLOG_BYTES) {
       return false;
     }
     inboxBytes.addAndGet(bytes);
@@ -145,8 +144,8 @@ final class ReplicaLoop {
     return accepted;
   }
 
-  /** Like {@link #offer}, but never drops the task. */
-  void postUrgent(Consumer<Replica> task) {
+  /** Like {@link #trySubmit}, but never drops the task. */
+  void submitUrgent(Consumer<Replica> task) {
     urgentTasks.add(task);
     // Every turn runs the urgent tasks, so a wake-up lost to a full inbox is harmless.
     boolean ignored = inbox.offer(WAKE_UP_TASK);
@@ -169,8 +168,8 @@ final class ReplicaLoop {
     thread.join();
     turnLock.lock(); // wait for other threads that still run the loop
     try {
-      disk.close();
-      snapshots.close();
+      diskThread.close();
+      snapshotThread.close();
     } finally {
       turnLock.unlock();
     }
@@ -179,7 +178,7 @@ final class ReplicaLoop {
   /** Stops the loop like {@code kill -9}: waiting writes are lost. */
   void kill() throws InterruptedException {
     stopping = true;
-    disk.dropQueued();
+    diskThread.dropQueued();
     close();
   }
 
@@ -258,7 +257,7 @@ final class ReplicaLoop {
   private void runTasks() {
     replica.tick(clock.getAsLong());
     replica.onPersisted(lastDurableWrite.get());
-    replica.diskSpaceChanged(disk.space());
+    replica.diskSpaceChanged(diskThread.space());
     for (Task task : tasks) {
       inboxBytes.addAndGet(-task.bytes());
       task.action().accept(replica);

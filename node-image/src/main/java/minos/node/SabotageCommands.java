@@ -11,7 +11,7 @@ import minos.disk.SabotagedDisk;
 import minos.node.json.JsonFormatter;
 import minos.node.storage.StorageFileRoles;
 
-/** Carries out commands that make a server fail, for tests; requires {@code --sabotage obeyed}. */
+/** Executes fault-injection commands for tests. Enabled by {@code --sabotage obeyed}. */
 final class SabotageCommands {
   private static final int MAX_WAIT_MILLIS = 1000;
 
@@ -46,14 +46,16 @@ final class SabotageCommands {
 
   private static void sleep(long nanos) {
     long end = System.nanoTime() + nanos;
-    for (long left = nanos; left > 0; left = end - System.nanoTime()) {
-      LockSupport.parkNanos(left);
+    for (long remainingNanos = nanos;
+        remainingNanos > 0;
+        remainingNanos = end - System.nanoTime()) {
+      LockSupport.parkNanos(remainingNanos);
     }
   }
 
   /**
-   * Runs a {@link SabotagedDisk#execute} command, or {@code wait MILLIS}, which lets the caller
-   * measure how long a sleep takes.
+   * Runs a {@link SabotagedDisk#execute} command or {@code wait MILLIS}. The latter sleeps, so the
+   * caller can time the server's sleep.
    *
    * @return JSON with the active faults and the wall and monotonic times
    * @throws IllegalArgumentException if there is no such command

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import minos.node.storage.DurableLog;
 
 /**
- * Allocates the log's next segment ahead of time, on a thread of its own, so that the disk thread
- * does not have to. If there is no space, it tries again twice a second.
+ * Preallocates the next log segment in the background, off the disk thread. Retries twice a second
+ * while the disk is full.
  */
 final class SegmentPreallocator {
   private static final long RETRY_MILLIS = 500;

@@ -11,8 +11,7 @@ import minos.node.storage.SnapshotStore;
 
 /**
  * Runs snapshot operations on a dedicated thread, so that they block neither the event loop nor the
- * log's fsyncs. After a long operation the thread pauses for a multiple of its duration, leaving
- * most disk time to the log.
+ * log's fsyncs. The thread sleeps after each slow operation, leaving most disk time to the log.
  */
 final class SnapshotThread {
   /** Pause = this factor * duration of the preceding operation. */

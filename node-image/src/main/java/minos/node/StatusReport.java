@@ -25,7 +25,8 @@ import minos.raft.Role;
 import minos.wire.TrafficCounters;
 
 /**
- * The server's status and metrics. The event loop computes them, so a result proves it is alive.
+ * The server's status and metrics. They are computed on the event loop, so they double as a
+ * liveness probe.
  */
 record StatusReport(
     ServerOptions options,
@@ -54,7 +55,7 @@ record StatusReport(
 
   private String queryLoop(Function<Replica, String> query) {
     CompletableFuture<String> result = new CompletableFuture<>();
-    boolean accepted = loop.offer(replica -> result.complete(query.apply(replica)));
+    boolean accepted = loop.trySubmit(replica -> result.complete(query.apply(replica)));
     try {
       if (accepted) {
         return result.get(1, TimeUnit.SECONDS);
@@ -128,10 +129,15 @@ record StatusReport(
             .gauge("first_index", "Index of the first log entry.", raftStatus.log().firstIndex())
             .gauge("sessions", "Client sessions.", replica.sessionCount())
             .gauge(
-                "questions", "Client requests without a response yet.", replica.pendingRequests())
+                "questions",
+                "Client requests without a response yet.",
+                replica.pendingRequestCount())
             .gauge("loop_tasks", "Tasks that wait for the event loop.", loop.waitingTasks())
             .gauge("loop_bytes", "Memory used by these tasks.", loop.waitingBytes())
-            .gauge("disk_bytes", "Bytes that wait to become durable.", loop.disk().backlogBytes())
+            .gauge(
+                "disk_bytes",
+                "Bytes that wait to become durable.",
+                loop.diskThread().backlogBytes())
             .gauge("peers_connected", "Peers that answer pings.", connected)
             .gauge("peer_frames_waiting", "Messages to peers that wait to be sent.", waiting)
             .counter(

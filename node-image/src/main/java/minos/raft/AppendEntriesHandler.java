@@ -10,8 +10,8 @@ import java.util.List;
 record AppendEntriesHandler(ServerState server, RaftRules rules) {
 
   /**
-   * Rejects a request of a stale leader. The reply carries the current term and confirms no read
-   * round.
+   * Rejects a stale leader's request. The reply has the current term and round 0, so it cannot
+   * confirm a read.
    */
   void rejectStale(NodeId from) {
     Message reply = new Message.AppendReply(server.term(), false, server.log().lastIndex(), 0);
@@ -31,7 +31,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
       return -1;
     }
     if (previous.index() < log.base().index()) {
-      return onRequestBelowBase(leader, request);
+      return onCompactedPrevious(leader, request);
     }
     long localTerm = log.idAt(previous.index()).term();
     if (!rules.isConsistent(previous, localTerm, log.last().term())) {
@@ -39,20 +39,20 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
       return -1;
     }
     long lastNewIndex = previous.index() + request.entries().size();
-    store(rules.stopsOnViolation() ? request.entries() : renumbered(request));
+    storeEntries(rules.stopsOnViolation() ? request.entries() : renumbered(request));
     Assertion.that(log.lastIndex() >= lastNewIndex, "an acknowledged entry must be in the log");
     reply(leader, request, true, lastNewIndex);
     return lastNewIndex;
   }
 
   /**
-   * Handles a request whose previous entry is in a snapshot. That entry is committed, so it is in
-   * every leader's log.
+   * Handles a request whose prevLogIndex was compacted. No term check is needed: that entry is
+   * committed, so every leader has it.
    */
-  private long onRequestBelowBase(NodeId leader, Message.AppendRequest request) {
+  private long onCompactedPrevious(NodeId leader, Message.AppendRequest request) {
     long base = server.log().base().index();
     long lastNewIndex = request.previous().index() + request.entries().size();
-    store(request.entries().stream().filter(entry -> entry.index() > base).toList());
+    storeEntries(request.entries().stream().filter(entry -> entry.index() > base).toList());
     reply(leader, request, true, lastNewIndex);
     return lastNewIndex;
   }
@@ -74,10 +74,10 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
   }
 
   /**
-   * Overwrites the log from the first sent entry that is missing or conflicts. If all sent entries
-   * match, nothing is truncated, since the request may be stale.
+   * Writes the entries, starting at the first missing or conflicting one. If all match, nothing is
+   * truncated, since the request may be stale.
    */
-  private void store(List<Entry> entries) {
+  private void storeEntries(List<Entry> entries) {
     Log log = server.log();
     int matchingCount = 0;
     while (matchingCount < entries.size()
@@ -94,7 +94,7 @@ record AppendEntriesHandler(ServerState server, RaftRules rules) {
   private void reply(NodeId leader, Message.AppendRequest request, boolean matched, long index) {
     long afterWrite = 0;
     if (matched) {
-      UnsyncedWrites writes = server.writes();
+      UnsyncedWrites writes = server.unsyncedWrites();
       afterWrite =
           rules.acknowledgementLeavesAfter(
               Math.max(writes.pendingVoteWrite(), writes.pendingLogWrite(index)));

@@ -4,10 +4,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The votes that other servers cast in one Pre-Vote or one election.
+ * The votes received in one Pre-Vote or election.
  *
  * @param term the server's current term: the old term in a Pre-Vote, the new term in an election
- * @param incarnations the incarnations of the servers that have voted so far
+ * @param incarnations each voter's incarnation (disk id)
  */
 record CampaignVotes(
     Phase phase,

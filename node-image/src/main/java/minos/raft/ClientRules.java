@@ -9,21 +9,20 @@ public interface ClientRules {
   // Reading
 
   /**
-   * Whether a server asks the leader before it answers a read. Every non-leader does: it redirects
-   * the client to the leader (§8), or "the follower could issue a request to the leader that just
-   * asked for a current readIndex" and then answers itself (dissertation §6.4).
+   * Whether a server must involve the leader in a read. True for non-leaders. They redirect the
+   * client (§8), or send "a request to the leader that just asked for a current readIndex" and
+   * answer themselves (dissertation §6.4).
    */
   default boolean asksLeaderBeforeItReads(Role role) {
     return role != Role.LEADER;
   }
 
   /**
-   * The read round that a reply confirms. The leader "issues a new round of heartbeats and waits
-   * for their acknowledgments" (dissertation §6.4), so a late reply to an older heartbeat does not
-   * confirm a newer round.
+   * The heartbeat round that a reply confirms: only the round it echoes. For each read, the leader
+   * "issues a new round of heartbeats and waits for their acknowledgments" (dissertation §6.4).
    *
    * @param replyRound the round in the reply
-   * @param currentRound the current round
+   * @param currentRound the leader's newest round
    */
   default long roundConfirmed(long replyRound, long currentRound) {
     return replyRound;
@@ -46,20 +45,20 @@ public interface ClientRules {
   }
 
   /**
-   * How long a leader may serve reads after sending heartbeats that a majority acknowledges: "start
-   * + election timeout / clock drift bound" (dissertation §6.4.1).
+   * The lease duration, counted from sending heartbeats that a majority acknowledges: "start +
+   * election timeout / clock drift bound" (dissertation §6.4.1).
    *
-   * @param timeoutMinNanos minimum election timeout; for this long after a heartbeat, a follower
-   *     grants no votes
-   * @param drift how much faster one server's clock may run than another's; 0.01 is 1 %
+   * @param timeoutMinNanos minimum election timeout; a follower grants no votes for this long after
+   *     a heartbeat
+   * @param drift how much faster one server's clock may run than another's; 0.01 is 1%
    */
   default long leaseNanos(long timeoutMinNanos, double drift) {
     return (long) (timeoutMinNanos / (1 + drift));
   }
 
   /**
-   * A lease begins when the leader <em>sent</em> the heartbeats that a majority acknowledges, since
-   * each follower restarted its election timer later (dissertation §6.4.1).
+   * A lease starts when the heartbeats were <em>sent</em>, not acknowledged. Only the send time is
+   * sure to precede each follower's timer reset (dissertation §6.4.1).
    *
    * @param answeredNanos arrival time of the reply that completed the majority
    */
@@ -78,17 +77,17 @@ public interface ClientRules {
   // Clients
 
   /**
-   * Whether a server without a leader holds requests until one is known, instead of rejecting them:
-   * a rejected client would retry at once.
+   * Whether a leaderless server queues requests until a leader is known. Rejecting them would cause
+   * immediate retries.
    */
   default boolean waitsForLeader() {
     return true;
   }
 
   /**
-   * Whether a later leader may still commit a deposed leader's commands. It may, so their outcome
-   * must be reported as unknown, not failed. The same holds "if the leader crashes after committing
-   * the log entry but before responding to the client" (§8).
+   * Whether a deposed leader's pending commands can still commit. They can, so it must report them
+   * as unknown, not failed. The same holds "if the leader crashes after committing the log entry
+   * but before responding to the client" (§8).
    */
   default boolean mayStillCommit() {
     return true;
@@ -130,8 +129,7 @@ public interface ClientRules {
   }
 
   /**
-   * The command that a server executes: the same on all servers, so that all reach the same state
-   * (§2).
+   * The command to execute. It must be identical on all servers, so that their states agree (§2).
    */
   default Payload executedAs(Payload command, NodeId server) {
     return command;
@@ -146,8 +144,8 @@ public interface ClientRules {
   }
 
   /**
-   * Whether the client gets the result of the execution: the leader "returns the result of that
-   * execution to the client" (§5.3), not a result that it predicted when the command was proposed.
+   * Whether the client gets the actual result, rather than one predicted at proposal time. The
+   * leader "returns the result of that execution to the client" (§5.3).
    */
   default boolean answersWhatWasExecuted() {
     return true;
@@ -167,10 +165,9 @@ public interface ClientRules {
   }
 
   /**
-   * Whether a client that times out reports an unknown outcome, rather than a failure. It must if
-   * an attempt may have arrived (§8).
+   * Whether a timed-out call is reported as unknown rather than failed (§8).
    *
-   * @param inDoubt whether an attempt was sent whose result is unknown
+   * @param inDoubt whether an attempt may have reached a server
    */
   default boolean isUnknownAtTheLimit(boolean inDoubt) {
     return inDoubt;

@@ -13,7 +13,7 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
       return; // nothing new to commit
     }
     long leaderMatchIndex =
-        rules.ownMatch(server.writes().durableIndex(), server.log().lastIndex());
+        rules.ownMatch(server.unsyncedWrites().durableIndex(), server.log().lastIndex());
     long index =
         server
             .quorum()
@@ -35,14 +35,11 @@ record CommitIndexUpdater(ServerState server, RaftRules rules) {
     return rules.replicatedUpTo(follower.matchIndex(), follower.nextIndex() - 1);
   }
 
-  /**
-   * Adopts the leader's commit index on a follower, but not beyond the entries that both logs are
-   * known to share.
-   */
+  /** Adopts the leader's commit index on a follower, capped at the last entry known to match. */
   void onLeaderCommit(long leaderCommit, long lastNewIndex) {
     long lastIndex = server.log().lastIndex();
     long index = rules.followerCommit(server.commitIndex(), leaderCommit, lastNewIndex, lastIndex);
-    // If a flaw removed committed entries, the log ends before the commit index.
+    // A planted bug may have truncated committed entries, leaving commitIndex past the log's end.
     if (rules.stopsOnViolation() || index <= lastIndex) {
       server.commitUpTo(index);
     }

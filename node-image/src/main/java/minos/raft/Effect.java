@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * An output of {@link RaftCore}: something that the driver must do. The driver carries out effects
- * in the given order; only a {@link Send} may wait, for its {@link Send#afterWrite}.
+ * An output of {@link RaftCore}: an action for the driver, the code that does the core's I/O.
+ * Effects must run in order. Only a {@link Send} may be delayed, until its {@link Send#afterWrite}
+ * is durable.
  */
 public sealed interface Effect {
 
@@ -23,24 +24,24 @@ public sealed interface Effect {
    * it with {@link Event.Persisted}.
    *
    * @param number counts up from 1 without a gap
-   * @param ballot the new term and vote, if they changed
+   * @param termAndVote the new term and vote, if they changed
    * @param truncateFrom first index to remove from the log before appending, if any
    * @param append contiguous entries, may be empty
    */
   record Write(
-      long number, Optional<TermAndVote> ballot, OptionalLong truncateFrom, List<Entry> append)
+      long number, Optional<TermAndVote> termAndVote, OptionalLong truncateFrom, List<Entry> append)
       implements Effect {}
 
   /**
-   * Applies a committed entry to the state machine. Indexes increase by one from effect to effect.
+   * Applies a committed entry to the state machine; indexes are consecutive.
    *
-   * @param request the {@link Event.Proposed} of this server that created the entry, if any; its
-   *     client gets the state machine's reply
+   * @param request the local {@link Event.Proposed} request that created the entry, if any; its
+   *     client gets the reply
    */
   record Apply(Entry entry, OptionalLong request) implements Effect {}
 
-  /** Answers a read from the state machine once it has applied {@code atIndex}. */
-  record ServeRead(long request, long atIndex) implements Effect {}
+  /** Answers a read once the state machine has applied the read index. */
+  record ServeRead(long request, long readIndex) implements Effect {}
 
   /** Rejects a request: it had no effect and never will have. */
   record Reject(long request, Optional<NodeId> leader) implements Effect {}
@@ -54,13 +55,13 @@ public sealed interface Effect {
    */
   record Abandon(long request, Optional<NodeId> leader) implements Effect {}
 
-  /** Reports to an operator that the request was carried out. */
+  /** Reports that an admin request succeeded. */
   record Confirm(long request) implements Effect {}
 
   /**
-   * Reports to an operator that the request will not be carried out.
+   * Refuses an admin request.
    *
-   * @param why one line for the operator
+   * @param why a one-line reason for the operator
    */
   record Decline(long request, String why) implements Effect {}
 
@@ -71,43 +72,40 @@ public sealed interface Effect {
   record MembershipChanged(Membership membership) implements Effect {}
 
   /** This server's role, term or known leader changed; for status, logs and tests. */
-  record Transition(Role role, long term, Optional<NodeId> leader) implements Effect {}
+  record RoleChanged(Role role, long term, Optional<NodeId> leader) implements Effect {}
 
   /**
-   * Begins a snapshot of the state machine, which has applied exactly the entries up to {@code
-   * mark}; the driver reports {@link Event.SnapshotTaken} once it is durable. Replaces a snapshot
-   * that is still being written.
+   * Begins a snapshot of the state machine, which has applied exactly the snapshot's entries.
+   * Cancels any unfinished snapshot. The driver reports {@link Event.SnapshotTaken} once it is
+   * durable.
    */
-  record TakeSnapshot(SnapshotMetadata mark) implements Effect {}
+  record TakeSnapshot(SnapshotMetadata metadata) implements Effect {}
 
   /** Removes the log up to this entry, after all earlier writes and before all later ones. */
   record Compact(EntryId upTo) implements Effect {}
 
-  /**
-   * Removes the whole log, after all earlier writes and before all later ones; the log continues
-   * after {@code at}.
-   */
-  record ResetLog(EntryId at) implements Effect {}
+  /** Removes the whole log, in order with other writes. New entries follow the given entry. */
+  record ResetLog(EntryId newBase) implements Effect {}
 
   /**
-   * Sends a chunk of the newest durable snapshot as a {@link Message.InstallRequest}, best effort;
-   * does nothing if {@code mark} is no longer the newest.
+   * Sends a snapshot chunk as a {@link Message.InstallRequest}, best effort. Does nothing unless
+   * this is still the newest durable snapshot.
    *
    * @param maxBytes the maximum size of the chunk
    */
   record SendChunk(
-      NodeId to, long term, SnapshotMetadata mark, long offset, int maxBytes, long round)
+      NodeId to, long term, SnapshotMetadata metadata, long offset, int maxBytes, long round)
       implements Effect {}
 
   /**
    * Stores a chunk of a leader's snapshot; the driver reports {@link Event.ChunkStored}, or {@link
    * Event.SnapshotReceived} after the last. Offset 0 discards all earlier chunks.
    */
-  record StoreChunk(SnapshotMetadata mark, SnapshotChunk chunk) implements Effect {}
+  record StoreChunk(SnapshotMetadata metadata, SnapshotChunk chunk) implements Effect {}
 
   /**
    * "Reset state machine using snapshot contents" (figure 13), before any later entry is applied.
    * Cancels a snapshot that is being taken of the old state.
    */
-  record LoadSnapshot(SnapshotMetadata mark) implements Effect {}
+  record LoadSnapshot(SnapshotMetadata metadata) implements Effect {}
 }

@@ -15,8 +15,7 @@ public sealed interface Event {
   /**
    * A message arrived; it may be late, duplicated or out of order.
    *
-   * @param incarnation the incarnation that the sender claims; {@link Member#UNKNOWN} if it is not
-   *     checked
+   * @param incarnation the id of the sender's disk; {@link Member#UNKNOWN} if it is not checked
    */
   record Received(NodeId from, long incarnation, Message message) implements Event {
     public Received(NodeId from, Message message) {
@@ -25,7 +24,7 @@ public sealed interface Event {
   }
 
   /** Every {@link Effect.Write} up to and including this number is durable. */
-  record Persisted(long write) implements Event {}
+  record Persisted(long writeNumber) implements Event {}
 
   /**
    * A client proposes a command.
@@ -41,31 +40,32 @@ public sealed interface Event {
    * A client wants to read.
    *
    * @param request this server's number for the request; exactly one effect answers it
-   * @param anywhere whether a follower may serve the read, after asking the leader for a read index
+   * @param allowsFollower whether a follower may serve the read, after asking the leader for a read
+   *     index
    */
-  record ReadRequested(long request, boolean anywhere) implements Event {
+  record ReadRequested(long request, boolean allowsFollower) implements Event {
     /** Creates a read that only the leader may answer. */
     public ReadRequested(long request) {
       this(request, false);
     }
   }
 
-  /** The result of an effect that concerns a snapshot. */
-  sealed interface OfSnapshot extends Event {}
+  /** The result of a snapshot effect. */
+  sealed interface SnapshotEvent extends Event {}
 
   /**
    * The snapshot that {@link Effect.TakeSnapshot} asked for is durable.
    *
    * @param bytes size of the snapshot
    */
-  record SnapshotTaken(SnapshotMetadata mark, long bytes) implements OfSnapshot {}
+  record SnapshotTaken(SnapshotMetadata metadata, long bytes) implements SnapshotEvent {}
 
   /**
    * A snapshot could not be written, for example because the disk is full.
    *
    * @param why a short reason, for the operator
    */
-  record SnapshotGivenUp(SnapshotMetadata mark, String why) implements OfSnapshot {}
+  record SnapshotFailed(SnapshotMetadata metadata, String why) implements SnapshotEvent {}
 
   /**
    * A chunk could not be stored, and all earlier chunks are lost.
@@ -73,7 +73,7 @@ public sealed interface Event {
    * @param snapshot the snapshot's last included entry
    * @param why a short reason, for the operator
    */
-  record ChunksLost(EntryId snapshot, String why) implements OfSnapshot {}
+  record ChunksLost(EntryId snapshot, String why) implements SnapshotEvent {}
 
   /**
    * A chunk is stored, but need not be durable yet.
@@ -82,10 +82,10 @@ public sealed interface Event {
    * @param nextOffset the offset to request next: the end of this chunk, or 0 if the stored chunks
    *     proved invalid
    */
-  record ChunkStored(EntryId snapshot, long nextOffset) implements OfSnapshot {}
+  record ChunkStored(EntryId snapshot, long nextOffset) implements SnapshotEvent {}
 
   /** All chunks of a snapshot are stored, verified and durable. */
-  record SnapshotReceived(SnapshotMetadata mark, long bytes) implements OfSnapshot {}
+  record SnapshotReceived(SnapshotMetadata metadata, long bytes) implements SnapshotEvent {}
 
   /**
    * An operator requests a membership change (§6).

@@ -18,8 +18,8 @@ final class FollowerProgress {
   private long nextIndex;
   private long matchIndex;
 
-  /** The leader's newest read round when {@link #matchIndex} last increased. */
-  private long matchRound;
+  /** The leader's heartbeat round when {@link #matchIndex} last increased. */
+  private long roundAtLastAck;
 
   private long round;
   private long lastHeardNanos;
@@ -47,7 +47,7 @@ final class FollowerProgress {
     return matchIndex;
   }
 
-  /** The number of the newest read round that the follower has confirmed. */
+  /** The newest heartbeat round that the follower has acknowledged. */
   long confirmedRound() {
     return round;
   }
@@ -66,8 +66,8 @@ final class FollowerProgress {
   }
 
   /**
-   * The incarnation in the follower's first reply to this leader; replies from other incarnations
-   * are ignored.
+   * The follower's incarnation (disk id), from its first reply. Replies from other incarnations are
+   * ignored.
    */
   long incarnation() {
     return incarnation;
@@ -104,14 +104,13 @@ final class FollowerProgress {
   }
 
   /**
-   * Records that the follower's log matches up to {@code ackedIndex}; acknowledgements may arrive
-   * in any order.
+   * Records that the follower's log matches up to {@code ackedIndex}; acks may arrive in any order.
    *
-   * @param newestRound the newest read round that the leader has begun
+   * @param newestRound the leader's current heartbeat round
    */
   void onAcknowledged(long ackedIndex, long newMatchIndex, long newestRound) {
     if (newMatchIndex > matchIndex) {
-      matchRound = newestRound;
+      roundAtLastAck = newestRound;
     }
     matchIndex = newMatchIndex;
     if (probing && ackedIndex >= nextIndex - 1) {
@@ -144,9 +143,9 @@ final class FollowerProgress {
     probing = false;
   }
 
-  /** Whether a message of {@code laterRound} was sent after the last acknowledgement arrived. */
-  boolean isAfterLastMatch(long laterRound) {
-    return laterRound > matchRound;
+  /** Whether this round began after matchIndex last increased. */
+  boolean isRoundAfterAck(long laterRound) {
+    return laterRound > roundAtLastAck;
   }
 
   /** Records that the follower's disk has lost acknowledged entries after this index. */
@@ -155,10 +154,9 @@ final class FollowerProgress {
   }
 
   /**
-   * Starts probing, because the follower does not reply and sent batches may be lost.
+   * Starts probing a silent follower, since sent batches may be lost.
    *
-   * @param base the leader's last compacted index; the follower is assumed to have it until it
-   *     rejects a probe
+   * @param base the leader's last compacted index; probing starts no lower than this
    */
   void onUnresponsive(long base) {
     probeFrom(Math.max(matchIndex, base) + 1);

@@ -1,9 +1,9 @@
 package minos.raft;
 
 /**
- * Handles requests and elections on a server whose disk is full. A leader rejects commands, serves
- * reads, and keeps trying to transfer leadership to a voter that may have space; a follower accepts
- * entries that fit. Normal operation resumes once there is space.
+ * Handles a full disk. A leader rejects commands but serves reads, and keeps trying to hand off
+ * leadership. A follower accepts only entries that fit. Normal operation resumes once there is
+ * space.
  */
 final class FullDiskHandling {
   private final ServerState server;
@@ -26,9 +26,9 @@ final class FullDiskHandling {
   }
 
   /**
-   * Whether a follower accepts this request. With a full disk it accepts no commands, only small
-   * entries (no-ops, memberships), which may help to free space. If earlier commands are missing,
-   * it ignores the request: a rejection would make the leader resend them again and again.
+   * Whether a follower handles this request, rather than dropping it. With a full disk, it takes
+   * only no-op and membership entries, which are small and may help free space. It also drops
+   * entries after a gap, since a rejection would cause endless resends.
    */
   boolean accepts(Message.AppendRequest request) {
     return server.diskSpace() != DiskSpace.NONE

@@ -18,8 +18,8 @@ final class IncomingSnapshot {
   }
 
   /**
-   * Whether this transfer continues after the request. True if the request is for this snapshot, or
-   * is stale: an older snapshot in the same term.
+   * Whether to keep this transfer. True if the request is for the same snapshot, or for an older
+   * one from the same term.
    */
   boolean staysValidAfter(Message.InstallRequest request) {
     return request.mark().equals(metadata)
@@ -31,16 +31,16 @@ final class IncomingSnapshot {
   }
 
   /**
-   * Whether a completely received snapshot is this snapshot or supersedes it. A new leader may send
-   * an older snapshot while the last chunk from the previous leader is still being stored. The disk
-   * keeps only the newer snapshot.
+   * Whether the received snapshot is this one or a newer one; the disk keeps only the newer.
+   * Example: a new leader starts sending an older snapshot while the old leader's last chunk is
+   * being stored.
    */
-  boolean isReplacedBy(SnapshotMetadata received) {
+  boolean isCoveredBy(SnapshotMetadata received) {
     return endsAt(received.last()) || received.index() > metadata.index();
   }
 
   /** Whether the request contains the next chunk, undamaged. */
-  boolean expects(Message.InstallRequest request, SnapshotRules rules) {
+  boolean isNextChunk(Message.InstallRequest request, SnapshotRules rules) {
     return !storing
         && request.mark().equals(metadata)
         && rules.isNextChunk(request.chunk().offset(), nextOffset, request.chunk().isIntact());

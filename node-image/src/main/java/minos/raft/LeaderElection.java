@@ -58,8 +58,8 @@ final class LeaderElection {
   }
 
   /**
-   * Starts a campaign if the election timeout has elapsed. If this server was paused itself, it
-   * first waits for another timeout, but only once.
+   * Starts a campaign if the election timeout has elapsed. After a process pause, waits one extra
+   * timeout first.
    */
   void onTick() {
     long overdueNanos = server.nowNanos() - electionDeadline;
@@ -89,7 +89,7 @@ final class LeaderElection {
     Membership membership = server.membership();
     boolean isLearner = membership.learners().contains(server.self());
     boolean isNonMember = !isLearner && !membership.isVoter(server.self());
-    return server.isKnownIncarnation(server.self(), server.config().incarnation())
+    return server.matchesIncarnation(server.self(), server.config().incarnation())
         && server.mayVote()
         && rules.mayCampaign(isLearner)
         && !(isNonMember && server.isMembershipCommitted());
@@ -115,7 +115,7 @@ final class LeaderElection {
         voter -> voter.equals(server.self()) ? selfVotes : tally.votesOf(voter);
     boolean hasLogEntries = server.log().lastIndex() > 0;
     boolean majoritySuffices =
-        !server.config().mayBeWiped() || rules.isMajorityEnough(hasLogEntries);
+        !server.config().checksIncarnations() || rules.isMajorityEnough(hasLogEntries);
     return server.quorum().winsElection(votes) && (majoritySuffices || isUnanimous(votes));
   }
 
@@ -130,7 +130,7 @@ final class LeaderElection {
     restartTimer();
     sendToVoters(
         new Message.VoteRequest(server.term(), server.log().last(), byTransfer),
-        rules.voteLeavesAfter(server.writes().pendingVoteWrite()));
+        rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite()));
   }
 
   private void sendToVoters(Message message, long afterWrite) {
@@ -142,13 +142,13 @@ final class LeaderElection {
   }
 
   /** Whether this candidate has won; it must then become leader at once. */
-  boolean isWon() {
+  boolean hasWon() {
     if (server.role() != Role.CANDIDATE) {
       return false;
     }
     Optional<CampaignVotes> election = campaignIn(Phase.ELECTION);
     Assertion.that(election.isPresent(), "a candidate must have an election in its term");
-    int selfVotes = rules.voteLeavesAfter(server.writes().pendingVoteWrite()) == 0 ? 1 : 0;
+    int selfVotes = rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite()) == 0 ? 1 : 0;
     return hasEnoughVotes(election.get(), selfVotes);
   }
 
@@ -164,10 +164,9 @@ final class LeaderElection {
   }
 
   /**
-   * Whether to ignore this message because it comes from a candidate while the leader is alive. A
-   * candidate that the leader itself asked to campaign is not ignored.
+   * Whether to ignore a vote request because the leader is alive. Leadership transfers are exempt.
    */
-  boolean ignores(NodeId from, Message message) {
+  boolean shouldIgnore(NodeId from, Message message) {
     return switch (message) {
       case Message.VoteRequest request ->
           (request.term() > server.term() || usesLeases())
@@ -184,8 +183,7 @@ final class LeaderElection {
 
   /**
    * Whether this server leads, or has heard from a leader within the minimum election timeout. With
-   * leases, this holds for the whole timeout after a heartbeat, even if the server restarts or sees
-   * a newer term.
+   * leases, a restart or a newer term does not cut that period short.
    */
   private boolean hasLiveLeader() {
     boolean heardLately = server.nowNanos() - lastLeaderContactNanos < timeoutMinNanos;
@@ -238,7 +236,7 @@ final class LeaderElection {
         !rules.isStale(request.term(), server.term())
             && server.role() == Role.FOLLOWER
             && server.mayVote()
-            && rules.mayVoteFor(candidate, server.ballot())
+            && rules.mayVoteFor(candidate, server.termAndVote())
             && rules.isUpToDate(request.lastEntry(), server.log().last());
     if (granted) {
       server.vote(candidate);
@@ -246,7 +244,8 @@ final class LeaderElection {
     if (rules.restartsTimerAfterVote(granted)) {
       restartTimer();
     }
-    long afterWrite = granted ? rules.voteLeavesAfter(server.writes().pendingVoteWrite()) : 0;
+    long afterWrite =
+        granted ? rules.voteLeavesAfter(server.unsyncedWrites().pendingVoteWrite()) : 0;
     server.emit(
         new Effect.Send(candidate, new Message.VoteReply(server.term(), granted), afterWrite));
   }

@@ -5,15 +5,14 @@ import java.util.Deque;
 import java.util.OptionalDouble;
 
 /**
- * The time during which a leader may answer reads without asking a majority (dissertation §6.4.1).
- * A server that acknowledges a heartbeat votes for no other server for the minimum election
- * timeout. So if a majority acknowledges a round, no other leader exists until its <em>send</em>
- * time + timeout / (1 + drift).
+ * The period in which a leader may serve reads without contacting a majority (dissertation §6.4.1).
+ * After acknowledging a heartbeat, a follower grants no votes for the minimum election timeout. So
+ * once a majority acknowledges, no new leader can exist before sendTime + timeout / (1 + drift).
  *
- * <p>A lease is safe under three conditions. (1) The rates of any two servers' monotonic clocks
- * differ by at most the drift bound, and no clock stops (migrating or suspending a VM may break
- * this). (2) Voters ignore candidates for a whole timeout, even after a restart. (3) No server
- * campaigns earlier; the target of a leadership transfer does, so a transfer ends the lease.
+ * <p>A lease is safe under three conditions. (1) Monotonic clock rates differ by at most the drift
+ * bound, and no clock stops. Migrating or suspending a VM may break this. (2) Voters ignore
+ * candidates for a whole timeout, even after a restart. (3) No server campaigns early. A leadership
+ * transfer breaks this, so it ends the lease.
  */
 final class LeaderLease {
   private record SentRound(long round, long sentNanos) {}
@@ -25,7 +24,7 @@ final class LeaderLease {
   private boolean isConfirmed;
   private boolean isEnded;
 
-  /** Creates the lease for these settings; its length is 0 if they set no limit on clock drift. */
+  /** Creates the lease. It is disabled unless the config has a clock drift bound. */
   LeaderLease(RaftRules rules, RaftConfig config) {
     long timeoutMin = config.timeouts().electionMin().toNanos();
     OptionalDouble drift = config.leaseDrift();

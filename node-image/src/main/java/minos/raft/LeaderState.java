@@ -11,7 +11,7 @@ import java.util.TreeMap;
  */
 final class LeaderState {
   private final long term;
-  private final long firstIndex;
+  private final long firstIndexOfTerm;
   private final SortedMap<NodeId, FollowerProgress> followers = new TreeMap<>();
   private final PendingProposals proposals = new PendingProposals();
   private final PendingReads reads = new PendingReads();
@@ -22,11 +22,11 @@ final class LeaderState {
   /**
    * Creates the state of a new leader.
    *
-   * @param firstIndex the index of this term's no-op entry
+   * @param firstIndexOfTerm the index of this term's no-op entry
    */
-  LeaderState(long term, long firstIndex, LeaderLease lease) {
+  LeaderState(long term, long firstIndexOfTerm, LeaderLease lease) {
     this.term = term;
-    this.firstIndex = firstIndex;
+    this.firstIndexOfTerm = firstIndexOfTerm;
     this.lease = lease;
   }
 
@@ -46,8 +46,8 @@ final class LeaderState {
     return term;
   }
 
-  long firstIndex() {
-    return firstIndex;
+  long firstIndexOfTerm() {
+    return firstIndexOfTerm;
   }
 
   SortedMap<NodeId, FollowerProgress> followers() {

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Leadership transfer (dissertation §3.10): the leader accepts no new requests, brings the target's
- * log up to date, and sends it TimeoutNow. If the target has not taken over after about an election
- * timeout, the leader resumes. The operator gets an answer once the leader is known.
+ * Leadership transfer (dissertation §3.10). The leader stops accepting requests, catches the target
+ * up, and sends it TimeoutNow. If the target has not taken over after about an election timeout,
+ * the leader resumes. The operator gets an answer once the new leader is known.
  */
 final class LeadershipTransfer {
   /**
@@ -21,13 +21,13 @@ final class LeadershipTransfer {
   private final ServerState server;
 
   /** The current transfer. A leader takes no requests meanwhile. */
-  private Optional<Transfer> current = Optional.empty();
+  private Optional<Transfer> activeTransfer = Optional.empty();
 
   /** Whether TimeoutNow was sent for the current transfer. */
   private boolean sentTimeoutNow;
 
-  /** A transfer for which this server has stepped down, while the new leader is still unknown. */
-  private Optional<Transfer> unanswered = Optional.empty();
+  /** The transfer to answer once the new leader is known; set after stepping down. */
+  private Optional<Transfer> awaitingNewLeader = Optional.empty();
 
   LeadershipTransfer(ServerState server) {
     this.server = server;
@@ -38,7 +38,7 @@ final class LeadershipTransfer {
    * (dissertation §3.10).
    */
   boolean isInProgress() {
-    return current.isPresent();
+    return activeTransfer.isPresent();
   }
 
   /**
@@ -47,11 +47,12 @@ final class LeadershipTransfer {
    * @param requestedTarget the next leader; if empty, the most up-to-date other voter
    */
   void request(LeaderState leadership, long request, Optional<NodeId> requestedTarget) {
-    Optional<NodeId> target = requestedTarget.or(() -> mostUpToDate(leadership));
+    Optional<NodeId> target = requestedTarget.or(() -> mostUpToDateVoter(leadership));
     if (requestedTarget.equals(Optional.of(server.self()))) {
       server.emit(new Effect.Confirm(request));
-    } else if (current.isPresent()) {
-      decline(request, "a leadership transfer to " + current.get().target() + " is in progress");
+    } else if (activeTransfer.isPresent()) {
+      decline(
+          request, "a leadership transfer to " + activeTransfer.get().target() + " is in progress");
     } else if (target.isEmpty() || !server.membership().voters().contains(target.get())) {
       decline(
           request,
@@ -60,7 +61,8 @@ final class LeadershipTransfer {
               .orElse("there is no other voter that could take over"));
     } else {
       long deadline = server.nowNanos() + server.minElectionTimeoutNanos();
-      current = Optional.of(new Transfer(request, target.get(), leadership.term(), deadline));
+      activeTransfer =
+          Optional.of(new Transfer(request, target.get(), leadership.term(), deadline));
       sentTimeoutNow = false;
     }
   }
@@ -69,7 +71,7 @@ final class LeadershipTransfer {
    * "The prior leader fully updates the target server's log", then "sends a TimeoutNow request".
    */
   void advance(LeaderState leadership) {
-    current
+    activeTransfer
         .filter(transfer -> transfer.term() == leadership.term())
         .ifPresent(transfer -> advance(leadership, transfer));
   }
@@ -77,10 +79,10 @@ final class LeadershipTransfer {
   private void advance(LeaderState leadership, Transfer transfer) {
     Optional<FollowerProgress> target = leadership.progressOf(transfer.target());
     if (target.isEmpty()) {
-      current = Optional.empty();
+      activeTransfer = Optional.empty();
       decline(transfer.request(), transfer.target() + " has left the cluster");
     } else if (server.nowNanos() >= transfer.deadline()) {
-      current = Optional.empty();
+      activeTransfer = Optional.empty();
       decline(transfer.request(), transfer.target() + " did not take over in time");
     } else if (!sentTimeoutNow && target.get().matchIndex() == server.log().lastIndex()) {
       sendTimeoutNow(leadership, transfer.target());
@@ -92,7 +94,7 @@ final class LeadershipTransfer {
    * Asks the most up-to-date voter to start an election, because this leader is about to step down.
    */
   void transferBeforeStepDown(LeaderState leadership) {
-    mostUpToDate(leadership).ifPresent(target -> sendTimeoutNow(leadership, target));
+    mostUpToDateVoter(leadership).ifPresent(target -> sendTimeoutNow(leadership, target));
   }
 
   /**
@@ -118,8 +120,8 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Sends TimeoutNow. The target may then campaign although its voters still hear this leader, so
-   * the lease ends.
+   * Sends TimeoutNow. This ends the lease, since the target can now win without waiting for an
+   * election timeout.
    */
   private void sendTimeoutNow(LeaderState leadership, NodeId target) {
     if (leadership.lease().isEnabled() && server.rules().endsLeaseAtTransfer()) {
@@ -128,7 +130,7 @@ final class LeadershipTransfer {
     server.emit(new Effect.Send(target, new Message.TimeoutNow(leadership.term()), 0));
   }
 
-  private Optional<NodeId> mostUpToDate(LeaderState leadership) {
+  private Optional<NodeId> mostUpToDateVoter(LeaderState leadership) {
     return leadership.followers().entrySet().stream()
         .filter(follower -> server.membership().voters().contains(follower.getKey()))
         .filter(follower -> server.isReachable(follower.getKey()))
@@ -138,29 +140,30 @@ final class LeadershipTransfer {
 
   /** Called when this server no longer leads in the given term. */
   void onStepDown(long term) {
-    if (current.isPresent() && current.get().term() == term) {
+    if (activeTransfer.isPresent() && activeTransfer.get().term() == term) {
       if (sentTimeoutNow) {
-        unanswered = current;
+        awaitingNewLeader = activeTransfer;
       } else {
-        decline(current.get().request(), "the leader lost its leadership before the transfer");
+        decline(
+            activeTransfer.get().request(), "the leader lost its leadership before the transfer");
       }
     }
-    if (current.isPresent() && server.rules().transferEndsOnStepDown()) {
-      current = Optional.empty();
+    if (activeTransfer.isPresent() && server.rules().transferEndsOnStepDown()) {
+      activeTransfer = Optional.empty();
     }
   }
 
   /** Answers the operator once a leader is known, or after a timeout without one. */
   void answerOperator() {
-    if (unanswered.isEmpty()) {
+    if (awaitingNewLeader.isEmpty()) {
       return;
     }
-    Transfer transfer = unanswered.get();
+    Transfer transfer = awaitingNewLeader.get();
     if (server.leader().isPresent()) {
-      unanswered = Optional.empty();
+      awaitingNewLeader = Optional.empty();
       answerOperator(transfer, server.leader().get());
     } else if (server.nowNanos() >= transfer.deadline() + server.maxElectionTimeoutNanos()) {
-      unanswered = Optional.empty();
+      awaitingNewLeader = Optional.empty();
       server.emit(new Effect.Abandon(transfer.request(), Optional.empty()));
     }
   }

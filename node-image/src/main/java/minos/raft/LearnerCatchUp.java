@@ -1,8 +1,8 @@
 package minos.raft;
 
 /**
- * Tracks a new server's catch-up rounds (dissertation §4.2.1). Each round targets the leader's last
- * index at its start, and ends when the server reaches it.
+ * Tracks a learner's catch-up rounds (dissertation §4.2.1). A round ends when the learner has all
+ * entries that existed when the round began.
  */
 final class LearnerCatchUp {
   /** The number of rounds after which the server counts as too slow. */

@@ -27,24 +27,25 @@ record LinearizableReads(ServerState server, RaftRules rules, LogReplication rep
     PendingReads reads = leadership.reads();
     extendLease(leadership);
     serveConfirmed(leadership);
-    if (!reads.hasQueued() || !rules.mayStartRead(server.commitIndex(), leadership.firstIndex())) {
+    if (!reads.hasQueued()
+        || !rules.mayStartRead(server.commitIndex(), leadership.firstIndexOfTerm())) {
       return;
     }
     if (leadership.lease().isValidAt(server.nowNanos())) {
       reads.drainQueued().forEach(reader -> serve(reader, server.commitIndex()));
     } else if (reads.mayBeginRound()) {
       reads.beginRound(server.commitIndex());
-      replication.announceRound(leadership);
+      replication.broadcastReadRound(leadership);
       serveConfirmed(leadership);
     }
   }
 
-  /** Answers from this server's own state; only flawed rules allow it. */
+  /** Serves a read from local state without confirmation. Only planted bugs do this. */
   void serveLocally(long request) {
     serve(new PendingReads.Reader.Local(request), server.commitIndex());
   }
 
-  /** Creates the rejection of a read by a server that does not lead. */
+  /** Creates a non-leader's rejection of a read. */
   static Effect rejection(ServerState server, PendingReads.Reader reader) {
     return switch (reader) {
       case PendingReads.Reader.Local(long request) -> new Effect.Reject(request, server.leader());

@@ -9,7 +9,7 @@ import java.util.Optional;
  * UnsyncedWrites} tracks which entries are durable.
  */
 final class Log {
-  /** Added to the size of each payload, so that batches of many small entries are limited, too. */
+  /** Counted per entry, so that byte limits also bound the number of small entries. */
   private static final int ENTRY_OVERHEAD_BYTES = 32;
 
   private final List<Entry> entries = new ArrayList<>();
@@ -75,7 +75,7 @@ final class Log {
     return (int) (index - base.index()) - 1;
   }
 
-  /** Whether the log contains this entry, or begins right after it. */
+  /** Whether this entry is in the log or is its base. */
   boolean contains(EntryId id) {
     return id.index() >= base.index() && id.index() <= lastIndex() && idAt(id.index()).equals(id);
   }
@@ -121,7 +121,10 @@ final class Log {
     base = snapshot;
   }
 
-  /** The index to compact to, keeping at most {@code bytes} of the entries up to {@code index}. */
+  /**
+   * Walks back from {@code index} by at most {@code bytes} of entries, and returns the index to
+   * compact to.
+   */
   long compactionIndex(long index, long bytes) {
     long upTo = index;
     long totalBytes = 0;
@@ -138,7 +141,7 @@ final class Log {
   /**
    * The entries from this index on.
    *
-   * @param maxBytes limit of their total size, but at least one entry is returned if there is one
+   * @param maxBytes the total size limit; the first entry may exceed it
    */
   List<Entry> entriesFrom(long index, int maxBytes) {
     int start = listIndex(index);

@@ -28,7 +28,7 @@ final class LogCompaction {
   }
 
   /** Begins a snapshot of the applied entries if one is due. */
-  void advance() {
+  void snapshotIfDue() {
     if (pendingSnapshot.isEmpty() && isDue()) {
       EntryId applied = server.log().idAt(server.lastApplied());
       SnapshotMetadata metadata =
@@ -45,11 +45,11 @@ final class LogCompaction {
   }
 
   /**
-   * Whether to take a snapshot. A new snapshot would restart a running transfer to a follower, so
-   * it is delayed during a transfer, up to a limit.
+   * Whether to take a snapshot. It is postponed, up to a limit, while one is being sent, since that
+   * transfer would restart.
    */
   private boolean isDue() {
-    long thresholdBytes = Math.max(settings.logBytes(), snapshotBytes);
+    long thresholdBytes = Math.max(settings.thresholdBytes(), snapshotBytes);
     long newBytes = server.appliedBytes() - bytesAtSnapshot;
     return newBytes >= thresholdBytes
         && (newBytes >= MAX_DELAY_FACTOR * thresholdBytes || !isSendingSnapshot());
@@ -62,8 +62,8 @@ final class LogCompaction {
   }
 
   /**
-   * Called when a snapshot of this server is durable. It is ignored if a leader's newer snapshot
-   * has replaced the state meanwhile.
+   * Called when a local snapshot is durable. Ignored if a leader's snapshot was installed
+   * meanwhile.
    */
   void onTaken(SnapshotMetadata metadata, long bytes) {
     if (pendingSnapshot.filter(metadata::equals).isPresent()) {
@@ -73,8 +73,8 @@ final class LogCompaction {
   }
 
   /**
-   * Called when a snapshot could not be written. The next attempt waits for as much log growth as
-   * after a successful snapshot.
+   * Called when a snapshot could not be written. Retries once the log has grown by another full
+   * threshold.
    */
   void onFailed(SnapshotMetadata metadata) {
     if (pendingSnapshot.filter(metadata::equals).isPresent()) {
@@ -101,7 +101,7 @@ final class LogCompaction {
 
   private void compactLog(SnapshotMetadata metadata) {
     server.onSnapshotDurable(metadata);
-    long coveredIndex = server.log().compactionIndex(metadata.index(), settings.tailBytes());
+    long coveredIndex = server.log().compactionIndex(metadata.index(), settings.retainedBytes());
     server.compactTo(rules.removesLogUpTo(coveredIndex, server.lastApplied()));
   }
 

@@ -52,7 +52,7 @@ final class LogReplication {
 
   /** Sends new entries to all followers that may receive another batch. */
   void sendNewEntries(LeaderState leadership) {
-    if (server.config().batching().savesMessages()
+    if (server.config().batching().minimizesMessages()
         && leadership.allProgress().stream().anyMatch(this::hasNewEntriesFor)) {
       beginLeaseRound(leadership);
     }
@@ -83,7 +83,7 @@ final class LogReplication {
     emitAppend(leadership, peer, nextIndex - 1, batch);
     long bytes = batch.stream().mapToLong(Log::entryBytes).sum();
     progress.onBatchSent(batch.getLast().index(), bytes);
-    if (server.config().batching().savesMessages()) {
+    if (server.config().batching().minimizesMessages()) {
       progress.onHeartbeatSent(server.nowNanos());
     }
   }
@@ -122,15 +122,16 @@ final class LogReplication {
 
   /** Whether a follower needs a heartbeat. */
   private boolean isHeartbeatDue(FollowerProgress follower) {
-    return !server.config().batching().savesMessages()
+    return !server.config().batching().minimizesMessages()
         || server.nowNanos() - follower.lastHeartbeatNanos()
             >= server.config().timeouts().heartbeat().toNanos();
   }
 
   /**
-   * Sends the newest read round to every follower, in a heartbeat with prevLogIndex = matchIndex.
+   * Starts confirming reads: sends each follower the newest round, in a heartbeat with prevLogIndex
+   * = matchIndex.
    */
-  void announceRound(LeaderState leadership) {
+  void broadcastReadRound(LeaderState leadership) {
     leadership.lease().onRoundSent(leadership.reads().newestRound(), server.nowNanos());
     leadership
         .followers()
@@ -158,13 +159,12 @@ final class LogReplication {
   /**
    * Sends AppendEntries to a follower.
    *
-   * @param prevLogIndex the index of the entry before {@code entries}; if that entry is no longer
-   *     in the log, the log's base is used, and the reply shows whether the follower needs a
-   *     snapshot
+   * @param prevLogIndex raised to the log's base if compacted; a rejection then means that the
+   *     follower needs a snapshot
    */
   private void emitAppend(
       LeaderState leadership, NodeId peer, long prevLogIndex, List<Entry> entries) {
-    server.writeAppended();
+    server.flushEntries();
     Message.AppendRequest request =
         new Message.AppendRequest(
             leadership.term(),
@@ -172,11 +172,11 @@ final class LogReplication {
             entries,
             server.commitIndex(),
             leadership.reads().newestRound());
-    long logWrite = server.writes().pendingLogWrite(server.log().lastIndex());
+    long logWrite = server.unsyncedWrites().pendingLogWrite(server.log().lastIndex());
     server.emit(new Effect.Send(peer, request, rules.appendLeavesAfter(logWrite)));
   }
 
-  /** Sends entries in the new term after this leader was deposed; only flawed rules allow it. */
+  /** Keeps replicating in the new term after being deposed. Only planted bugs do this. */
   void sendInNewTerm(LeaderState oldLeadership) {
     for (Map.Entry<NodeId, FollowerProgress> follower : oldLeadership.followers().entrySet()) {
       long matchIndex = Math.min(follower.getValue().matchIndex(), server.log().lastIndex());
@@ -257,7 +257,7 @@ final class LogReplication {
   }
 
   private void probeAgain(LeaderState leadership, NodeId follower, FollowerProgress progress) {
-    if (server.config().batching().savesMessages()) {
+    if (server.config().batching().minimizesMessages()) {
       progress.endProbing();
     } else {
       emitAppend(leadership, follower, progress.nextIndex() - 1, List.of());
@@ -266,13 +266,14 @@ final class LogReplication {
 
   /**
    * Handles the rejection of an already acknowledged entry. Usually the rejection is just stale.
-   * But if its round began after the ack arrived, the follower's disk has lost the end of its log.
+   * But if the request's round began after the ack, the follower has lost entries from disk. In
+   * doubt, a new round lets the next reply settle it.
    */
   private void onAcknowledgedEntryRejected(
       LeaderState leadership, FollowerProgress progress, Message.AppendReply reply) {
-    if (progress.isAfterLastMatch(reply.round())) {
+    if (progress.isRoundAfterAck(reply.round())) {
       progress.onEntriesLost(reply.index());
-    } else if (!progress.isAfterLastMatch(leadership.reads().newestRound())) {
+    } else if (!progress.isRoundAfterAck(leadership.reads().newestRound())) {
       leadership.reads().beginEmptyRound();
     }
   }

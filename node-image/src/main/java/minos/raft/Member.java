@@ -1,14 +1,14 @@
 package minos.raft;
 
 /**
- * The address and the incarnation of one server, as the membership records them.
+ * A server's entry in the membership.
  *
  * @param address the address to connect to; unused by the protocol, and may be empty
- * @param incarnation the random number that the server drew when it started with an empty disk;
- *     {@link #UNKNOWN} until a leader has received it
+ * @param incarnation a random id of the server's disk, renewed when it starts empty; {@link
+ *     #UNKNOWN} until a leader learns it
  */
 public record Member(String address, long incarnation) {
-  /** The value for an incarnation that is not known yet. Servers never draw this number. */
+  /** The placeholder for an unknown incarnation; never a real id. */
   public static final long UNKNOWN = 0;
 
   /** Creates a member whose incarnation is not known yet. */

@@ -24,10 +24,7 @@ public record Membership(
     SortedSet<NodeId> outgoing,
     SortedSet<NodeId> learners,
     SortedMap<NodeId, Member> members) {
-  /**
-   * The membership of a server that will join a cluster and has not received any message from it
-   * yet.
-   */
+  /** The membership of a joining server, before it hears from the cluster. */
   public static final Membership EMPTY = Membership.of(new TreeMap<>());
 
   public Membership {
@@ -95,10 +92,9 @@ public record Membership(
   }
 
   /**
-   * A copy with these voters and learners. Known servers keep their incarnations, and their
-   * addresses unless overridden.
+   * A copy with these voters and learners. Existing members keep their incarnations.
    *
-   * @param addresses new or changed addresses
+   * @param addresses new or changed addresses; all others are kept
    */
   Membership with(
       SortedSet<NodeId> newVoters,

@@ -73,7 +73,7 @@ public record MembershipChange(
         : Optional.empty();
   }
 
-  /** The membership after this change has ended. */
+  /** The membership once this change is complete. */
   Membership applyTo(Membership current) {
     SortedSet<NodeId> goalVoters = new TreeSet<>(current.voters());
     goalVoters.addAll(voters.keySet());

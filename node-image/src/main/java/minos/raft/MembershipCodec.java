@@ -19,7 +19,6 @@ public final class MembershipCodec {
   private static final int OUTGOING = 2;
   private static final int LEARNER = 4;
 
-  /** For formats that contain a membership. */
   public static final Codec<Membership> CODEC =
       new Codec<>(Membership.class, MembershipCodec::write, MembershipCodec::read);
 
@@ -49,7 +48,7 @@ public final class MembershipCodec {
   }
 
   private static Membership read(Decoder decoder) throws MalformedBytesException {
-    int count = decoder.count();
+    int count = decoder.readCount();
     SortedMap<NodeId, Member> members = new TreeMap<>();
     SortedMap<NodeId, Integer> roleBits = new TreeMap<>();
     for (int i = 0; i < count; i++) {

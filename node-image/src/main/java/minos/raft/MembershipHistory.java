@@ -19,7 +19,7 @@ final class MembershipHistory {
   /**
    * Creates a history with one membership.
    *
-   * @param index the index of the last entry that {@code first} covers; 0 for an initial membership
+   * @param index the snapshot's last index; 0 for an initial membership
    */
   MembershipHistory(long index, Membership first, RaftRules rules) {
     this.rules = rules;
@@ -34,9 +34,7 @@ final class MembershipHistory {
     }
   }
 
-  /**
-   * Decodes an entry, which is always valid: only a leader's encoded memberships get into the log.
-   */
+  /** Decodes a membership entry. Leaders encode these themselves, so a failure is a bug. */
   private static Membership decode(Entry entry) {
     try {
       return MembershipCodec.decode(entry.payload());

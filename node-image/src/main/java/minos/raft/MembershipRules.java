@@ -44,9 +44,9 @@ public interface MembershipRules {
   }
 
   /**
-   * Whether a leader may change the membership: only after it has committed an entry of its own
-   * term, since a change by an earlier leader may still be lost until then (Ongaro, "bug in
-   * single-server membership changes", raft-dev, 10 July 2015).
+   * Whether a leader may change the membership. It must first commit an entry of its own term.
+   * Until then, an earlier leader's change may still be lost (Ongaro, "bug in single-server
+   * membership changes", raft-dev, 10 July 2015).
    */
   default boolean mayChangeMembership(long commitIndex, long firstIndexOfTerm) {
     return commitIndex >= firstIndexOfTerm;
@@ -72,9 +72,8 @@ public interface MembershipRules {
   }
 
   /**
-   * Whether the sender's incarnation matches the membership. Raft relies on persistent state, so a
-   * server whose disk was wiped counts as a different server until it has been removed and added
-   * again.
+   * Whether the sender's incarnation (disk id) matches the membership. Raft relies on persistent
+   * state, so a wiped server counts as a different server. It must be removed and added again.
    *
    * @param recorded the incarnation in the membership, or {@link Member#UNKNOWN}
    * @param claimed the sender's incarnation
@@ -106,9 +105,9 @@ public interface MembershipRules {
   }
 
   /**
-   * Whether a transfer ends when the leader steps down, so that this server accepts requests if it
-   * is elected again. (A leader that is not replaced "aborts the transfer and resumes accepting
-   * client requests" after about an election timeout, dissertation §3.10.)
+   * Whether stepping down ends a transfer. If not, the server would refuse requests when
+   * re-elected. (If no step-down happens within about an election timeout, the leader "aborts the
+   * transfer and resumes accepting client requests", dissertation §3.10.)
    */
   default boolean transferEndsOnStepDown() {
     return true;

@@ -17,14 +17,14 @@ public sealed interface Message {
    */
   record PreVoteRequest(long term, EntryId lastEntry) implements Message {}
 
-  /** The answer to a Pre-Vote; it does not commit the sender to vote. */
+  /** The reply to a Pre-Vote; not binding. */
   record PreVoteReply(long term, boolean granted) implements Response {}
 
   /**
    * RequestVote (figure 2).
    *
-   * @param byTransfer whether the leader asked the sender to campaign; then receivers do not ignore
-   *     it (dissertation §4.2.3)
+   * @param byTransfer whether this is a leadership transfer, which voters honor despite a live
+   *     leader (dissertation §4.2.3)
    */
   record VoteRequest(long term, EntryId lastEntry, boolean byTransfer) implements Message {}
 
@@ -43,12 +43,12 @@ public sealed interface Message {
       implements Message {}
 
   /**
-   * The answer to AppendEntries.
+   * The reply to AppendEntries.
    *
-   * @param matched whether the follower's log agrees with the leader's up to {@code index}
-   * @param index if matched: the last index of the request, never the end of the follower's own
-   *     log; otherwise a hint: the logs may agree at or before it
-   * @param round the round of the request
+   * @param matched whether the logs agree up to {@code index}
+   * @param index on success, the request's last index, even if the follower's log is longer. On
+   *     failure, the highest index that may match
+   * @param round echoed from the request
    */
   record AppendReply(long term, boolean matched, long index, long round) implements Response {}
 
@@ -62,12 +62,12 @@ public sealed interface Message {
       implements Message {}
 
   /**
-   * Asks for the next chunk of a snapshot. A follower that has the whole snapshot, or does not need
-   * it, instead sends an {@link AppendReply} that matches at the snapshot's last entry.
+   * Asks for the next chunk of a snapshot. A follower that needs no more chunks sends a successful
+   * {@link AppendReply} for the snapshot's last index instead.
    *
    * @param snapshot the last entry of the snapshot
    * @param nextOffset the offset of the next chunk
-   * @param round the round of the request, or 0 if this reply answers no request
+   * @param round echoed from the request; 0 if unsolicited
    */
   record InstallReply(long term, EntryId snapshot, long nextOffset, long round)
       implements Response {}

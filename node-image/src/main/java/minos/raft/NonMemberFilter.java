@@ -3,11 +3,11 @@ package minos.raft;
 import java.util.Optional;
 
 /**
- * Decides which messages from non-members to ignore. Some must be accepted: this server's log may
- * lack the entry that added the sender (dissertation §4.2.2). But a removed or foreign server must
- * not depose a leader. So candidates are ignored while a leader is alive (§4.2.3), and replies
- * count only from members. Of the other requests, only AppendEntries and InstallSnapshot may raise
- * the term.
+ * Decides which messages from non-members to ignore. The sender may be a new member that this
+ * server's log does not show yet (dissertation §4.2.2). But a removed or foreign server must not
+ * depose a leader. So replies from non-members are dropped, and candidates are ignored while a
+ * leader is alive (§4.2.3). AppendEntries and InstallSnapshot may raise the term; ReadIndex and
+ * TimeoutNow may not.
  */
 record NonMemberFilter(ServerState server, RaftRules rules) {
 
@@ -19,7 +19,7 @@ record NonMemberFilter(ServerState server, RaftRules rules) {
     Optional<FollowerProgress> follower =
         server.leaderState().flatMap(leadership -> leadership.progressOf(from));
     return (follower.isPresent() || isMember(from))
-        && server.isKnownIncarnation(from, incarnation)
+        && server.matchesIncarnation(from, incarnation)
         && follower
             .map(progress -> rules.isSameServer(progress.incarnation(), incarnation))
             .orElse(true);
@@ -30,7 +30,7 @@ record NonMemberFilter(ServerState server, RaftRules rules) {
   }
 
   /** Whether to drop a request, as if the network had lost it. */
-  boolean ignores(NodeId from, Message message) {
+  boolean shouldIgnore(NodeId from, Message message) {
     return !isMember(from)
         && switch (message) {
           case Message.AppendRequest request -> isRivalLeader(from, request);
@@ -44,8 +44,8 @@ record NonMemberFilter(ServerState server, RaftRules rules) {
   }
 
   /**
-   * Whether a non-member claims to lead a term that already has another leader. From a member, this
-   * would violate Raft (§5.2).
+   * Whether a non-member claims to lead a term that already has a leader. (A member doing so would
+   * violate Election Safety, §5.2.)
    */
   private boolean isRivalLeader(NodeId from, Message message) {
     Optional<NodeId> leader = server.leader();

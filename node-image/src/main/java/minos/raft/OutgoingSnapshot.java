@@ -31,8 +31,8 @@ final class OutgoingSnapshot {
   }
 
   /**
-   * Records that the follower requests the chunk at this offset. A request for an earlier chunk may
-   * be stale, so it is ignored until the current chunk's acknowledgement times out.
+   * Handles the follower's request for a chunk. A request to go back may be stale, so it counts
+   * only after the ack timeout.
    */
   void onChunkRequest(long nextOffset, long nowNanos, long ackTimeoutNanos, SnapshotRules rules) {
     if (nextOffset > offset || (nowNanos - sentNanos >= ackTimeoutNanos && rules.retriesChunks())) {

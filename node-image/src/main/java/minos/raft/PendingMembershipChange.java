@@ -8,15 +8,15 @@ import java.util.TreeMap;
 /**
  * A membership change that an operator has requested and a leader is carrying out.
  *
- * @param before the membership before this change
- * @param requests all requests for this change; they will get the same answer
+ * @param oldMembership the membership before this change
+ * @param requestIds all requests for this change; they will get the same answer
  */
 record PendingMembershipChange(
     MembershipChange requested,
-    Membership before,
-    List<Long> requests,
-    SortedMap<NodeId, LearnerCatchUp> catchingUp) {
-  PendingMembershipChange(long request, MembershipChange requested, Membership before) {
-    this(requested, before, new ArrayList<>(List.of(request)), new TreeMap<>());
+    Membership oldMembership,
+    List<Long> requestIds,
+    SortedMap<NodeId, LearnerCatchUp> catchUpByLearner) {
+  PendingMembershipChange(long request, MembershipChange requested, Membership oldMembership) {
+    this(requested, oldMembership, new ArrayList<>(List.of(request)), new TreeMap<>());
   }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The reads that wait for a leader's next round of heartbeats. Reads that arrive during a round
- * wait for the next one, since a round confirms only reads that came before it began.
+ * The reads waiting for a heartbeat round to confirm leadership. A round confirms only reads that
+ * arrived before it began; later reads wait for the next.
  */
 final class PendingReads {
   /** The origin of a read. */
@@ -58,7 +58,7 @@ final class PendingReads {
     activeReads = drainQueued();
   }
 
-  /** Begins a round without reads, for the lease or for detecting lost logs. */
+  /** Begins a round without reads, to renew the lease or detect a follower's lost entries. */
   void beginEmptyRound() {
     newestRound++;
   }

@@ -17,7 +17,7 @@ final class Quorum {
   private final List<NodeId[]> electionGroups = new ArrayList<>();
 
   /**
-   * The servers whose copies count for commits: the voters, unless {@link RaftRules} are flawed.
+   * The servers that count toward a commit quorum: the voters, unless a planted bug adds learners.
    */
   private final List<NodeId[]> commitGroups = new ArrayList<>();
 
@@ -74,9 +74,9 @@ final class Quorum {
   }
 
   /**
-   * The highest value that a majority has reached.
+   * The highest value, such as a matchIndex, that a majority has reached.
    *
-   * @param selfWeight this server's weight, if it is a voter
+   * @param selfWeight how many times this server counts, if it is a voter
    */
   long majorityValue(int selfWeight, ToLongFunction<NodeId> value) {
     long highest = Long.MAX_VALUE;

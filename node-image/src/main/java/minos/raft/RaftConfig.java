@@ -6,21 +6,19 @@ import java.util.OptionalDouble;
 /**
  * Fixed settings of a server.
  *
- * @param incarnation the random number that this server drew when it first started on its disk;
- *     {@link Member#UNKNOWN} if it is not checked
- * @param initial the members of a new cluster, the same on all its servers; {@link
- *     Membership#EMPTY} for a server that is to join a cluster. A membership in the log takes
- *     precedence
- * @param seed the random seed for this server's election timeouts
- * @param leaseDrift how much faster one server's monotonic clock may run than another's (0.01 is 1
- *     %); if present, leaders serve reads from a {@link LeaderLease}. Must be the same on all
- *     servers
+ * @param incarnation a random id of this server's disk; {@link Member#UNKNOWN} disables the check
+ *     for wiped disks
+ * @param initialMembership the members of a new cluster, identical on all its servers; {@link
+ *     Membership#EMPTY} when joining. A membership in the log takes precedence
+ * @param seed the random seed for election timeouts
+ * @param leaseDrift the bound on monotonic clock drift (0.01 is 1%); enables {@link LeaderLease}
+ *     reads. Must be the same on all servers
  * @param compaction when to take snapshots, and how much log to keep
  */
 public record RaftConfig(
     NodeId self,
     long incarnation,
-    Membership initial,
+    Membership initialMembership,
     RaftTimeouts timeouts,
     Batching batching,
     long seed,
@@ -40,10 +38,10 @@ public record RaftConfig(
    *     plus 32 bytes each; a single larger entry is sent alone
    * @param windowBytes the size limit for unacknowledged entries of one follower, counted in the
    *     same way
-   * @param savesMessages whether a leader sends fewer messages: batches of entries double as
+   * @param minimizesMessages whether a leader sends fewer messages: batches of entries double as
    *     heartbeats and, after a rejection, as probes
    */
-  public record Batching(int maxBytes, int windowBytes, boolean savesMessages) {
+  public record Batching(int maxBytes, int windowBytes, boolean minimizesMessages) {
     public Batching {
       Assertion.that(windowBytes > 0, "the window size must be positive");
     }
@@ -59,14 +57,14 @@ public record RaftConfig(
   public RaftConfig(
       NodeId self,
       long incarnation,
-      Membership initial,
+      Membership initialMembership,
       RaftTimeouts timeouts,
       int maxBatchBytes,
       long seed) {
     this(
         self,
         incarnation,
-        initial,
+        initialMembership,
         timeouts,
         new Batching(maxBatchBytes, DEFAULT_WINDOW_BYTES, false),
         seed,
@@ -86,7 +84,7 @@ public record RaftConfig(
   }
 
   /** Whether disks may be wiped, so that incarnations must be checked. */
-  boolean mayBeWiped() {
+  boolean checksIncarnations() {
     return incarnation != Member.UNKNOWN;
   }
 
@@ -103,7 +101,9 @@ public record RaftConfig(
   /** A copy with a new limit of unacknowledged bytes per follower. */
   public RaftConfig withWindow(int bytes) {
     return with(
-        new Batching(batching.maxBytes(), bytes, batching.savesMessages()), leaseDrift, compaction);
+        new Batching(batching.maxBytes(), bytes, batching.minimizesMessages()),
+        leaseDrift,
+        compaction);
   }
 
   /** A copy that sends fewer messages, for networks where messages are costly. */
@@ -115,6 +115,6 @@ public record RaftConfig(
   private RaftConfig with(
       Batching newBatching, OptionalDouble drift, CompactionSettings newCompaction) {
     return new RaftConfig(
-        self, incarnation, initial, timeouts, newBatching, seed, drift, newCompaction);
+        self, incarnation, initialMembership, timeouts, newBatching, seed, drift, newCompaction);
   }
 }

@@ -64,26 +64,26 @@ public final class RaftCore {
   }
 
   /**
-   * Handles several events in order. A leader writes, sends and commits entries only once, after
-   * the last event.
+   * Handles several events in order. A leader batches its writes, sends and commits until after the
+   * last event.
    */
   public void step(List<Event> events, Consumer<Effect> effects) {
     server.setEffectSink(effects);
     for (Event event : events) {
-      runCheckingStepDown(() -> dispatch(event));
-      if (election.isWon()) {
+      runAndHandleStepDown(() -> dispatch(event));
+      if (election.hasWon()) {
         becomeLeader();
       }
     }
-    heldRequests.resumeReady(replication, transfers.isInProgress());
-    runCheckingStepDown(() -> server.leaderState().ifPresent(this::doLeaderWork));
-    server.writeAppended();
+    heldRequests.resumeUnblocked(replication, transfers.isInProgress());
+    runAndHandleStepDown(() -> server.leaderState().ifPresent(this::doLeaderWork));
+    server.flushEntries();
     transfers.answerOperator();
-    compaction.advance();
+    compaction.snapshotIfDue();
   }
 
   /** Runs an action, and handles the step-down if the action ends this server's leadership. */
-  private void runCheckingStepDown(Runnable action) {
+  private void runAndHandleStepDown(Runnable action) {
     Optional<LeaderState> oldLeadership = server.leaderState();
     action.run();
     if (oldLeadership.isPresent() && server.leaderState().isEmpty()) {
@@ -97,7 +97,7 @@ public final class RaftCore {
         .leaderState()
         .ifPresent(leadership -> {
           election.recordVoterIncarnations(leadership);
-          reconfiguration.recordFirstMembers(leadership);
+          reconfiguration.logInitialMembers(leadership);
           replication.beginTerm(leadership);
         });
   }
@@ -120,10 +120,10 @@ public final class RaftCore {
       }
       case Event.Received(NodeId from, long incarnation, Message message) ->
           receive(from, incarnation, message);
-      case Event.Persisted(long write) -> server.writes().onPersisted(write);
+      case Event.Persisted(long write) -> server.unsyncedWrites().onPersisted(write);
       case Event.SnapshotTaken(SnapshotMetadata metadata, long bytes) ->
           compaction.onTaken(metadata, bytes);
-      case Event.SnapshotGivenUp(SnapshotMetadata metadata, String why) ->
+      case Event.SnapshotFailed(SnapshotMetadata metadata, String why) ->
           compaction.onFailed(metadata);
       case Event.ChunksLost(EntryId snapshot, String why) -> snapshots.onChunksLost(snapshot);
       case Event.ChunkStored(EntryId snapshot, long nextOffset) ->
@@ -132,7 +132,8 @@ public final class RaftCore {
           snapshots.onReceived(metadata, bytes);
       case Event.SpaceChanged(DiskSpace space) -> fullDisk.onSpaceChange(space);
       case Event.Proposed(long request, Payload command) -> propose(request, command);
-      case Event.ReadRequested(long request, boolean anywhere) -> read(request, anywhere);
+      case Event.ReadRequested(long request, boolean allowsFollower) ->
+          read(request, allowsFollower);
       case Event.MembershipProposed(long request, MembershipChange change) ->
           changeMembership(request, change);
       case Event.TransferRequested(long request, Optional<NodeId> target) ->
@@ -195,14 +196,11 @@ public final class RaftCore {
     }
   }
 
-  /**
-   * Handles a message. Replies count only from members, and only with the incarnation recorded in
-   * the membership.
-   */
+  /** Handles a message. Ignores replies from non-members and from servers whose disk was wiped. */
   private void receive(NodeId from, long incarnation, Message message) {
     boolean isResponse = message instanceof Message.Response;
-    if (election.ignores(from, message)
-        || nonMemberFilter.ignores(from, message)
+    if (election.shouldIgnore(from, message)
+        || nonMemberFilter.shouldIgnore(from, message)
         || (isResponse && !nonMemberFilter.acceptsReply(from, incarnation))) {
       return;
     }
@@ -257,8 +255,8 @@ public final class RaftCore {
   }
 
   /**
-   * Accepts the sender of a request as leader and returns true; or rejects the request because its
-   * term is stale, and returns false.
+   * Accepts the sender as leader and returns true. If its term is stale, sends a rejection and
+   * returns false.
    */
   private boolean tryAcceptLeader(NodeId from, Message request) {
     if (!server.rules().recognizesLeader(server.role(), request.term(), server.term())) {
@@ -329,10 +327,9 @@ public final class RaftCore {
       Membership membership) {}
 
   /**
-   * The entries that a server has.
+   * The index range of a server's snapshot and log.
    *
-   * @param snapshotIndex the index of the last entry in the newest durable snapshot; 0 without a
-   *     snapshot
+   * @param snapshotIndex the last index of the newest durable snapshot; 0 if there is none
    * @param firstIndex the first index in the log; only the snapshot holds earlier entries
    */
   public record LogExtent(long snapshotIndex, long firstIndex, long lastIndex) {}

@@ -78,8 +78,8 @@ public interface RaftRules
   }
 
   /**
-   * The write that must be durable before a vote is sent: "Persistent state on all servers (Updated
-   * on stable storage before responding to RPCs)" (figure 2).
+   * The number of the disk write to wait for before sending a vote: "Persistent state on all
+   * servers (Updated on stable storage before responding to RPCs)" (figure 2).
    *
    * @param ballotWrite the write that holds the vote; 0 if it is durable
    */
@@ -137,11 +137,11 @@ public interface RaftRules
   }
 
   /**
-   * Whether a leader has proof that it still leads: "a leader must check whether it has been
+   * Whether enough servers have confirmed the leader. "A leader must check whether it has been
    * deposed", by "having the leader exchange heartbeat messages with a majority of the cluster"
-   * (§8). Checked before reads are served, and if no majority has answered for an election timeout.
+   * (§8). Used for reads and for the periodic quorum check.
    *
-   * @param ackCount how many servers acknowledged the leader, itself included
+   * @param ackCount the confirming servers, including the leader
    */
   default boolean isConfirmedLeader(int ackCount, int quorum) {
     return ackCount >= quorum;
@@ -156,19 +156,19 @@ public interface RaftRules
   }
 
   /**
-   * Whether a leader may send messages in a term: only in the one that it won, since "there can be
-   * at most one leader in a given term" (§5.2).
+   * Whether a server may act as leader in this term. It must have won the term: "there can be at
+   * most one leader in a given term" (§5.2).
    */
   default boolean leadsIn(long term, long termWon) {
     return term == termWon;
   }
 
   /**
-   * Whether the election timeout elapsed only because this server's process or machine was paused.
-   * The leader's messages may then still be queued, so "without receiving AppendEntries RPC"
-   * (figure 2) is not certain yet.
+   * Whether the election timeout fired so late that the process or machine must have been paused.
+   * The leader's AppendEntries may then still be queued, so campaigning (figure 2) would be
+   * premature.
    *
-   * @param overdueNanos how overdue the timeout was when noticed
+   * @param overdueNanos how late the timeout was noticed
    */
   default boolean wasPaused(long overdueNanos, long timeoutMinNanos) {
     return overdueNanos >= timeoutMinNanos / 2;
@@ -185,9 +185,8 @@ public interface RaftRules
   }
 
   /**
-   * Whether a server stops before it violates a guarantee of Raft, for example before it overwrites
-   * a committed entry. Flawed servers continue, as most stores would, so that clients can observe
-   * the consequences.
+   * Whether a server halts rather than violate a Raft guarantee, such as by overwriting a committed
+   * entry. Flawed servers continue, as most stores would, so that clients see the consequences.
    */
   default boolean stopsOnViolation() {
     return true;

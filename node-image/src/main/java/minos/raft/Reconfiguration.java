@@ -13,9 +13,9 @@ import java.util.function.LongFunction;
  * step is a log entry that must commit before the next. A new leader completes a half-finished
  * change.
  *
- * <p>A leader also logs each member's incarnation (a random id of its disk): initial members in the
- * first entry, new servers before they vote. So every server with a log rejects a peer that returns
- * with a wiped disk.
+ * <p>A leader also logs each member's incarnation (a random id of its disk), so that peers reject a
+ * wiped server. Initial members are logged in the first entry, and new servers before they become
+ * voters.
  */
 record Reconfiguration(
     ServerState server, RaftRules rules, LogReplication replication, LeadershipTransfer transfers) {
@@ -30,10 +30,10 @@ record Reconfiguration(
     Optional<String> error = requested.whyInvalid(server.membership());
     if (error.isPresent()) {
       server.emit(new Effect.Decline(request, error.get()));
-    } else if (!rules.mayChangeMembership(server.commitIndex(), leadership.firstIndex())) {
+    } else if (!rules.mayChangeMembership(server.commitIndex(), leadership.firstIndexOfTerm())) {
       server.emit(new Effect.Reject(request, Optional.empty())); // temporary: the client retries
     } else if (isDuplicate(leadership, requested)) {
-      leadership.pendingChange().orElseThrow().requests().add(request);
+      leadership.pendingChange().orElseThrow().requestIds().add(request);
     } else if (rules.mayBeginChange(isInProgress(leadership))) {
       leadership
           .pendingChange()
@@ -55,7 +55,7 @@ record Reconfiguration(
   }
 
   private void answerAll(PendingMembershipChange change, LongFunction<Effect> answer) {
-    change.requests().forEach(request -> server.emit(answer.apply(request)));
+    change.requestIds().forEach(request -> server.emit(answer.apply(request)));
   }
 
   private boolean isInProgress(LeaderState leadership) {
@@ -65,20 +65,20 @@ record Reconfiguration(
   }
 
   /** Records the incarnations of the first members, before any other entry is appended. */
-  void recordFirstMembers(LeaderState leadership) {
+  void logInitialMembers(LeaderState leadership) {
     if (server.log().lastIndex() == 0) {
       withNewIncarnations(leadership)
           .ifPresent(initialMembers -> append(leadership, initialMembers));
     }
   }
 
-  /** Takes the next step if the last one is committed. */
+  /** Takes the next step once the previous membership entry is committed. */
   void advance(LeaderState leadership) {
     if (!rules.mayBeginChange(!server.isMembershipCommitted())) {
       return;
     }
     if (server.membership().isJoint()) {
-      append(leadership, withoutOutgoing(server.membership()));
+      append(leadership, leaveJoint(server.membership()));
       return;
     }
     replication.dropNonMembers(leadership, server.membership().all());
@@ -117,38 +117,38 @@ record Reconfiguration(
       finish(leadership, change);
       return;
     }
-    SortedSet<NodeId> joining = new TreeSet<>(goal.voters());
-    joining.removeAll(current.voters());
-    if (!current.learners().containsAll(joining)) {
-      append(leadership, withLearners(current, joining, change));
+    SortedSet<NodeId> newVoters = new TreeSet<>(goal.voters());
+    newVoters.removeAll(current.voters());
+    if (!current.learners().containsAll(newVoters)) {
+      append(leadership, withLearners(current, newVoters, change));
     } else if (goal.voters().equals(current.voters())) {
       append(leadership, goal);
-    } else if (updateCatchUp(leadership, change, joining)) {
+    } else if (updateCatchUp(leadership, change, newVoters)) {
       append(
           leadership,
           current.with(
               goal.voters(), current.voters(), goal.learners(), change.requested().addresses()));
     } else {
-      abortIfTooSlow(leadership, change, joining);
+      abortIfTooSlow(leadership, change, newVoters);
     }
   }
 
   private static Membership withLearners(
-      Membership current, SortedSet<NodeId> joining, PendingMembershipChange change) {
+      Membership current, SortedSet<NodeId> newVoters, PendingMembershipChange change) {
     SortedSet<NodeId> learners = new TreeSet<>(current.learners());
-    learners.addAll(joining);
+    learners.addAll(newVoters);
     return current.with(
         current.voters(), current.outgoing(), learners, change.requested().addresses());
   }
 
-  private static Membership withoutOutgoing(Membership joint) {
+  private static Membership leaveJoint(Membership joint) {
     return joint.with(joint.voters(), new TreeSet<>(), joint.learners(), new TreeMap<>());
   }
 
   private boolean updateCatchUp(
-      LeaderState leadership, PendingMembershipChange change, SortedSet<NodeId> joining) {
+      LeaderState leadership, PendingMembershipChange change, SortedSet<NodeId> newVoters) {
     boolean allCaughtUp = true;
-    for (NodeId id : joining) {
+    for (NodeId id : newVoters) {
       LearnerCatchUp catchUp = catchUpOf(change, id);
       catchUp.onProgress(
           progressOf(leadership, id).matchIndex(), server.log().lastIndex(), server.nowNanos());
@@ -159,10 +159,10 @@ record Reconfiguration(
     return allCaughtUp;
   }
 
-  /** The progress of a new server; recording starts with the first call. */
+  /** Returns a learner's catch-up tracker, creating it if needed. */
   private LearnerCatchUp catchUpOf(PendingMembershipChange change, NodeId id) {
     LearnerCatchUp initial = new LearnerCatchUp(server.log().lastIndex(), server.nowNanos());
-    return change.catchingUp().computeIfAbsent(id, key -> initial);
+    return change.catchUpByLearner().computeIfAbsent(id, key -> initial);
   }
 
   private static FollowerProgress progressOf(LeaderState leadership, NodeId id) {
@@ -174,8 +174,8 @@ record Reconfiguration(
    * configuration change with an error" (dissertation §4.2.1).
    */
   private void abortIfTooSlow(
-      LeaderState leadership, PendingMembershipChange change, SortedSet<NodeId> joining) {
-    for (NodeId id : joining) {
+      LeaderState leadership, PendingMembershipChange change, SortedSet<NodeId> newVoters) {
+    for (NodeId id : newVoters) {
       long silentNanos = server.nowNanos() - progressOf(leadership, id).lastHeardNanos();
       if (silentNanos >= SILENT_TIMEOUTS_MAX * server.maxElectionTimeoutNanos()) {
         abort(leadership, change, id + " does not answer");
@@ -191,7 +191,7 @@ record Reconfiguration(
   private void abort(LeaderState leadership, PendingMembershipChange change, String why) {
     Membership current = server.membership();
     SortedSet<NodeId> learners = new TreeSet<>(current.learners());
-    learners.retainAll(change.before().learners());
+    learners.retainAll(change.oldMembership().learners());
     leadership.endChange();
     append(
         leadership, current.with(current.voters(), current.outgoing(), learners, new TreeMap<>()));

@@ -4,25 +4,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Term, vote, log and snapshot that a server reads from its disk at startup.
+ * The term, vote, log and snapshot that a server reads from disk at startup.
  *
  * @param snapshot the newest complete snapshot; the state machine starts from it
  * @param log contiguous; begins at index 1, or later if the snapshot covers the earlier entries
- * @param damagedIn the last term in which disk damage may have lost acknowledged entries; 0 if
- *     never. Less than the current term
+ * @param damagedInTerm the last term in which disk damage may have lost acknowledged entries,
+ *     always below the current term; 0 if never
  */
 public record RecoveredState(
-    TermAndVote ballot, Optional<SnapshotMetadata> snapshot, List<Entry> log, long damagedIn) {
+    TermAndVote termAndVote,
+    Optional<SnapshotMetadata> snapshot,
+    List<Entry> log,
+    long damagedInTerm) {
   public static final RecoveredState EMPTY = new RecoveredState(TermAndVote.NONE, List.of());
 
   /** Creates a state without a snapshot and without damage. */
-  public RecoveredState(TermAndVote ballot, List<Entry> log) {
-    this(ballot, Optional.empty(), log, 0);
+  public RecoveredState(TermAndVote termAndVote, List<Entry> log) {
+    this(termAndVote, Optional.empty(), log, 0);
   }
 
   /** A copy with a snapshot, and with the part of the log that follows it. */
   public RecoveredState with(Optional<SnapshotMetadata> newSnapshot, List<Entry> logSuffix) {
-    return new RecoveredState(ballot, newSnapshot, logSuffix, damagedIn);
+    return new RecoveredState(termAndVote, newSnapshot, logSuffix, damagedInTerm);
   }
 
   /** Whether there is neither a log nor a snapshot. */
@@ -31,8 +34,8 @@ public record RecoveredState(
   }
 
   /**
-   * Whether a received snapshot has replaced the log, but power failed before the log was removed.
-   * The log must be removed then.
+   * Whether the log is obsolete and must be removed. This happens if power fails after a snapshot
+   * is installed but before the log is reset.
    */
   public boolean isLogSuperseded() {
     return snapshot.isPresent() && !log.isEmpty() && !logConnectsTo(snapshot.get().last());

@@ -9,10 +9,10 @@ public interface ReplicationRules {
   // Replication
 
   /**
-   * The write that must be durable before a leader may send entries. None: "the leader can write to
+   * The disk write to wait for before sending entries. Always 0 (none): "the leader can write to
    * its disk in parallel with replicating to the followers" (dissertation §10.2.1).
    *
-   * @param logWrite the write that holds the leader's last entry; 0 if it is durable already
+   * @param logWrite the write that holds the leader's last entry; 0 if already durable
    */
   default long appendLeavesAfter(long logWrite) {
     return 0;
@@ -37,9 +37,8 @@ public interface ReplicationRules {
   }
 
   /**
-   * The highest index up to which the logs may agree after a rejection. "The leader decrements
-   * nextIndex and retries" (§5.3), but never below matchIndex, since the rejection may be an old
-   * one.
+   * The highest index that may still match after a rejection. "The leader decrements nextIndex and
+   * retries" (§5.3), but never below matchIndex, since the rejection may be stale.
    */
   default long mayAgreeUpTo(long matchIndex, long hint) {
     return Math.max(matchIndex, hint);
@@ -116,7 +115,7 @@ public interface ReplicationRules {
     return durableIndex;
   }
 
-  /** The leader's weight in a majority: 1, since it is one "of the servers" (§5.3). */
+  /** How many times the leader counts toward a majority: once, like any server (§5.3). */
   default int timesLeaderCounts() {
     return 1;
   }

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * Holds client requests while this server waits for a new leader or for the leader's reply, so that
- * an election causes no retry storm. Held requests are limited in number and size, and wait at most
- * an election timeout. Once a leader is known, the client is redirected to it; for a follower read,
- * this server asks the leader for a read index instead (dissertation §6.4).
+ * Holds client requests while there is no leader, so that an election causes no retry storm. Held
+ * requests are limited in number and size, and wait at most an election timeout. Once a leader is
+ * known, clients are redirected to it. Follower reads instead wait here for the leader's read index
+ * (dissertation §6.4).
  */
 final class RequestsAwaitingLeader {
   /** The maximum number of held requests; further ones are rejected at once. */
@@ -40,7 +40,7 @@ final class RequestsAwaitingLeader {
 
   private final ServerState server;
   private final RaftRules rules;
-  private final Deque<HeldRequest> held = new ArrayDeque<>();
+  private final Deque<HeldRequest> heldRequests = new ArrayDeque<>();
   private final Deque<HeldRequest> queuedReads = new ArrayDeque<>();
   private Optional<ReadIndexQuery> pendingQuery = Optional.empty();
   private long heldBytes;
@@ -81,9 +81,9 @@ final class RequestsAwaitingLeader {
     } else if (rules.waitsForLeader()
         && expectsLeader()
         && request.deadlineNanos() > server.nowNanos()
-        && held.size() < REQUESTS_MAX
+        && heldRequests.size() < REQUESTS_MAX
         && heldBytes + request.bytes() <= BYTES_MAX) {
-      held.addLast(request);
+      heldRequests.addLast(request);
       heldBytes += request.bytes();
     } else {
       reject(request);
@@ -91,8 +91,8 @@ final class RequestsAwaitingLeader {
   }
 
   /**
-   * False for a non-member, which no leader will contact. If non-members held requests, a client
-   * could time out before it reaches a member.
+   * Whether a leader will contact this server. False for non-members, which must reject at once so
+   * that clients reach a member in time.
    */
   private boolean expectsLeader() {
     return server.leaderState().isPresent() || server.membership().all().contains(server.self());
@@ -107,7 +107,7 @@ final class RequestsAwaitingLeader {
    *
    * @param isTransferring whether this server leads, but is transferring its leadership
    */
-  void resumeReady(LogReplication replication, boolean isTransferring) {
+  void resumeUnblocked(LogReplication replication, boolean isTransferring) {
     List<HeldRequest> ready = new ArrayList<>();
     if (pendingQuery.isPresent()
         && !server.leader().equals(Optional.of(pendingQuery.get().leader()))) {
@@ -118,9 +118,9 @@ final class RequestsAwaitingLeader {
       ready.addAll(queuedReads);
       queuedReads.clear();
     }
-    if (!held.isEmpty() && server.leader().isPresent() && !isTransferring) {
-      ready.addAll(held);
-      held.clear();
+    if (!heldRequests.isEmpty() && server.leader().isPresent() && !isTransferring) {
+      ready.addAll(heldRequests);
+      heldRequests.clear();
       heldBytes = 0;
     }
     ready.forEach(request -> resume(request, replication));
@@ -177,8 +177,9 @@ final class RequestsAwaitingLeader {
   }
 
   void onTick() {
-    while (!held.isEmpty() && held.getFirst().deadlineNanos() <= server.nowNanos()) {
-      HeldRequest expired = held.removeFirst();
+    while (!heldRequests.isEmpty()
+        && heldRequests.getFirst().deadlineNanos() <= server.nowNanos()) {
+      HeldRequest expired = heldRequests.removeFirst();
       heldBytes -= expired.bytes();
       reject(expired);
     }
@@ -195,7 +196,7 @@ final class RequestsAwaitingLeader {
 
   /** The time at which {@link #onTick} must be called next. */
   long deadline() {
-    long firstExpiry = held.isEmpty() ? NEVER : held.getFirst().deadlineNanos();
+    long firstExpiry = heldRequests.isEmpty() ? NEVER : heldRequests.getFirst().deadlineNanos();
     return pendingQuery.isPresent() ? Math.min(firstExpiry, resendAtNanos) : firstExpiry;
   }
 }

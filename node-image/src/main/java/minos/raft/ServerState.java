@@ -8,11 +8,11 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 
 /**
- * The Raft state of one server (figure 2), shared by all parts of the protocol, and the few ways to
- * change it. Each change emits its effects.
+ * One server's Raft state (figure 2) and its transitions, shared by all parts of the protocol. Each
+ * transition emits its effects.
  *
- * <p>The file is long because almost every change involves several fields (term, log, commit index,
- * membership); a split would scatter their invariants.
+ * <p>The file is long because almost every transition involves several fields (term, log, commit
+ * index, membership); a split would scatter their invariants.
  */
 final class ServerState {
   private final RaftConfig config;
@@ -27,7 +27,7 @@ final class ServerState {
   private final MembershipHistory memberships;
   private Membership membership;
   private Quorum quorum;
-  private TermAndVote ballot;
+  private TermAndVote termAndVote;
   private Role role = Role.FOLLOWER;
   private Optional<NodeId> leader = Optional.empty();
   private Optional<LeaderState> leaderState = Optional.empty();
@@ -45,7 +45,8 @@ final class ServerState {
     this.snapshot = recovered.snapshot();
     EntryId lastIncluded = snapshot.map(SnapshotMetadata::last).orElse(EntryId.NONE);
     this.log = new Log(snapshot.map(SnapshotMetadata::last), recovered.log());
-    Membership baseMembership = snapshot.map(SnapshotMetadata::membership).orElse(config.initial());
+    Membership baseMembership =
+        snapshot.map(SnapshotMetadata::membership).orElse(config.initialMembership());
     this.memberships = new MembershipHistory(lastIncluded.index(), baseMembership, rules);
     recovered.log().stream()
         .filter(entry -> entry.index() > lastIncluded.index())
@@ -55,8 +56,8 @@ final class ServerState {
     this.writes = new UnsyncedWrites(log.lastIndex(), rules);
     this.commitIndex = lastIncluded.index();
     this.lastApplied = rules.lastAppliedAtStart(lastIncluded.index(), log.base().index());
-    this.ballot = rules.ballotAfterRestart(recovered.ballot(), log.last().term());
-    this.damagedInTerm = recovered.damagedIn();
+    this.termAndVote = rules.ballotAfterRestart(recovered.termAndVote(), log.last().term());
+    this.damagedInTerm = recovered.damagedInTerm();
     this.nowNanos = nowNanos;
     long lastTerm = log.last().term();
     Assertion.atMost(lastTerm, term(), "an entry must not have a newer term than the server");
@@ -91,34 +92,35 @@ final class ServerState {
 
   void becomeFollower(long term, Optional<NodeId> newLeader) {
     boolean changed = term != term() || role != Role.FOLLOWER || !newLeader.equals(leader);
-    persistBallot(rules.ballotIn(term, ballot));
+    persistTermAndVote(rules.ballotIn(term, termAndVote));
     role = Role.FOLLOWER;
     leader = newLeader;
     endLeadership();
     if (changed) {
-      emit(new Effect.Transition(role, term, leader));
+      emit(new Effect.RoleChanged(role, term, leader));
     }
   }
 
   /** "A follower increments its current term and transitions to candidate state" (§5.2). */
   void becomeCandidate() {
     Assertion.that(role != Role.LEADER, "a leader must not start an election");
-    persistBallot(new TermAndVote(term() + 1, Optional.of(self())));
+    persistTermAndVote(new TermAndVote(term() + 1, Optional.of(self())));
     role = Role.CANDIDATE;
     leader = Optional.empty();
-    emit(new Effect.Transition(role, term(), leader));
+    emit(new Effect.RoleChanged(role, term(), leader));
   }
 
   void becomeLeader() {
     Assertion.that(role == Role.CANDIDATE, "only a candidate can become leader");
     Assertion.that(
-        ballot.votedFor().equals(Optional.of(self())), "a new leader must have voted for itself");
+        termAndVote.votedFor().equals(Optional.of(self())),
+        "a new leader must have voted for itself");
     role = Role.LEADER;
     leader = Optional.of(self());
     leaderState =
         Optional.of(new LeaderState(term(), log.lastIndex() + 1, new LeaderLease(rules, config)));
-    replicateToAllMembers(log.lastIndex() + 1);
-    emit(new Effect.Transition(role, term(), leader));
+    trackAllFollowers(log.lastIndex() + 1);
+    emit(new Effect.RoleChanged(role, term(), leader));
   }
 
   /**
@@ -133,7 +135,7 @@ final class ServerState {
       old.proposals().abandonAll(request -> emit(outcomeOnStepDown(request)));
       old.pendingChange()
           .ifPresent(change ->
-              change.requests().forEach(request -> emit(new Effect.Abandon(request, leader))));
+              change.requestIds().forEach(request -> emit(new Effect.Abandon(request, leader))));
     });
   }
 
@@ -155,15 +157,15 @@ final class ServerState {
 
   void vote(NodeId candidate) {
     Assertion.that(role == Role.FOLLOWER, "only a follower may vote for another server");
-    persistBallot(new TermAndVote(term(), Optional.of(candidate)));
+    persistTermAndVote(new TermAndVote(term(), Optional.of(candidate)));
   }
 
-  private void persistBallot(TermAndVote next) {
-    Assertion.atMost(ballot.term(), next.term(), "terms must not decrease");
-    if (!next.equals(ballot)) {
-      writeAppended();
-      ballot = next;
-      emit(writes.issueBallotWrite(next));
+  private void persistTermAndVote(TermAndVote next) {
+    Assertion.atMost(termAndVote.term(), next.term(), "terms must not decrease");
+    if (!next.equals(termAndVote)) {
+      flushEntries();
+      termAndVote = next;
+      emit(writes.issueVoteWrite(next));
     }
   }
 
@@ -176,21 +178,21 @@ final class ServerState {
   }
 
   /** Writes all entries that were appended since the last write. */
-  void writeAppended() {
+  void flushEntries() {
     if (!unwrittenEntries.isEmpty()) {
       emit(writes.issueLogWrite(OptionalLong.empty(), List.copyOf(unwrittenEntries)));
       unwrittenEntries.clear();
     }
   }
 
-  /** Replaces the log from the first of these entries on. */
+  /** Writes these entries, first truncating the log at their start index. */
   void overwrite(List<Entry> entries) {
     long from = entries.getFirst().index();
     Assertion.that(role != Role.LEADER, "a leader must not overwrite its log (§5.3)");
     if (rules.stopsOnViolation()) {
       Assertion.above(from, commitIndex, "a committed entry must not be removed");
     }
-    writeAppended();
+    flushEntries();
     OptionalLong truncateFrom =
         from <= log.lastIndex() ? OptionalLong.of(from) : OptionalLong.empty();
     truncateFrom.ifPresent(log::truncateFrom);
@@ -223,7 +225,7 @@ final class ServerState {
   void installSnapshot(SnapshotMetadata metadata, boolean keepsSuffix) {
     Assertion.that(role != Role.LEADER, "a leader must not overwrite its log (§5.3)");
     Assertion.above(metadata.index(), commitIndex, "a committed entry must not be removed");
-    writeAppended();
+    flushEntries();
     log.replaceBy(metadata.last(), keepsSuffix);
     if (log.lastIndex() > metadata.index()) {
       emit(new Effect.Compact(metadata.last()));
@@ -269,7 +271,7 @@ final class ServerState {
     if (!latest.equals(membership)) {
       membership = latest;
       quorum = quorumOf(latest);
-      replicateToAllMembers(memberships.lastIndex());
+      trackAllFollowers(memberships.lastIndex());
       emit(new Effect.MembershipChanged(latest));
     }
   }
@@ -279,7 +281,7 @@ final class ServerState {
   }
 
   /** "Log entries are replicated to all servers in both configurations" (§6). */
-  private void replicateToAllMembers(long nextIndex) {
+  private void trackAllFollowers(long nextIndex) {
     leaderState.ifPresent(leadership -> {
       SortedSet<NodeId> peers = memberships.membersSince(commitIndex);
       peers.remove(self());
@@ -301,8 +303,8 @@ final class ServerState {
     return quorum;
   }
 
-  /** Whether the membership records this incarnation for the server, or no incarnation at all. */
-  boolean isKnownIncarnation(NodeId id, long incarnation) {
+  /** Whether the server's incarnation (disk id) matches the membership's, or none is recorded. */
+  boolean matchesIncarnation(NodeId id, long incarnation) {
     return rules.isSameServer(membership.incarnationOf(id), incarnation);
   }
 
@@ -341,16 +343,16 @@ final class ServerState {
     return log;
   }
 
-  UnsyncedWrites writes() {
+  UnsyncedWrites unsyncedWrites() {
     return writes;
   }
 
-  TermAndVote ballot() {
-    return ballot;
+  TermAndVote termAndVote() {
+    return termAndVote;
   }
 
   long term() {
-    return ballot.term();
+    return termAndVote.term();
   }
 
   Role role() {
@@ -388,7 +390,7 @@ final class ServerState {
     return snapshot.map(SnapshotMetadata::index).orElse(0L);
   }
 
-  /** The membership at this index of the log, which a snapshot up to this index stores. */
+  /** The membership in effect at this index, for a snapshot. */
   Membership membershipAt(long index) {
     return memberships.at(index);
   }

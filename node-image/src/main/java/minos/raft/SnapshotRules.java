@@ -32,19 +32,19 @@ public interface SnapshotRules {
   }
 
   /**
-   * The last index that is removed from the log when a snapshot is durable: "the entire log up to
-   * that point is discarded" (§7), and nothing after it.
+   * The index to compact to once a snapshot is durable: "the entire log up to that point is
+   * discarded" (§7), and no more.
    *
-   * @param coveredIndex the last removable index: the snapshot's index, or less if entries are kept
-   *     for slow followers
+   * @param coveredIndex the snapshot's index, or less if entries are kept for slow followers
    */
   default long removesLogUpTo(long coveredIndex, long lastApplied) {
     return coveredIndex;
   }
 
   /**
-   * The last applied index after a restart: the last index of the snapshot, which "replaces all log
-   * entries" up to there (§7), since "lastApplied increases monotonically" (figure 2).
+   * lastApplied after a restart. It is the snapshot's last index, since the snapshot "replaces all
+   * log entries" up to there (§7). Anything lower would break "lastApplied increases monotonically"
+   * (figure 2).
    *
    * @param base the last compacted index; at most {@code snapshotIndex}
    */

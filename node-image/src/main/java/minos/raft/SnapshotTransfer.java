@@ -47,8 +47,8 @@ final class SnapshotTransfer {
   }
 
   /**
-   * Sends the next chunk if it is due. Skips an unreachable follower, which would have to read the
-   * whole backlog when it returns.
+   * Sends the next chunk if it is due. Skips an unreachable follower, so that resent chunks do not
+   * pile up.
    */
   private void sendChunk(LeaderState leadership, NodeId peer, SnapshotMetadata metadata) {
     long now = server.nowNanos();
@@ -101,7 +101,7 @@ final class SnapshotTransfer {
             .filter(transfer -> transfer.staysValidAfter(request))
             .orElseGet(() -> new IncomingSnapshot(request.term(), request.mark()));
     incoming = Optional.of(current);
-    if (current.expects(request, rules)) {
+    if (current.isNextChunk(request, rules)) {
       current.beginStoring();
       server.emit(new Effect.StoreChunk(request.mark(), request.chunk()));
     } else if (!current.isStoring()) {
@@ -110,8 +110,8 @@ final class SnapshotTransfer {
   }
 
   /**
-   * Called when a heartbeat shows that entries are missing between this log and the leader's.
-   * Requests the next chunk again, since it may have been lost.
+   * Called when this follower rejects AppendEntries. Re-requests the next chunk, which may have
+   * been lost.
    */
   void onLogGap(NodeId leader) {
     incoming
@@ -143,7 +143,7 @@ final class SnapshotTransfer {
    * meanwhile.
    */
   void onReceived(SnapshotMetadata metadata, long bytes) {
-    if (incoming.filter(transfer -> transfer.isReplacedBy(metadata)).isEmpty()) {
+    if (incoming.filter(transfer -> transfer.isCoveredBy(metadata)).isEmpty()) {
       return;
     }
     incoming = Optional.empty();
@@ -176,7 +176,7 @@ final class SnapshotTransfer {
    * a snapshot.
    */
   private void acknowledge(NodeId leader, long index, long round) {
-    UnsyncedWrites writes = server.writes();
+    UnsyncedWrites writes = server.unsyncedWrites();
     long logWrite = index <= server.snapshotIndex() ? 0 : writes.pendingLogWrite(index);
     long afterWrite =
         rules.acknowledgementLeavesAfter(Math.max(writes.pendingVoteWrite(), logWrite));

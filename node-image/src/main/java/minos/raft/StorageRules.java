@@ -17,10 +17,10 @@ public interface StorageRules {
   }
 
   /**
-   * Whether a server whose log was damaged may vote and lead. It may once it holds an entry from a
-   * later term. That term's leader was elected without this server's vote, so by Leader
-   * Completeness it has every committed entry that this server lost. By then, this server has
-   * received them again (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage",
+   * Whether a server whose log was damaged may vote and lead. It must first hold an entry from a
+   * later term. That term's leader was elected without this server's vote, so it has every
+   * committed entry (Leader Completeness). Holding its entry implies holding all earlier ones,
+   * including those lost (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage",
    * FAST 2018).
    *
    * @param damagedInTerm term in which the damage was found; 0 if never
@@ -42,10 +42,7 @@ public interface StorageRules {
     return true;
   }
 
-  /**
-   * Whether a server stops if it cannot write its vote. It must, since it must not send that vote,
-   * now or later.
-   */
+  /** Whether a server stops if it cannot persist its vote. Such a vote must never be sent. */
   default boolean stopsWhenVoteIsLost() {
     return true;
   }
@@ -58,7 +55,7 @@ public interface StorageRules {
     return true;
   }
 
-  /** Whether bytes count as a record of the log: only with the right checksum. */
+  /** Whether to accept a log record. Its checksum must match. */
   default boolean isRecord(boolean checksumIsRight) {
     return checksumIsRight;
   }
@@ -73,7 +70,7 @@ public interface StorageRules {
     return !maybeAcked;
   }
 
-  /** Whether the rest of a torn write is removed before the next write. */
+  /** Whether a torn write's leftover bytes are zeroed before the next write. */
   default boolean clearsTornWrites() {
     return true;
   }
@@ -107,8 +104,8 @@ public interface StorageRules {
   }
 
   /**
-   * Whether a snapshot replaces the snapshot on disk: only if it is newer, since a transfer from
-   * the leader may complete after this server has taken a later snapshot itself.
+   * Whether a snapshot replaces the one on disk. It must be newer: a leader's snapshot may arrive
+   * after a later local one was taken.
    */
   default boolean replacesSnapshot(long newestIndex, long index) {
     return index > newestIndex;

@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The writes that are not durable yet, each with the votes and entries that it contains. Votes,
- * acknowledgements and the leader's own matchIndex count only after their write is durable.
+ * Tracks the vote and log writes that are not durable yet. Votes, acks and the leader's own
+ * matchIndex must wait for them.
  */
 final class UnsyncedWrites {
-  /** A pending write, and the index of its last entry still in the log. */
+  /** A pending write, and the last of its entries that has not been truncated. */
   private record PendingAppend(long writeNumber, long lastIndex) {}
 
   private final StorageRules rules;
   private final Deque<PendingAppend> pendingAppends = new ArrayDeque<>();
   private long lastIssuedWrite;
   private long lastDurableWrite;
-  private long ballotWrite;
+  private long lastVoteWrite;
   private long durableIndex;
 
   /**
@@ -31,9 +31,10 @@ final class UnsyncedWrites {
     this.durableIndex = durableIndex;
   }
 
-  Effect.Write issueBallotWrite(TermAndVote ballot) {
-    ballotWrite = ++lastIssuedWrite;
-    return new Effect.Write(lastIssuedWrite, Optional.of(ballot), OptionalLong.empty(), List.of());
+  Effect.Write issueVoteWrite(TermAndVote termAndVote) {
+    lastVoteWrite = ++lastIssuedWrite;
+    return new Effect.Write(
+        lastIssuedWrite, Optional.of(termAndVote), OptionalLong.empty(), List.of());
   }
 
   /**
@@ -92,7 +93,7 @@ final class UnsyncedWrites {
 
   /** The write that contains the current term and vote; 0 if they are durable. */
   long pendingVoteWrite() {
-    return ballotWrite > lastDurableWrite ? ballotWrite : 0;
+    return lastVoteWrite > lastDurableWrite ? lastVoteWrite : 0;
   }
 
   /** The write that makes this index durable; 0 if it is durable already. */

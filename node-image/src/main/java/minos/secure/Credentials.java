@@ -27,7 +27,7 @@ public record Credentials(Optional<MutualTls> tls, String token) {
   /**
    * Reads a token from a file, stripping surrounding whitespace.
    *
-   * @throws IOException with one line: which file, what is wrong
+   * @throws IOException with a one-line message naming the file and problem
    */
   public static String token(Path file) throws IOException {
     String token;
@@ -54,9 +54,9 @@ public record Credentials(Optional<MutualTls> tls, String token) {
   }
 
   /**
-   * Starts TLS on an incoming connection, if it is configured.
+   * Starts TLS on an incoming connection, if configured.
    *
-   * @throws IOException with one line if the other side is not trusted
+   * @throws IOException if the peer is not trusted, with a one-line reason
    */
   public Socket secureIncoming(Socket socket) throws IOException {
     if (tls.isEmpty()) {
@@ -70,10 +70,11 @@ public record Credentials(Optional<MutualTls> tls, String token) {
   }
 
   /**
-   * Authenticates an incoming connection: servers on TLS by certificate, everyone else by token.
+   * Authenticates an incoming connection. With TLS, servers are checked by certificate; all other
+   * cases use the token.
    *
    * @param connection as returned by {@link #secureIncoming}
-   * @param serverName the name that the other side claims; empty for a client
+   * @param serverName the peer's claimed name; empty for a client
    * @throws UntrustedPeerException with the reason if the check fails
    */
   public void authenticate(Socket connection, Optional<String> serverName, String presentedToken)

@@ -38,10 +38,10 @@ public final class MutualTls {
   /**
    * Reads certificates and private key from PEM files.
    *
-   * @param certificate this process's certificate, followed by any intermediate certificates
+   * @param certificate this process's certificate, followed by any intermediates
    * @param key the private key, PKCS#8
    * @param caFile the CA certificates that sign server and client certificates
-   * @throws IOException with one line: which file, what is wrong, what to do
+   * @throws IOException with a one-line message naming the file, problem and fix
    */
   public static MutualTls load(Path certificate, Path key, Path caFile) throws IOException {
     List<X509Certificate> chain = PemFiles.certificates(certificate);
@@ -112,7 +112,7 @@ public final class MutualTls {
     return tlsSocket;
   }
 
-  /** The names in the certificate of the other side. */
+  /** The CN and DNS names in the peer's certificate. */
   static Set<String> peerNames(SSLSocket socket) throws IOException {
     Set<String> names = new HashSet<>();
     try {

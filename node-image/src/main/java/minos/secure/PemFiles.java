@@ -27,9 +27,9 @@ final class PemFiles {
   private PemFiles() {}
 
   /**
-   * Reads the PKCS#8 private key in a file.
+   * Reads the certificates in a file.
    *
-   * @throws IOException with one line: which file, what is wrong
+   * @throws IOException with a one-line message naming the file and problem
    */
   static List<X509Certificate> certificates(Path file) throws IOException {
     List<X509Certificate> certificates = new ArrayList<>();
@@ -54,7 +54,7 @@ final class PemFiles {
   /**
    * Reads the PKCS#8 private key in a file.
    *
-   * @throws IOException with one line: which file, what is wrong
+   * @throws IOException with a one-line message naming the file and problem
    */
   static PrivateKey privateKey(Path file) throws IOException {
     Matcher blocks = BLOCK.matcher(readFile(file));

@@ -91,7 +91,7 @@ final class AdminCodecs {
             to.list(map.entrySet(), it -> to.string(it.getKey().name()).string(it.getValue())),
         from -> {
           Map<NodeId, String> map = newMap.get();
-          for (int left = from.count(); left > 0; left--) {
+          for (int remaining = from.readCount(); remaining > 0; remaining--) {
             map.put(NODE_ID.decode(from), from.string());
           }
           return map;

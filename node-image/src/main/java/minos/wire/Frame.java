@@ -31,7 +31,7 @@ public sealed interface Frame {
   int MAX_HELLO_BYTES = 512;
 
   /** Creates the error that closes a connection if this frame is unexpected. */
-  default MalformedBytesException unexpected() {
+  default MalformedBytesException unexpectedError() {
     return new MalformedBytesException("unexpected frame: " + getClass().getSimpleName());
   }
 
@@ -39,7 +39,7 @@ public sealed interface Frame {
    * The first frame on a connection, which identifies the connecting side.
    *
    * @param server the connecting server; empty for a client
-   * @param to the expected receiver, or empty for any; any other server closes the connection
+   * @param to the intended receiver, or empty for any; a mismatch closes the connection
    * @param token the shared secret; may be empty
    */
   record Hello(Optional<Caller> server, Optional<NodeId> to, String token) implements Frame {
@@ -57,8 +57,8 @@ public sealed interface Frame {
   /**
    * The server that opened the connection.
    *
-   * @param incarnation its random id, drawn at its first start on its disk
-   * @param address its {@code host:port}, for servers that do not know the caller yet
+   * @param incarnation the random id of its disk
+   * @param address its {@code host:port}, for receivers that do not know it yet
    */
   record Caller(NodeId id, long incarnation, String address) {}
 

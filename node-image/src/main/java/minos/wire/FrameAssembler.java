@@ -113,8 +113,8 @@ public final class FrameAssembler {
   }
 
   /**
-   * Copies received bytes to a buffer that grows only as bytes arrive, so a bogus length allocates
-   * no memory.
+   * Buffers received bytes. The buffer grows only as data arrives, so a bogus length cannot force a
+   * large allocation.
    */
   private void fill(ByteBuffer bytes, int targetSize) {
     int count = Math.min(Math.max(0, targetSize - partialSize), bytes.remaining());

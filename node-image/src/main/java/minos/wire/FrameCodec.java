@@ -73,8 +73,8 @@ public final class FrameCodec {
               AdminCodecs.SERVER_REQUEST,
               AdminCodecs.SERVER_RESPONSE,
               SUBSCRIPTION_END)
-          .addWriter(Frame.Hello.class, FrameCodec::hello)
-          .addReader(HELLO_TAG, FrameCodec::hello)
+          .addWriter(Frame.Hello.class, FrameCodec::encodeHello)
+          .addReader(HELLO_TAG, FrameCodec::decodeHello)
           .add(2, Frame.Ping.class, "")
           .add(3, Frame.Pong.class, "")
           .add(4, Frame.Peer.class, "message")
@@ -93,7 +93,7 @@ public final class FrameCodec {
     return FRAME.toBytes(frame);
   }
 
-  /** Decodes one frame; all bytes must belong to it. */
+  /** Decodes exactly one frame; fails on trailing bytes. */
   public static Frame decode(byte[] bytes) throws MalformedBytesException {
     return FRAME.fromBytes(bytes);
   }
@@ -103,12 +103,12 @@ public final class FrameCodec {
         read.query(), to.octet(read.anywhere() ? FOLLOWER_READ_TAG : READ_TAG).varint(read.id()));
   }
 
-  private static void hello(Encoder to, Frame.Hello hello) {
+  private static void encodeHello(Encoder to, Frame.Hello hello) {
     OPTIONAL_NODE_ID.encode(hello.to(), to.octet(HELLO_TAG).string(PROTOCOL));
     to.optional(hello.server(), caller -> CALLER.encode(caller, to)).string(hello.token());
   }
 
-  private static Frame hello(Decoder decoder) throws MalformedBytesException {
+  private static Frame decodeHello(Decoder decoder) throws MalformedBytesException {
     String protocol = decoder.string();
     if (!protocol.equals(PROTOCOL)) {
       throw decoder.malformed("unknown protocol: " + protocol);

@@ -49,10 +49,10 @@ public final class FrameStream {
   private MemoryBudget budget = UNLIMITED;
 
   /**
-   * Reads and writes frames on a socket, which may be a TLS socket on top of another socket.
+   * Wraps a plain or TLS socket.
    *
-   * @param rawSocket the underlying socket, which can be closed while a write blocks; without TLS,
-   *     the same socket
+   * @param rawSocket the TCP socket, which can be closed even while a TLS write blocks; without
+   *     TLS, the same socket
    * @param bufferBytes the buffer size for each direction
    * @param traffic counts all bytes
    */
@@ -98,7 +98,7 @@ public final class FrameStream {
     return socket.equals(rawSocket) ? Optional.ofNullable(socket.getChannel()) : Optional.empty();
   }
 
-  /** The bytes that were read after the last frame. */
+  /** The bytes received but not yet decoded. */
   public ByteBuffer bufferedBytes() {
     return readBuffer;
   }

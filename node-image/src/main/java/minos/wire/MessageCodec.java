@@ -16,7 +16,7 @@ import minos.raft.Payload;
 import minos.raft.SnapshotChunk;
 import minos.raft.SnapshotMetadata;
 
-/** Encodes messages between servers, and the parts that they share with other formats. */
+/** Codecs for Raft messages, log entries and snapshot metadata. */
 public final class MessageCodec {
   private static final Codec<EntryId> ENTRY_ID = RecordLayout.of(EntryId.class, "term index");
 
@@ -31,7 +31,8 @@ public final class MessageCodec {
 
   /** The metadata of a snapshot, in messages and in snapshot files. */
   public static final Codec<SnapshotMetadata> SNAPSHOT_METADATA =
-      new Codec<>(SnapshotMetadata.class, MessageCodec::metadata, MessageCodec::metadata);
+      new Codec<>(
+          SnapshotMetadata.class, MessageCodec::encodeMetadata, MessageCodec::decodeMetadata);
 
   private static final Codec<Integer> CHECKSUM =
       new Codec<>(int.class, (to, sum) -> to.varint(sum), from -> (int) from.varint());
@@ -92,12 +93,12 @@ public final class MessageCodec {
     throw from.malformed("unknown kind of entry: " + code);
   }
 
-  private static void metadata(Encoder to, SnapshotMetadata metadata) {
+  private static void encodeMetadata(Encoder to, SnapshotMetadata metadata) {
     ENTRY_ID.encode(metadata.last(), to);
     MembershipCodec.CODEC.encode(metadata.membership(), to);
   }
 
-  private static SnapshotMetadata metadata(Decoder from) throws MalformedBytesException {
+  private static SnapshotMetadata decodeMetadata(Decoder from) throws MalformedBytesException {
     EntryId last = ENTRY_ID.decode(from);
     Membership membership = MembershipCodec.CODEC.decode(from);
     if (last.index() < 1) {

@@ -53,12 +53,12 @@ class DecoderTest {
     "80 80 80 80 10 61, count of 4294967296 exceeds the 1 bytes left (byte 5)"
   })
   void believes_no_count_that_the_bytes_cannot_hold(String hex, String why) {
-    assertMalformed(why, () -> of(hex.replace(" ", "")).count());
+    assertMalformed(why, () -> of(hex.replace(" ", "")).readCount());
   }
 
   @Test
   void takes_a_count_of_all_that_is_left() throws MalformedBytesException {
-    assertEquals(2, of("026162").count());
+    assertEquals(2, of("026162").readCount());
     assertEquals("ab", of("026162").string());
     assertEquals(2, of("026162").blob().length);
   }

@@ -328,7 +328,7 @@ class ClientCoreTest {
 
   private void ask() {
     begun = now;
-    step(new ClientCore.Event.Call(0, new ClientCall.Ask(GET, false)));
+    step(new ClientCore.Event.Call(0, new ClientCall.Read(GET, false)));
   }
 
   private void add(String server) {

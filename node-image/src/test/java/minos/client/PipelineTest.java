@@ -178,7 +178,7 @@ class PipelineTest {
   void does_not_run_too_far_ahead_of_the_oldest_change_without_an_outcome() {
     openSession();
     change(0);
-    for (int call = 1; call < SessionSequence.WINDOW; call++) {
+    for (int call = 1; call < SessionSequence.WINDOW_SIZE; call++) {
       change(call);
       answer(call + 1, new Reply.Done());
     }
@@ -186,9 +186,10 @@ class PipelineTest {
     int before = sent.size();
     answer(1, new Reply.Done());
 
-    assertEquals(1 + SessionSequence.WINDOW, before);
+    assertEquals(1 + SessionSequence.WINDOW_SIZE, before);
     assertEquals(
-        put(SessionSequence.WINDOW + 2, SessionSequence.WINDOW + 1, 5_000), command(before));
+        put(SessionSequence.WINDOW_SIZE + 2, SessionSequence.WINDOW_SIZE + 1, 5_000),
+        command(before));
   }
 
   @Test
@@ -225,7 +226,8 @@ class PipelineTest {
 
   private void ask(long call) {
     step(
-        new ClientCore.Event.Call(call, new ClientCall.Ask(new StateQuery.Get("k" + call), false)));
+        new ClientCore.Event.Call(
+            call, new ClientCall.Read(new StateQuery.Get("k" + call), false)));
   }
 
   /** Answers the request that was sent at this place, counted from 0. */

@@ -161,11 +161,11 @@ class SimulatedDiskTest extends DiskContract {
     first.stage(new Effect.Write(1, Optional.of(vote), OptionalLong.empty(), List.of()));
     first.commit();
 
-    TermAndVote found = reopened().takeRecovered().ballot();
+    TermAndVote found = reopened().takeRecovered().termAndVote();
     disk.losePower(new SplittableRandom(seed));
 
     assertEquals(vote, found);
-    assertEquals(vote, reopened().takeRecovered().ballot());
+    assertEquals(vote, reopened().takeRecovered().termAndVote());
   }
 
   /** A real process would wait for the force there, and has not written anything more. */

@@ -85,7 +85,7 @@ class LeaderCheckerTest {
   }
 
   private void answer(Server leader) {
-    checker.leaderChecker().onReadIndexGiven(leader, N2, 7);
+    checker.leaderChecker().onReadIndexSent(leader, N2, 7);
   }
 
   private static Server leader(long term, long monotonic) {

@@ -36,7 +36,7 @@ class SnapshotEncoderTest {
 
     SnapshotEncoder copy = machine.beginSnapshot();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    for (Optional<byte[]> p = copy.nextPiece(40); p.isPresent(); p = copy.nextPiece(40)) {
+    for (Optional<byte[]> p = copy.nextChunk(40); p.isPresent(); p = copy.nextChunk(40)) {
       bytes.writeBytes(p.get());
       changeSomething(random, 3);
     }
@@ -66,7 +66,7 @@ class SnapshotEncoderTest {
     SnapshotEncoder again = restored(bytes).beginSnapshot();
 
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    for (Optional<byte[]> p = again.nextPiece(100); p.isPresent(); p = again.nextPiece(100)) {
+    for (Optional<byte[]> p = again.nextChunk(100); p.isPresent(); p = again.nextChunk(100)) {
       out.writeBytes(p.get());
     }
     assertTrue(Arrays.equals(bytes, out.toByteArray()));
@@ -96,7 +96,7 @@ class SnapshotEncoderTest {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     int pieces = 0;
     changes.forEach(this::apply);
-    for (Optional<byte[]> p = copy.nextPiece(1000); p.isPresent(); p = copy.nextPiece(1000)) {
+    for (Optional<byte[]> p = copy.nextChunk(1000); p.isPresent(); p = copy.nextChunk(1000)) {
       assertTrue(p.get().length < 1100, p.get().length + " bytes at once");
       bytes.writeBytes(p.get());
       pieces++;
@@ -124,7 +124,7 @@ class SnapshotEncoderTest {
   private byte[] whole() {
     SnapshotEncoder copy = machine.beginSnapshot();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    for (Optional<byte[]> p = copy.nextPiece(100); p.isPresent(); p = copy.nextPiece(100)) {
+    for (Optional<byte[]> p = copy.nextChunk(100); p.isPresent(); p = copy.nextChunk(100)) {
       bytes.writeBytes(p.get());
     }
     return bytes.toByteArray();

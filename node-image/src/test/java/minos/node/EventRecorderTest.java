@@ -129,7 +129,7 @@ class EventRecorderTest {
   }
 
   private void changed(Role role, long term, Optional<NodeId> leader) {
-    recorder.roleChanged(new Effect.Transition(role, term, leader));
+    recorder.roleChanged(new Effect.RoleChanged(role, term, leader));
   }
 
   private static Entry entry(long index) {

@@ -28,7 +28,7 @@ public class NoOpReplicaIo implements ReplicaEnvironment {
   }
 
   @Override
-  public void roleChanged(Effect.Transition transition) {}
+  public void roleChanged(Effect.RoleChanged transition) {}
 
   @Override
   public ReplicaListener listener() {

@@ -51,7 +51,7 @@ class ReplicaLoopTest {
     loop.start(); // it campaigns, and must write its vote down
 
     assertEquals("the disk is gone", fatal.get(10, TimeUnit.SECONDS).getMessage());
-    assertFalse(loop.offer(replica -> {}));
+    assertFalse(loop.trySubmit(replica -> {}));
     loop.close();
     assertEquals(1, fatalities.get());
   }
@@ -62,7 +62,7 @@ class ReplicaLoopTest {
     loop.start();
 
     boolean taken =
-        loop.offer(replica -> {
+        loop.trySubmit(replica -> {
           throw new IllegalStateException("a bug");
         });
 
@@ -75,12 +75,13 @@ class ReplicaLoopTest {
   void rejects_events_beyond_its_memory_limit() throws Exception {
     ReplicaLoop loop = loop(DurableLog.open(new MemoryDisk(), SETTINGS, line -> {}));
     int taken = 0;
-    while (taken < 1000 && loop.post(1 << 20, replica -> {})) { // not started: all of it waits
+    while (taken < 1000
+        && loop.tryEnqueue(1 << 20, replica -> {})) { // not started: all of it waits
       taken++;
     }
 
     loop.start();
-    TestCluster.eventually("room again", () -> loop.offer(replica -> {}));
+    TestCluster.eventually("room again", () -> loop.trySubmit(replica -> {}));
     loop.close();
 
     assertEquals(64, taken);
@@ -97,7 +98,7 @@ class ReplicaLoopTest {
         Thread.ofPlatform()
             .start(() -> {
               boolean ignored =
-                  loop.offer(replica -> {
+                  loop.trySubmit(replica -> {
                     begun.countDown();
                     await(released);
                     both.countDown();
@@ -105,7 +106,7 @@ class ReplicaLoopTest {
             });
     await(begun);
 
-    boolean taken = loop.offer(replica -> both.countDown()); // would hang here
+    boolean taken = loop.trySubmit(replica -> both.countDown()); // would hang here
 
     released.countDown();
     await(both);
@@ -122,9 +123,9 @@ class ReplicaLoopTest {
     loop.start();
 
     boolean taken =
-        loop.offer(replica -> {
+        loop.trySubmit(replica -> {
           boolean ignored =
-              loop.offer(again -> {
+              loop.trySubmit(again -> {
                 done.add("inner");
                 ended.countDown();
               });
@@ -151,7 +152,7 @@ class ReplicaLoopTest {
               .start(() -> {
                 for (int i = 0; i < 1000; i++) {
                   boolean ignored =
-                      loop.offer(replica -> {
+                      loop.trySubmit(replica -> {
                         clashes.addAndGet(inside.incrementAndGet() - 1);
                         Thread.onSpinWait();
                         inside.decrementAndGet();
@@ -193,7 +194,7 @@ class ReplicaLoopTest {
                 new NoOpReplicaIo() {
                   @Override
                   public void persist(Effect.Write write) {
-                    loop.disk().write(write);
+                    loop.diskThread().write(write);
                   }
                 }),
         System::nanoTime,

@@ -139,7 +139,7 @@ final class SimulatedKvCluster {
           MILLISECOND / 2,
           () -> {
             if (isUp() && life == thisLife) {
-              write.ballot().ifPresent(next -> ballot = next);
+              write.termAndVote().ifPresent(next -> ballot = next);
               write
                   .truncateFrom()
                   .ifPresent(from -> log.subList((int) from - 1, log.size()).clear());
@@ -301,7 +301,7 @@ final class SimulatedKvCluster {
     CallOutcome ask(StateQuery query) {
       long call = ++lastCall;
       step(new ClientCore.Event.Tick(now));
-      step(new ClientCore.Event.Call(call, new ClientCall.Ask(query, false)));
+      step(new ClientCore.Event.Call(call, new ClientCall.Read(query, false)));
       until("an outcome", () -> outcome(call).isPresent());
       return outcome(call).orElseThrow();
     }

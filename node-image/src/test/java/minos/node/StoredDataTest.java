@@ -111,7 +111,7 @@ class StoredDataTest {
 
   private static CallOutcome ask(TestCluster.Caller client, StateQuery query) {
     CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-    client.client().call(new ClientCall.Ask(query, false), outcome::complete);
+    client.client().call(new ClientCall.Read(query, false), outcome::complete);
     return outcome.orTimeout(15, TimeUnit.SECONDS).join();
   }
 }

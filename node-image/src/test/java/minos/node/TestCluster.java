@@ -268,7 +268,7 @@ public final class TestCluster implements AutoCloseable {
 
     CallOutcome get(String key) {
       CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-      client.call(new ClientCall.Ask(new StateQuery.Get(key), false), outcome::complete);
+      client.call(new ClientCall.Read(new StateQuery.Get(key), false), outcome::complete);
       return outcome.orTimeout(15, TimeUnit.SECONDS).join();
     }
   }

@@ -50,7 +50,7 @@ final class ClientFlawScenarios {
   }
 
   private static List<Long> servedAt(SingleServer server) {
-    return server.of(Effect.ServeRead.class).stream().map(Effect.ServeRead::atIndex).toList();
+    return server.of(Effect.ServeRead.class).stream().map(Effect.ServeRead::readIndex).toList();
   }
 
   private static Object roundsBeforeTheNoOpIsCommitted(RaftRules rules) {

@@ -50,7 +50,7 @@ class LeaderElectionTest {
     voter.receives(ANNA, new Message.VoteRequest(4, LAST, false));
 
     Effect.Write vote = voter.of(Effect.Write.class).getLast();
-    assertEquals(Optional.of(new TermAndVote(4, Optional.of(ANNA))), vote.ballot());
+    assertEquals(Optional.of(new TermAndVote(4, Optional.of(ANNA))), vote.termAndVote());
     assertEquals(OptionalLong.empty(), vote.truncateFrom());
     assertEquals(
         new Effect.Send(ANNA, new Message.VoteReply(4, true), vote.number()),

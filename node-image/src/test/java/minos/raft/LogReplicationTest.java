@@ -206,7 +206,7 @@ class LogReplicationTest {
 
     List<Effect.Write> writes = leader.of(Effect.Write.class);
     assertEquals(2, writes.getFirst().append().getFirst().index(), "its own command first");
-    assertEquals(2, writes.get(1).ballot().orElseThrow().term(), "then the newer term");
+    assertEquals(2, writes.get(1).termAndVote().orElseThrow().term(), "then the newer term");
     assertEquals(OptionalLong.of(1), writes.get(2).truncateFrom(), "then what its leader has");
     assertEquals(1, leader.of(Effect.Abandon.class).size());
   }

@@ -94,7 +94,7 @@ class OwnRulesTest {
             rules,
             SingleServer.config(ANNA, BERT).with(AT_ONCE));
     follower.receives(ANNA, append(3, FlawScenario.LAST, 3));
-    SnapshotMetadata taken = follower.of(Effect.TakeSnapshot.class).getLast().mark();
+    SnapshotMetadata taken = follower.of(Effect.TakeSnapshot.class).getLast().metadata();
     follower.receives(ANNA, append(3, FlawScenario.LAST, 5));
     follower.steps(new Event.SnapshotTaken(taken, 10));
     return follower.core().firstIndex();

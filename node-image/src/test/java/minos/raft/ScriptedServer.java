@@ -68,7 +68,7 @@ final class ScriptedServer {
       case Effect.Compact compact -> unflushed.addLast(compact);
       case Effect.ResetLog reset -> unflushed.addLast(reset);
       case Effect.Apply apply -> snapshots.apply(apply.entry());
-      case Effect.TakeSnapshot take -> snapshots.take(take.mark());
+      case Effect.TakeSnapshot take -> snapshots.take(take.metadata());
       case Effect.StoreChunk store -> snapshots.store(store);
       case Effect.LoadSnapshot load -> snapshots.load();
       case Effect.SendChunk chunk ->
@@ -80,7 +80,7 @@ final class ScriptedServer {
       case Effect.Decline decline -> {}
       case Effect.MembershipChanged changed -> {}
       case Effect.NoSpace ignored -> {}
-      case Effect.Transition transition -> {}
+      case Effect.RoleChanged transition -> {}
     }
   }
 
@@ -95,7 +95,7 @@ final class ScriptedServer {
     while (!unflushed.isEmpty()) {
       switch (unflushed.removeFirst()) {
         case Effect.Write write -> {
-          write.ballot().ifPresent(next -> ballot = next);
+          write.termAndVote().ifPresent(next -> ballot = next);
           write.truncateFrom().ifPresent(from -> disk.removeIf(e -> e.index() >= from));
           disk.addAll(write.append());
           release(write.number());

@@ -46,14 +46,14 @@ final class ScriptedSnapshots {
     }
     collected.writeBytes(chunk.bytes().bytes());
     if (chunk.last()) {
-      unfinished.addLast(new Unfinished(effect.mark(), collected.toByteArray(), true));
+      unfinished.addLast(new Unfinished(effect.metadata(), collected.toByteArray(), true));
     } else {
-      told.addLast(new Event.ChunkStored(effect.mark().last(), collected.size()));
+      told.addLast(new Event.ChunkStored(effect.metadata().last(), collected.size()));
     }
   }
 
   Optional<Message> request(Effect.SendChunk wanted) {
-    return mark.filter(wanted.mark()::equals)
+    return mark.filter(wanted.metadata()::equals)
         .map(at -> {
           int from = (int) Math.min(wanted.offset(), bytes.length);
           int to = Math.min(from + wanted.maxBytes(), bytes.length);

@@ -156,7 +156,7 @@ final class SingleServer {
     return new RaftConfig(
         config.self(),
         drawn,
-        config.initial(),
+        config.initialMembership(),
         config.timeouts(),
         config.batching(),
         config.seed(),

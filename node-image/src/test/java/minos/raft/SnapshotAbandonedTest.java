@@ -28,9 +28,9 @@ class SnapshotAbandonedTest {
     alone.takesOffice(ANNA, BERT);
     alone.persistAll();
     apply(alone, 1);
-    SnapshotMetadata first = alone.of(Effect.TakeSnapshot.class).getLast().mark();
+    SnapshotMetadata first = alone.of(Effect.TakeSnapshot.class).getLast().metadata();
 
-    alone.steps(new Event.SnapshotGivenUp(first, "no room"));
+    alone.steps(new Event.SnapshotFailed(first, "no room"));
     int asked = alone.of(Effect.TakeSnapshot.class).size();
     apply(alone, 2);
 

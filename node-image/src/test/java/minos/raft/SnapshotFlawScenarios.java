@@ -68,7 +68,7 @@ final class SnapshotFlawScenarios {
   }
 
   private static SnapshotMetadata takenAt(SingleServer server) {
-    return server.of(Effect.TakeSnapshot.class).getLast().mark();
+    return server.of(Effect.TakeSnapshot.class).getLast().metadata();
   }
 
   private static long chunks(SingleServer leader) {
@@ -93,7 +93,7 @@ final class SnapshotFlawScenarios {
     try {
       SnapshotDecoder restoring = new SnapshotDecoder(rules);
       SnapshotEncoder copy = machine.beginSnapshot();
-      for (var piece = copy.nextPiece(100); piece.isPresent(); piece = copy.nextPiece(100)) {
+      for (var piece = copy.nextChunk(100); piece.isPresent(); piece = copy.nextChunk(100)) {
         restoring.add(piece.get());
       }
       return restoring.finish();

@@ -41,7 +41,9 @@ class SnapshotTransferTest {
   }
 
   private static List<SnapshotMetadata> taken(SingleServer server) {
-    return server.of(Effect.TakeSnapshot.class).stream().map(Effect.TakeSnapshot::mark).toList();
+    return server.of(Effect.TakeSnapshot.class).stream()
+        .map(Effect.TakeSnapshot::metadata)
+        .toList();
   }
 
   // When and what

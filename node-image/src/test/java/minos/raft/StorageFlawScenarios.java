@@ -141,7 +141,7 @@ final class StorageFlawScenarios {
     } catch (IOException e) {
       return "ended";
     }
-    TermAndVote remembered = open(disk, ONE_FOR_ALL, rules).takeRecovered().ballot();
+    TermAndVote remembered = open(disk, ONE_FOR_ALL, rules).takeRecovered().termAndVote();
     return "voted, and remembers term " + remembered.term();
   }
 
@@ -178,7 +178,7 @@ final class StorageFlawScenarios {
   private static Object damageByLeftovers(RaftRules rules) throws IOException {
     Disk disk = torn(2048, rules);
     commit(open(disk, ONE_FOR_ALL, rules), Optional.empty(), 0, entry(1, 2, 10));
-    return open(disk, ONE_FOR_ALL, rules).takeRecovered().damagedIn();
+    return open(disk, ONE_FOR_ALL, rules).takeRecovered().damagedInTerm();
   }
 
   private static Object knowsOfDamage(RaftRules rules) throws IOException {
@@ -187,7 +187,7 @@ final class StorageFlawScenarios {
     commit(log, Optional.empty(), 0, entry(1, 2, 100));
     commit(log, Optional.empty(), 0, entry(1, 3, 100));
     disk.flip(FIRST, 650, 1);
-    return open(disk, ONE_FOR_ALL, rules).takeRecovered().damagedIn() > 0;
+    return open(disk, ONE_FOR_ALL, rules).takeRecovered().damagedInTerm() > 0;
   }
 
   private static Object entriesInTwoFiles(RaftRules rules) throws IOException {

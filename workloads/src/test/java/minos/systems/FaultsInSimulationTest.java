@@ -157,7 +157,7 @@ class FaultsInSimulationTest {
             3,
             new FaultTiming(SchedulePattern.KNOWN_SEQUENCES, Optional.empty()));
 
-    Verdict trust = RunTrustCheck.of(run.result()).runVerdict();
+    Verdict trust = RunTrustCheck.check(run.result()).runVerdict();
     assertEquals(Validity.UNKNOWN, trust.validity());
     assertTrue(
         trust.reasons().toString().contains("disk-full was requested, but no known sequence"),
@@ -166,9 +166,9 @@ class FaultsInSimulationTest {
 
   private static boolean isWithin(FaultRecord inner, FaultRecord outer) {
     return outer.requestedNanos() < inner.requestedNanos()
-        && inner.appliedNanos() != null
-        && outer.appliedNanos() != null
-        && inner.appliedNanos() < outer.appliedNanos();
+        && inner.injectedNanos() != null
+        && outer.injectedNanos() != null
+        && inner.injectedNanos() < outer.injectedNanos();
   }
 
   @Test

@@ -78,7 +78,7 @@ class FigureEightTest {
       together.forEach(node -> drops.put(node, others));
     }
     return new FaultScript.Entry(
-        Fault.Resolved.read(Fault.byLabel("partition-halves").orElseThrow(), drops),
+        Fault.Resolved.fromStored(Fault.byLabel("partition-halves").orElseThrow(), drops),
         fromMillis * MILLI,
         OptionalLong.of(toMillis * MILLI));
   }

@@ -87,7 +87,7 @@ class ScriptedFaultsTest {
           .forEach(op -> requireLinks(op, script));
       assertEquals(List.of(), wrong, "seed " + seed + " " + script);
       assertEquals(
-          Verdict.valid("faults"), RunTrustCheck.of(result).runVerdict().parts().getFirst());
+          Verdict.valid("faults"), RunTrustCheck.check(result).runVerdict().parts().getFirst());
       overlaps += overlapsOfOneFamily(script);
     }
     assertTrue(overlaps >= 3 * SCRIPTS, overlaps + " overlaps are too few to show anything");
@@ -114,7 +114,8 @@ class ScriptedFaultsTest {
     RunResult result = run(script, new ArrayList<>());
 
     assertFalse(wrong.contains("at " + (healed + MOMENT) + " n2 is RUNNING"), wrong::toString);
-    assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).runVerdict().parts().getFirst());
+    assertEquals(
+        Verdict.valid("faults"), RunTrustCheck.check(result).runVerdict().parts().getFirst());
   }
 
   @Test
@@ -131,7 +132,8 @@ class ScriptedFaultsTest {
     RunResult result = run(script, new ArrayList<>());
 
     assertFalse(wrong.contains("at " + (healed + MOMENT) + " n3 is RUNNING"), wrong::toString);
-    assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).runVerdict().parts().getFirst());
+    assertEquals(
+        Verdict.valid("faults"), RunTrustCheck.check(result).runVerdict().parts().getFirst());
   }
 
   private RunResult run(List<Entry> script, List<Op> history) throws ClusterFailed {
@@ -270,7 +272,7 @@ class ScriptedFaultsTest {
       List<Entry> more = new ArrayList<>(script);
       more.add(
           new Entry(fault(chance), Math.min(one, other), OptionalLong.of(Math.max(one, other))));
-      if (new FaultScript("random", more).conflict().isEmpty() && isFree(script, one, other)) {
+      if (new FaultScript("random", more).findConflict().isEmpty() && isFree(script, one, other)) {
         script = more;
       }
       used += 1;
@@ -304,6 +306,6 @@ class ScriptedFaultsTest {
   }
 
   private static Fault chosen(String label, Object value) {
-    return Fault.Resolved.read(Fault.byLabel(label).orElseThrow(), value);
+    return Fault.Resolved.fromStored(Fault.byLabel(label).orElseThrow(), value);
   }
 }

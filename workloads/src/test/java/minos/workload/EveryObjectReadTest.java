@@ -92,7 +92,7 @@ class EveryObjectReadTest {
         .filter(op ->
             read
                 ? OperationEffect.of(op.f(), op.value()).reads()
-                : OperationEffect.of(op.f(), op.value()).changes())
+                : OperationEffect.of(op.f(), op.value()).mayWrite())
         .flatMap(op -> OperationEffect.accessedKeys(op, read).stream())
         .collect(Collectors.toCollection(HashSet::new));
   }

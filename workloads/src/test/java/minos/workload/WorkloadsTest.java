@@ -68,7 +68,7 @@ class WorkloadsTest {
 
       assertEquals(
           Verdict.valid("run"),
-          withoutParts(RunTrustCheck.of(run.result).runVerdict()),
+          withoutParts(RunTrustCheck.check(run.result).runVerdict()),
           "seed " + seed);
       assertEquals(List.of(), run.verdict.reasons(), "seed " + seed);
       assertEquals(Validity.VALID, run.verdict.validity(), "seed " + seed);

@@ -22,12 +22,12 @@ import minos.history.read.LoadedHistory;
 import minos.history.read.event.MissingEventCounts;
 import minos.history.read.jepsen.JepsenRunFolder;
 import minos.history.read.operation.OperationHistoryBuilder;
-import minos.history.read.operation.OperationHistoryBuilder.Exchange;
+import minos.history.read.operation.OperationHistoryBuilder.RequestOutcome;
 import minos.model.Call;
 import minos.model.Model;
 import minos.model.Models;
 
-/** Makes histories from calls in memory, and reads them from files. */
+/** Builds histories from in-memory calls, or reads them from files. */
 public final class Histories {
   private Histories() {}
 
@@ -40,11 +40,11 @@ public final class Histories {
    */
   public static History of(List<TimedCall> calls) {
     OperationHistoryBuilder builder = new OperationHistoryBuilder();
-    builder.keepProcesses();
+    builder.keepOriginalProcesses();
     for (TimedCall timed : calls) {
       Call call = timed.call();
-      Exchange exchange =
-          new Exchange(
+      RequestOutcome exchange =
+          new RequestOutcome(
               call.f(),
               JavaValue.wrap(call.argument()),
               JavaValue.wrap(call.result()),
@@ -67,8 +67,8 @@ public final class Histories {
   }
 
   /**
-   * Reads a history for a given model. For a custom model, results of {@code false} and multi-field
-   * records are not converted.
+   * Reads a history for a given model. A custom model gets raw values: {@code false} results do not
+   * become failures, and records keep all fields.
    */
   public static History read(Path path, Model<?> model, Consumer<String> warnings)
       throws IOException {
@@ -87,7 +87,7 @@ public final class Histories {
     return loaded.columns().history();
   }
 
-  /** The file with the history, or the folder with a file for each client. */
+  /** Resolves a path to a history file, or to a folder with one file per client. */
   static Path locate(Path path) throws IOException {
     return !Files.isDirectory(path) || !FilePerClientFolder.clientFiles(path).isEmpty()
         ? path

@@ -34,7 +34,7 @@ import minos.text.ClosestMatch;
  * Checks a history as {@code minos check} does: against an inferred model, or an isolation level.
  */
 public final class HistoryCheck {
-  private static final String NAME = "recording";
+  private static final String CHECKER_NAME = "recording";
 
   private final Verdict verdict;
   private final List<String> warnings;
@@ -48,7 +48,7 @@ public final class HistoryCheck {
   }
 
   /** Finds the checkers for a history, the most likely first. */
-  interface Chooser {
+  interface CheckerChooser {
     List<ChosenChecker> choose(RecordedHistory history) throws UncheckableHistoryException;
   }
 
@@ -92,7 +92,7 @@ public final class HistoryCheck {
     return run(Histories.load(history, false), levelChooser(level), limits);
   }
 
-  /** Checks the transactions in a file, which may have a format without real-time order. */
+  /** Checks the transactions in a file. Also accepts formats without timestamps. */
   public static HistoryCheck ofIsolation(String level, Path path) throws IOException {
     return ofIsolation(level, path, Limits.DEFAULT);
   }
@@ -103,14 +103,14 @@ public final class HistoryCheck {
         Histories.load(Histories.locate(path), FieldNames.DEFAULT), levelChooser(level), limits);
   }
 
-  private static Chooser autoChooser(JepsenTest test) {
+  private static CheckerChooser autoChooser(JepsenTest test) {
     return history -> {
       history.requireValues();
-      return CheckerChoice.byDefault().inferCheckers(history.columns(), test);
+      return CheckerChoice.defaults().inferCheckers(history.columns(), test);
     };
   }
 
-  private static Chooser levelChooser(String name) {
+  private static CheckerChooser levelChooser(String name) {
     Isolation level =
         Isolation.named(name)
             .orElseThrow(() ->
@@ -128,9 +128,9 @@ public final class HistoryCheck {
             checker, new AssumedModel(model, null, AssumedModel.Source.ASKED), checker.name()));
   }
 
-  static HistoryCheck run(LoadedHistory loaded, Chooser chooser, Limits limits) {
+  static HistoryCheck run(LoadedHistory loaded, CheckerChooser chooser, Limits limits) {
     Columns columns = loaded.columns();
-    RecordedHistory history = new RecordedHistory(columns, loaded.omissions());
+    RecordedHistory history = new RecordedHistory(columns, loaded.missingEvents());
     Budget budget = new Budget(limits, System::nanoTime);
     try {
       List<ChosenChecker> choices = chooser.choose(history);
@@ -148,11 +148,13 @@ public final class HistoryCheck {
               .toList());
     } catch (UncheckableHistoryException e) {
       return new HistoryCheck(
-          columns, Verdict.unknown(NAME, "Not checked: " + e.getMessage()), loaded.warnings());
+          columns,
+          Verdict.unknown(CHECKER_NAME, "Not checked: " + e.getMessage()),
+          loaded.warnings());
     }
   }
 
-  /** Valid, invalid or unknown, with the reasons in sentences. */
+  /** Valid, invalid or unknown, with human-readable reasons. */
   public Verdict verdict() {
     return verdict;
   }
@@ -169,7 +171,8 @@ public final class HistoryCheck {
 
   /** The contradiction as SVG source; empty if there is no contradiction. */
   public Optional<String> picture() {
-    return smallestContradiction.map(found -> ContradictionChart.toSvg(found, List.of()));
+    return smallestContradiction.map(
+        contradiction -> ContradictionChart.toSvg(contradiction, List.of()));
   }
 
   /** The validity and its reasons, suitable for an assertion message. */

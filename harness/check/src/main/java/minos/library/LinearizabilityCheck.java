@@ -19,7 +19,7 @@ import minos.recorded.ChosenChecker;
 import minos.recorded.RecordedHistory;
 import minos.recorded.UncheckableHistoryException;
 
-/** Whether a history is linearizable, and if not, the few operations that show it. */
+/** Checks a history for linearizability, and gives a small counterexample if it fails. */
 public final class LinearizabilityCheck {
   private final Linearizability checker;
   private final Columns columns;
@@ -55,10 +55,11 @@ public final class LinearizabilityCheck {
       history.requireValues();
     }
     return HistoryCheck.explicitChoice(
-        CheckerChoice.byDefault().fastest(checker, history.columns()), checker.model().name());
+        CheckerChoice.defaults().fastestChecker(checker, history.columns()),
+        checker.model().name());
   }
 
-  /** Valid, invalid or unknown, with the reasons in sentences. */
+  /** Valid, invalid or unknown, with human-readable reasons. */
   public Verdict verdict() {
     return check.verdict();
   }
@@ -86,7 +87,7 @@ public final class LinearizabilityCheck {
     return check.contradiction();
   }
 
-  /** The contradiction as the text of an SVG file; empty unless the history is invalid. */
+  /** The contradiction as SVG source; empty unless the history is invalid. */
   public Optional<String> picture() {
     return check.picture();
   }

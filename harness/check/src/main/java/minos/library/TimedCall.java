@@ -4,12 +4,12 @@ import minos.model.Call;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call with its start and end time, in nanoseconds of one clock. Values may be JSON types (null,
- * booleans, numbers, strings, lists, maps), records, enums, sets and byte arrays. Models receive
- * integers as {@code Long}. Leave out a call that certainly had no effect.
+ * A call with its start and end time, in nanoseconds on a shared clock. Values may be JSON types
+ * (null, booleans, numbers, strings, lists, maps), records, enums, sets and byte arrays. Models
+ * receive integers as {@code Long}. Omit calls that definitely had no effect.
  *
- * @param key the object, or null if there is only one; each object is checked separately
- * @param end at most {@code start} if the outcome is unknown, since such a call has no end
+ * @param key identifies the object, or null if there is only one; objects are checked separately
+ * @param end the return time; pass {@code start} or less if the outcome is unknown
  */
 public record TimedCall(int client, @Nullable Object key, Call call, long start, long end) {
   public TimedCall {

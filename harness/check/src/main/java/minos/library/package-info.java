@@ -1,6 +1,6 @@
 /**
- * Checks histories from Java: {@link minos.library.Histories} makes or reads one, and {@link
- * minos.library.LinearizabilityCheck} checks it. Only reading a file needs Jackson.
+ * The Java API: {@link minos.library.Histories} builds or reads a history, and {@link
+ * minos.library.LinearizabilityCheck} checks it. Jackson is needed only to read files.
  */
 @NullMarked
 package minos.library;

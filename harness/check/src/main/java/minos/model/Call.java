@@ -7,13 +7,12 @@ import minos.history.RecordedProcess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation in the form in which a model checks it.
+ * An operation as a model sees it.
  *
- * @param f its name, such as {@code read}
- * @param argument the value of its invocation
- * @param known whether it succeeded; otherwise its outcome is unknown, and {@code result} means
- *     nothing
- * @param result the value of its completion; null if the outcome is unknown
+ * @param f the name, such as {@code read}
+ * @param argument the invocation's value
+ * @param known true if the call succeeded, false if its outcome is unknown
+ * @param result the completion's value; null and meaningless if the outcome is unknown
  */
 public record Call(String f, @Nullable Object argument, boolean known, @Nullable Object result) {
 

@@ -4,9 +4,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register with {@code read}, {@code write}, and {@code cas} of {@code [old, new]}. A read that
- * returns null saw nil, the initial value. A successful cas replaced {@code old} with {@code new};
- * a failed cas implies nothing, not even that the value differed.
+ * A register with {@code read}, {@code write} and {@code cas [old, new]}. A null read means nil,
+ * the initial value. A successful cas replaces {@code old} with {@code new}. A failed cas is
+ * ignored: it does not prove that the value differed.
  */
 public final class CasRegister extends OneValue {
   public CasRegister() {

@@ -9,7 +9,7 @@ final class CollectionModelFunctions {
   private CollectionModelFunctions() {}
 
   /** Returns the argument, which must not be null. */
-  static Object element(Model<?> model, Call call) {
+  static Object requireElement(Model<?> model, Call call) {
     if (call.argument() == null) {
       throw new IllegalArgumentException(
           "%s of %s takes a value, not null".formatted(call.f(), model.name()));
@@ -19,26 +19,26 @@ final class CollectionModelFunctions {
 
   /** Adds the argument at the end. */
   static Optional<List<Object>> append(Model<?> model, List<Object> elements, Call call) {
-    List<Object> longer = new ArrayList<>(elements);
-    longer.add(element(model, call));
-    return Optional.of(List.copyOf(longer));
+    List<Object> appended = new ArrayList<>(elements);
+    appended.add(requireElement(model, call));
+    return Optional.of(List.copyOf(appended));
   }
 
   /** Removes the element at an index; empty if the call returned a different value. */
-  static Optional<List<Object>> removeAt(List<Object> elements, int at, Call call) {
+  static Optional<List<Object>> removeAt(List<Object> elements, int index, Call call) {
     if (elements.isEmpty()) {
       return call.known() && call.result() != null ? Optional.empty() : Optional.of(elements);
     }
-    if (call.known() && !elements.get(at).equals(call.result())) {
+    if (call.known() && !elements.get(index).equals(call.result())) {
       return Optional.empty();
     }
     List<Object> remaining = new ArrayList<>(elements);
-    remaining.remove(at);
+    remaining.remove(index);
     return Optional.of(List.copyOf(remaining));
   }
 
   /** Whether the call is a successful {@code f} that returned null. */
-  static boolean foundEmpty(String f, Call call) {
+  static boolean returnedNull(String f, Call call) {
     return call.f().equals(f) && call.known() && call.result() == null;
   }
 }

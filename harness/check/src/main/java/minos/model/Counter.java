@@ -4,9 +4,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A counter with {@code add} of an integer, which may be negative, and {@code read}. {@code
- * increment} (or {@code inc}) and {@code decrement} add or subtract their argument, by default 1. A
- * read that returns null matches every count.
+ * A counter with {@code add n} (n may be negative) and {@code read}. {@code increment} (or {@code
+ * inc}) and {@code decrement} take an amount that defaults to 1. A null read matches any count.
  *
  * @param initialCount the count before the first addition
  */
@@ -29,9 +28,9 @@ public record Counter(long initialCount) implements Model<Long> {
 
   @Override
   public Optional<Long> step(Long count, Call call) {
-    Optional<Long> added = added(call.f(), call.argument());
-    if (added.isPresent()) {
-      return Optional.of(Math.addExact(count, added.get()));
+    Optional<Long> delta = added(call.f(), call.argument());
+    if (delta.isPresent()) {
+      return Optional.of(Math.addExact(count, delta.get()));
     }
     if (!call.f().equals("read")) {
       throw new UnknownOperationException(this, "add, increment, decrement and read", call);
@@ -39,11 +38,11 @@ public record Counter(long initialCount) implements Model<Long> {
     if (!call.known() || call.result() == null) {
       return Optional.of(count);
     }
-    if (!(call.result() instanceof Long found)) {
+    if (!(call.result() instanceof Long readCount)) {
       throw new IllegalArgumentException(
           "a read of a counter returns a whole number, not " + call.result());
     }
-    return found.equals(count) ? Optional.of(count) : Optional.empty();
+    return readCount.equals(count) ? Optional.of(count) : Optional.empty();
   }
 
   /**

@@ -1,8 +1,6 @@
 package minos.model;
 
-/**
- * A model that Minos derived from another model. It counts as built in if the original is built in.
- */
+/** A model derived from a base model. It counts as built-in if its base does. */
 public interface DerivedModel<S> extends Model<S> {
   Model<?> baseModel();
 }

@@ -7,10 +7,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set with {@code add}, {@code remove} and {@code contains} of single elements. Each may return
- * {@code [element, boolean]}, where the boolean says whether this call added the element, removed
- * it, or found it in the set. Any other result of add and remove matches every state. {@code read}
- * returns all elements in any order, each once; null matches every state.
+ * A set with {@code add}, {@code remove}, {@code contains} and {@code read}. The first three may
+ * return {@code [element, boolean]}, with the boolean as in {@code java.util.Set}. Other results of
+ * add and remove are not checked. {@code read} returns each element once, in any order; a null read
+ * matches any state.
  */
 public record Elements() implements Model<Set<Object>> {
 
@@ -29,7 +29,7 @@ public record Elements() implements Model<Set<Object>> {
     if (call.f().equals("read")) {
       return read(set, call);
     }
-    Object element = CollectionModelFunctions.element(this, call);
+    Object element = CollectionModelFunctions.requireElement(this, call);
     boolean isPresent = set.contains(element);
     Optional<Boolean> reported =
         call.known() ? truth(call.f(), element, call.result()) : Optional.empty();
@@ -79,10 +79,10 @@ public record Elements() implements Model<Set<Object>> {
     if (!call.known() || call.result() == null) {
       return Optional.of(set);
     }
-    if (!(call.result() instanceof List<?> found)) {
+    if (!(call.result() instanceof List<?> readElements)) {
       throw new IllegalArgumentException("a read of a set returns a list, not " + call.result());
     }
-    return found.size() == set.size() && set.equals(new HashSet<>(found))
+    return readElements.size() == set.size() && set.equals(new HashSet<>(readElements))
         ? Optional.of(set)
         : Optional.empty();
   }
@@ -104,7 +104,8 @@ public record Elements() implements Model<Set<Object>> {
     return switch (call.f()) {
       case "add", "remove" ->
           call.known()
-              && !truth(call.f(), CollectionModelFunctions.element(this, call), call.result())
+              && !truth(
+                      call.f(), CollectionModelFunctions.requireElement(this, call), call.result())
                   .orElse(true);
       default -> true;
     };

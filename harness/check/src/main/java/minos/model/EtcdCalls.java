@@ -9,10 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Extracts what a single call of {@link EtcdStore} reveals about the store, independently of other
- * calls.
- */
+/** Extracts facts, such as revisions and observed keys, from a single {@link EtcdStore} call. */
 public final class EtcdCalls {
   private EtcdCalls() {}
 
@@ -20,10 +17,11 @@ public final class EtcdCalls {
    * A key that a call has read.
    *
    * @param value null if the result omits it
-   * @param revision the revision of the key's last change
-   * @param until the key is known to be unchanged through this revision
+   * @param revision the key's mod revision
+   * @param unchangedUntil the last revision at which the key is known to be unchanged
    */
-  public record Found(String key, @Nullable Object value, long revision, long until) {}
+  public record ObservedKey(
+      String key, @Nullable Object value, long revision, long unchangedUntil) {}
 
   /** The revision of the store after the call. */
   public static Optional<Long> revision(Call call) {
@@ -32,8 +30,8 @@ public final class EtcdCalls {
   }
 
   /**
-   * Whether the model knows every field of the result, and every range result includes a count or
-   * the entries found.
+   * Whether the result has only known fields, and each range result has {@code count} or {@code
+   * found}.
    */
   public static boolean isFullyCheckable(Call call) {
     Object result = Objects.requireNonNullElse(call.result(), Map.of());
@@ -88,13 +86,13 @@ public final class EtcdCalls {
         .filter(step -> kind.equals(elementAt(step, 0)));
   }
 
-  /** The values that a call has certainly written, by key; null for a key that it has deleted. */
+  /** The call's definite writes, by key; a null value means a delete. */
   public static Map<String, @Nullable Object> knownChanges(Call call) {
     Map<String, @Nullable Object> changes = new TreeMap<>();
     List<?> steps = executedSteps(call);
     for (int i = 0; i < steps.size(); i++) {
       List<?> step = list(steps.get(i));
-      // A put with a lease (its fourth element) does nothing if the lease has ended.
+      // Skip puts with a lease (a fourth element): they do nothing if the lease has ended.
       if ("put".equals(elementAt(step, 0)) && step.size() == 3) {
         changes.put(string(step.get(1)), step.get(2));
       } else if ("delete".equals(elementAt(step, 0))
@@ -108,7 +106,7 @@ public final class EtcdCalls {
   /**
    * The keys and revisions that a call has read, except keys that the call itself may have changed.
    */
-  public static List<Found> observedKeys(Call call) {
+  public static List<ObservedKey> observedKeys(Call call) {
     Long revision = revision(call).orElse(null);
     if (revision == null) {
       return List.of();
@@ -125,12 +123,13 @@ public final class EtcdCalls {
         .toList();
   }
 
-  private static Stream<Found> observedKeys(Map<?, ?> range, long until) {
+  private static Stream<ObservedKey> observedKeys(Map<?, ?> range, long unchangedUntil) {
     return list(range.get("found")).stream()
         .map(EtcdCalls::list)
         .filter(entry -> elementAt(entry, 2) != null)
         .map(entry ->
-            new Found(string(entry.getFirst()), entry.get(1), number(entry.get(2)), until));
+            new ObservedKey(
+                string(entry.getFirst()), entry.get(1), number(entry.get(2)), unchangedUntil));
   }
 
   /**

@@ -19,21 +19,21 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole key-value store of etcd, with revisions, transactions and leases. Its operations follow
- * etcd's API:
+ * Models etcd's whole key-value store, with revisions, transactions and leases. The operations
+ * follow etcd's API:
  *
  * <ul>
- *   <li>{@code range} of {@code {"key": "x"}} or {@code {"from": "x", "to": "z", "limit": 10}}, and
- *       {@code "at"} for an earlier revision. It returns {@code {"revision": 7, "count": 1,
- *       "found": [[key, value, revision of its last change, number of changes]]}}.
- *   <li>{@code txn} of {@code {"if": [["x", "revision", 3]], "then": [["put", "x", "a", lease],
+ *   <li>{@code range} takes {@code {"key": "x"}} or {@code {"from": "x", "to": "z", "limit": 10}},
+ *       plus {@code "at"} for an earlier revision. It returns {@code {"revision": 7, "count": 1,
+ *       "found": [[key, value, mod revision, version]]}}.
+ *   <li>{@code txn} takes {@code {"if": [["x", "revision", 3]], "then": [["put", "x", "a", lease],
  *       ["delete", "y"], ["range", {...}]], "else": [...]}}. It returns {@code {"revision": 8,
  *       "succeeded": true, "results": [null, 1, {...}]}}.
- *   <li>{@code grant} and {@code revoke} of a lease, which return the revision.
+ *   <li>{@code grant} and {@code revoke} take a lease and return the revision.
  * </ul>
  *
- * <p>Null or missing fields of a result are not checked. For a read at an earlier revision, only
- * the current revision is checked.
+ * <p>Null or missing result fields are not checked. A read at an earlier revision has only its
+ * {@code "revision"} field checked.
  */
 public final class EtcdStore implements Model<EtcdStore.State> {
 
@@ -48,9 +48,9 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   /**
    * The value and metadata of a key.
    *
-   * @param revision the revision of its last change
-   * @param version the number of changes since it was created
-   * @param lease the lease whose end deletes the key; 0 for none
+   * @param revision the mod revision
+   * @param version the number of changes since the key was created
+   * @param lease the attached lease; 0 for none
    */
   public record Entry(Object value, long revision, long version, long lease) {}
 
@@ -139,16 +139,17 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   private static Optional<State> stepRange(State state, Call call) {
     Map<?, ?> range = map(call.argument());
     Map<?, ?> result = result(call);
-    long at = range.get("at") == null ? state.revision() : number(range.get("at"));
+    long readRevision = range.get("at") == null ? state.revision() : number(range.get("at"));
     boolean isLegal =
         !call.known()
-            || (at <= state.revision()
+            || (readRevision <= state.revision()
                 && matchesIfReported(result.get("revision"), state.revision())
-                && (at < state.revision() || rangeMatches(state.entries(), range, result)));
+                && (readRevision < state.revision()
+                    || rangeMatches(state.entries(), range, result)));
     return isLegal ? Optional.of(state) : Optional.empty();
   }
 
-  /** Whether a read of the range in these entries would return this result. */
+  /** Whether running the range query on these entries gives this result. */
   private static boolean rangeMatches(
       Map<String, Entry> entries, Map<?, ?> range, Map<?, ?> result) {
     Object key = range.get("key");
@@ -190,7 +191,8 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   private static Optional<State> stepTxn(State state, Call call) {
     Map<?, ?> transaction = map(call.argument());
     boolean succeeds =
-        list(transaction.get("if")).stream().allMatch(condition -> holds(state, list(condition)));
+        list(transaction.get("if")).stream()
+            .allMatch(condition -> conditionHolds(state, list(condition)));
     Map<?, ?> result = result(call);
     if (result.get("succeeded") instanceof Boolean reported && reported != succeeds) {
       return Optional.empty();
@@ -217,9 +219,9 @@ public final class EtcdStore implements Model<EtcdStore.State> {
           }
         }
         case "delete" -> {
-          boolean wasThere = entries.remove(string(step.get(1))) != null;
-          hasChanged |= wasThere;
-          if (!matchesIfReported(reported, wasThere ? 1 : 0)) {
+          boolean existed = entries.remove(string(step.get(1))) != null;
+          hasChanged |= existed;
+          if (!matchesIfReported(reported, existed ? 1 : 0)) {
             return Optional.empty();
           }
         }
@@ -244,7 +246,7 @@ public final class EtcdStore implements Model<EtcdStore.State> {
   /**
    * Whether a condition such as {@code ["x", "revision", 3]} holds; a missing key compares as 0.
    */
-  private static boolean holds(State state, List<?> condition) {
+  private static boolean conditionHolds(State state, List<?> condition) {
     Entry entry = state.entries().get(string(condition.get(0)));
     long actual =
         switch (string(condition.get(1))) {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A model whose steps are computed externally. Mismatched responses are detected only later, so a
- * checker calls {@link #failure} before it gives a verdict.
+ * A model whose steps run in an external program. A mismatched response may be detected late, so
+ * checkers must call {@link #failure} before giving a verdict.
  */
 public interface ExternalModel<S> extends Model<S> {
   /**

@@ -14,7 +14,7 @@ public record FencedLock() implements Model<FencedLock.State> {
    * The state of the lock.
    *
    * @param held whether the lock is held
-   * @param known whether it is held with the token {@code last}
+   * @param known whether the holder's token is known; it is then {@code last}
    * @param last the greatest token so far
    */
   public record State(boolean held, boolean known, long last) {}

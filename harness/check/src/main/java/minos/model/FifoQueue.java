@@ -31,7 +31,7 @@ public record FifoQueue() implements Model<List<Object>> {
 
   @Override
   public boolean onlyReads(Call call) {
-    return CollectionModelFunctions.foundEmpty("dequeue", call);
+    return CollectionModelFunctions.returnedNull("dequeue", call);
   }
 
   @Override

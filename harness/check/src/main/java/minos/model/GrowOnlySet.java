@@ -22,7 +22,8 @@ public record GrowOnlySet() implements Model<Set<Object>> {
   @Override
   public Optional<Set<Object>> step(Set<Object> set, Call call) {
     return switch (call.f()) {
-      case "add" -> Optional.of(Elements.with(set, CollectionModelFunctions.element(this, call)));
+      case "add" ->
+          Optional.of(Elements.with(set, CollectionModelFunctions.requireElement(this, call)));
       case "read" -> Elements.read(set, call);
       default -> throw new UnknownOperationException(this, "add and read", call);
     };

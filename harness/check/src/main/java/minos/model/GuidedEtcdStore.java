@@ -15,10 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link EtcdStore} pruned for one history: a call of unknown outcome may take effect only where
- * the history's results allow it. The verdict is the same, but the search tries fewer orders. If a
- * read at revision 9 sees {@code x=a} with mod revision 5, the put of {@code a} created revision 5,
- * and nothing changes {@code x} from 6 to 9.
+ * An {@link EtcdStore} that uses a history's results to limit where indeterminate calls can take
+ * effect. The verdict is the same, but the search tries fewer orders.
+ *
+ * <p>Example: a read at revision 9 sees {@code x=a} with mod revision 5. So the put of {@code a}
+ * created revision 5, and revisions 6 to 9 cannot change {@code x}.
  */
 public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   private final EtcdStore store = new EtcdStore();
@@ -26,9 +27,9 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   /** The revisions that acknowledged calls have created. */
   private final Set<Long> acknowledgedRevisions = new HashSet<>();
 
-  private final Map<Long, List<EtcdCalls.Found>> observedByRevision = new HashMap<>();
+  private final Map<Long, List<EtcdCalls.ObservedKey>> observedByRevision = new HashMap<>();
 
-  /** For each key: mod revision to the last revision at which that value was still seen. */
+  /** Per key, maps each mod revision to the last revision at which that value was seen. */
   private final Map<String, NavigableMap<Long, Long>> unchangedUntil = new HashMap<>();
 
   /** The observed mod revision of each (key, value) pair. */
@@ -49,8 +50,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
       if (!EtcdCalls.knownChanges(call).isEmpty()) {
         EtcdCalls.revision(call).ifPresent(acknowledgedRevisions::add);
       }
-      // The model does not check the results of reads at earlier revisions, so these results must
-      // not guide the search.
+      // Skip reads at earlier revisions: the model does not check their results.
       if (call.f().equals("txn")
           || (call.f().equals("range")
               && EtcdCalls.readRevision(call).equals(EtcdCalls.revision(call)))) {
@@ -59,7 +59,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
     }
   }
 
-  private void recordObservation(EtcdCalls.Found observed) {
+  private void recordObservation(EtcdCalls.ObservedKey observed) {
     NavigableMap<Long, Long> unchangedRanges =
         unchangedUntil.computeIfAbsent(observed.key(), any -> new TreeMap<>());
     if (!unchangedRanges.containsKey(observed.revision())) {
@@ -67,7 +67,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
           .computeIfAbsent(observed.revision(), any -> new ArrayList<>())
           .add(observed);
     }
-    unchangedRanges.merge(observed.revision(), observed.until(), Math::max);
+    unchangedRanges.merge(observed.revision(), observed.unchangedUntil(), Math::max);
     if (observed.value() != null) {
       observedPutRevisions.put(Map.entry(observed.key(), observed.value()), observed.revision());
     }
@@ -80,10 +80,11 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
     return call.known()
         ? after
         : after.filter(it ->
-            !it.equals(state) && (it.revision() == state.revision() || isPossible(state, it)));
+            !it.equals(state)
+                && (it.revision() == state.revision() || fitsObservations(state, it)));
   }
 
-  private boolean isPossible(EtcdStore.State before, EtcdStore.State after) {
+  private boolean fitsObservations(EtcdStore.State before, EtcdStore.State after) {
     long revision = after.revision();
     return !acknowledgedRevisions.contains(revision)
         && observedByRevision.getOrDefault(revision, List.of()).stream()
@@ -93,7 +94,7 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
             .allMatch(key -> mayChange(key, after.entries().get(key), revision));
   }
 
-  private static boolean isPresentIn(EtcdCalls.Found observed, EtcdStore.State state) {
+  private static boolean isPresentIn(EtcdCalls.ObservedKey observed, EtcdStore.State state) {
     EtcdStore.Entry entry = state.entries().get(observed.key());
     return entry != null
         && entry.revision() == observed.revision()
@@ -101,9 +102,9 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
   }
 
   private boolean mayChange(String key, EtcdStore.@Nullable Entry newEntry, long revision) {
-    Map.Entry<Long, Long> earlier =
+    Map.Entry<Long, Long> previousRange =
         unchangedUntil.getOrDefault(key, Collections.emptyNavigableMap()).lowerEntry(revision);
-    if (earlier != null && earlier.getValue() >= revision) {
+    if (previousRange != null && previousRange.getValue() >= revision) {
       return false;
     }
     Map.Entry<String, Object> put = newEntry == null ? null : Map.entry(key, newEntry.value());

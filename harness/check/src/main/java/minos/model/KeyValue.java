@@ -4,11 +4,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register that holds the value of one key in a key-value store: {@code get}, {@code put}, {@code
- * delete}, {@code cas} of {@code [old, new]}, and {@code append} of a string; {@code read} and
- * {@code write} are aliases of get and put. A get returns null if the key is absent: initially and
- * after a delete. A delete is ok even if the key is absent. An append treats an absent key as the
- * empty string. A failed cas implies nothing.
+ * One key of a key-value store, with {@code get}, {@code put}, {@code delete}, {@code cas [old,
+ * new]} and string {@code append}. {@code read} and {@code write} are aliases of get and put. The
+ * key is absent initially and after a delete. For an absent key, get returns null, delete succeeds,
+ * and append starts from "". A failed cas is ignored.
  */
 public final class KeyValue extends OneValue {
   public KeyValue() {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A list with {@code append} of a value at its end, and {@code read} of the whole list. A read that
- * returns null matches every state.
+ * A list with {@code append}, and a {@code read} that returns the whole list. A null read matches
+ * any state.
  */
 public record ListAppend() implements Model<List<Object>> {
 
@@ -32,10 +32,10 @@ public record ListAppend() implements Model<List<Object>> {
     if (!call.known() || call.result() == null) {
       return Optional.of(list);
     }
-    if (!(call.result() instanceof List<?> found)) {
+    if (!(call.result() instanceof List<?> readList)) {
       throw new IllegalArgumentException("a read of a list returns a list, not " + call.result());
     }
-    return found.equals(list) ? Optional.of(list) : Optional.empty();
+    return readList.equals(list) ? Optional.of(list) : Optional.empty();
   }
 
   @Override

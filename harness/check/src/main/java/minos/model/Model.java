@@ -39,8 +39,8 @@ public interface Model<S> {
   }
 
   /**
-   * Creates a model whose step function may return several states, or the reason why a call is
-   * impossible.
+   * Creates a nondeterministic model. Its step function returns the possible states, or why the
+   * call is illegal.
    */
   static <S> Model<Set<S>> ofNext(
       String name, Supplier<S> initial, BiFunction<S, Call, Next<S>> step) {
@@ -86,8 +86,9 @@ public interface Model<S> {
   }
 
   /**
-   * Whether a step depends on who calls, as for a lock with an owner. If so, the argument of each
-   * call is a {@link Call.ByProcess}. That slows the search, which must tell equal calls apart.
+   * Whether a step depends on the calling process, as for a lock with an owner. If so, each
+   * argument is wrapped in a {@link Call.ByProcess}. This slows the search, since equal calls are
+   * no longer interchangeable.
    */
   default boolean needsProcess() {
     return false;
@@ -109,8 +110,8 @@ public interface Model<S> {
   }
 
   /**
-   * Whether the call is read-only in every state. A write is not, even if it writes the current
-   * value. Returning false is always correct, but slower.
+   * Whether the call never changes any state. False for a write, even of the current value.
+   * Returning false is always safe, but slower.
    */
   default boolean onlyReads(Call call) {
     return access(call).map(access -> !access.leaves()).orElse(false);

@@ -25,8 +25,7 @@ public final class Models {
   }
 
   /**
-   * Finds the model with this name, and gives it an initial value and an interpretation of nil.
-   * Models that do not hold single values ignore both.
+   * Looks up a model by name. Models that do not hold single values ignore the other arguments.
    *
    * @param initial the value before the first write; null for nil
    * @param nilReads how to interpret a read that returns null
@@ -106,7 +105,7 @@ public final class Models {
         new ModelWithSummary(new Stack(), "a stack with push and pop, the newest value first"));
   }
 
-  /** Whether objects of this model can have this initial value. */
+  /** Whether the model accepts this initial value. */
   public static boolean begins(Model<?> model, @Nullable Object initial) {
     return switch (model) {
       case OneValue register -> true;

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Named registers that transactions read and write together: {@code txn} of {@code [["read", "x",
- * null], ["write", "y", 2]]}, which returns the same list with the values that were read; {@code r}
- * and {@code w} are aliases. A read sees earlier writes of its own transaction. The operation may
- * have any name, since some histories name read-only transactions {@code read}.
+ * Named registers with transactions such as {@code [["read", "x", null], ["write", "y", 2]]}. The
+ * result is the same list with the reads filled in. {@code r} and {@code w} are aliases. A
+ * transaction reads its own writes. The operation name, usually {@code txn}, is ignored, since some
+ * histories use {@code read} for read-only transactions.
  */
 public final class MultiRegister implements Model<Map<String, Object>> {
   private final Optional<Object> initial;
@@ -25,8 +25,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
   /**
    * Creates registers with initial values.
    *
-   * @param initial the initial value of each register; null for nil; or a map of values by register
-   *     name
+   * @param initial one value for all registers (null for nil), or a map from register name to value
    */
   public MultiRegister(@Nullable Object initial, NilReads nilReads) {
     this.initial = Optional.ofNullable(initial);
@@ -42,7 +41,7 @@ public final class MultiRegister implements Model<Map<String, Object>> {
     return nilReads;
   }
 
-  /** A copy with another initial value of each register. */
+  /** Returns a copy whose registers start with the given value. */
   public MultiRegister startingWith(Object value) {
     return new MultiRegister(value, nilReads);
   }

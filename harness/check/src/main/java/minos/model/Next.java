@@ -17,8 +17,8 @@ public record Next<S>(Set<S> states, String reason) {
   }
 
   /**
-   * Allows several next states, for a choice that the result does not show, such as whether a lease
-   * has expired.
+   * Allows several next states if the result does not determine the state. Example: a lease may or
+   * may not have expired.
    */
   public static <S> Next<S> anyOf(Collection<S> states) {
     return new Next<>(Collections.unmodifiableSet(new LinkedHashSet<>(states)), "");

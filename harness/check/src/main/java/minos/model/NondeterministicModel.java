@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 import minos.history.JavaValue;
 
 /**
- * A model whose steps return any number of states. Its own state is the set of all states that the
- * object may be in (the subset construction), so checkers can treat it like any other model.
+ * A model whose steps return any number of states. It tracks the set of possible states (subset
+ * construction), so checkers can treat it as deterministic.
  */
 public interface NondeterministicModel<S> extends Model<Set<S>> {
   Next<S> next(S state, Call call);
 
-  default String describeOne(S state) {
+  default String describeState(S state) {
     return JavaValue.describe(state);
   }
 
@@ -41,6 +41,6 @@ public interface NondeterministicModel<S> extends Model<Set<S>> {
 
   @Override
   default String describe(Set<S> states) {
-    return states.stream().map(this::describeOne).collect(Collectors.joining(" or "));
+    return states.stream().map(this::describeState).collect(Collectors.joining(" or "));
   }
 }

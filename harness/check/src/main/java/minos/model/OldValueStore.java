@@ -4,10 +4,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link KeyValue} in which one kind of update returns the value that it replaced, like {@code
- * Map.put} in Java. The empty string counts as nil, since recorders in Go write it for nil.
+ * A {@link KeyValue} whose put or append returns the old value, like {@code Map.put}. "" counts as
+ * nil, since Go recorders write nil that way.
  *
- * @param returning the update that returns the old value: a write or an append
+ * @param returning the operation that returns the old value: write or append
  * @param atFirst the value before the first write; null for nil
  */
 public record OldValueStore(OneValue.Deed returning, @Nullable Object atFirst)

@@ -5,9 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The base class of register models; their state is one value, and nil means that there is none.
- */
+/** The base class of register models. The state is a single value, or nil. */
 public abstract sealed class OneValue implements Model<Optional<Object>>
     permits Register, CasRegister, KeyValue {
 
@@ -59,10 +57,10 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
   /** Empty for an append, whose new value depends on the old value. */
   @Override
   public final Optional<Access> access(Call call) {
-    Deed deed =
+    Deed kind =
         deed(call.f())
             .orElseThrow(() -> new UnknownOperationException(this, operationNames(), call));
-    return switch (deed) {
+    return switch (kind) {
       case READ -> Optional.of(read(call));
       case WRITE -> Optional.of(Access.write(call.argument()));
       case DELETE -> Optional.of(Access.write(null));
@@ -75,7 +73,7 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
   public final Optional<Optional<Object>> step(Optional<Object> state, Call call) {
     Access access = access(call).orElse(null);
     if (access == null) {
-      return appended(state, call);
+      return applyAppend(state, call);
     }
     if (access.finds() && !Objects.equals(access.found(), state.orElse(null))) {
       return Optional.empty();
@@ -83,7 +81,7 @@ public abstract sealed class OneValue implements Model<Optional<Object>>
     return Optional.of(access.leaves() ? Optional.ofNullable(access.left()) : state);
   }
 
-  private static Optional<Optional<Object>> appended(Optional<Object> state, Call call) {
+  private static Optional<Optional<Object>> applyAppend(Optional<Object> state, Call call) {
     if (!(call.argument() instanceof String suffix)) {
       throw new IllegalArgumentException("append takes a string, not " + call.argument());
     }

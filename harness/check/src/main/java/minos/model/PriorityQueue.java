@@ -25,29 +25,29 @@ public record PriorityQueue() implements Model<List<Object>> {
   @Override
   public Optional<List<Object>> step(List<Object> queue, Call call) {
     return switch (call.f()) {
-      case "enqueue" -> Optional.of(inserted(queue, call));
+      case "enqueue" -> Optional.of(insertSorted(queue, call));
       case "dequeue" -> CollectionModelFunctions.removeAt(queue, 0, call);
       default -> throw new UnknownOperationException(this, "enqueue and dequeue", call);
     };
   }
 
-  private static List<Object> inserted(List<Object> queue, Call call) {
+  private static List<Object> insertSorted(List<Object> queue, Call call) {
     if (!(call.argument() instanceof Long element)) {
       throw new IllegalArgumentException(
           "priority-queue takes whole numbers, not " + call.argument());
     }
-    List<Object> longer = new ArrayList<>(queue);
+    List<Object> result = new ArrayList<>(queue);
     int at = 0;
-    while (at < longer.size() && (Long) longer.get(at) <= element) {
+    while (at < result.size() && (Long) result.get(at) <= element) {
       at++;
     }
-    longer.add(at, element);
-    return List.copyOf(longer);
+    result.add(at, element);
+    return List.copyOf(result);
   }
 
   @Override
   public boolean onlyReads(Call call) {
-    return CollectionModelFunctions.foundEmpty("dequeue", call);
+    return CollectionModelFunctions.returnedNull("dequeue", call);
   }
 
   @Override

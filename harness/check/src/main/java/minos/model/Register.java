@@ -3,10 +3,7 @@ package minos.model;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A register with {@code read} and {@code write}. A read that returns null found nil, the value
- * before the first write.
- */
+/** A register with {@code read} and {@code write}. A null read means nil, the initial value. */
 public final class Register extends OneValue {
   public Register() {
     this(null, NilReads.ABSENT);

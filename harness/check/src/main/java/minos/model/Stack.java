@@ -31,7 +31,7 @@ public record Stack() implements Model<List<Object>> {
 
   @Override
   public boolean onlyReads(Call call) {
-    return CollectionModelFunctions.foundEmpty("pop", call);
+    return CollectionModelFunctions.returnedNull("pop", call);
   }
 
   @Override

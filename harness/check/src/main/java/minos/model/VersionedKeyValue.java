@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of one key in the labs of MIT 6.5840 since 2025. {@code put} of {@code [version,
- * value]} takes effect only if the key has that version, and raises it by one; it returns {@code
- * OK}, {@code ErrVersion}, {@code ErrNoKey}, or {@code ErrMaybe} if the client cannot tell. {@code
- * get} returns {@code [version, value]}, which is {@code [0, ""]} at first.
+ * One key of the versioned store in the MIT 6.5840 labs (since 2025). {@code put [version, value]}
+ * succeeds only if the key has that version, and increments it. It returns {@code OK}, {@code
+ * ErrVersion}, {@code ErrNoKey} or {@code ErrMaybe} (outcome unknown). {@code get} returns {@code
+ * [version, value]}, initially {@code [0, ""]}.
  */
 public record VersionedKeyValue() implements Model<VersionedRegister.State> {
   @Override

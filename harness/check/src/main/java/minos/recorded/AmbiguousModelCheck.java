@@ -12,10 +12,10 @@ import minos.recorded.infer.AggregateCheckInference;
 import minos.recorded.infer.IgnoredResults;
 
 /**
- * Checks a history with each model that fits its operations, so that a wrong guess never hides a
- * violation. If the model or check was inferred, all fitting models must agree. To pass, the
- * history must also support the guess, and no result may be ignored. Otherwise the verdict is
- * unknown, and its reason names the option that selects a model.
+ * Checks a history with every model that fits its operations, so that a wrong guess never hides a
+ * violation. With an inferred model, the verdict is unknown if the fitting models disagree. A pass
+ * also becomes unknown if the model ignored results, or had too little to check. The reason then
+ * names the option that selects a model.
  */
 public final class AmbiguousModelCheck {
   private AmbiguousModelCheck() {}
@@ -23,7 +23,7 @@ public final class AmbiguousModelCheck {
   /**
    * The verdict, with its checker and model.
    *
-   * @param isDecided false if the verdict is unknown because the model is in doubt
+   * @param isDecided false if doubt about the model made the verdict unknown
    */
   public record Result(ChosenChecker choice, Verdict verdict, boolean isDecided) {}
 
@@ -35,8 +35,7 @@ public final class AmbiguousModelCheck {
   /**
    * Runs the checkers and combines their verdicts.
    *
-   * @param choices one checker for each model, the most likely first; the others run without
-   *     explanations
+   * @param choices one checker per model, the most likely first; only the first explains violations
    */
   public static <E extends Exception> Result check(
       CheckerRunner<E> runner, Columns columns, List<ChosenChecker> choices) throws E {
@@ -45,22 +44,25 @@ public final class AmbiguousModelCheck {
     // Assume that queues are FIFO; try other orders only if FIFO is violated.
     if (first.model().name().equals(new FifoQueue().name())
         && validity(results.getFirst()) == Validity.VALID) {
-      return unknownIfGuessed(results.getFirst(), columns, List.of(first));
+      return downgradeIfDoubtful(results.getFirst(), columns, List.of(first));
     }
     for (ChosenChecker other : choices.subList(1, choices.size())) {
       if (validity(results.getLast()) == Validity.UNKNOWN) {
         break;
       }
-      results.add(new Result(other, runner.check(other.brief()), true));
+      results.add(new Result(other, runner.check(other.withoutExplanations()), true));
     }
     Validity validity = validity(results.getFirst());
     return results.stream().allMatch(result -> validity(result) == validity)
-        ? unknownIfGuessed(results.getFirst(), columns, choices)
-        : undecided(results, choices);
+        ? downgradeIfDoubtful(results.getFirst(), columns, choices)
+        : ambiguousResult(results, choices);
   }
 
-  /** Downgrades the result to unknown if the inferred models ignore results or lack evidence. */
-  private static Result unknownIfGuessed(
+  /**
+   * Downgrades the result to unknown if the inferred model ignored results or had too little to
+   * check.
+   */
+  private static Result downgradeIfDoubtful(
       Result result, Columns columns, List<ChosenChecker> choices) {
     AssumedModel model = result.choice().model();
     IgnoredResults ignored = new IgnoredResults(columns);
@@ -72,16 +74,16 @@ public final class AmbiguousModelCheck {
               case ASKED, JEPSEN, RUN -> Optional.empty();
               case WORKLOAD ->
                   ignored
-                      .byCheck(model.name())
+                      .findForCheck(model.name())
                       .or(() -> AggregateCheckInference.missingEvidence(columns, model.name()));
               case OPERATIONS ->
                   ignored
-                      .byModel(model.name())
+                      .findForModel(model.name())
                       .filter(first ->
                           choices.stream()
                               .skip(1)
                               .allMatch(
-                                  other -> ignored.byModel(other.model().name()).isPresent()));
+                                  other -> ignored.findForModel(other.model().name()).isPresent()));
             };
     if (doubt.isEmpty()) {
       return result;
@@ -95,7 +97,7 @@ public final class AmbiguousModelCheck {
   private static Optional<String> violationDoubt(Result result, IgnoredResults ignored) {
     AssumedModel model = result.choice().model();
     return validity(result) == Validity.INVALID && model.source() == AssumedModel.Source.OPERATIONS
-        ? ignored.findRefusedCas().filter(what -> ignored.byModel(model.name()).isPresent())
+        ? ignored.findRefusedCas().filter(message -> ignored.findForModel(model.name()).isPresent())
         : Optional.empty();
   }
 
@@ -103,7 +105,7 @@ public final class AmbiguousModelCheck {
     return result.verdict().validity();
   }
 
-  private static Result undecided(List<Result> results, List<ChosenChecker> choices) {
+  private static Result ambiguousResult(List<Result> results, List<ChosenChecker> choices) {
     List<String> names = choices.stream().map(choice -> choice.model().name()).toList();
     String verdictPerModel =
         results.stream()
@@ -118,11 +120,12 @@ public final class AmbiguousModelCheck {
                     .map(choice -> choice.model().option() + " " + choice.model().name())
                     .collect(Collectors.joining(" or ")));
     Verdict first = results.getFirst().verdict();
-    List<Verdict> parts = results.stream().map(AmbiguousModelCheck::withoutCounterexample).toList();
+    List<Verdict> modelVerdicts =
+        results.stream().map(AmbiguousModelCheck::withoutCounterexample).toList();
 
     return new Result(
         choices.getFirst().withModelName(String.join(" or ", names)),
-        new Verdict(Validity.UNKNOWN, first.checker(), List.of(reason), parts),
+        new Verdict(Validity.UNKNOWN, first.checker(), List.of(reason), modelVerdicts),
         false);
   }
 
@@ -136,8 +139,7 @@ public final class AmbiguousModelCheck {
   }
 
   /**
-   * Drops the counterexample, because reports would show it as a counterexample for the whole
-   * history.
+   * Drops the counterexample: it holds for one model only, but reports would show it as definite.
    */
   private static Verdict withoutCounterexample(Result result) {
     Verdict verdict = result.verdict();

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param initial the initial value
  */
 public record AssumedModel(String name, @Nullable Object initial, Source source) {
-  /** The name of the model of transactions. */
+  /** The model name for transactional histories. */
   public static final String TRANSACTIONS = "transactions";
 
   /** How the model was chosen. */

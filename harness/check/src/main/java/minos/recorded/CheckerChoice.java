@@ -33,7 +33,9 @@ public record CheckerChoice(
     @Nullable String initial, NilReads nilReads, Algorithm algorithm, int threads) {
   private static final String MULTI_REGISTER = new MultiRegister().name();
 
-  /** Above this many register transactions, dependency graphs are faster than the search. */
+  /**
+   * With more register transactions than this, cycle detection beats the linearizability search.
+   */
   private static final int SEARCH_TRANSACTIONS_MAX = 500;
 
   /** Initial values by name, such as x=0,y=1. */
@@ -47,7 +49,7 @@ public record CheckerChoice(
     BOTH
   }
 
-  public static CheckerChoice byDefault() {
+  public static CheckerChoice defaults() {
     return new CheckerChoice(
         null, NilReads.ABSENT, Algorithm.AUTO, Runtime.getRuntime().availableProcessors());
   }
@@ -69,21 +71,24 @@ public record CheckerChoice(
     }
     List<ChosenChecker> choices = new ArrayList<>();
     for (AssumedModel assumed : inferredModels(columns)) {
-      Checker checker = fastest(Linearizability.ofRecorded(resolveModel(assumed)), columns);
+      Checker checker = fastestChecker(Linearizability.ofRecorded(resolveModel(assumed)), columns);
       choices.add(new ChosenChecker(checker, assumed, checker.name()));
     }
     return choices;
   }
 
-  /** Returns the models that fit the history. If some accept the initial value, drops the rest. */
+  /**
+   * Returns the models that fit the history, narrowed to those accepting {@code --initial} if any
+   * do.
+   */
   public List<AssumedModel> inferredModels(Columns columns) throws UncheckableHistoryException {
     List<Model<?>> fitting = ModelInference.of(columns);
     if (fitting.isEmpty()) {
       throw new UncheckableHistoryException(ModelInference.whyNoModelFits(columns));
     }
-    List<Model<?>> acceptingInitial =
+    List<Model<?>> compatibleModels =
         fitting.stream().filter(each -> Models.begins(each, initialValue(each.name()))).toList();
-    return (acceptingInitial.isEmpty() ? fitting : acceptingInitial)
+    return (compatibleModels.isEmpty() ? fitting : compatibleModels)
         .stream()
             .map(each -> assumedModel(each.name(), columns, AssumedModel.Source.OPERATIONS))
             .toList();
@@ -113,23 +118,23 @@ public record CheckerChoice(
   }
 
   /** Returns an equivalent checker that uses the configured threads and algorithm. */
-  public Checker fastest(Linearizability base, Columns columns) {
+  public Checker fastestChecker(Linearizability base, Columns columns) {
     Linearizability parallel = base.onThreads(threads);
     if (algorithm == Algorithm.AUTO
         && columns.size() > SEARCH_TRANSACTIONS_MAX
         && base.model() instanceof MultiRegister registers) {
       // Takes linear time if each value was written once.
-      Checker asTransactions =
+      Checker txnChecker =
           new IsolationChecker(
               Isolation.STRICT_SERIALIZABLE, registers.initialValue(), registers.nilReads());
-      return new FallbackChecker(base.name(), List.of(asTransactions, parallel));
+      return new FallbackChecker(base.name(), List.of(txnChecker, parallel));
     }
     return algorithm == Algorithm.SEARCH ? parallel.onlySearching() : parallel;
   }
 
   /**
-   * Returns the initial value for checks of transactions. The readers of formats without real time
-   * have already turned an initial 0 into nil.
+   * Returns the initial value for transaction checks. For formats without timestamps, 0 becomes
+   * nil, since their readers convert reads of 0 the same way.
    */
   public @Nullable Object txnInitialValue(Columns columns) {
     boolean isAlreadyNil = !columns.hasRealTime() && "0".equals(initial);
@@ -142,7 +147,7 @@ public record CheckerChoice(
     return initial == null ? null : parseInitial(initial, hasNamedRegisters);
   }
 
-  /** Parses the text of {@code --initial}, for one value or for registers with names. */
+  /** Parses {@code --initial}: a single value, or {@code x=0,y=1} for named registers. */
   public static @Nullable Object parseInitial(String initial, boolean hasNamedRegisters) {
     if (hasNamedRegisters && initial.matches(NAMED_VALUES_REGEX)) {
       Map<String, @Nullable Object> byName = new TreeMap<>();

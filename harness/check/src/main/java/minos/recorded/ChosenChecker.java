@@ -16,11 +16,11 @@ import minos.recorded.infer.JepsenTest;
 public record ChosenChecker(Checker checker, AssumedModel model, String property) {
 
   /**
-   * Returns the aggregate check that fits the operations, and its strict form if it has one. For
-   * {@code total-queue} without results from Jepsen, also returns {@code at-least-once}.
+   * Returns the named aggregate check and its strict variant, if any. Adds {@code at-least-once}
+   * for {@code total-queue} if Jepsen's results are missing.
    */
   static List<ChosenChecker> ofAggregate(String check, JepsenTest test) {
-    // Jepsen counts an element as lost even if a dequeue of unknown outcome may have taken it.
+    // Jepsen counts an element as lost even if an indeterminate dequeue may have taken it.
     boolean includesAtLeastOnce = check.equals("total-queue") && test.results().isEmpty();
     return Stream.of(check, check + ":strict", "at-least-once")
         .limit(includesAtLeastOnce ? 3 : 2)
@@ -35,9 +35,9 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
   }
 
   /**
-   * The checker of an isolation level that the user did not name.
+   * Wraps the checker of an inferred isolation level.
    *
-   * @param isLevelFromJepsen whether Jepsen's run was tested for this level
+   * @param isLevelFromJepsen whether the level comes from Jepsen's log
    */
   static ChosenChecker ofTransactions(Checker checker, boolean isLevelFromJepsen) {
     AssumedModel.Source source =
@@ -47,7 +47,7 @@ public record ChosenChecker(Checker checker, AssumedModel model, String property
   }
 
   /** The same checker without explanations of violations. */
-  public ChosenChecker brief() {
+  public ChosenChecker withoutExplanations() {
     return new ChosenChecker(checker.brief(), model, property);
   }
 

@@ -35,13 +35,13 @@ public final class HistoryTrustCheck {
    * @param needsCompletions whether a missing completion can make the checker report a violation
    */
   public static Verdict checkSkippedLines(
-      MissingEventCounts omissions, Verdict verdict, boolean needsCompletions) {
+      MissingEventCounts missingEvents, Verdict verdict, boolean needsCompletions) {
     boolean isInvalid = verdict.validity() == Validity.INVALID;
     boolean toleratesMissingCompletions = isInvalid && !needsCompletions;
     boolean uncertain =
         toleratesMissingCompletions
-            ? omissions.mayExplainViolation()
-            : omissions.mayHideViolation();
+            ? missingEvents.mayCauseFalseAlarm()
+            : missingEvents.mayHideViolation();
     if (!uncertain) {
       return verdict;
     }
@@ -49,7 +49,7 @@ public final class HistoryTrustCheck {
         isInvalid
             ? "Skipped lines may have caused this violation (%s). Fix them and check again."
             : "Skipped lines may hide a violation (%s). Fix them and check again.";
-    return withDoubt(verdict, Reason.of(why).formatted(omissions.describe()));
+    return withDoubt(verdict, Reason.of(why).formatted(missingEvents.describe()));
   }
 
   /** Turns a valid verdict into unknown if the store did not answer every transaction step. */

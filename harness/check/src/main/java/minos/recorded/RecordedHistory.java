@@ -12,16 +12,13 @@ import minos.recorded.infer.IgnoredResults;
 import minos.recorded.infer.UnusedInput;
 
 /**
- * An externally recorded history. It passes only if enough operations succeeded and the verdict
- * depends on neither a guessed model nor a skipped line.
+ * An externally recorded history. Its verdict becomes unknown if too few operations succeeded, or
+ * if a guessed model or skipped line could change it.
  *
- * @param omissions the events that are missing because lines were skipped
+ * @param missingEvents the events lost with skipped lines
  */
-public record RecordedHistory(Columns columns, MissingEventCounts omissions) {
-  /**
-   * Rejects a history without values, because built-in models would pass writes and reads that are
-   * all nil.
-   */
+public record RecordedHistory(Columns columns, MissingEventCounts missingEvents) {
+  /** Rejects a history whose values are all nil, since it would pass trivially. */
   public void requireValues() throws UncheckableHistoryException {
     Optional<String> problem = UnusedInput.noValuesError(columns);
     if (problem.isPresent()) {
@@ -32,9 +29,8 @@ public record RecordedHistory(Columns columns, MissingEventCounts omissions) {
   /**
    * Checks the history, and makes the verdict unknown if it cannot be trusted.
    *
-   * @param choices one checker for each model that fits, the most likely first
-   * @param needsCompletions whether the user has named a check that can fail because of a missing
-   *     completion
+   * @param choices one checker per fitting model, the most likely first
+   * @param needsCompletions whether a missing completion can make a user-selected check fail
    */
   public <E extends Exception> AmbiguousModelCheck.Result check(
       List<ChosenChecker> choices,
@@ -48,7 +44,8 @@ public record RecordedHistory(Columns columns, MissingEventCounts omissions) {
       verdict = HistoryTrustCheck.checkTransactionSteps(verdict, new TransactionSteps(columns));
     }
     verdict =
-        HistoryTrustCheck.checkSkippedLines(omissions, verdict, needsCompletions || isAggregate);
+        HistoryTrustCheck.checkSkippedLines(
+            missingEvents, verdict, needsCompletions || isAggregate);
     return new AmbiguousModelCheck.Result(result.choice(), verdict, result.isDecided());
   }
 
@@ -62,11 +59,11 @@ public record RecordedHistory(Columns columns, MissingEventCounts omissions) {
     UnusedInput.missingValuesWarning(columns, model).ifPresent(warnings::add);
     if (result.isDecided() && choices.size() == 1) {
       new IgnoredResults(columns)
-          .byModel(model)
-          .ifPresent(what ->
+          .findForModel(model)
+          .ifPresent(ignoredResult ->
               warnings.add(
                   "the model %s %s; if that is an old value, a version or an error, choose a model for it (see minos list), or record the operation as fail or info"
-                      .formatted(model, what)));
+                      .formatted(model, ignoredResult)));
     }
     return warnings;
   }

@@ -12,10 +12,7 @@ public final class ClosestMatch {
 
   private ClosestMatch() {}
 
-  /**
-   * The message about an unknown word: with the closest known word, if any, and the list of known
-   * words.
-   */
+  /** Builds an "unknown ...; did you mean ...?" message that lists the known words. */
   public static String unknownMessage(String kind, String word, Collection<String> known) {
     String guess = of(word, known).map(match -> "; did you mean '" + match + "'?").orElse("");
     return "unknown " + kind + " '" + word + "'" + guess + " (" + list(known) + ")";

@@ -31,7 +31,7 @@ public final class CrashReasonFinder {
    */
   private static final List<Pattern> CRASH_PATTERNS =
       List.of(
-          // Python: the line after the indented ones
+          // Python: the first unindented line after the traceback header
           Pattern.compile(
               "(?m)^Traceback \\(most recent call last\\):\\n(?:[ \\t].*\\n|\\n){1,300}(\\S.*)"),
           // Python, if another thread has logged a line within the traceback
@@ -48,7 +48,7 @@ public final class CrashReasonFinder {
               "(?m)^((?:Uncaught )?\\w*Error\\b.*)(?:\\n.*){0,9}?(?:\\n[ \\t]+at .*){1,300}"),
           // Go: before the stacks of all goroutines
           Pattern.compile("(?m)^((?:panic|fatal error): .*)(?:\\n.*){0,20}?\\n+goroutine (?s:.*)"),
-          // Rust: the place in the first line, the reason in the second, and then the frames
+          // Rust: the location, the reason on the next line, then the frames
           Pattern.compile(
               "(?m)^(thread '.*' (?:\\(\\d+\\) )?panicked at .*(?:\\n(?!stack backtrace|note:"
                   + " ).+)?)(?:\\nstack backtrace:|\\n"
@@ -61,7 +61,7 @@ public final class CrashReasonFinder {
                   + " direct cause.*\\n\\nTraceback.*\\n(?:[ \\t].*\\n){1,100}\\S.*){1,3}"),
           // Python, on a fatal signal
           Pattern.compile("(?m)^(Fatal Python error: .*)(?s:.*)"),
-          // C and C++: a sanitizer, a failed assertion, an uncaught exception, a check of glibc
+          // C and C++: sanitizer errors, failed assertions, uncaught exceptions, glibc aborts
           Pattern.compile("(?m)^==\\d+== ?(ERROR: \\w+Sanitizer: .*)(?s:.*)"),
           Pattern.compile("(?m)^\\S+: \\S+:\\d+: (.*Assertion .* failed\\.)"),
           Pattern.compile("(?m)^(terminate called .*(?:\\n +what\\(\\).*)?)"),
@@ -84,16 +84,17 @@ public final class CrashReasonFinder {
   /**
    * A crash in the output.
    *
-   * @param reason the full reason; truncating it would make fingerprints depend on the length of
-   *     paths and numbers
+   * @param reason never truncated, since the cut point, and so the crash fingerprint, would vary
+   *     with paths and numbers
    * @param report the crash report, including its stack trace
-   * @param rest the output after the report
+   * @param laterOutput the output after the report
    */
-  public record Crash(String reason, String report, String rest) {}
+  public record Crash(String reason, String report, String laterOutput) {}
 
   /**
-   * Returns the reason for a crash in the output. Falls back to the last lines, joined by {@code
-   * |}. If they show no error, prepends the first error line. Empty if there is no output.
+   * Returns the crash reason in the output; "" if there is no output. Without a crash report,
+   * returns the last lines joined by {@code |}. If those lines show no error, prepends the output's
+   * first error line.
    */
   public static String reasonIn(String output) {
     return lastCrash(output)
@@ -102,11 +103,12 @@ public final class CrashReasonFinder {
   }
 
   /** The crash report at the end of the output, if any. */
-  public static Optional<Crash> finalCrash(String output) {
-    return lastCrash(output).filter(crash -> crash.rest().lines().count() <= LINES_AFTER_CRASH_MAX);
+  public static Optional<Crash> crashAtEnd(String output) {
+    return lastCrash(output)
+        .filter(crash -> crash.laterOutput().lines().count() <= LINES_AFTER_CRASH_MAX);
   }
 
-  /** The last error among the last lines, or else the last line. */
+  /** The last error in the final three lines, falling back to the last line. */
   public static Optional<String> lastMessage(String output) {
     List<String> last =
         sanitize(output).lines().filter(HAS_ALPHANUMERIC).toList().reversed().stream()
@@ -123,7 +125,8 @@ public final class CrashReasonFinder {
         .map(match ->
             new Crash(
                 reason(match.group(), match.group(1)), match.group(), text.substring(match.end())))
-        .filter(crash -> crash.rest().lines().noneMatch(ERROR_LINE.and(NOISE_LINE.negate())));
+        .filter(
+            crash -> crash.laterOutput().lines().noneMatch(ERROR_LINE.and(NOISE_LINE.negate())));
   }
 
   /**

@@ -7,9 +7,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Tests whether a line contains any of the keywords, ignoring case. It is much faster than a
- * regular expression, so it serves as a prefilter for patterns that are applied to each line of a
- * log.
+ * Tests whether a line contains any of the keywords, ignoring case. Used as a fast prefilter before
+ * running regexes on each log line.
  */
 public final class KeywordFilter implements Predicate<String> {
   /** Matches single-character escapes, but not longer ones such as <code>\x41</code>. */
@@ -17,24 +16,24 @@ public final class KeywordFilter implements Predicate<String> {
 
   private static final Pattern CHARACTER_CLASS = Pattern.compile("\\[[^\\[\\]]+]");
   private static final Pattern GROUP = Pattern.compile("\\([^()]*\\)");
-  private static final Pattern OPTIONAL = Pattern.compile("[^|](?:[?*]|\\{[^}]*})+");
+  private static final Pattern OPTIONAL_ATOM = Pattern.compile("[^|](?:[?*]|\\{[^}]*})+");
   private static final Pattern NON_LITERAL = Pattern.compile("[^\\w :=-]");
 
-  /** Matches leftover brackets of nested character classes, and flags that affect literals. */
+  /**
+   * Matches regex syntax that keyword extraction cannot handle: nested character classes, and the
+   * flags x, u and U.
+   */
   private static final Pattern UNSUPPORTED_SYNTAX = Pattern.compile("[\\[\\]]|\\(\\?[\\w-]*[xuU]");
 
-  /** The bits of an ASCII letter that are the same in both cases. */
+  /** The number of low bits that upper- and lowercase ASCII letters share. */
   private static final int LETTER_BITS = 5;
 
   private static final int LETTER_MASK = (1 << LETTER_BITS) - 1;
 
   private final String[] words;
 
-  /**
-   * Whether a keyword may start with a pair of characters, indexed by the case-independent bits of
-   * the pair.
-   */
-  private final boolean[] startPairs = new boolean[1 << (2 * LETTER_BITS)];
+  /** Marks the first two characters of each keyword; indexed by {@link #pairIndex}. */
+  private final boolean[] keywordPrefixes = new boolean[1 << (2 * LETTER_BITS)];
 
   /**
    * Creates a filter.
@@ -44,7 +43,7 @@ public final class KeywordFilter implements Predicate<String> {
   public KeywordFilter(String... words) {
     this.words = words.clone();
     for (String word : words) {
-      startPairs[pairIndex(word.charAt(0), word.charAt(1))] = true;
+      keywordPrefixes[pairIndex(word.charAt(0), word.charAt(1))] = true;
     }
   }
 
@@ -61,23 +60,23 @@ public final class KeywordFilter implements Predicate<String> {
   }
 
   /**
-   * For each regex alternative, returns its longest required literal outside groups; an empty
-   * string means unknown.
+   * Returns the longest required literal of each top-level alternative, ignoring groups; "" if
+   * unknown.
    */
   private static List<String> keywords(Pattern pattern) {
-    String rest = ESCAPE.matcher(pattern.pattern()).replaceAll(".");
-    boolean hasOtherEscape = rest.contains("\\");
-    rest = CHARACTER_CLASS.matcher(rest).replaceAll(".");
+    String simplified = ESCAPE.matcher(pattern.pattern()).replaceAll(".");
+    boolean hasOtherEscape = simplified.contains("\\");
+    simplified = CHARACTER_CLASS.matcher(simplified).replaceAll(".");
     if (hasOtherEscape
-        || UNSUPPORTED_SYNTAX.matcher(rest).find()
+        || UNSUPPORTED_SYNTAX.matcher(simplified).find()
         || (pattern.flags() & ~Pattern.CASE_INSENSITIVE) != 0) {
       return List.of("");
     }
-    while (GROUP.matcher(rest).find()) {
-      rest = GROUP.matcher(rest).replaceAll(".");
+    while (GROUP.matcher(simplified).find()) {
+      simplified = GROUP.matcher(simplified).replaceAll(".");
     }
     List<String> words = new ArrayList<>();
-    for (String alternative : OPTIONAL.matcher(rest).replaceAll(".").split("\\|", -1)) {
+    for (String alternative : OPTIONAL_ATOM.matcher(simplified).replaceAll(".").split("\\|", -1)) {
       words.add(
           NON_LITERAL
               .splitAsStream(alternative.contains("{") ? "" : alternative)
@@ -97,7 +96,7 @@ public final class KeywordFilter implements Predicate<String> {
     char previous = 0;
     for (int at = 0; at < length; at++) {
       char next = line.charAt(at);
-      if (startPairs[pairIndex(previous, next)] && hasWordAt(line, at - 1)) {
+      if (keywordPrefixes[pairIndex(previous, next)] && hasWordAt(line, at - 1)) {
         return true;
       }
       previous = next;

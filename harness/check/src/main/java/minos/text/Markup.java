@@ -4,7 +4,7 @@ package minos.text;
 public final class Markup {
   private Markup() {}
 
-  /** The text for an element or an attribute's value; control characters become U+FFFD. */
+  /** Escapes element text or an attribute value; control characters become U+FFFD. */
   public static String escaped(String text) {
     StringBuilder out = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {

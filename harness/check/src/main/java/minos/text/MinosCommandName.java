@@ -2,9 +2,9 @@ package minos.text;
 
 import java.io.File;
 
-/** The command that starts Minos, for commands in messages and reports that users can copy. */
+/** The command that starts Minos, as printed in copyable hints in messages and reports. */
 public final class MinosCommandName {
-  /** The command in a clone of the repository, which is also the default. */
+  /** The default, which works in a repository checkout. */
   private static final String DEFAULT_NAME = "./minos";
 
   private static final String NAME =

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 public final class TextFiles {
   private TextFiles() {}
 
-  /** A file is not in Unicode; the message names the file, the line and the remedy. */
+  /** Thrown if a file is not UTF-8 or UTF-16. The message gives the file, line and fix. */
   public static final class EncodingException extends IllegalArgumentException {
     private EncodingException(Path file, long line, Charset expected) {
       super(file + ":" + line + ": not " + expected + "; save the file as UTF-8");

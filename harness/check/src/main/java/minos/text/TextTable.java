@@ -25,7 +25,7 @@ public final class TextTable {
    *
    * @param rows rows of equal length, the header first
    */
-  public static List<String> lines(List<List<String>> rows) {
+  public static List<String> formatRows(List<List<String>> rows) {
     int[] keptColumns =
         IntStream.range(0, rows.getFirst().size())
             .filter(column -> rows.stream().skip(1).anyMatch(row -> !row.get(column).isEmpty()))
@@ -37,12 +37,12 @@ public final class TextTable {
                     rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0))
                 .toArray());
     return rows.stream()
-        .map(row -> table.line(IntStream.of(keptColumns).mapToObj(row::get).toArray()))
+        .map(row -> table.formatRow(IntStream.of(keptColumns).mapToObj(row::get).toArray()))
         .toList();
   }
 
   /** Formats one row. */
-  public String line(Object... cells) {
+  public String formatRow(Object... cells) {
     StringJoiner line = new StringJoiner(GAP);
     for (int column = 0; column < cells.length; column++) {
       String cell = cells[column].toString();

@@ -26,8 +26,8 @@ public final class UrlPath {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == '%') {
-        int high = digit(text, i + 1);
-        int low = digit(text, i + 2);
+        int high = hexDigit(text, i + 1);
+        int low = hexDigit(text, i + 2);
         if (high < 0 || low < 0) {
           return Optional.empty();
         }
@@ -46,7 +46,7 @@ public final class UrlPath {
     }
   }
 
-  private static int digit(String text, int at) {
+  private static int hexDigit(String text, int at) {
     return at < text.length() ? Character.digit(text.charAt(at), 16) : -1;
   }
 }

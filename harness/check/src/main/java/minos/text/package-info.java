@@ -1,6 +1,6 @@
 /**
- * Text for people: tables, the closest match of a mistyped name, the name of the program. Read
- * {@link minos.text.TextTable} first.
+ * Text utilities, such as tables, typo suggestions and the command name. Read {@link
+ * minos.text.TextTable} first.
  */
 @NullMarked
 package minos.text;

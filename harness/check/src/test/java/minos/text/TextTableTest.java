@@ -15,7 +15,7 @@ class TextTableTest {
   void has_columns_as_wide_as_their_widest_cells_and_none_without_values() {
     assertEquals(
         List.of("node  role", "n1    leader", "n2"),
-        TextTable.lines(
+        TextTable.formatRows(
             List.of(
                 List.of("node", "error", "role"),
                 List.of("n1", "", "leader"),
@@ -26,7 +26,7 @@ class TextTableTest {
   void aligns_columns_of_negative_width_to_the_right() {
     TextTable table = new TextTable(4, -5, 0);
 
-    assertEquals("a        12  b", table.line("a", 12, "b"));
-    assertEquals("longer  123456  b", table.line("longer", 123456, "b"));
+    assertEquals("a        12  b", table.formatRow("a", 12, "b"));
+    assertEquals("longer  123456  b", table.formatRow("longer", 123456, "b"));
   }
 }

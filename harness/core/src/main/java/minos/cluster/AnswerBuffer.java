@@ -7,14 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Collects the bytes of an answer. Limits both the size of one answer and the total size of
- * concurrent answers.
+ * Buffers a server's answer. Limits both the size of each answer and the total size of all buffers.
  */
 public final class AnswerBuffer implements AutoCloseable {
   public static final int BYTES_MAX = 64 << 20;
-  public static final String TOO_LARGE = "the answer has more than 64 MiB";
+  public static final String TOO_LARGE_ERROR = "the answer has more than 64 MiB";
 
-  /** A small part of the heap, since an answer is copied as it grows and as it is decoded. */
+  /** Only a fraction of the heap, since buffering and decoding both copy an answer. */
   private static final long TOTAL_BYTES_MAX =
       Math.max(2L * BYTES_MAX, Runtime.getRuntime().maxMemory() / 8);
 
@@ -48,7 +47,7 @@ public final class AnswerBuffer implements AutoCloseable {
 
   public void add(byte[] chunk, int from, int length) throws UnreadableAnswerException {
     if (bytes.size() + length > BYTES_MAX) {
-      throw new UnreadableAnswerException(TOO_LARGE);
+      throw new UnreadableAnswerException(TOO_LARGE_ERROR);
     }
     bytes.write(chunk, from, length);
     if (TOTAL_BYTES.addAndGet(length) > TOTAL_BYTES_MAX) {

@@ -7,15 +7,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A fault at a system call that a server makes on its files.
+ * A fault at one of a server's file system calls.
  *
- * @param kind the call, its file pattern, and the previous call on such a file: {@code fsync
- *     wal/*.log after write}; or {@link #ANY_KIND_PREFIX} plus a seed, if the kind is chosen later
- * @param isAfter whether the fault follows the call
- * @param holdMillis how long the calling thread is held while other threads run
+ * @param kind the call, file pattern and preceding call, as in {@code fsync wal/*.log after write}.
+ *     If not chosen yet, {@link #ANY_KIND_PREFIX} plus a seed
+ * @param isAfterCall whether the fault follows the call
+ * @param holdMillis how long the calling thread is blocked while other threads run
  */
 public record CallPoint(
-    String kind, boolean isAfter, long holdMillis, Action action, Timing timing) {
+    String kind, boolean isAfterCall, long holdMillis, Action action, Timing timing) {
   public static final String ANY_KIND_PREFIX = "any call by ";
 
   private static final Pattern LABEL_PATTERN =
@@ -40,13 +40,13 @@ public record CallPoint(
     }
   }
 
-  /** When the fault is armed, waiting for its system call. */
+  /** When the fault waits for its system call. */
   public enum Timing {
-    /** Immediately, for a few seconds; later faults are delayed. */
+    /** Waits now, for a few seconds, and delays later faults. */
     NOW(""),
-    /** After a restart of the server, so that the call may be part of its recovery. */
+    /** Waits after a server restart, so it can hit a call during recovery. */
     AFTER_RESTART("restart; "),
-    /** Until the fault is healed. Later faults proceed, and may trigger the call. */
+    /** Waits until healed. Later faults proceed, and may trigger the call. */
     ARMED("armed; ");
 
     private final String prefix;
@@ -73,17 +73,18 @@ public record CallPoint(
                 Timing.fromPrefix(parts.group(1))));
   }
 
-  /** Formats {@code before 'rename *.snap after fsync'; hold 40 ms; kill}. */
+  /** Example: {@code before 'rename *.snap after fsync'; hold 40 ms; kill}. */
   public String label() {
     return "%s%s '%s'; hold %d ms; %s"
-        .formatted(timing.prefix, isAfter ? "after" : "before", kind, holdMillis, action.label());
+        .formatted(
+            timing.prefix, isAfterCall ? "after" : "before", kind, holdMillis, action.label());
   }
 
-  public CallPoint withKind(String chosen) {
-    return new CallPoint(chosen, isAfter, holdMillis, action, timing);
+  public CallPoint withKind(String newKind) {
+    return new CallPoint(newKind, isAfterCall, holdMillis, action, timing);
   }
 
-  public CallPoint with(Timing other) {
-    return new CallPoint(kind, isAfter, holdMillis, action, other);
+  public CallPoint withTiming(Timing other) {
+    return new CallPoint(kind, isAfterCall, holdMillis, action, other);
   }
 }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Groups of capabilities that a world can declare as supported. A world must list any other
- * capability explicitly.
+ * Common sets of capabilities. A world (where nodes run) declares the sets it supports, and lists
+ * other capabilities one by one.
  */
 public final class Capabilities {
   /** Capabilities that need only the operating system; see {@link Capability#needsHelp}. */
@@ -45,7 +45,7 @@ public final class Capabilities {
           Capability.CLOCK_WALL,
           Capability.CLOCK_RATE);
 
-  /** Capabilities that depend on the store, if Minos starts its nodes. */
+  /** Store-specific capabilities; they require that Minos starts the nodes. */
   public static final Set<Capability> STORE_DEPENDENT =
       Set.of(
           Capability.KILL_FOR_GOOD,
@@ -59,8 +59,8 @@ public final class Capabilities {
   private Capabilities() {}
 
   /**
-   * Returns a mutable map from every capability outside the given groups to the reason why it is
-   * missing.
+   * Returns a mutable map that marks every capability outside the given sets as missing, with the
+   * reason.
    */
   public static Map<Capability, String> allMissingExcept(
       List<Set<Capability>> available, String why) {

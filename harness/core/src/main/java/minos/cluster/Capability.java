@@ -89,8 +89,8 @@ public enum Capability {
 
   /** Whether the capability needs support from the store, not just from its operating system. */
   public boolean needsHelp() {
-    // The file, learner and transfer capabilities can be missing only where DISK_ROT or
-    // MEMBER_ROLES is available.
+    // OS_LEVEL includes the file, learner and transfer capabilities: they matter only together with
+    // DISK_ROT or MEMBER_ROLES.
     return !Capabilities.OS_LEVEL.contains(this);
   }
 

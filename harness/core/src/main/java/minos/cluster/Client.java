@@ -17,7 +17,10 @@ public interface Client extends AutoCloseable {
    */
   String CONTINUE_AT = "continue-at";
 
-  /** The field that marks an operation on a ballast register, whose value may be a long string. */
+  /**
+   * Marks a ballast operation (background load outside the history); its value may be a long
+   * string.
+   */
   String BALLAST = "ballast";
 
   /** The operation that asks a node for its own state; see {@link StateRequest}. */
@@ -33,8 +36,8 @@ public interface Client extends AutoCloseable {
   void invoke(Op invocation, Consumer<Completion> done);
 
   /**
-   * Warms up a client that takes seconds to start, before the run's clock starts. Other clients are
-   * ready at once.
+   * Warms up a slow-starting client before the run's clock starts. By default, a client is ready at
+   * once.
    *
    * @param read an operation that has no effect on an empty store
    * @param ready called once, on the event loop
@@ -49,12 +52,12 @@ public interface Client extends AutoCloseable {
   /**
    * The index of the node named in {@link #CONTINUE_AT}.
    *
-   * @param nodes names of the nodes
-   * @param current the default, if the operation names none of these nodes
+   * @param nodes the node names
+   * @param current the index to return if the operation names no known node
    */
   static int position(Op invocation, List<String> nodes, int current) {
-    Object wanted = invocation.extra().get(CONTINUE_AT);
-    int position = wanted == null ? -1 : nodes.indexOf(wanted);
+    Object nodeName = invocation.extra().get(CONTINUE_AT);
+    int position = nodeName == null ? -1 : nodes.indexOf(nodeName);
     return position < 0 ? current : position;
   }
 

@@ -1,8 +1,8 @@
 package minos.cluster;
 
 /**
- * Thrown if a client breaks its contract, so that its results cannot be trusted. The run ends with
- * this message, which is one clear line for the user.
+ * Thrown if a client breaks its contract, which makes its results unreliable. Ends the run with a
+ * one-line message for the user.
  */
 public final class ClientContractViolationException extends RuntimeException {
   public ClientContractViolationException(String message) {

@@ -55,11 +55,11 @@ public interface Cluster
   }
 
   /**
-   * Reports messages and events of the nodes from now on, on the event loop of the run.
+   * Starts passing node messages and events to a listener, on the run's event loop.
    *
-   * @return whether the cluster supports this
+   * @return whether the cluster supports tracing
    */
-  default boolean trace(Consumer<Traced> viewer) {
+  default boolean trace(Consumer<Traced> listener) {
     return false;
   }
 
@@ -82,16 +82,16 @@ public interface Cluster
   }
 
   /**
-   * Describes the first call by a simulated node from outside the simulation thread; such a run
-   * proves nothing.
+   * Describes the first call that a simulated node made off the simulation thread. Such a call
+   * makes the run inconclusive.
    */
   default Optional<String> foreignCall() {
     return Optional.empty();
   }
 
   /**
-   * How often nodes with a planted flaw have behaved differently from correct ones so far. As long
-   * as this is 0, no test can detect the flaw. Empty if there is no flaw, or if it is unknown.
+   * How often a planted flaw has changed a node's behavior so far. At 0, no test can detect the
+   * flaw. Empty if there is no flaw or no count.
    */
   default OptionalLong flawDeviations() {
     return OptionalLong.empty();

@@ -18,7 +18,7 @@ public final class ClusterFailed extends Exception {
     this.logged = logged;
   }
 
-  /** An exception with details in the log of the run, such as the output of a build. */
+  /** Creates an exception whose details, such as build output, are in the run's log. */
   public static ClusterFailed logged(String message, Throwable cause) {
     return new ClusterFailed(message, cause, true);
   }

@@ -2,7 +2,7 @@ package minos.cluster;
 
 import java.util.Locale;
 
-/** A point in the protocol at which a node can be made to crash, if it was built for tests. */
+/** A point in the protocol where a test build of a node can be made to crash. */
 public enum CrashPoint {
   /** Log entries are appended, but not yet fsynced. */
   BEFORE_LOG_FORCE,

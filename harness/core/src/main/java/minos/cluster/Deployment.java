@@ -11,15 +11,14 @@ import minos.cluster.capability.StoreVariants;
  *
  * @param flaws ids of planted flaws
  * @param image container image; empty for the system's default image
- * @param program the command line that starts a node, if the user provides the program; otherwise
- *     empty
+ * @param program the user's command line for starting a node; may be empty
  * @param latency message latency between nodes, if Minos provides the network; empty for a fast
  *     local network
- * @param swarm whether the simulation's settings are also drawn from the seed
- * @param firstNode number in the name of the first node: 1 for {@code n1}
+ * @param swarm whether the seed also randomizes the simulation's settings
+ * @param firstNode the first node's number: 1 for {@code n1}
  * @param roles the nodes' roles; none if all nodes are alike
  * @param variables the store's variables, by name
- * @param hosts the machines of the nodes, as given in {@code --hosts}
+ * @param hosts the nodes' machines, from {@code --hosts}
  */
 public record Deployment(
     String system,
@@ -123,24 +122,34 @@ public record Deployment(
   }
 
   /** A copy whose nodes are started by this command. */
-  public Deployment running(List<String> words) {
-    List<String> copy = List.copyOf(words);
+  public Deployment running(List<String> command) {
+    List<String> copy = List.copyOf(command);
     return new Deployment(
         system, world, nodes, flaws, image, copy, latency, swarm, firstNode, roles, variables,
         hosts);
   }
 
   /** A copy with this latency between nodes. */
-  public Deployment apart(Optional<Latency> between) {
+  public Deployment apart(Optional<Latency> newLatency) {
     return new Deployment(
-        system, world, nodes, flaws, image, program, between, swarm, firstNode, roles, variables,
+        system,
+        world,
+        nodes,
+        flaws,
+        image,
+        program,
+        newLatency,
+        swarm,
+        firstNode,
+        roles,
+        variables,
         hosts);
   }
 
-  /** A copy with random or with default settings of the simulation. */
-  public Deployment inSwarm(boolean drawn) {
+  /** A copy with randomized simulation settings turned on or off. */
+  public Deployment inSwarm(boolean isSwarm) {
     return new Deployment(
-        system, world, nodes, flaws, image, program, latency, drawn, firstNode, roles, variables,
+        system, world, nodes, flaws, image, program, latency, isSwarm, firstNode, roles, variables,
         hosts);
   }
 
@@ -156,14 +165,14 @@ public record Deployment(
     return with(store.roles(), store.variables());
   }
 
-  public Deployment with(Roles others, Map<String, String> values) {
-    int count = others.areNamed() ? others.nodeCount() : nodes;
+  public Deployment with(Roles newRoles, Map<String, String> values) {
+    int count = newRoles.areNamed() ? newRoles.nodeCount() : nodes;
     return new Deployment(
-        system, world, count, flaws, image, program, latency, swarm, firstNode, others, values,
+        system, world, count, flaws, image, program, latency, swarm, firstNode, newRoles, values,
         hosts);
   }
 
-  /** The choices that reproduce the store of this deployment. */
+  /** This deployment's store variables and node counts per role. */
   public StoreChoices choices() {
     return new StoreChoices(variables, roles.counts());
   }

@@ -6,19 +6,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A server's writes to the folders subject to disk faults, and the effects of the latest power
- * loss.
+ * What a server wrote to its data folders, and what the last power loss discarded.
  *
- * @param folders the folder names, for messages
+ * @param folders the folders that disk faults cover, for messages
  * @param written bytes changed in these folders since the clients started
- * @param lost how many of these bytes the power loss discarded; empty if not counted
+ * @param lost bytes that the power loss discarded; empty if not counted
  * @param torn unsynced bytes that survived at the ends of files
  * @param unsynced files that lost bytes, if known
  * @param undone files whose creation, rename or removal was rolled back
- * @param blindness describes data that was preserved because Minos could not tell whether it was
- *     synced
- * @param isOnlyPosix whether the resulting state is allowed by POSIX, but impossible on ext4 and
- *     XFS
+ * @param blindness describes data that Minos kept because it could not track its syncs
+ * @param isOnlyPosix whether POSIX allows the resulting state, but ext4 and XFS do not
  */
 public record DiskUse(
     String folders,
@@ -29,8 +26,9 @@ public record DiskUse(
     List<String> undone,
     Optional<String> blindness,
     boolean isOnlyPosix) {
-  private static final String UNSYNCED = "; files that were not synced: ";
-  private static final String UNDONE = "; changes of names in an unsynced folder were undone: ";
+  private static final String UNSYNCED_PREFIX = "; files that were not synced: ";
+  private static final String UNDONE_PREFIX =
+      "; changes of names in an unsynced folder were undone: ";
 
   public DiskUse(
       String folders,
@@ -54,9 +52,9 @@ public record DiskUse(
 
   /** Describes the writes and losses in one line, as evidence. */
   public String describe(String node) {
-    String spared = blindness.map(what -> "; Minos had to spare " + what).orElse("");
+    String keptDataNote = blindness.map(what -> "; Minos had to spare " + what).orElse("");
     if (blindness.isPresent() && unsynced.isEmpty() && undone.isEmpty()) {
-      return node + " lost nothing" + spared;
+      return node + " lost nothing" + keptDataNote;
     }
     if (written == 0 && undone.isEmpty()) {
       return "%s had written nothing to %s; name its data folders in 'data'"
@@ -71,15 +69,15 @@ public record DiskUse(
         + (lost.isPresent() && torn > 0
             ? String.format(Locale.ROOT, "; it kept %,d of a torn write", torn)
             : "")
-        + formatFiles(UNSYNCED, unsynced)
-        + formatFiles(UNDONE, undone)
+        + formatFiles(UNSYNCED_PREFIX, unsynced)
+        + formatFiles(UNDONE_PREFIX, undone)
         + (isOnlyPosix ? "; POSIX allows this loss, but ext4 and XFS do not" : "")
-        + spared;
+        + keptDataNote;
   }
 
   /** Whether a stored evidence line lists files that lost changes. */
   public static boolean namesFiles(String evidence) {
-    return evidence.contains(UNSYNCED) || evidence.contains(UNDONE);
+    return evidence.contains(UNSYNCED_PREFIX) || evidence.contains(UNDONE_PREFIX);
   }
 
   private static String formatFiles(String prefix, List<String> files) {

@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Disturbs the packets between some nodes and all others, but not client packets. It works in both
- * directions unless its {@link Trouble#isOneWay() kind is one-way}.
+ * A packet fault between some nodes and their peers; client traffic is unaffected. It applies in
+ * both directions unless its {@link Trouble#isOneWay() kind is one-way}.
  *
- * @param amounts the strength of the fault by node, in {@link Trouble#unit()}
+ * @param amounts the fault's strength by node, in {@link Trouble#unit()}
  */
 public record Disturbance(Trouble trouble, Map<String, Long> amounts) {
   public Disturbance {
@@ -24,8 +24,8 @@ public record Disturbance(Trouble trouble, Map<String, Long> amounts) {
   }
 
   /**
-   * The fault's strength on a link: the larger amount of its two nodes, or the receiver's amount
-   * for a one-way fault; 0 if undisturbed.
+   * The fault's strength on a link: max(source, target), or the target's amount if one-way. 0 if
+   * undisturbed.
    */
   public long on(String source, String target) {
     return trouble.isOneWay()

@@ -1,8 +1,8 @@
 package minos.cluster;
 
 /**
- * Thrown if healing reveals that a fault never took effect. Unlike other healing failures, it is
- * not cleared by a successful retry.
+ * Thrown if healing reveals that a fault never took effect. Unlike other healing errors, it still
+ * counts if a retry succeeds.
  */
 public final class FaultDisproven extends FaultNotInjected {
 

@@ -1,6 +1,6 @@
 package minos.cluster;
 
-/** Thrown if a fault did not take effect, or was not healed, so that the run proves nothing. */
+/** Thrown if injecting or healing a fault fails, which makes the run inconclusive. */
 public class FaultNotInjected extends Exception {
   public FaultNotInjected(String message) {
     super(message);

@@ -73,9 +73,7 @@ public record Grudge(Map<String, Set<String>> drops, Manner manner) {
     return drops.getOrDefault(target, Set.of()).contains(source);
   }
 
-  /**
-   * Whether a majority of the nodes is fully connected, and has no one-way link to any other node.
-   */
+  /** Whether some majority is fully connected and has no one-way link to a node outside it. */
   public boolean leavesMajority(Collection<String> nodes) {
     return nodes.stream().anyMatch(node -> isConnectedMajority(twoWayPeers(node, nodes), nodes));
   }

@@ -14,7 +14,7 @@ import minos.time.Durations;
  * @param mishaps individual messages that are lost, duplicated or delayed anyway
  */
 public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
-  /** The latency of a fast local network; it is too short to matter. */
+  /** Short enough to be negligible. */
   private static final Duration LOCAL_NETWORK_LATENCY = Duration.ofMillis(1);
 
   public Latency {
@@ -26,18 +26,18 @@ public record Latency(Duration mean, Spread spread, List<Mishap> mishaps) {
   }
 
   /**
-   * Creates a constant latency, with the given messages as exceptions.
+   * Creates a latency that is constant except for the given messages.
    *
-   * @param usual provides the mean latency; empty for a fast local network
+   * @param baseLatency provides the mean latency; empty for a fast local network
    */
-  public static Latency quiet(Optional<Latency> usual, List<Mishap> but) {
+  public static Latency quiet(Optional<Latency> baseLatency, List<Mishap> exceptions) {
     return new Latency(
-        usual.map(Latency::mean).orElse(LOCAL_NETWORK_LATENCY), Spread.CONSTANT, but);
+        baseLatency.map(Latency::mean).orElse(LOCAL_NETWORK_LATENCY), Spread.CONSTANT, exceptions);
   }
 
   /** A copy with another list of lost, duplicated or late messages. */
-  public Latency but(List<Mishap> others) {
-    return new Latency(mean, spread, others);
+  public Latency but(List<Mishap> newMishaps) {
+    return new Latency(mean, spread, newMishaps);
   }
 
   /** The distribution of the latency. */

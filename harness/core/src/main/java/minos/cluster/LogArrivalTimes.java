@@ -12,9 +12,9 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * When each part of a log arrived, by this machine's clock: the log's own timestamps may be
- * missing, or skewed by a clock fault. Stored next to the log, one line per append: {@code <epoch
- * microseconds> <bytes so far>}.
+ * Records when each chunk of a log arrived, on this machine's clock. The log's own timestamps may
+ * be missing, or skewed by a clock fault. Stored next to the log, one line per append: {@code
+ * <epoch microseconds> <bytes so far>}.
  */
 public final class LogArrivalTimes {
   private static final String SUFFIX = ".times";
@@ -30,7 +30,7 @@ public final class LogArrivalTimes {
   }
 
   /** Reads the arrival times of a log; empty if they were not recorded. */
-  public static LogArrivalTimes of(Path log) throws IOException {
+  public static LogArrivalTimes read(Path log) throws IOException {
     LogArrivalTimes times = new LogArrivalTimes();
     if (Files.exists(timesFile(log))) {
       for (String line : Files.readAllLines(timesFile(log), StandardCharsets.US_ASCII)) {
@@ -80,7 +80,6 @@ public final class LogArrivalTimes {
       }
     }
 
-    /** Flushes the times to the file. */
     public void flush() throws IOException {
       out.flush();
     }

@@ -16,7 +16,7 @@ public final class LogLineState {
    * Extracts the server state from a line, keyed by the names in {@link ServerLogFormat}; often
    * empty.
    */
-  public static Map<String, String> of(ServerLogFormat format, String line) {
+  public static Map<String, String> parse(ServerLogFormat format, String line) {
     Map<String, String> state = new HashMap<>();
     for (Pattern pattern : format.lines()) {
       Matcher matcher = pattern.matcher(line);
@@ -39,7 +39,8 @@ public final class LogLineState {
   }
 
   /**
-   * Whether a line is worth parsing as JSON, which is slow. Escape sequences may hide a field name.
+   * A cheap filter before the slow JSON parse. Lines with Unicode escapes pass, since these may
+   * encode a field name.
    */
   public static boolean mayHaveField(ServerLogFormat format, String line) {
     if (format.fields().isEmpty() || line.indexOf('{') < 0) {

@@ -14,12 +14,9 @@ public interface Members {
    *
    * @return a description of each request's outcome, in order
    */
-  List<String> ask(List<Wish> wishes) throws FaultNotInjected;
+  List<String> ask(List<Wish> changes) throws FaultNotInjected;
 
-  /**
-   * Whether a node with an empty disk must be added before it starts, as in etcd, rather than
-   * after.
-   */
+  /** Whether an empty node is added first and then started, as in etcd. */
   default boolean mustJoinBeforeStart() {
     return false;
   }
@@ -48,10 +45,7 @@ public interface Members {
     record Transfer(String node) implements Wish {}
   }
 
-  /**
-   * Whether a member that has restarted with an empty disk stays a member, and needs no
-   * readmission.
-   */
+  /** Whether a member can restart with an empty disk without being added again. */
   default boolean acceptsEmptyMember() {
     return false;
   }

@@ -17,7 +17,7 @@ public record Mishap(String source, String target, long number, List<Long> lateM
       Pattern.compile("(\\S+) to (\\S+), (\\d{1,18}): (.+)");
   private static final String LOST = "lost";
   private static final String UNIT = " us";
-  private static final String AND = " and ";
+  private static final String DELAY_SEPARATOR = " and ";
 
   public Mishap {
     lateMicros = List.copyOf(lateMicros);
@@ -40,21 +40,22 @@ public record Mishap(String source, String target, long number, List<Long> lateM
     List<Long> delays =
         effect.equals(LOST)
             ? List.of()
-            : Arrays.stream(effect.split(AND, -1))
+            : Arrays.stream(effect.split(DELAY_SEPARATOR, -1))
                 .map(each -> Long.valueOf(each.substring(0, each.length() - UNIT.length())))
                 .toList();
     return new Mishap(parts.group(1), parts.group(2), Long.parseLong(parts.group(3)), delays);
   }
 
   /**
-   * Describes the message: {@code n1 to n2, 17: lost}, or with the delays of its copies: {@code 0
-   * us and 5200 us}.
+   * Examples: {@code n1 to n2, 17: lost}; for a duplicate, {@code n1 to n2, 17: 0 us and 5200 us}.
    */
   public String label() {
     String effect =
         lateMicros.isEmpty()
             ? LOST
-            : lateMicros.stream().map(each -> each + UNIT).collect(Collectors.joining(AND));
+            : lateMicros.stream()
+                .map(each -> each + UNIT)
+                .collect(Collectors.joining(DELAY_SEPARATOR));
     return "%s to %s, %d: %s".formatted(source, target, number, effect);
   }
 }

@@ -44,12 +44,12 @@ public interface Node {
     throw unsupported("have its clocks set");
   }
 
-  /** Injects faults inside the node's own process. */
+  /** The injector for faults inside the node's process. */
   default Saboteur saboteur() throws FaultNotInjected {
     throw unsupported("have faults injected inside its process");
   }
 
-  /** Injects faults at the node's system calls; empty if they are not supervised. */
+  /** The injector for system call faults; empty if calls are not intercepted. */
   default Optional<SystemCalls> systemCalls() {
     return Optional.empty();
   }
@@ -69,10 +69,10 @@ public interface Node {
   }
 
   /**
-   * Keeps a running node from syncing until {@link #losePower}, so that several nodes can lose
-   * power as if at one instant.
+   * Blocks a running node's fsyncs until {@link #losePower}, so that several nodes can lose power
+   * simultaneously.
    *
-   * @return whether the node is now paused, and must be resumed once all others are prepared
+   * @return true if this paused the node; resume it once all nodes are prepared
    */
   default boolean preparePowerLoss() throws FaultNotInjected {
     return false;
@@ -89,16 +89,16 @@ public interface Node {
   }
 
   /**
-   * The server's writes to its faulty disk, plus its losses if it is down after a power loss. Empty
-   * for in-process disk faults, which always cover the server's data.
+   * What the server wrote to disk and, while down after a power loss, what it lost. Empty for
+   * in-process disk faults, which cannot miss the server's data.
    */
   default Optional<DiskUse> diskUse() throws FaultNotInjected {
     return Optional.empty();
   }
 
   /**
-   * Whether kills and pauses are known to hit the process that clients talk to. False for a program
-   * with unknown ports, which may not be the server.
+   * Whether kills and pauses are known to hit the process that clients talk to. False if Minos does
+   * not know its ports.
    */
   default boolean isKnownToServe() {
     return true;
@@ -108,7 +108,7 @@ public interface Node {
    * Sets whether an active fault may kill the process; otherwise an exit is reported as
    * unexplained.
    */
-  default void mayEnd(boolean may) {}
+  default void mayEnd(boolean mayExit) {}
 
   /**
    * The program that the node runs, according to its operating system; empty if that is unknown.

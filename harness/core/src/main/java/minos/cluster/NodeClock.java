@@ -6,8 +6,8 @@ package minos.cluster;
  */
 public interface NodeClock {
   /**
-   * Prefix of a per-node key in {@link Cluster#description}. The value is how many milliseconds the
-   * node's machine was ahead of this machine at the start.
+   * Prefix of a per-node key in {@link Cluster#description}. The value is the initial clock offset
+   * in milliseconds: the node's machine minus this machine.
    */
   String OFFSET_FIELD = "clock-offset-";
 

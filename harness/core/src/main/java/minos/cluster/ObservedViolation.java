@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A violation that a run found, to be compared with the known bugs of the store.
+ * A violation that a run found, for matching against the store's known bugs.
  *
  * @param workload name of the workload
- * @param anomalies names of all anomalies in the history, such as {@code stale read}; if there are
- *     none, the names of the other findings
+ * @param anomalies the history's anomalies, such as {@code stale read}; if it has none, the run's
+ *     other findings
  * @param reasons the reasons for the verdict, as sentences
  * @param faults kinds of faults that took effect
  */

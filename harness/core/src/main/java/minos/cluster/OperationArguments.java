@@ -15,7 +15,7 @@ public final class OperationArguments {
     return op.key() == null ? DEFAULT_KEY : op.key().toString();
   }
 
-  /** Returns the value as a string; it must be an integer, unless it is ballast. */
+  /** Returns the value as a string. Only ballast (background load) may have non-integer values. */
   public static String stringValue(Op op) {
     if (op.extra().containsKey(Client.BALLAST)) {
       return String.valueOf(op.value());

@@ -5,10 +5,10 @@ public interface Resources {
   /**
    * Limits the node to a fraction of one processor.
    *
-   * @param share more than 0; 1 or more is no limit
+   * @param fraction more than 0; 1 or more is no limit
    * @return the limit as reported by the node's operating system
    */
-  Evidence limitCpu(double share) throws FaultNotInjected;
+  Evidence limitCpu(double fraction) throws FaultNotInjected;
 
   /** Whether the memory of the node can be limited. */
   boolean limitsMemory();

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** The roles of a cluster. Nodes are numbered consecutively across the roles, in order. */
 public record Roles(List<NodeRole> all) {
-  /** The roles of a store whose nodes are all alike, before the nodes are known. */
+  /** Placeholder for a store without roles, until its nodes are known. */
   public static final Roles NONE = new Roles(List.of());
 
   /** Puts all nodes in one unnamed role. */
@@ -40,13 +40,13 @@ public record Roles(List<NodeRole> all) {
   }
 
   /** A copy with a node moved to another role. */
-  public Roles withNodeMoved(String node, String to) {
+  public Roles withNodeMoved(String node, String newRole) {
     return new Roles(
         all.stream()
             .map(role -> {
               List<String> nodes = new ArrayList<>(role.nodes());
               nodes.remove(node);
-              if (role.name().equals(to)) {
+              if (role.name().equals(newRole)) {
                 nodes.add(node);
               }
               return new NodeRole(
@@ -67,7 +67,7 @@ public record Roles(List<NodeRole> all) {
   /**
    * The role whose leader a run tracks. Prefers a role that is a fault target and serves clients.
    */
-  public NodeRole main() {
+  public NodeRole mainRole() {
     return all.stream()
         .min(
             Comparator.comparing((NodeRole role) -> !role.isFaultTarget())

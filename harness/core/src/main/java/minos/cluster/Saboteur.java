@@ -8,7 +8,7 @@ public interface Saboteur {
    *
    * @return the state of the node's faults after the command
    */
-  Report obey(String order) throws FaultNotInjected;
+  Report obey(String command) throws FaultNotInjected;
 
   /** Makes the node crash the next time it reaches this point. */
   default Report crashAt(CrashPoint point) throws FaultNotInjected {
@@ -50,10 +50,10 @@ public interface Saboteur {
   }
 
   /**
-   * The active faults inside the node, and their effects since the process started.
+   * The node's active faults, and their effects since the process started.
    *
-   * @param disk which writes survive a kill: all ({@code real}), only synced writes ({@code
-   *     volatile}), or synced and some random unsynced writes ({@code torn})
+   * @param disk which writes survive a kill: {@code real} keeps all, {@code volatile} keeps synced
+   *     writes, {@code torn} also keeps random unsynced writes
    * @param armed label of the pending crash point, or empty
    * @param slowed number of delayed fsyncs
    * @param failed number of failed disk operations

@@ -18,9 +18,8 @@ public final class Secrets {
   public static final Secrets NONE = new Secrets(List.of());
 
   /**
-   * A shorter secret, such as {@code pw}, is masked only as a whole word, since it occurs inside
-   * too many other words. The exception is {@code -ppw}: the MySQL client takes a password without
-   * a space.
+   * Shorter secrets, such as {@code pw}, occur inside other words, so they are masked only as whole
+   * words. They are also masked after MySQL's password flag, as in {@code -ppw}.
    */
   private static final int SUBSTRING_LENGTH_MIN = 8;
 
@@ -30,36 +29,36 @@ public final class Secrets {
    */
   private static final int PREFIX_LENGTH_MIN = 5;
 
-  private final List<String> forms;
+  private final List<String> encodings;
 
-  /** The secrets' forms as UTF-8 bytes, one char per byte. */
-  private final List<String> byteForms;
+  /** The encoded secrets as UTF-8 bytes, one char per byte. */
+  private final List<String> byteEncodings;
 
   private final Optional<Pattern> stringPattern;
   private final Optional<Pattern> bytePattern;
 
   public Secrets(Collection<String> values) {
-    this.forms =
+    this.encodings =
         values.stream()
             .filter(value -> !value.isBlank())
-            .flatMap(Secrets::forms)
+            .flatMap(Secrets::encodings)
             .distinct()
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
-    this.stringPattern = pattern(forms.stream());
-    this.byteForms =
-        forms.stream()
-            .map(form ->
-                new String(form.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
+    this.stringPattern = pattern(encodings.stream());
+    this.byteEncodings =
+        encodings.stream()
+            .map(encoding ->
+                new String(encoding.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
             .toList();
-    this.bytePattern = pattern(byteForms.stream());
+    this.bytePattern = pattern(byteEncodings.stream());
   }
 
-  /** The ways in which servers, URLs, JSON and YAML write a value. */
-  private static Stream<String> forms(String value) {
+  /** The encodings of a value in server output, URLs, JSON and YAML. */
+  private static Stream<String> encodings(String value) {
     return Stream.of(
         value,
-        value.lines().map(String::strip).collect(Collectors.joining(" ")), // quoted in one line
+        value.lines().map(String::strip).collect(Collectors.joining(" ")), // joined into one line
         value.replace("\\", "\\\\").replace("\"", "\\\""),
         value.replace("'", "''"),
         value.replace("'", "'\\''"),
@@ -67,13 +66,13 @@ public final class Secrets {
         Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private static Optional<Pattern> pattern(Stream<String> forms) {
+  private static Optional<Pattern> pattern(Stream<String> encodings) {
     String alternatives =
-        forms
-            .map(form ->
-                form.length() < SUBSTRING_LENGTH_MIN
-                    ? "(?:(?<![A-Za-z0-9])|(?<= -p))" + Pattern.quote(form) + "(?![A-Za-z0-9])"
-                    : Pattern.quote(form))
+        encodings
+            .map(encoding ->
+                encoding.length() < SUBSTRING_LENGTH_MIN
+                    ? "(?:(?<![A-Za-z0-9])|(?<= -p))" + Pattern.quote(encoding) + "(?![A-Za-z0-9])"
+                    : Pattern.quote(encoding))
             .collect(Collectors.joining("|"));
     return alternatives.isEmpty() ? Optional.empty() : Optional.of(Pattern.compile(alternatives));
   }
@@ -86,8 +85,8 @@ public final class Secrets {
   public String mask(String text) {
     String masked =
         stringPattern.map(secret -> secret.matcher(text).replaceAll("***")).orElse(text);
-    for (String form : forms) {
-      masked = form.length() < SUBSTRING_LENGTH_MIN ? masked : maskTruncated(masked, form);
+    for (String encoding : encodings) {
+      masked = encoding.length() < SUBSTRING_LENGTH_MIN ? masked : maskTruncated(masked, encoding);
     }
     return masked;
   }
@@ -118,12 +117,12 @@ public final class Secrets {
   public boolean maskInPlace(byte[] bytes, int length) {
     String text = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
     boolean hasFound = false;
-    for (String form : byteForms) {
-      // The pattern only confirms a candidate position, since searching with it is slow.
-      Matcher secret = bytePattern.orElseThrow().matcher(text).useTransparentBounds(true);
-      for (int at = text.indexOf(form); at >= 0; at = text.indexOf(form, at + 1)) {
-        if (secret.region(at, length).lookingAt()) {
-          Arrays.fill(bytes, at, secret.end(), (byte) '*');
+    for (String encoding : byteEncodings) {
+      // Regex search is slow, so indexOf finds candidates and the regex confirms them.
+      Matcher matcher = bytePattern.orElseThrow().matcher(text).useTransparentBounds(true);
+      for (int at = text.indexOf(encoding); at >= 0; at = text.indexOf(encoding, at + 1)) {
+        if (matcher.region(at, length).lookingAt()) {
+          Arrays.fill(bytes, at, matcher.end(), (byte) '*');
           hasFound = true;
         }
       }

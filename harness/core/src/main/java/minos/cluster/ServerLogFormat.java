@@ -5,16 +5,15 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Where to find the term, the role and the commit index in the lines of a server's log. The names
- * of groups and fields are {@link #NODE}, {@link #TERM}, {@link #ROLE} and {@link #COMMIT}; a line
- * may have only some of them.
+ * How to parse the term, role and commit index from a server's log. A line may contain any of
+ * {@link #NODE}, {@link #TERM}, {@link #ROLE} and {@link #COMMIT}.
  *
- * @param lines regular expressions with groups of these names; the first that matches is used
- * @param fields maps these names to fields of JSON lines; slashes separate nested fields
+ * @param lines regular expressions that use these group names; the first match wins
+ * @param fields maps these names to JSON fields; slashes separate nested fields
  * @param leader matches the role of a leader
  */
 public record ServerLogFormat(List<Pattern> lines, Map<String, String> fields, Pattern leader) {
-  /** The server that the line is about, if not its author. */
+  /** The server that the line describes; defaults to the server that logged it. */
   public static final String NODE = "node";
 
   public static final String TERM = "term";

@@ -10,11 +10,11 @@ public interface StartProgress {
    * Reports progress.
    *
    * @param step the current step: {@code building image minos-node}
-   * @param share progress of the step, such as {@code 3 of 9}; empty if unknown
+   * @param progress progress of the step, such as {@code 3 of 9}; empty if unknown
    */
-  void at(String step, String share);
+  void at(String step, String progress);
 
-  /** Reports a line that stays visible; a step may be overwritten by the next step. */
+  /** Reports a permanent line; progress steps may overwrite each other. */
   default void notice(String what) {
     at(what, "");
   }

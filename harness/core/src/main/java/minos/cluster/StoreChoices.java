@@ -3,10 +3,10 @@ package minos.cluster;
 import java.util.Map;
 
 /**
- * The user's choices among the variants of a store.
+ * The variables and node counts that the user chose for a store.
  *
  * @param variables values by name, as in {@code --var sync=never}
- * @param counts numbers of nodes by role; the empty name means the first role that clients talk to
+ * @param counts node counts by role; the key "" means the first client-facing role
  */
 public record StoreChoices(Map<String, String> variables, Map<String, Integer> counts) {
   public static final StoreChoices NONE = new StoreChoices(Map.of(), Map.of());

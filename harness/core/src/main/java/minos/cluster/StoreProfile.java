@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The store description's settings for runs and checks. {@link SystemUnderTest#profile} passes them
- * as one object, so a new setting needs no forwarding method.
+ * The parts of a store description that runs and checks use. They are bundled so that a new setting
+ * needs no new method beside {@link SystemUnderTest#profile}.
  *
  * @param logFormat how to parse term, role and commit index from the logs of the first
  *     client-facing role
@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record StoreProfile(
     Optional<ServerLogFormat> logFormat,
-    LogLines logLines,
+    LogLineRules logLines,
     Optional<Duration> clientTimeout,
     StateRequest stateRequest,
     Optional<String> staleReads,
@@ -25,7 +25,7 @@ public record StoreProfile(
   public static final StoreProfile NONE =
       new StoreProfile(
           Optional.empty(),
-          LogLines.NONE,
+          LogLineRules.NONE,
           Optional.empty(),
           StateRequest.NONE,
           Optional.empty(),

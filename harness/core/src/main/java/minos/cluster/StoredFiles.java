@@ -10,7 +10,7 @@ public interface StoredFiles {
     LOG,
     SNAPSHOT;
 
-    /** The name in the form that users write. */
+    /** The user-facing name. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }

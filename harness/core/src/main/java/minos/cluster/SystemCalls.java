@@ -16,7 +16,7 @@ public interface SystemCalls {
   record Hit(CallPoint point, String file) {}
 
   /**
-   * Data that a real disk could lose, but that survives a simulated power loss of plain processes.
+   * Data that a real power loss could discard, but the simulated one for plain processes preserves.
    */
   enum Spared {
     ASYNCHRONOUS_IO("what is written with io_uring or AIO", "let the store use ordinary calls"),
@@ -50,16 +50,16 @@ public interface SystemCalls {
       return remedy;
     }
 
-    /** Whether a power loss that spared such data counts as ineffective. */
+    /** Whether preserving this data makes a power loss ineffective. */
     public boolean mayHideMissingSync() {
       return this != FOLDER_RENAME && this != FAILED_SYNC;
     }
   }
 
   /**
-   * How many kinds of calls were seen and hit, in the whole cluster.
+   * How many kinds of system calls the cluster made, and how many a fault hit.
    *
-   * @param spared the kinds of data seen that survive a simulated power loss
+   * @param spared the cluster's data that a simulated power loss cannot discard
    */
   record Kinds(int seen, int hit, Set<Spared> spared) {
     public static final Kinds NONE = new Kinds(0, 0, Set.of());
@@ -80,7 +80,7 @@ public interface SystemCalls {
    * @param isDisarmed cancels the wait
    * @return empty if no call matched in time
    */
-  Optional<Hit> awaitCall(CallPoint wanted, BooleanSupplier isDisarmed) throws FaultNotInjected;
+  Optional<Hit> awaitCall(CallPoint point, BooleanSupplier isDisarmed) throws FaultNotInjected;
 
   /**
    * Applies the fault at the call that {@link #awaitCall} returned: kills the node, fails the call,
@@ -89,8 +89,8 @@ public interface SystemCalls {
   void injectAtCall() throws FaultNotInjected;
 
   /**
-   * Sets whether the node leads a cluster that serves clients. Its calls are then routine, not part
-   * of an election, catch-up or recovery.
+   * Marks the node as the stable leader of a working cluster. Its calls then count as routine,
+   * unlike calls during an election, catch-up or recovery.
    */
   void setSteadyLeader(boolean isSteady);
 
@@ -103,5 +103,5 @@ public interface SystemCalls {
   Kinds kindCounts();
 
   /** Counts hits in a map shared with other runs. */
-  default void countHitsIn(Map<String, Integer> shared) {}
+  default void countHitsIn(Map<String, Integer> hitsByKind) {}
 }

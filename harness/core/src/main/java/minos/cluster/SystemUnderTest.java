@@ -30,8 +30,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Why the system cannot currently run in a world, and what to do about it, in one line; empty if
-   * it can. Called only for {@link #worlds()}; takes at most seconds and starts nothing.
+   * A one-line reason and remedy if the system cannot run in this world now. Called only for {@link
+   * #worlds()}. Must return within seconds and start nothing.
    */
   default Optional<String> unavailable(World world) {
     return Optional.empty();
@@ -46,16 +46,16 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * The capabilities currently missing in a world, each with a one-line reason, such as a missing
-   * kernel module or permission. Faults that need them are rejected before anything starts. Called
-   * only if the system is available; takes at most seconds.
+   * The capabilities missing in a world, each with a one-line reason such as a missing kernel
+   * module or permission. Faults that need them are rejected up front. Called only if the system is
+   * available; must return within seconds.
    */
   default Map<Capability, String> lacks(World world) {
     return Capabilities.missingByDefault(name());
   }
 
   /**
-   * How faults are injected in a world, by capability, if there are several ways. Called only if
+   * The injection mechanism used in a world, for each capability that has several. Called only if
    * the system is available.
    */
   default Map<Capability, String> means(World world) {
@@ -68,13 +68,14 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Removes the leftovers of killed runs, identified by their labels, and nothing else.
+   * Removes only the labeled leftovers of killed runs.
    *
-   * @param broken abandoned runs with active faults; their kept clusters are healed
+   * @param killedRuns killed runs with active faults; clusters that the user kept are healed
    * @return the actions taken, one line each
    * @throws ClusterFailed if something could not be removed
    */
-  default List<String> removeLeftovers(World world, List<BrokenOff> broken) throws ClusterFailed {
+  default List<String> removeLeftovers(World world, List<BrokenOff> killedRuns)
+      throws ClusterFailed {
     return List.of();
   }
 
@@ -118,8 +119,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Defaults of further options of {@code minos run}, by name without dashes. Anything that the
-   * user chooses takes precedence.
+   * Defaults for other {@code minos run} options, keyed by name without dashes. The user's options
+   * override them.
    */
   default Map<String, String> defaultOptions() {
     return Map.of();
@@ -156,16 +157,16 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Why the store promises nothing under a family of faults, such as {@code kill}; usually empty.
-   * Suites skip such cases, but users may still ask for them.
+   * Why the store's guarantees exclude a fault family such as {@code kill}; usually empty. Suites
+   * skip the family, but users can still select it.
    */
   default Optional<String> promisesNothingUnder(String family) {
     return Optional.empty();
   }
 
   /**
-   * Whether its simulated nodes run code that is not part of Minos. Then each run checks their
-   * invariants, and Minos runs a seed twice to see that the code is deterministic.
+   * Whether the simulated nodes run user code. If so, Minos checks their invariants, and runs a
+   * seed twice to verify determinism.
    */
   default boolean simulatesForeignCode() {
     return false;
@@ -200,10 +201,9 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   }
 
   /**
-   * Returns this system with other values of its variables, or other numbers of nodes in its roles.
+   * Returns this system with different variables or node counts.
    *
-   * @throws IllegalArgumentException with one clear line for the user if it has no such variable or
-   *     role
+   * @throws IllegalArgumentException with a one-line message if a variable or role is unknown
    */
   default SystemUnderTest choosing(StoreChoices choices) {
     if (!choices.variables().isEmpty()) {
@@ -228,16 +228,16 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
   Cluster start(Setup setup, Time time) throws ClusterFailed;
 
   /**
-   * Everything that is needed to start a cluster.
+   * Everything needed to start a cluster.
    *
-   * @param run name of the run; part of every name and label outside this process
+   * @param run the run's name, used to name and label external resources
    * @param seed random seed
    * @param workload name of the workload; empty if unknown
-   * @param needs capabilities that the faults of the run need; others need not be prepared
-   * @param watched whether the system checks its own invariants, if it can
-   * @param keep whether to keep the cluster when it is closed
-   * @param logs folder for the output of nodes that do not start; empty for none
-   * @param progress receives the progress of the start
+   * @param needs the capabilities to prepare for the run's faults
+   * @param watched whether the system should check its own invariants
+   * @param keep whether the cluster keeps running after close
+   * @param logs folder for the output of nodes that fail to start; empty for none
+   * @param progress receives startup progress
    * @param settings the workload's settings, by name
    */
   record Setup(
@@ -303,8 +303,8 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
     }
 
     /** Whether the faults of the run need any of these capabilities. */
-    public boolean needsAny(Capability... some) {
-      return Arrays.stream(some).anyMatch(needs::contains);
+    public boolean needsAny(Capability... capabilities) {
+      return Arrays.stream(capabilities).anyMatch(needs::contains);
     }
   }
 }

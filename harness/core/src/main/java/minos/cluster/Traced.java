@@ -1,6 +1,6 @@
 package minos.cluster;
 
-/** A message or event inside a cluster; times are nanoseconds of the cluster's time. */
+/** A message or event inside a cluster. Times are nanoseconds on the cluster's clock. */
 public sealed interface Traced {
   long nanos();
 

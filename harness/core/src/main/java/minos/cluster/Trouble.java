@@ -28,25 +28,25 @@ public enum Trouble {
       200,
       "some connections hold their data until the fault ends, and deliver it then");
 
-  private final Capability needs;
+  private final Capability capability;
   private final String unit;
-  private final long least;
-  private final long most;
+  private final long minAmount;
+  private final long maxAmount;
   private final String summary;
 
-  Trouble(Capability needs, String unit, long least, long most, String summary) {
-    this.needs = needs;
+  Trouble(Capability capability, String unit, long minAmount, long maxAmount, String summary) {
+    this.capability = capability;
     this.unit = unit;
-    this.least = least;
-    this.most = most;
+    this.minAmount = minAmount;
+    this.maxAmount = maxAmount;
     this.summary = summary;
   }
 
   public Capability needs() {
-    return needs;
+    return capability;
   }
 
-  /** The unit of amounts. */
+  /** The unit of the fault's strength. */
   public String unit() {
     return unit;
   }
@@ -56,21 +56,21 @@ public enum Trouble {
     return this == HALF_OPEN || this == HOLD;
   }
 
-  /** The minimum of a randomly chosen amount. */
+  /** The lower bound for a random strength. */
   public long least() {
-    return least;
+    return minAmount;
   }
 
-  /** The maximum of a randomly chosen amount. */
+  /** The upper bound for a random strength. */
   public long most() {
-    return most;
+    return maxAmount;
   }
 
   public String summary() {
     return summary;
   }
 
-  /** The name in the form that users write. */
+  /** The user-facing name. */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

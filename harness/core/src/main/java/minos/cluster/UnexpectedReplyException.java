@@ -1,8 +1,8 @@
 package minos.cluster;
 
 /**
- * Thrown if a server's reply does not fit the request, such as the value of a queue in reply to a
- * read of a register. This is a bug of the store, and ends the run as a violation.
+ * Thrown if a reply does not match its request: for example, a register read returns a queue. This
+ * is a store bug, and ends the run as a violation.
  */
 public final class UnexpectedReplyException extends RuntimeException {
   public UnexpectedReplyException(String message) {

@@ -10,16 +10,16 @@ import java.util.TreeMap;
  */
 public final class UnreadableAnswerException extends IOException {
   /** The field that marks the completion of an operation with such an answer. */
-  public static final String FIELD = "unreadable";
+  public static final String MARKER_FIELD = "unreadable";
 
   public UnreadableAnswerException(String message) {
     super(message);
   }
 
-  /** A copy of a completion with {@link #FIELD}. */
+  /** A copy of a completion with {@link #MARKER_FIELD}. */
   public static Client.Completion mark(Client.Completion completion) {
     Map<String, Object> extra = new TreeMap<>(completion.extra());
-    extra.put(FIELD, true);
+    extra.put(MARKER_FIELD, true);
     return new Client.Completion(completion.type(), completion.value(), extra);
   }
 }

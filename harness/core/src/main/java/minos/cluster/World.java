@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Where nodes run, in Minos's order of preference. Code tests the properties of a world, not its
- * identity.
+ * Where nodes run, in order of preference. Callers should query a world's properties instead of
+ * comparing constants.
  */
 public enum World {
   /** Nodes run as processes in containers, in real time. */
@@ -41,12 +41,12 @@ public enum World {
     this.properties = Set.of(properties);
   }
 
-  /** The name in the form that users write. */
+  /** The user-facing name. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** A few words that explain why a run uses this world by default. */
+  /** A short reason, shown when this world is chosen by default. */
   public String summary() {
     return summary;
   }

@@ -24,16 +24,16 @@ import minos.untested.NotTested;
 final class AntithesisAssertions {
   private static final String FIELD = "antithesis_assert";
 
-  private final Predicate<NodeLogs.Line> isExcused;
+  private final Predicate<NodeLogs.Line> isExcusedByFault;
 
-  /** The failed assertions by message, which identifies an assertion. */
+  /** Failed assertions, keyed by their identifying message. */
   private final Map<String, Finding> failures = new TreeMap<>();
 
-  private final Set<String> mustHoldOnce = new TreeSet<>();
-  private final Set<String> heldOnce = new HashSet<>();
+  private final Set<String> mustHitMessages = new TreeSet<>();
+  private final Set<String> passedMessages = new HashSet<>();
 
-  AntithesisAssertions(Predicate<NodeLogs.Line> isExcused) {
-    this.isExcused = isExcused;
+  AntithesisAssertions(Predicate<NodeLogs.Line> isExcusedByFault) {
+    this.isExcusedByFault = isExcusedByFault;
   }
 
   void read(NodeLogs logs) throws FileAccessException {
@@ -51,7 +51,7 @@ final class AntithesisAssertions {
     String type = assertion.path("assert_type").asText();
     boolean mustHit = assertion.path("must_hit").asBoolean();
     if (mustHit) {
-      mustHoldOnce.add(message);
+      mustHitMessages.add(message);
     }
     // A line without a hit only declares that the assertion exists.
     if (!assertion.path("hit").asBoolean()) {
@@ -60,8 +60,8 @@ final class AntithesisAssertions {
     // 'reachable' and 'unreachable' differ only in whether they must be hit.
     boolean holds = type.equals("reachability") ? mustHit : assertion.path("condition").asBoolean();
     if (holds) {
-      heldOnce.add(message);
-    } else if (!type.equals("sometimes") && !isExcused.test(line)) {
+      passedMessages.add(message);
+    } else if (!type.equals("sometimes") && !isExcusedByFault.test(line)) {
       String sentence = "An assertion has failed at %s: %s.".formatted(line.node(), message);
       failures.putIfAbsent(
           message,
@@ -81,8 +81,8 @@ final class AntithesisAssertions {
   }
 
   Stream<NotTested> notTested() {
-    return mustHoldOnce.stream()
-        .filter(message -> !heldOnce.contains(message) && !failures.containsKey(message))
+    return mustHitMessages.stream()
+        .filter(message -> !passedMessages.contains(message) && !failures.containsKey(message))
         .map(message ->
             new NotTested(
                 NotTested.Kind.OPERATIONS,

@@ -52,8 +52,8 @@ final class CheckPhase {
     this.timedCheck = new TimedCheck(request.limits());
   }
 
-  /** Cancels the check if it has started. Thread-safe. */
-  void stop() {
+  /** Thread-safe. */
+  void cancelIfStarted() {
     stopRequested = true;
     if (checking) {
       timedCheck.cancel();
@@ -67,14 +67,14 @@ final class CheckPhase {
 
   FinishedRun checkAndStore(RunFolder folder, LoadPhase.Result loadResult)
       throws FileAccessException {
-    folder.write("faults.json", FaultsJson.of(loadResult.faults()));
+    folder.write("faults.json", FaultsJson.toJson(loadResult.faults()));
     listener.onPhase("checking the history");
     checking = true;
     CheckedHistory checked = checkHistory(folder, loadResult.liveChecker());
     NodeLogs logs = NodeLogs.of(folder, loadResult.info(), checked.history());
     LogLineCheck logLineCheck =
         new LogLineCheck(request.system().profile().logLines(), loadResult.faults());
-    AntithesisAssertions assertions = new AntithesisAssertions(logLineCheck::isExcused);
+    AntithesisAssertions assertions = new AntithesisAssertions(logLineCheck::isExcusedByFault);
     Outcome outcome =
         checkRepeatability(logLineCheck.addTo(loadResult.outcome(), logs), checked.history());
     if (request.system().logFormat().isPresent()) {
@@ -90,7 +90,7 @@ final class CheckPhase {
     outcome =
         outcome
             .mapStrings(request.system().secrets()::mask)
-            .withHistory(checked.verdict(), checked.history().operations());
+            .withHistoryVerdict(checked.verdict(), checked.history().operations());
     Coverage coverage =
         loadResult
             .coverage()
@@ -99,7 +99,8 @@ final class CheckPhase {
                     Stream.concat(
                         assertions.notTested(), loadResult.coverage().notTested().stream())));
     folder.write(
-        "verdict.json", VerdictJson.of(outcome, checked.nanos(), coverage, loadResult.faults()));
+        "verdict.json",
+        VerdictJson.toJson(outcome, checked.nanos(), coverage, loadResult.faults()));
     Verdict verdict = outcome.verdict();
     LOG.info("{} {}", verdict.validity(), verdict.reasons());
     Optional<KnownBug> matchedBug = knownBug(outcome, loadResult.faults());
@@ -131,7 +132,7 @@ final class CheckPhase {
   }
 
   private Outcome checkRepeatability(Outcome outcome, History history) {
-    if (!request.runsTwice()
+    if (!request.rerunsSeed()
         || stopRequested
         || history.ops().isEmpty()
         || outcome.hasDoubtFrom(RunCheck.REPEATABILITY)) {
@@ -139,7 +140,7 @@ final class CheckPhase {
     }
     listener.onPhase("running the seed again");
     LOG.info("running the seed again");
-    return outcome.with(
+    return outcome.withCheckResult(
         RunCheck.REPEATABILITY, new RepeatabilityCheck(request.run()).check(history));
   }
 
@@ -177,7 +178,7 @@ final class CheckPhase {
     } catch (HistoryTooLongException e) {
       throw e;
     } catch (IOException e) {
-      throw FileAccessException.reading(folder.historyFile(), e);
+      throw FileAccessException.readError(folder.historyFile(), e);
     } catch (MalformedHistoryException e) {
       throw new FileAccessException(
           "Minos wrote an invalid history, which is a bug: " + e.getMessage());

@@ -29,7 +29,7 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
     try {
       writer.append(op);
     } catch (IOException e) {
-      failure = failure == null ? FileAccessException.writing(folder.historyFile(), e) : failure;
+      failure = failure == null ? FileAccessException.writeError(folder.historyFile(), e) : failure;
       throw new IllegalStateException(failure.getMessage(), e);
     }
   }
@@ -46,7 +46,7 @@ final class HistorySink implements Consumer<Op>, AutoCloseable {
     try {
       writer.close();
     } catch (IOException e) {
-      throw FileAccessException.writing(folder.historyFile(), e);
+      throw FileAccessException.writeError(folder.historyFile(), e);
     }
   }
 }

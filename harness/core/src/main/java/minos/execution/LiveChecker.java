@@ -83,7 +83,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
     return progress;
   }
 
-  /** Checks an op; a failure does not end the run, whose history is checked again afterwards. */
+  /** Checks an op. If the checker throws, the run continues; its history is checked afterward. */
   private void checkOp(Op op) {
     try {
       Optional<LinearizabilityViolation> found = monitor.accept(op);
@@ -172,7 +172,7 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
    * @param why the reasons, as whole sentences
    */
   Verdict fallbackVerdict(List<String> why) {
-    return withReasons(
+    return appendReasons(
         verdict(),
         Stream.concat(
             Stream.of(
@@ -181,28 +181,28 @@ final class LiveChecker implements Consumer<Op>, AutoCloseable {
             why.stream()));
   }
 
-  private static Verdict withReasons(Verdict verdict, Stream<String> more) {
-    List<String> reasons = Reasons.concat(verdict.reasons(), more.toList());
+  private static Verdict appendReasons(Verdict verdict, Stream<String> extraReasons) {
+    List<String> reasons = Reasons.concat(verdict.reasons(), extraReasons.toList());
     return new Verdict(verdict.validity(), verdict.checker(), reasons, verdict.parts());
   }
 
   /**
-   * Combines the recorded history's verdict with the live verdict. If the recorded verdict is
-   * unknown, a live violation overrides it; a valid live verdict is only mentioned.
+   * Merges the live verdict into the recorded history's verdict. A live violation overrides
+   * "unknown"; a live "valid" only adds a note.
    */
   Verdict combinedWith(Verdict recorded) {
-    boolean isRefuted = violation.isPresent();
+    boolean hasViolation = violation.isPresent();
     return switch (recorded.validity()) {
       case INVALID -> recorded;
       case UNKNOWN ->
           switch (verdict().validity()) {
             case INVALID -> fallbackVerdict(recorded.reasons());
             case VALID ->
-                withReasons(recorded, Stream.of("The live check found no contradiction."));
+                appendReasons(recorded, Stream.of("The live check found no contradiction."));
             case UNKNOWN -> recorded;
           };
       case VALID ->
-          isRefuted
+          hasViolation
               ? Verdict.unknown(
                   recorded.checker(),
                   "Two checks disagree, which is a bug in Minos: the recorded history is valid, but"

@@ -54,14 +54,14 @@ final class LoadPhase {
   private final RunRequest request;
   private final RunListener listener;
   private final SecretMasker masker;
-  private final StoreMemory memory;
+  private final StoreMemory storeMemory;
   private volatile Optional<Runner> runner = Optional.empty();
   private volatile boolean stopRequested;
 
   /**
    * The result of the load phase.
    *
-   * @param outcome the findings and doubts about the run itself, without the check of its history
+   * @param outcome the findings and doubts so far, before the history is checked
    * @param faults empty if the run was aborted
    */
   record Result(
@@ -70,19 +70,19 @@ final class LoadPhase {
       List<FaultRecord> faults,
       Coverage coverage,
       Optional<LiveChecker> liveChecker) {
-    Result with(Outcome other) {
+    Result withOutcome(Outcome other) {
       return new Result(info, other, faults, coverage, liveChecker);
     }
   }
 
-  LoadPhase(RunRequest request, RunListener listener, StoreMemory memory) {
-    this.memory = memory;
+  LoadPhase(RunRequest request, RunListener listener, StoreMemory storeMemory) {
+    this.storeMemory = storeMemory;
     this.request = request;
     this.listener = listener;
     this.masker = new SecretMasker(request.system().secrets());
   }
 
-  /** Ends the load soon, or as soon as it begins. Thread-safe. */
+  /** Asks the load to stop, even if it has not started yet. Thread-safe. */
   void stop() {
     stopRequested = true;
     runner.ifPresent(Runner::stop);
@@ -93,13 +93,13 @@ final class LoadPhase {
    *
    * @param lacks see {@link Cluster#lacks()}
    */
-  void requireFaults(Map<Capability, String> lacks) throws ClusterFailed {
+  void requireFaultSupport(Map<Capability, String> lacks) throws ClusterFailed {
     if (!lacks.isEmpty()) {
       request.test().faults().requireInjectable(request.run().faultSupport(lacks));
     }
   }
 
-  /** Probes which ballast the store accepts, or reuses an earlier run's result. */
+  /** Probes the store's limits for ballast (background writes), or reuses an earlier result. */
   BallastProbe.Result probeBallast(Cluster cluster, Time time) {
     BallastLimits requested =
         request.system() instanceof DescribedStore store
@@ -108,15 +108,17 @@ final class LoadPhase {
     Deployment deployment = request.test().deployment();
     var setup = new StoreMemory.ProbedSetup(requested, deployment.world(), deployment.variables());
     Optional<BallastLimits> cached =
-        requested.valueBytes().isEmpty() ? Optional.of(requested) : memory.ballastLimits(setup);
+        requested.valueBytes().isEmpty()
+            ? Optional.of(requested)
+            : storeMemory.ballastLimits(setup);
     if (cached.isPresent()) {
       return new BallastProbe.Result(cached.get(), false);
     }
     BallastProbe.Result probed =
         BallastProbe.run(cluster, time, request.run().plan(cluster), () -> stopRequested);
-    // Do not cache a probe without a successful write: the store may just have started slowly.
+    // Cache only if a write succeeded: the store may just have been slow to start.
     if (probed.limits().valueBytes().isPresent() && !stopRequested) {
-      memory.addBallastLimits(setup, probed.limits());
+      storeMemory.addBallastLimits(setup, probed.limits());
     }
     return probed;
   }
@@ -133,10 +135,10 @@ final class LoadPhase {
     try {
       FaultSupport support = request.run().faultSupport(cluster.lacks());
       warnOfUnknownLeader(request.test().faults().scheduled(support));
-      RunPlan plan = request.run().plan(cluster).with(ballast, memory);
+      RunPlan plan = request.run().plan(cluster).withStoreState(ballast, storeMemory);
       NotTestedFinder finder = new NotTestedFinder(request.run(), support, plan);
       NotTestedText.sentences(finder.requiredButImpossible())
-          .forEach(why -> listener.warning(masker.mask("this run cannot pass. " + why)));
+          .forEach(why -> listener.onWarning(masker.mask("this run cannot pass. " + why)));
       Runner activeRunner = createRunner(plan, cluster, time, sink, journal, liveChecker);
       RunInfo startedInfo = withStartTime(info, activeRunner);
       runner = Optional.of(activeRunner);
@@ -193,9 +195,10 @@ final class LoadPhase {
   private void warnOfUnknownLeader(List<NamedFaults> kinds) {
     for (NamedFaults kind : kinds) {
       if (kind.targetDependsOnLeader() && !request.system().tellsWhoLeads()) {
-        listener.warning(
+        listener.onWarning(
             "%s does not report its leader, so %s hits a random node and is reported as %s"
-                .formatted(request.system().storeName(), kind.name(), kind.withoutLeader().name()));
+                .formatted(
+                    request.system().storeName(), kind.name(), kind.leaderlessVariant().name()));
       }
     }
   }
@@ -218,7 +221,9 @@ final class LoadPhase {
           liveChecker.ifPresent(checker -> listener.onCheckProgress(checker.progress()));
           listener.onStatus(status);
           stopIfAllNodesExited(cluster);
-          runner.filter(run -> request.failFast() && run.hasWrongBallast()).ifPresent(Runner::stop);
+          runner
+              .filter(run -> request.failFast() && run.hasBallastViolation())
+              .ifPresent(Runner::stop);
         });
   }
 
@@ -237,7 +242,7 @@ final class LoadPhase {
   private Optional<LiveChecker> startLiveChecker() {
     if (!(request.run().checker() instanceof Linearizability linear)) {
       if (request.failFast()) {
-        listener.warning(
+        listener.onWarning(
             "--fail-fast has no effect: this workload can be checked only after the run");
       }
       return Optional.empty();
@@ -260,13 +265,13 @@ final class LoadPhase {
   }
 
   /**
-   * A simulated run that searches for or reproduces node bugs ends with a liveness check, as in a
-   * hunt. Other runs skip it: it takes nodes down, which a user's store need not tolerate.
+   * Only simulated runs that hunt or reproduce node bugs check liveness. That check takes nodes
+   * down, which a user's store need not tolerate.
    */
   private FinalCheck finalCheck() {
-    boolean searchesBugs =
+    boolean isBugHunt =
         request.test().faults().checksNodes() || request.test().deployment().swarm();
-    if (searchesBugs && request.test().isSimulated()) {
+    if (isBugHunt && request.test().isSimulated()) {
       return FinalCheck.LIVENESS;
     }
     return request.system().simulatesForeignCode()
@@ -284,14 +289,11 @@ final class LoadPhase {
         .orElse(outcome);
   }
 
-  /**
-   * Adds the wall-clock start time, unless the run is simulated; it is used to convert node
-   * timestamps to run time.
-   */
+  /** Adds the wall-clock start time of a real run, for converting node timestamps. */
   private RunInfo withStartTime(RunInfo info, Runner activeRunner) {
     Instant startTime = WallClock.now().minusNanos(activeRunner.nanos());
     return request.test().isSimulated()
         ? info
-        : info.withEntry(RunInfo.LOAD_START_KEY, startTime.toString());
+        : info.withClusterEntry(RunInfo.LOAD_START_KEY, startTime.toString());
   }
 }

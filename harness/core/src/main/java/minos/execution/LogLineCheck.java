@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minos.check.Validity;
 import minos.check.Verdict;
-import minos.cluster.LogLines;
+import minos.cluster.LogLineRules;
 import minos.fault.BuiltInFaultType;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
@@ -33,14 +33,14 @@ import minos.text.KeywordFilter;
  *
  * @param faults the run's faults
  */
-record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
-  private static final String NAME = LogLines.CHECK_NAME;
+record LogLineCheck(LogLineRules rules, List<FaultRecord> faults) {
+  private static final String NAME = LogLineRules.CHECK_NAME;
   private static final int FINDINGS_MAX = 10;
 
   /** How late Minos may notice a line that has no timestamp. */
   private static final long LOG_DELAY_NANOS = 500_000_000;
 
-  /** Computing a signature is too slow for each of the millions of lines that may match. */
+  /** Limits the slow signature computation, since millions of lines may match. */
   private static final int COMPARED_LINES_MAX = 100_000;
 
   Outcome addTo(Outcome outcome, NodeLogs logs) throws FileAccessException {
@@ -55,7 +55,7 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
         logs.verbatimLogs(selection).stream().flatMap(List::stream).toList();
     List<Finding> findings = findings(lines);
     return findings.isEmpty()
-        ? outcome.with(RunCheck.LOG_LINES, check(lines))
+        ? outcome.withCheckResult(RunCheck.LOG_LINES, check(lines))
         : outcome.withChecks(RunCheck.LOG_LINES).withFindings(findings);
   }
 
@@ -87,18 +87,18 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   /** Keeps only the lines that may change the verdict, since millions may match. */
   private Predicate<NodeLogs.Line> relevantLineFilter() {
     List<Pattern> missing = new ArrayList<>(rules.required());
-    AtomicLong earliest = new AtomicLong(Long.MAX_VALUE);
+    AtomicLong earliestNanos = new AtomicLong(Long.MAX_VALUE);
     Set<Signature> seen = new HashSet<>();
-    AtomicLong compared = new AtomicLong();
+    AtomicLong comparedCount = new AtomicLong();
     return line -> {
       boolean isRequired = missing.removeIf(pattern -> matches(line, pattern));
-      boolean isEarliest = line.nanos() < earliest.get() && isForbidden(line);
+      boolean isEarliest = line.nanos() < earliestNanos.get() && isForbidden(line);
       if (isEarliest) {
-        earliest.set(line.nanos());
+        earliestNanos.set(line.nanos());
       }
       boolean isNewSignature =
           seen.size() < FINDINGS_MAX
-              && compared.incrementAndGet() <= COMPARED_LINES_MAX
+              && comparedCount.incrementAndGet() <= COMPARED_LINES_MAX
               && isForbidden(line)
               && seen.add(signature(line));
       return isRequired || isEarliest || isNewSignature;
@@ -107,7 +107,7 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
 
   private boolean isForbidden(NodeLogs.Line line) {
     return rules.forbidden().stream().anyMatch(pattern -> matches(line, pattern))
-        && !isExcused(line);
+        && !isExcusedByFault(line);
   }
 
   private Optional<NodeLogs.Line> firstForbidden(List<NodeLogs.Line> lines) {
@@ -140,7 +140,7 @@ record LogLineCheck(LogLines rules, List<FaultRecord> faults) {
   }
 
   /** A server may legitimately panic after file corruption or a disk failure. */
-  boolean isExcused(NodeLogs.Line line) {
+  boolean isExcusedByFault(NodeLogs.Line line) {
     return faults.stream()
         .filter(
             fault -> fault.nodes().contains(line.node()) && fault.requestedNanos() <= line.nanos())

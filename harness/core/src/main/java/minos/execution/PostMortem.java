@@ -33,7 +33,7 @@ record PostMortem(RunFolder folder, SecretMasker masker) {
   private static final MinosLog LOG = MinosLog.of(PostMortem.class);
   private static final long KEPT_BYTES_MAX = 256L << 20;
 
-  /** Blocks of zeros do not count against the budget, but they still have to be read. */
+  /** Limits reading time, since zero blocks do not count against the byte budget. */
   private static final long FILE_BYTES_MAX = 2L << 30;
 
   private static final int BLOCK_BYTES = 1 << 16;

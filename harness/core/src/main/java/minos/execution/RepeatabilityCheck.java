@@ -24,13 +24,13 @@ record RepeatabilityCheck(RunnableTest run) {
           + " SimProgramEnvironment.";
 
   /** The doubt to report if the store called the simulation from another thread. */
-  static List<Doubt> foreignThreadDoubts(String foreignCall) {
+  static List<Doubt> foreignThreadDoubts(String offThreadCall) {
     return Doubt.of(
         RunCheck.REPEATABILITY,
         Doubt.Rank.CAUSE,
         List.of(
             "The store is not deterministic: %s. Likely cause: a thread. %s"
-                .formatted(foreignCall, ADVICE)));
+                .formatted(offThreadCall, ADVICE)));
   }
 
   Verdict check(History recorded) {
@@ -101,7 +101,7 @@ record RepeatabilityCheck(RunnableTest run) {
     try {
       SimulatedRun.perform(run, history, traceListener);
     } catch (ClusterFailed | RuntimeException e) {
-      // This cuts the history short, which the comparison detects if the other run continues.
+      // The history ends early; the comparison detects this unless both runs fail here.
     }
   }
 }

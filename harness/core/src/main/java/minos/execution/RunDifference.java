@@ -73,8 +73,8 @@ record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered)
   }
 
   /**
-   * The sorted words of all remaining steps at this instant. Sorting words also catches a reordered
-   * set inside a message.
+   * Sorts the words of all remaining steps with this timestamp. Using words also detects reordering
+   * inside a message.
    */
   private static List<String> sortedWordsAt(List<Step> steps, int from) {
     long nanos = stepAt(steps, from).nanos;

@@ -34,8 +34,8 @@ import minos.time.Time;
 import minos.time.WallClock;
 
 /**
- * Executes one test: creates its folder, runs it and checks the history. Even after a failure,
- * removes the cluster, and keeps and checks the partial history.
+ * Executes one test: creates its folder, runs the load and checks the history. After a failure, the
+ * cluster is still removed and the partial history checked.
  */
 public final class RunExecution {
 
@@ -46,7 +46,7 @@ public final class RunExecution {
   private final LoadPhase loadPhase;
   private final CheckPhase checkPhase;
   private final SecretMasker masker;
-  private final StoreMemory memory;
+  private final StoreMemory storeMemory;
   private volatile Optional<Cluster> runningCluster = Optional.empty();
   private volatile Optional<Time> eventLoop = Optional.empty();
 
@@ -57,14 +57,14 @@ public final class RunExecution {
   }
 
   /**
-   * Creates a run that shares a {@link StoreMemory} with others. A simulated run ignores it, to
-   * depend on its seed alone.
+   * Creates a run that shares a {@link StoreMemory} with other runs. Simulated runs ignore it to
+   * stay deterministic.
    */
-  public RunExecution(RunRequest request, RunListener listener, StoreMemory shared) {
-    this.memory = request.test().isSimulated() ? new StoreMemory() : shared;
+  public RunExecution(RunRequest request, RunListener listener, StoreMemory sharedMemory) {
+    this.storeMemory = request.test().isSimulated() ? new StoreMemory() : sharedMemory;
     this.request = request;
     this.listener = listener;
-    this.loadPhase = new LoadPhase(request, listener, memory);
+    this.loadPhase = new LoadPhase(request, listener, storeMemory);
     this.checkPhase = new CheckPhase(request, listener);
     this.masker = new SecretMasker(request.system().secrets());
   }
@@ -78,7 +78,7 @@ public final class RunExecution {
   public FinishedRun execute() throws FileAccessException, ClusterFailed {
     Test test = request.test();
     Instant started = WallClock.now();
-    RunFolder folder = RunFolder.create(request.results(), test.name(), started);
+    RunFolder folder = RunFolder.create(request.resultsFolder(), test.name(), started);
     RunInfo info =
         new RunInfo(
             test,
@@ -90,15 +90,15 @@ public final class RunExecution {
             Optional.empty());
     info.writeTo(folder);
     try (RunLog log = FileAccessException.writeOrThrow(folder.logFile(), RunLog::open)) {
-      log.note(info.repeatCommand(folder.path().toString()));
+      log.info(info.repeatCommand(folder.path().toString()));
       try (HistorySink sink = new HistorySink(folder)) {
         LoadPhase.Result loadResult = runLoadPhase(folder, info, sink);
         masker.maskLogs(folder.nodesFolder());
         FinishedRun finished = checkPhase.checkAndStore(folder, loadResult);
         // Count faults as tested even if the run failed: the suite fails anyway, and later runs
         // should try other faults.
-        memory.addTested(finished.faults());
-        memory.addOutcome(finished.faults(), !finished.outcome().findings().isEmpty());
+        storeMemory.addTested(finished.faults());
+        storeMemory.addOutcome(finished.faults(), !finished.outcome().findings().isEmpty());
         if (finished.outcome().findings().isEmpty() && Files.exists(folder.dataFolder())) {
           Folders.deleteTemporary(folder.dataFolder());
         }
@@ -109,7 +109,7 @@ public final class RunExecution {
       String why = masker.mask(String.valueOf(e.getMessage()));
       Verdict verdict =
           Verdict.unknown(RunCheck.RUN.label(), "The cluster did not start: " + why + ".");
-      folder.write("verdict.json", VerdictJson.of(verdict, 0));
+      folder.write("verdict.json", VerdictJson.toJson(verdict, 0));
       throw new ClusterFailed(e.isLogged() ? why + "; details are in " + folder.logFile() : why, e);
     } finally {
       masker.maskLogs(folder.logFile());
@@ -122,7 +122,7 @@ public final class RunExecution {
    */
   public void stop() {
     loadPhase.stop();
-    checkPhase.stop();
+    checkPhase.cancelIfStarted();
   }
 
   /**
@@ -141,10 +141,7 @@ public final class RunExecution {
     return aborted;
   }
 
-  /**
-   * Ends the run by throwing on its event loop. Heals faults only if they outlive Minos; other
-   * faults leave nothing behind.
-   */
+  /** Ends the run by throwing on its event loop. Heals only faults that would outlive Minos. */
   private void abortEventLoop(Time time) {
     boolean mustHeal = request.test().deployment().world().outlivesMinos();
     Time.Timer unused =
@@ -164,7 +161,7 @@ public final class RunExecution {
 
   private LoadPhase.Result runLoadPhase(RunFolder folder, RunInfo info, HistorySink sink)
       throws ClusterFailed, FileAccessException {
-    Time time = request.run().newTime();
+    Time time = request.run().newEventLoop();
     eventLoop = Optional.of(time);
     if (aborted) {
       abortEventLoop(time);
@@ -172,7 +169,7 @@ public final class RunExecution {
     try (ActiveFaultJournal journal = openJournal(folder);
         ProbedCluster probed = startAndProbe(folder, time)) {
       Cluster cluster = probed.cluster();
-      memory.shareCallHits(cluster.nodes());
+      storeMemory.shareCallHits(cluster.nodes());
       RunInfo fullInfo =
           info.withCluster(masker.mask(cluster.description()))
               .withStoreName(request.system().storeName());
@@ -189,7 +186,7 @@ public final class RunExecution {
       loadResult.info().writeTo(folder);
       collectLogs(cluster, folder);
       if (!request.keepsCluster() && !request.system().isAttached() && !aborted) {
-        loadResult = loadResult.with(runPostMortem(cluster, folder, loadResult.outcome()));
+        loadResult = loadResult.withOutcome(runPostMortem(cluster, folder, loadResult.outcome()));
       }
       listener.onPhase(
           request.keepsCluster() || request.system().isAttached()
@@ -199,7 +196,7 @@ public final class RunExecution {
     }
   }
 
-  /** A running cluster, with the ballast that it accepts. */
+  /** A running cluster and its limits for ballast (background writes). */
   private record ProbedCluster(Cluster cluster, BallastLimits ballast) implements AutoCloseable {
     @Override
     public void close() {
@@ -208,24 +205,26 @@ public final class RunExecution {
   }
 
   /**
-   * Starts and probes the cluster. Replaces a cluster that the probe may have harmed, so that an
-   * unsupported probe value cannot fail the run.
+   * Starts and probes the cluster. If a probe value may have damaged it, starts a fresh cluster so
+   * that the run does not fail.
    */
   private ProbedCluster startAndProbe(RunFolder folder, Time time) throws ClusterFailed {
-    Cluster first = startCluster(folder, time);
+    Cluster cluster = startCluster(folder, time);
     BallastProbe.Result probeResult;
     try {
-      loadPhase.requireFaults(first.lacks());
-      probeResult = loadPhase.probeBallast(first, time);
+      loadPhase.requireFaultSupport(cluster.lacks());
+      probeResult = loadPhase.probeBallast(cluster, time);
     } catch (ClusterFailed | RuntimeException e) {
-      first.close();
+      cluster.close();
       throw e;
     }
-    if (!probeResult.mayHaveHarmed() || request.keepsCluster() || request.system().isAttached()) {
-      return new ProbedCluster(first, probeResult.limits());
+    if (!probeResult.mayHaveBrokenStore()
+        || request.keepsCluster()
+        || request.system().isAttached()) {
+      return new ProbedCluster(cluster, probeResult.limits());
     }
     LOG.info("starting the cluster again: {}", probeResult.limits().reason().orElse(""));
-    first.close();
+    cluster.close();
     return new ProbedCluster(startCluster(folder, time), probeResult.limits());
   }
 
@@ -273,7 +272,7 @@ public final class RunExecution {
       return;
     }
     try {
-      (world.keepsJournal() ? KilledRuns.find(request.results()) : new KilledRuns(List.of()))
+      (world.keepsJournal() ? KilledRuns.find(request.resultsFolder()) : new KilledRuns(List.of()))
           .cleanUp(abandonedRuns -> request.system().removeLeftovers(world, abandonedRuns))
           .forEach(this::warn);
     } catch (ClusterFailed | FileAccessException e) {
@@ -290,7 +289,7 @@ public final class RunExecution {
     }
   }
 
-  /** Always copies the data: the cluster is removed before the checks show whether it is needed. */
+  /** Always copies the node data, since the cluster is gone before the verdict is known. */
   private Outcome runPostMortem(Cluster cluster, RunFolder folder, Outcome outcome)
       throws FileAccessException {
     PostMortem postMortem = new PostMortem(folder, masker);
@@ -305,6 +304,6 @@ public final class RunExecution {
 
   private void warn(String line) {
     LOG.warn("{}", line);
-    listener.warning(line);
+    listener.onWarning(line);
   }
 }

@@ -12,9 +12,9 @@ public interface RunListener extends StartProgress {
   /** Called when a phase begins, with its description: {@code starting 5 nodes}. */
   default void onPhase(String description) {}
 
-  /** Called with the progress of a step that may take long; often, and from any thread. */
+  /** Reports a slow step's progress. Called often, from any thread. */
   @Override
-  default void at(String step, String share) {
+  default void at(String step, String progress) {
     onPhase(step);
   }
 
@@ -26,8 +26,8 @@ public interface RunListener extends StartProgress {
 
   /** Called with information that the user asked for, in one line. */
   @Override
-  default void notice(String what) {}
+  default void notice(String message) {}
 
   /** Called with a warning in one line; the run continues. */
-  default void warning(String message) {}
+  default void onWarning(String message) {}
 }

@@ -15,17 +15,21 @@ import minos.run.Workload;
 /**
  * A test to run, and how to run it.
  *
- * @param results folder of all runs
+ * @param resultsFolder folder of all runs
  * @param limits resource limits for the check
  * @param knossos also checks the history, if the workload is checked for linearizability
  */
 public record RunRequest(
-    RunnableTest run, Path results, Limits limits, Set<Mode> modes, Optional<Knossos> knossos) {
+    RunnableTest run,
+    Path resultsFolder,
+    Limits limits,
+    Set<Mode> modes,
+    Optional<Knossos> knossos) {
   /** Optional behaviours of a run. */
   public enum Mode {
     /** The cluster is left running. */
     KEEP_CLUSTER,
-    /** The first contradiction ends the load. */
+    /** The first violation ends the load. */
     FAIL_FAST,
 
     /**
@@ -46,11 +50,11 @@ public record RunRequest(
   }
 
   public RunRequest with(Test other) {
-    return new RunRequest(run.with(other), results, limits, modes, knossos);
+    return new RunRequest(run.with(other), resultsFolder, limits, modes, knossos);
   }
 
   public RunRequest with(Limits other) {
-    return new RunRequest(run, results, other, modes, knossos);
+    return new RunRequest(run, resultsFolder, other, modes, knossos);
   }
 
   /** A copy with this mode added, if the flag is true. */
@@ -58,11 +62,11 @@ public record RunRequest(
     Set<Mode> all =
         Stream.concat(modes.stream(), Stream.of(mode).filter(it -> isEnabled))
             .collect(Collectors.toSet());
-    return new RunRequest(run, results, limits, all, knossos);
+    return new RunRequest(run, resultsFolder, limits, all, knossos);
   }
 
   public RunRequest withKnossos(Optional<Knossos> other) {
-    return new RunRequest(run, results, limits, modes, other);
+    return new RunRequest(run, resultsFolder, limits, modes, other);
   }
 
   public Test test() {
@@ -82,8 +86,8 @@ public record RunRequest(
   }
 
   /**
-   * Whether the nodes' invariants are checked. Always true for swarm runs, which search for bugs in
-   * the store, and for simulations of a user's code.
+   * Whether node invariants are checked. Always true for swarm runs (bug hunts with random
+   * settings) and for simulated user code.
    */
   boolean checksInvariants() {
     return test().faults().checksNodes()
@@ -94,7 +98,7 @@ public record RunRequest(
   /**
    * Whether the seed is run again to compare the histories; not possible if the run may end early.
    */
-  boolean runsTwice() {
+  boolean rerunsSeed() {
     return system().simulatesForeignCode() && !modes.contains(Mode.ONLY_ONCE) && !failFast();
   }
 }

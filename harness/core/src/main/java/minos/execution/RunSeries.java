@@ -12,10 +12,10 @@ import minos.results.FinishedRun;
 import minos.run.ParallelRuns;
 import minos.run.StoreMemory;
 
-/** A series of runs with their files, which the user can stop. */
+/** Executes a series of runs that the user can stop. */
 public final class RunSeries {
   private final Set<RunExecution> activeRuns = ConcurrentHashMap.newKeySet();
-  private final Map<String, StoreMemory> memories = new ConcurrentHashMap<>();
+  private final Map<String, StoreMemory> memoryByStore = new ConcurrentHashMap<>();
   private volatile boolean stopped;
 
   /**
@@ -44,7 +44,7 @@ public final class RunSeries {
   public FinishedRun execute(RunRequest request, RunListener listener)
       throws FileAccessException, ClusterFailed {
     StoreMemory memory =
-        memories.computeIfAbsent(request.system().storeName(), any -> new StoreMemory());
+        memoryByStore.computeIfAbsent(request.system().storeName(), any -> new StoreMemory());
     RunExecution run = new RunExecution(request, listener, memory);
     activeRuns.add(run);
     try {

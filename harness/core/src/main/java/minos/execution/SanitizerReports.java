@@ -25,7 +25,9 @@ final class SanitizerReports {
   private final Map<Signature, Finding> completeFindings = new LinkedHashMap<>();
   private final List<NodeLogs.Line> reportLines = new ArrayList<>();
 
-  /** A report truncated by a kill. Kept apart, since it would look like a different bug. */
+  /**
+   * A report truncated by a kill. Used only as a fallback, since it would look like a separate bug.
+   */
   private Optional<Finding> truncatedFinding = Optional.empty();
 
   static List<Finding> findIn(NodeLogs logs) throws FileAccessException {

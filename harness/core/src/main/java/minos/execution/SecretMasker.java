@@ -22,8 +22,8 @@ import minos.outcome.Finding;
 import minos.results.FileAccessException;
 
 /**
- * Masks secrets in what a run records. In JSON it changes only strings that come from the store, so
- * that a password such as {@code read} cannot damage a history.
+ * Masks secrets in a run's files. In JSON, only store output is masked, so a password such as
+ * {@code read} cannot corrupt a history.
  */
 record SecretMasker(Secrets secrets) {
   private static final int CHUNK_BYTES = 1 << 20;
@@ -70,7 +70,7 @@ record SecretMasker(Secrets secrets) {
         mask(fault.injection()),
         mask(fault.healing()),
         mask(fault.errors()),
-        fault.service(),
+        fault.availability(),
         fault.exposure());
   }
 
@@ -93,7 +93,7 @@ record SecretMasker(Secrets secrets) {
         }
       }
     } catch (IOException e) {
-      throw FileAccessException.writing(path, e);
+      throw FileAccessException.writeError(path, e);
     }
   }
 
@@ -113,26 +113,26 @@ record SecretMasker(Secrets secrets) {
     }
   }
 
-  /** Masks a counterexample whose operations are not in the (already masked) history. */
+  /** Masks a counterexample from outside the history; the history itself is already masked. */
   Finding maskCounterexample(Finding finding) {
     return finding.with(
         finding.signature(),
-        Finding.Evidence.of(finding.evidence().counterexample().map(this::masked)));
+        Finding.Evidence.of(finding.evidence().counterexample().map(this::maskOperations)));
   }
 
-  private Counterexample masked(Counterexample counterexample) {
-    if (!(counterexample.certificate() instanceof Certificate.Told explained)) {
+  private Counterexample maskOperations(Counterexample counterexample) {
+    if (!(counterexample.certificate() instanceof Certificate.Told certificate)) {
       return counterexample;
     }
     UnaryOperator<Operation> maskOperation =
         it -> new Operation(it.invocation(), it.completion().map(this::maskWithValue));
-    List<Operation> maskedOps = explained.operations().stream().map(maskOperation).toList();
+    List<Operation> maskedOps = certificate.operations().stream().map(maskOperation).toList();
     Certificate proof =
         new Certificate.Told(
-            explained.rule(),
+            certificate.rule(),
             maskedOps,
-            explained.evidence().mapStrings(secrets::mask),
-            explained.isTitled());
+            certificate.evidence().mapStrings(secrets::mask),
+            certificate.isTitled());
     return new Counterexample(
         maskOperation.apply(counterexample.refused()),
         counterexample.possible(),

@@ -33,7 +33,7 @@ final class ServerLogCheck {
 
   private final ServerLogFormat format;
   private final List<FaultRecord> faults;
-  private final boolean mayRestart;
+  private final boolean maySelfRestart;
   private final Map<Long, NodeLogs.Line> leaderByTerm = new HashMap<>();
   private final Map<String, Commit> commitByNode = new HashMap<>();
 
@@ -44,12 +44,12 @@ final class ServerLogCheck {
    * Creates the check for one run.
    *
    * @param faults the run's faults; after a restart, the commit index may be lower
-   * @param mayRestart whether servers may also have restarted by themselves
+   * @param maySelfRestart whether servers may also have restarted by themselves
    */
-  ServerLogCheck(ServerLogFormat format, List<FaultRecord> faults, boolean mayRestart) {
+  ServerLogCheck(ServerLogFormat format, List<FaultRecord> faults, boolean maySelfRestart) {
     this.format = format;
     this.faults = faults;
-    this.mayRestart = mayRestart;
+    this.maySelfRestart = maySelfRestart;
   }
 
   static Outcome addTo(
@@ -77,8 +77,9 @@ final class ServerLogCheck {
             KeywordFilter.prefilterFor(format.lines())
                 .or(text -> LogLineState.mayHaveField(format, text)),
             line ->
-                hasClientRole.test(line.node()) && !LogLineState.of(format, line.text()).isEmpty());
-    return outcome.with(RunCheck.SERVER_LOGS, check.check(logs.verbatimLogs(selection)));
+                hasClientRole.test(line.node())
+                    && !LogLineState.parse(format, line.text()).isEmpty());
+    return outcome.withCheckResult(RunCheck.SERVER_LOGS, check.check(logs.verbatimLogs(selection)));
   }
 
   /**
@@ -92,7 +93,7 @@ final class ServerLogCheck {
     for (List<NodeLogs.Line> log : logs) {
       commitByNode.clear(); // another log of the same server may begin earlier
       for (NodeLogs.Line line : log) {
-        Map<String, String> state = LogLineState.of(format, line.text());
+        Map<String, String> state = LogLineState.parse(format, line.text());
         noLineMatched &= state.isEmpty();
         Optional<String> violation =
             checkSingleLeader(line, state).or(() -> checkCommitIndex(line, state));
@@ -112,7 +113,7 @@ final class ServerLogCheck {
     if (term.isEmpty() || !format.leader().matcher(role).find()) {
       return Optional.empty();
     }
-    NodeLogs.Line claim = new NodeLogs.Line(line.nanos(), subjectNode(line, state), line.text());
+    NodeLogs.Line claim = new NodeLogs.Line(line.nanos(), describedNode(line, state), line.text());
     NodeLogs.Line earlierClaim = leaderByTerm.putIfAbsent(term.get(), claim);
     return earlierClaim == null || earlierClaim.node().equals(claim.node())
         ? Optional.empty()
@@ -126,11 +127,11 @@ final class ServerLogCheck {
     if (index.isEmpty()) {
       return Optional.empty();
     }
-    String node = subjectNode(line, state);
+    String node = describedNode(line, state);
     Commit previous = commitByNode.put(node, new Commit(index.get(), line));
     return previous == null
             || previous.index() <= index.get()
-            || mayRestart
+            || maySelfRestart
             || faultMayHaveRestarted(node, previous.line().nanos(), line.nanos())
         ? Optional.empty()
         : Optional.of(
@@ -143,7 +144,7 @@ final class ServerLogCheck {
                     quoteLine(line)));
   }
 
-  private static String subjectNode(NodeLogs.Line line, Map<String, String> state) {
+  private static String describedNode(NodeLogs.Line line, Map<String, String> state) {
     return state.getOrDefault(ServerLogFormat.NODE, line.node());
   }
 

@@ -40,7 +40,7 @@ public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
     Outcome outcome = finished.outcome().withoutEarlyStopDoubts();
     to.write(
         "verdict.json",
-        VerdictJson.of(outcome, finished.checkNanos(), finished.coverage(), finished.faults()));
+        VerdictJson.toJson(outcome, finished.checkNanos(), finished.coverage(), finished.faults()));
     return new FinishedRun(
         to,
         info,
@@ -62,7 +62,7 @@ public record TemporaryResultsFolder(Path folder) implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      throw FileAccessException.writing(to.path(), e);
+      throw FileAccessException.writeError(to.path(), e);
     }
   }
 

@@ -1,6 +1,6 @@
 /**
- * Executes a run from the start of its cluster to its stored verdict, so that the history can be
- * checked after a crash at any point. Read {@link minos.execution.RunExecution} first.
+ * Executes a run, from cluster startup to the stored verdict. The history remains checkable after a
+ * crash at any point. Read {@link minos.execution.RunExecution} first.
  */
 @NullMarked
 package minos.execution;

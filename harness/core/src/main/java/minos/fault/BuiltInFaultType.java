@@ -60,7 +60,7 @@ public enum BuiltInFaultType implements FaultType {
       packets(
               Trouble.DELAY,
               "delays packets by up to 1.5 s, so that nodes hear late of a new leader")
-          .packetFaultAmount(NodeChanges::lateMillis)
+          .packetFaultAmount(NodeChanges::longDelayMillis)
           .notSelectedWithFamily()
           .provokes(BugClass.DELAYS)),
   PACKETS_DUPLICATE(packets(Trouble.DUPLICATE)),
@@ -96,7 +96,7 @@ public enum BuiltInFaultType implements FaultType {
               Node::losePower,
               Capability.POWER_LOSS,
               "power loss: loses all writes not yet fsynced; restarted later")
-          .operation("lose-power")
+          .operationName("lose-power")
           .survivable()
           .provokes(BugClass.CRASHES, BugClass.MISSING_FSYNC)),
   POWER_LOSS_TORN(
@@ -104,18 +104,18 @@ public enum BuiltInFaultType implements FaultType {
               Node::losePowerTearing,
               Capability.TORN_WRITES,
               "power loss that keeps a random part of the writes not yet fsynced")
-          .operation("lose-power-torn")
+          .operationName("lose-power-torn")
           .survivable()
           .provokes(BugClass.CRASHES, BugClass.MISSING_FSYNC)),
   WIPE(
       wipe(
-          NodeChange.Plain.WIPE,
+          NodeChange.SimpleChange.WIPE,
           Capability.WIPE,
           "kill -9 that also deletes the disk; rejoins as a new member")),
   /** Most stores do not survive this fault. */
   WIPE_RESTART(
       wipe(
-              NodeChange.Plain.WIPE_AND_RESTART,
+              NodeChange.SimpleChange.WIPE_AND_RESTART,
               Capability.WIPE_RESTART,
               "kill -9 that also deletes the disk, then a restart under the old name, like a"
                   + " container without a volume; the reference store readmits it later")
@@ -185,39 +185,39 @@ public enum BuiltInFaultType implements FaultType {
           .withChange(seed -> new NodeChange.SlowFsyncs(seed.between(20, 400)))),
   DISK_FULL(
       define(Family.DISK, Capability.DISK_TROUBLE, "no file can grow (ENOSPC)")
-          .withChange(seed -> NodeChange.Plain.FULL)
+          .withChange(seed -> NodeChange.SimpleChange.FULL)
           .provokes(BugClass.FAILING_DISKS)),
   DISK_FAIL(
       define(Family.DISK, Capability.DISK_TROUBLE, "one fsync fails (EIO)")
-          .withChange(seed -> NodeChange.Plain.FAIL)
+          .withChange(seed -> NodeChange.SimpleChange.FAIL)
           .provokes(BugClass.FAILING_DISKS)),
   MEMBERS_REMOVE(
       members(
-              NodeChange.Plain.REMOVE,
+              NodeChange.SimpleChange.REMOVE,
               Capability.MEMBERSHIP,
               "removes several members at the same time, and adds them again later")
           .survivable()),
   MEMBERS_REPLACE(
       members(
-          NodeChange.Plain.REPLACE,
+          NodeChange.SimpleChange.REPLACE,
           Capability.MEMBERSHIP,
           "two administrators remove and add a member at the same time")),
   MEMBERS_DEMOTE(
       members(
-              NodeChange.Plain.DEMOTE,
+              NodeChange.SimpleChange.DEMOTE,
               Capability.MEMBER_ROLES,
               "removes voters in one change and adds them back as learners; promotes them later")
           .alsoNeeds(Capability.LEARNERS)),
   MEMBERS_TRANSFER(
       members(
-              NodeChange.Plain.TRANSFER,
+              NodeChange.SimpleChange.TRANSFER,
               Capability.MEMBER_ROLES,
               "transfers leadership to the chosen nodes at the same time")
           .alsoNeeds(Capability.TRANSFER)
           .survivable()),
   MEMBERS_JOIN(
       members(
-              NodeChange.Plain.JOIN,
+              NodeChange.SimpleChange.JOIN,
               Capability.SPARES,
               "starts a spare node, and adds it to the members for good")
           .hitsOneNode()
@@ -226,12 +226,12 @@ public enum BuiltInFaultType implements FaultType {
   CPU_THROTTLE(
       define(Family.RESOURCES, Capability.CPU, "limits a node to about a tenth of a processor")
           .withChange(NodeChanges::cpuLimit)
-          .operation("throttle-cpu")
+          .operationName("throttle-cpu")
           .denseUse(DenseUse.BACKGROUND)),
   MEMORY_LIMIT(
       define(Family.RESOURCES, Capability.MEMORY, "limits memory to just above current use")
           .withChange(NodeChanges::memoryLimit)
-          .operation("limit-memory")),
+          .operationName("limit-memory")),
   UPGRADE(
       define(
               Family.UPGRADE,
@@ -265,7 +265,7 @@ public enum BuiltInFaultType implements FaultType {
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  @SuppressWarnings("ImmutableEnumChecker") // changed only in the declarations above
+  @SuppressWarnings("ImmutableEnumChecker") // mutated only while the constants are built
   private final FaultDefinition definition;
 
   BuiltInFaultType(FaultDefinition definition) {
@@ -283,8 +283,8 @@ public enum BuiltInFaultType implements FaultType {
   }
 
   /**
-   * Whether the fault reverts a file to an older copy. A store can detect this only with a record
-   * kept elsewhere.
+   * Whether the fault reverts a file to an older copy. A store cannot detect this from the file
+   * alone.
    */
   public boolean revertsFile() {
     return this == DISK_REVERT_LOG || this == DISK_REVERT_SNAPSHOT;

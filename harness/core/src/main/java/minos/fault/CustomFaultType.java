@@ -45,7 +45,7 @@ public record CustomFaultType(String label) implements FaultType {
   private static boolean isReserved(String name) {
     Stream<String> typeNames =
         Arrays.stream(BuiltInFaultType.values())
-            .flatMap(type -> Stream.of(type.label(), type.operation()));
+            .flatMap(type -> Stream.of(type.label(), type.operationName()));
     Stream<String> familyNames =
         Arrays.stream(Family.values())
             .flatMap(family -> Stream.of(family.label(), family.healOperation()));

@@ -1,6 +1,6 @@
 package minos.fault;
 
-/** How the dense schedule uses a fault type in its rounds. */
+/** A fault type's role in the rounds of {@code --fault-schedule dense}. */
 public enum DenseUse {
   /** Cuts nodes off from their peers for a while. */
   SEPARATE,
@@ -8,7 +8,7 @@ public enum DenseUse {
   DAMAGE,
   /** Lasts for a whole round, and aggravates the other faults of that round. */
   BACKGROUND,
-  /** Waits for a node's system call, in rounds that target file access. */
+  /** Waits for a system call; used in rounds that target file access. */
   AT_CALL,
   /** Needs a healthy cluster, and gets a round of its own. */
   ALONE

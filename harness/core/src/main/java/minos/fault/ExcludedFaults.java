@@ -4,8 +4,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The {@linkplain FaultGroups groups} that a selection excludes, as in {@code available,-kill}.
- * Stronger faults are excluded, too: power losses in this example.
+ * The {@linkplain FaultGroups groups} that a selection excludes. Stronger faults are excluded too:
+ * {@code available,-kill} also excludes power losses.
  */
 public record ExcludedFaults(List<String> groups) {
   private static final String EXCLUSION_PREFIX = "-";
@@ -29,7 +29,7 @@ public record ExcludedFaults(List<String> groups) {
   }
 
   /** Adds an exclusion to a value of {@code --faults}. */
-  public static String add(String faults, String group) {
+  public static String appendExclusion(String faults, String group) {
     return faults + "," + EXCLUSION_PREFIX + group;
   }
 
@@ -42,7 +42,7 @@ public record ExcludedFaults(List<String> groups) {
    *
    * @throws IllegalArgumentException if a group is unknown, or no fault is left
    */
-  List<NamedFaults> removeFrom(List<NamedFaults> kinds, FaultSupport support) {
+  List<NamedFaults> removeFrom(List<NamedFaults> selected, FaultSupport support) {
     List<String> knownGroups = support.types().stream().map(FaultGroups::of).distinct().toList();
     for (String group : groups) {
       if (!knownGroups.contains(group)) {
@@ -52,7 +52,7 @@ public record ExcludedFaults(List<String> groups) {
       }
     }
     List<NamedFaults> remaining =
-        kinds.stream()
+        selected.stream()
             .map(kind ->
                 new NamedFaults(
                     kind.name(),

@@ -3,8 +3,8 @@ package minos.fault;
 /** Properties of a {@link Fault.Family} that schedules, injectors and checks use. */
 public enum FamilyTrait {
   /**
-   * A run must test this family to pass: partitions, and faults that exist only if the store
-   * description defines them.
+   * A run passes only if it tests this family. Applies to partitions and to faults enabled by the
+   * store description.
    */
   REQUIRED,
   /** The faults change the links between nodes, not the nodes. */
@@ -15,19 +15,16 @@ public enum FamilyTrait {
   ADDS_UP,
   /** The faults make no sense for a single node. */
   NEEDS_PEERS,
-  /** The family also has named faults that hit a majority or all nodes. */
+  /** The family has variants that hit a majority or all nodes. */
   HITS_MANY,
-  /** No process is restarted, neither by the fault nor by its healing. */
+  /** Neither injection nor healing restarts a process. */
   KEEPS_PROCESSES,
   /** The target nodes are down until the fault is healed. */
   TAKES_NODES_DOWN,
-  /** Healing may restart the target nodes, which also undoes a kill of these nodes. */
+  /** Healing may restart the targets, even if another fault killed them. */
   HEALED_BY_RESTART,
   /** A fault changes only a process, so a restart ends it. */
   INSIDE_PROCESS,
-  /**
-   * A fault runs the user's programs on one node after the other, so it takes longer with more
-   * nodes.
-   */
+  /** A fault runs user commands on one node at a time, so more nodes take longer. */
   NODE_BY_NODE
 }

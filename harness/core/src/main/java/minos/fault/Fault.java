@@ -70,7 +70,7 @@ public sealed interface Fault {
   }
 
   /** A fault whose targets, majority and leader refer to one role: {@code kill-leader@storage}. */
-  record InRole(Fault inner, String name) implements Fault {
+  record InRole(Fault inner, String roleName) implements Fault {
     @Override
     public FaultType type() {
       return inner.type();
@@ -93,22 +93,21 @@ public sealed interface Fault {
 
     @Override
     public String variant() {
-      return inner.variant() + "@" + name;
+      return inner.variant() + "@" + roleName;
     }
   }
 
   /**
-   * A fault whose target nodes and amounts are already chosen, as in a script.
+   * A fault whose target nodes and strengths are already chosen, as in a script.
    *
-   * @param original the fault before that choice
+   * @param original the unresolved fault
    */
   record Resolved(Fault original, FaultValue value) implements Fault {
     /** See {@link FaultValue#fromStored}. */
-    public static Resolved read(Fault original, Object stored) {
+    public static Resolved fromStored(Fault original, Object stored) {
       return new Resolved(original, FaultValue.fromStored(original.family(), stored));
     }
 
-    /** All nodes in the value. */
     @Override
     public Set<String> namedNodes() {
       return value.nodes();
@@ -137,7 +136,7 @@ public sealed interface Fault {
     @Override
     public Invocation operation() {
       return new Invocation(
-          type().operation(), null, value.storedForm(), Map.of("as", original.label()));
+          type().operationName(), null, value.storedForm(), Map.of("as", original.label()));
     }
   }
 
@@ -179,7 +178,7 @@ public sealed interface Fault {
     CUSTOM("", "heal-custom", RUNNING, ALONE, Set.of(REQUIRED, HITS_MANY, NODE_BY_NODE));
 
     /** The name of the operation that injects these faults; if empty, the type's label is used. */
-    final String operation;
+    final String injectOperation;
 
     // The defaults for the types of this family.
     final RequiredState requiredState;
@@ -191,12 +190,12 @@ public sealed interface Fault {
     private final Set<FamilyTrait> traits;
 
     Family(
-        String operation,
+        String injectOperation,
         String healOperation,
         RequiredState requiredState,
         DenseUse denseUse,
         Set<FamilyTrait> traits) {
-      this.operation = operation;
+      this.injectOperation = injectOperation;
       this.healOperation = healOperation;
       this.requiredState = requiredState;
       this.denseUse = denseUse;
@@ -275,7 +274,7 @@ public sealed interface Fault {
   /** The role this fault is confined to; empty if it may hit any node. */
   default Optional<String> role() {
     return unresolved() instanceof InRole confined
-        ? Optional.of(confined.name())
+        ? Optional.of(confined.roleName())
         : Optional.empty();
   }
 
@@ -290,10 +289,9 @@ public sealed interface Fault {
   }
 
   /**
-   * The fallback if no leader is known, which chooses nodes at random: {@code kill-one} for {@code
-   * kill-leader}.
+   * The random-target fallback if no leader is known: {@code kill-leader} becomes {@code kill-one}.
    */
-  default Fault withoutLeader() {
+  default Fault leaderlessVariant() {
     if (!needsLeader()) {
       return this;
     }
@@ -306,7 +304,7 @@ public sealed interface Fault {
                   : NamedPartitionShape.ONE);
       case OnNodes(FaultType type, TargetNodes nodes) ->
           new OnNodes(type, AutomaticTargetNodes.ONE);
-      case InRole(Fault inner, String role) -> new InRole(inner.withoutLeader(), role);
+      case InRole(Fault inner, String role) -> new InRole(inner.leaderlessVariant(), role);
       case BetweenRoles between -> between;
       case Resolved chosen -> chosen;
     };
@@ -331,12 +329,12 @@ public sealed interface Fault {
   default Invocation operation() {
     String prefix = family().label() + "-";
     String value = label().startsWith(prefix) ? label().substring(prefix.length()) : variant();
-    return new Invocation(type().operation(), null, value);
+    return new Invocation(type().operationName(), null, value);
   }
 
   /**
-   * Whether a majority of the nodes of each role is unaffected: they run, are fully connected, and
-   * have no one-way link to any other node. False for a fault that only slows nodes down.
+   * Whether each role keeps a healthy majority: running, fully connected, and without one-way
+   * links. False for faults that only slow nodes down.
    *
    * @param value the nodes that the fault hit
    */
@@ -346,7 +344,7 @@ public sealed interface Fault {
       case PARTITION ->
           type().isNodePartition()
               && roles.faultTargets().size() == 1
-              && value.grudge().leavesMajority(roles.main().nodes());
+              && value.grudge().leavesMajority(roles.mainRole().nodes());
       case KILL, PAUSE ->
           roles.faultTargets().stream()
               .allMatch(role ->

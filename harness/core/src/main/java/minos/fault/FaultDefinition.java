@@ -28,11 +28,11 @@ public final class FaultDefinition {
   final Capability requiredCapability;
   final String summary;
   Optional<Capability> extraCapability = Optional.empty();
-  Optional<String> operation;
+  Optional<String> operationName;
   RequiredState requiredState;
   Predicate<String> targetFilter;
   NodeAction action = node -> {};
-  Optional<Function<Seed, NodeChange>> change = Optional.empty();
+  Optional<Function<Seed, NodeChange>> changeFactory = Optional.empty();
   Optional<Trouble> packetFault = Optional.empty();
   ToLongFunction<Seed> packetFaultAmount =
       seed -> packetFault.map(it -> seed.between(it.least(), it.most())).orElseThrow();
@@ -48,7 +48,7 @@ public final class FaultDefinition {
     this.family = family;
     this.requiredCapability = requiredCapability;
     this.summary = summary;
-    this.operation = Optional.of(family.operation).filter(name -> !name.isEmpty());
+    this.operationName = Optional.of(family.injectOperation).filter(name -> !name.isEmpty());
     this.requiredState = family.requiredState;
     this.denseUse = family.denseUse;
     this.targetFilter =
@@ -87,7 +87,7 @@ public final class FaultDefinition {
 
   static FaultDefinition atCall(CallPoint.Action callAction, String summary) {
     FaultDefinition atCall = define(Family.CRASH, Capability.SYSTEM_CALLS, summary);
-    atCall.operation = Optional.empty(); // the label distinguishes the types
+    atCall.operationName = Optional.empty(); // the label distinguishes the types
     return atCall
         .withChange(seed -> NodeChanges.atCall(callAction, seed))
         .survivable()
@@ -125,8 +125,8 @@ public final class FaultDefinition {
     return this;
   }
 
-  FaultDefinition operation(String name) {
-    operation = Optional.of(name);
+  FaultDefinition operationName(String name) {
+    operationName = Optional.of(name);
     return this;
   }
 
@@ -135,13 +135,13 @@ public final class FaultDefinition {
     return this;
   }
 
-  FaultDefinition withChange(Function<Seed, NodeChange> draw) {
-    change = Optional.of(draw);
+  FaultDefinition withChange(Function<Seed, NodeChange> generator) {
+    changeFactory = Optional.of(generator);
     return this;
   }
 
-  FaultDefinition packetFaultAmount(ToLongFunction<Seed> draw) {
-    packetFaultAmount = draw;
+  FaultDefinition packetFaultAmount(ToLongFunction<Seed> generator) {
+    packetFaultAmount = generator;
     return this;
   }
 

@@ -3,11 +3,11 @@ package minos.fault;
 import java.util.Optional;
 
 /**
- * Whether an injected fault really tested the store, and if not, why.
+ * Whether an injected fault really tested the store.
  *
  * @param missedLeader whether a fault aimed at the leader or a follower hit random nodes instead
- * @param ineffectiveReason why the fault could do no harm; empty if it was effective
- * @param unobservedReason why clients could not have seen its effect; empty if they could
+ * @param ineffectiveReason why the fault was harmless; empty if it was effective
+ * @param unobservedReason why clients could not see its effect; empty if they could
  */
 public record FaultExposure(
     boolean missedLeader, Optional<String> ineffectiveReason, Optional<String> unobservedReason) {
@@ -15,7 +15,7 @@ public record FaultExposure(
   public static final FaultExposure FULL =
       new FaultExposure(false, Optional.empty(), Optional.empty());
 
-  public static FaultExposure missingLeader(String why) {
+  public static FaultExposure leaderMissed(String why) {
     return new FaultExposure(true, Optional.of(why), Optional.empty());
   }
 

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Groups the fault types that reveal the same bugs. Most families form one group; each custom fault
- * has its own. Group names are part of fingerprints, so they must never change.
+ * Groups the fault types that reveal the same bugs. Usually a family is one group, but each custom
+ * fault is its own. Group names appear in finding fingerprints, so they must never change.
  */
 public final class FaultGroups {
   public static final String KILL = BuiltInFaultType.KILL.label();
@@ -59,8 +59,8 @@ public final class FaultGroups {
   }
 
   /**
-   * The name of a group in sentences: {@code kill} and custom faults stay as they are, {@code disk}
-   * becomes {@code disk faults}.
+   * A group's name in prose: {@code disk} becomes {@code disk faults}; {@code kill} and custom
+   * names are unchanged.
    */
   public static String displayName(String group) {
     return Set.of(NETWORK, "clock", "disk", "members", "resources").contains(group)

@@ -30,7 +30,7 @@ public record FaultRecord(
     Proof injection,
     Proof healing,
     List<String> errors,
-    Service service,
+    Service availability,
     FaultExposure exposure) {
 
   /**
@@ -47,11 +47,10 @@ public record FaultRecord(
     }
 
     /** A copy whose evidence no longer counts as a proof. */
-    public Proof withdrawn() {
+    public Proof asUnproven() {
       return with(null, evidence);
     }
 
-    /** A copy with another time and other evidence. */
     public Proof with(@Nullable Long newNanos, List<String> newEvidence) {
       return new Proof(newNanos, newEvidence, trigger);
     }
@@ -60,14 +59,14 @@ public record FaultRecord(
   /**
    * The store's availability during a fault.
    *
-   * @param operations client operations that overlapped the fault; 0 until the fault is healed
-   * @param ok client operations that succeeded during the fault; 0 until it is healed
-   * @param leavesMajority whether the store had to stay available: it had served clients, and a
-   *     majority was undisturbed
-   * @param afterTakeover client operations that began after the failover time and had time to
-   *     finish during the fault; 0 until the run ends, and not stored
+   * @param operations client operations that overlapped the fault; 0 until healed
+   * @param ok client operations that succeeded during the fault; 0 until healed
+   * @param leavesMajority whether the store had to stay available: it was serving and kept a
+   *     healthy majority
+   * @param opsAfterFailover client operations started after the failover deadline, with time to
+   *     finish before healing. Set when the run ends; not stored
    */
-  public record Service(long operations, long ok, boolean leavesMajority, long afterTakeover) {
+  public record Service(long operations, long ok, boolean leavesMajority, long opsAfterFailover) {
     public static final Service NONE = new Service(0, 0, false);
 
     public Service(long operations, long ok, boolean leavesMajority) {
@@ -75,7 +74,7 @@ public record FaultRecord(
     }
   }
 
-  public @Nullable Long appliedNanos() {
+  public @Nullable Long injectedNanos() {
     return injection.nanos();
   }
 
@@ -85,12 +84,12 @@ public record FaultRecord(
 
   /** The label of the actual fault: {@code kill-one} if {@code kill-leader} found no leader. */
   public String label() {
-    // Only one fixed minority may lose data in a run, so the node hit may differ from the node
-    // requested.
+    // A run confines data loss to a fixed minority, so the fault may have been redirected to other
+    // nodes.
     if (fault.losesData() && fault.target() instanceof ExplicitTargetNodes && !nodes().isEmpty()) {
       return Fault.onNodes(fault.type(), nodes().stream().sorted().toList()).label();
     }
-    return (exposure.missedLeader() ? fault.withoutLeader() : fault).label();
+    return (exposure.missedLeader() ? fault.leaderlessVariant() : fault).label();
   }
 
   /** The value as stored in the history and faults.json. */
@@ -112,7 +111,7 @@ public record FaultRecord(
    * Whether the fault cut the power of all targetable nodes. Replication hides a power loss of
    * fewer nodes.
    */
-  public boolean isBlackout(Roles roles) {
+  public boolean isTotalPowerLoss(Roles roles) {
     return fault.type().losesPower() && nodes().containsAll(roles.nodes(NodeRole::isFaultTarget));
   }
 
@@ -121,22 +120,29 @@ public record FaultRecord(
     FaultExposure unseen =
         new FaultExposure(exposure.missedLeader(), exposure.ineffectiveReason(), Optional.of(why));
     return new FaultRecord(
-        fault, value, requestedNanos, injection, healing, errors, service, unseen);
+        fault, value, requestedNanos, injection, healing, errors, availability, unseen);
   }
 
-  /** A copy with {@link Service#afterTakeover}. */
-  public FaultRecord withOperationsAfterTakeover(long count) {
-    Service counted =
-        new Service(service.operations(), service.ok(), service.leavesMajority(), count);
+  public FaultRecord withOpsAfterFailover(long count) {
+    Service updated =
+        new Service(
+            availability.operations(), availability.ok(), availability.leavesMajority(), count);
     return new FaultRecord(
-        fault, value, requestedNanos, injection, healing, errors, counted, exposure);
+        fault, value, requestedNanos, injection, healing, errors, updated, exposure);
   }
 
   /** A copy of a fault that turned out not to have taken effect. */
   public FaultRecord asDisproven(String why) {
     List<String> allErrors = Stream.concat(errors.stream(), Stream.of(why)).toList();
     return new FaultRecord(
-        fault, value, requestedNanos, injection.withdrawn(), healing, allErrors, service, exposure);
+        fault,
+        value,
+        requestedNanos,
+        injection.asUnproven(),
+        healing,
+        allErrors,
+        availability,
+        exposure);
   }
 
   /**
@@ -144,10 +150,10 @@ public record FaultRecord(
    * nodes.
    */
   public Collection<List<String>> sides(List<String> allNodes) {
-    FaultValue hit = value;
+    FaultValue targets = value;
     Function<String, Object> sideOf = nodes()::contains;
-    if (fault.family() == Fault.Family.PARTITION && hit != null && !nodes().isEmpty()) {
-      Grudge grudge = hit.grudge();
+    if (fault.family() == Fault.Family.PARTITION && targets != null && !nodes().isEmpty()) {
+      Grudge grudge = targets.grudge();
       sideOf =
           node ->
               Stream.concat(nodes().stream(), Stream.of(Grudge.CLIENTS))
@@ -161,7 +167,7 @@ public record FaultRecord(
 
   /** Whether the fault hit no node, for example because all possible targets were already down. */
   public boolean hitNoNode() {
-    return appliedNanos() != null && FaultValue.Nodes.EMPTY.equals(value);
+    return injectedNanos() != null && FaultValue.Nodes.EMPTY.equals(value);
   }
 
   /** The nodes that the fault hit, even if injection partly failed; empty if none or unknown. */
@@ -171,12 +177,12 @@ public record FaultRecord(
 
   /** Whether the fault is proven to have taken effect on all its targets. */
   public boolean proven() {
-    return !hitNoNode() && appliedNanos() != null && !injection.evidence().isEmpty();
+    return !hitNoNode() && injectedNanos() != null && !injection.evidence().isEmpty();
   }
 
   /** How long the fault was active; 0 if its injection or its healing is not proven. */
   public long activeNanos() {
-    return appliedNanos() == null || healedNanos() == null ? 0 : healedNanos() - appliedNanos();
+    return injectedNanos() == null || healedNanos() == null ? 0 : healedNanos() - injectedNanos();
   }
 
   /** Whether two faults were active at the same time, as far as is known. */

@@ -26,28 +26,27 @@ import minos.text.ClosestMatch;
 /**
  * Which faults a cluster supports.
  *
- * @param nodeCount number of nodes
- * @param lacks the system's missing capabilities, each with the reason
+ * @param missingCapabilities the system's missing capabilities, with reasons
  * @param customFaults names of the system's custom faults
- * @param unpromisedFamilies the families under which the system guarantees nothing
- * @param variants the roles, and further capabilities that each lacks
+ * @param exemptFamilies fault families that the system's guarantees exclude
+ * @param variants the roles and their missing capabilities
  * @param survivesEmptyDisk see {@link minos.cluster.StoreProfile}
  */
 public record FaultSupport(
     int nodeCount,
-    Map<Capability, String> lacks,
+    Map<Capability, String> missingCapabilities,
     Collection<String> customFaults,
-    Set<Fault.Family> unpromisedFamilies,
+    Set<Fault.Family> exemptFamilies,
     StoreVariants variants,
     boolean survivesEmptyDisk) {
 
   public FaultSupport(
-      int nodeCount, Map<Capability, String> lacks, Collection<String> customFaults) {
-    this(nodeCount, lacks, customFaults, Set.of(), new StoreVariants() {}, false);
+      int nodeCount, Map<Capability, String> missingCapabilities, Collection<String> customFaults) {
+    this(nodeCount, missingCapabilities, customFaults, Set.of(), new StoreVariants() {}, false);
   }
 
-  public FaultSupport(int nodeCount, Map<Capability, String> lacks) {
-    this(nodeCount, lacks, List.of());
+  public FaultSupport(int nodeCount, Map<Capability, String> missingCapabilities) {
+    this(nodeCount, missingCapabilities, List.of());
   }
 
   /**
@@ -58,10 +57,10 @@ public record FaultSupport(
   }
 
   public static FaultSupport of(
-      SystemUnderTest system, int nodeCount, Map<Capability, String> lacks) {
+      SystemUnderTest system, int nodeCount, Map<Capability, String> missingCapabilities) {
     return new FaultSupport(
         nodeCount,
-        lacks,
+        missingCapabilities,
         system.customFaults().keySet(),
         Stream.of(Fault.Family.values())
             .filter(family -> system.promisesNothingUnder(family.label()).isPresent())
@@ -72,25 +71,20 @@ public record FaultSupport(
 
   /** A copy that also lacks these capabilities, each with the reason. */
   public FaultSupport without(Map<Capability, String> alsoMissing) {
-    Map<Capability, String> all = new HashMap<>(lacks);
+    Map<Capability, String> all = new HashMap<>(missingCapabilities);
     all.putAll(alsoMissing);
     return new FaultSupport(
-        nodeCount, all, customFaults, unpromisedFamilies, variants, survivesEmptyDisk);
+        nodeCount, all, customFaults, exemptFamilies, variants, survivesEmptyDisk);
   }
 
-  /**
-   * Whether the system has to survive a type of fault, so that {@link NamedFaults#AVAILABLE}
-   * selects it.
-   */
+  /** Whether the system must survive this type; if so, {@link NamedFaults#AVAILABLE} selects it. */
   boolean mustSurvive(FaultType type) {
     if (type == BuiltInFaultType.WIPE_RESTART) {
       return survivesEmptyDisk;
     }
-    boolean isUnpromisedDiskError =
-        type == BuiltInFaultType.ERROR_AT_CALL && unpromisedFamilies.contains(Fault.Family.DISK);
-    return type.isSurvivable()
-        && !unpromisedFamilies.contains(type.family())
-        && !isUnpromisedDiskError;
+    boolean isExemptDiskError =
+        type == BuiltInFaultType.ERROR_AT_CALL && exemptFamilies.contains(Fault.Family.DISK);
+    return type.isSurvivable() && !exemptFamilies.contains(type.family()) && !isExemptDiskError;
   }
 
   /** All fault types for this system, including unsupported types. */
@@ -108,7 +102,7 @@ public record FaultSupport(
         || fault.target() instanceof ExplicitTargetNodes) {
       return Stream.of(fault);
     }
-    Stream<Fault> confined =
+    Stream<Fault> perRole =
         variants.roles().faultTargets().stream()
             .filter(role -> role.hasLeader() || !fault.needsLeader())
             .map(role -> new Fault.InRole(fault, role.name()));
@@ -116,11 +110,11 @@ public record FaultSupport(
         fault.target() == AutomaticTargetNodes.ALL
             && fault.family() == Fault.Family.KILL
             && variants.roles().faultTargets().size() > 1;
-    return killsAllRoles ? Stream.concat(Stream.of(fault), confined) : confined;
+    return killsAllRoles ? Stream.concat(Stream.of(fault), perRole) : perRole;
   }
 
-  /** The partitions of a type between any two roles. */
-  Stream<Fault> betweenRoles(FaultType type) {
+  /** One partition of this type for each pair of roles. */
+  Stream<Fault> rolePartitions(FaultType type) {
     List<NodeRole> targetRoles =
         type.isNodePartition() ? variants.roles().faultTargets() : List.of();
     return targetRoles.stream()
@@ -152,7 +146,7 @@ public record FaultSupport(
 
   /** Why the system does not support this fault; empty if it does. */
   Optional<String> whyUnsupported(Fault fault) {
-    return whyUnavailable(fault.type(), lacks)
+    return whyUnavailable(fault.type(), missingCapabilities)
         .or(() -> fault.role().flatMap(role -> whyUnsupportedInRole(role, fault)))
         .or(() ->
             referencedRoles(fault).flatMap(role -> whyNotTargeted(role).stream()).findFirst());
@@ -160,7 +154,7 @@ public record FaultSupport(
 
   /** Why the system supports no fault of this type; empty if it has the capabilities. */
   public Optional<String> whyUnavailable(FaultType type) {
-    return whyUnavailable(type, lacks);
+    return whyUnavailable(type, missingCapabilities);
   }
 
   /** Whether there are enough nodes for a fault of this type. */
@@ -175,9 +169,10 @@ public record FaultSupport(
         .anyMatch(fault -> fault.appliesToSize(isWithinRole ? largestRoleSize : nodeCount));
   }
 
-  private static Optional<String> whyUnavailable(FaultType type, Map<Capability, String> lacks) {
-    return Optional.ofNullable(lacks.get(type.requiredCapability()))
-        .or(() -> type.extraCapability().map(lacks::get));
+  private static Optional<String> whyUnavailable(
+      FaultType type, Map<Capability, String> missingCapabilities) {
+    return Optional.ofNullable(missingCapabilities.get(type.requiredCapability()))
+        .or(() -> type.extraCapability().map(missingCapabilities::get));
   }
 
   private Optional<String> whyUnsupportedInRole(String role, Fault fault) {

@@ -47,8 +47,8 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /** The name of the operation in the history that injects this type. */
-  default String operation() {
-    return definition().operation.orElse(label());
+  default String operationName() {
+    return definition().operationName.orElse(label());
   }
 
   /** The state that a node must be in to be a target. */
@@ -67,8 +67,8 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /**
-   * Whether {@link NamedFaults#AVAILABLE} selects this type where it is supported; false if a
-   * correct store may stay down or lose data afterwards.
+   * False if a correct store may stay down or lose data after this fault. {@link
+   * NamedFaults#AVAILABLE} selects only survivable types.
    */
   default boolean isSurvivable() {
     return definition().isSurvivable;
@@ -88,15 +88,15 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().packetFaultAmount.applyAsLong(seed);
   }
 
-  /** What this type does to the process of a node; does nothing if the process keeps running. */
+  /** The action on a node's process, such as a kill; a no-op if the process keeps running. */
   default NodeAction action() {
     return definition().action;
   }
 
-  /** Draws the change of one node, for the families whose values are {@link FaultValue.Changes}. */
+  /** Picks a random change for one node. Only for families that use {@link FaultValue.Changes}. */
   default NodeChange drawChange(Seed seed) {
     return definition()
-        .change
+        .changeFactory
         .orElseThrow(() -> new IllegalStateException(label() + " has no change for each node"))
         .apply(seed);
   }
@@ -127,8 +127,7 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
   }
 
   /**
-   * The named faults of this type. A type that rarely hits several nodes at once has only variants
-   * with few targets.
+   * This type's selectable faults. Some types omit the variants that hit a majority or all nodes.
    */
   default List<Fault> faults() {
     return namedVariants()

@@ -22,27 +22,28 @@ public sealed interface FaultValue {
   Object storedForm();
 
   /** A copy with renamed nodes; nodes without a new name are dropped. */
-  default FaultValue renamed(Function<String, Optional<String>> newName) {
+  default FaultValue renameNodes(Function<String, Optional<String>> nameMapper) {
     Function<Collection<String>, List<String>> renameAll =
-        names -> names.stream().flatMap(old -> newName.apply(old).stream()).toList();
+        names -> names.stream().flatMap(old -> nameMapper.apply(old).stream()).toList();
     return switch (this) {
       case Nodes(List<String> names) -> new Nodes(renameAll.apply(names));
-      case Amounts(Map<String, Long> amounts) -> new Amounts(renamed(amounts, newName));
-      case Changes(Map<String, NodeChange> changes) -> new Changes(renamed(changes, newName));
+      case Amounts(Map<String, Long> amounts) -> new Amounts(renameNodes(amounts, nameMapper));
+      case Changes(Map<String, NodeChange> changes) ->
+          new Changes(renameNodes(changes, nameMapper));
       case CutLinks(Grudge grudge) ->
           new CutLinks(
               new Grudge(
                   mapValues(
-                      renamed(grudge.drops(), newName),
+                      renameNodes(grudge.drops(), nameMapper),
                       dropped -> Set.copyOf(renameAll.apply(dropped)))));
     };
   }
 
-  private static <T> Map<String, T> renamed(
-      Map<String, T> byNode, Function<String, Optional<String>> newName) {
+  private static <T> Map<String, T> renameNodes(
+      Map<String, T> byNode, Function<String, Optional<String>> nameMapper) {
     Map<String, T> result = new TreeMap<>();
     byNode.forEach(
-        (node, value) -> newName.apply(node).ifPresent(other -> result.put(other, value)));
+        (node, value) -> nameMapper.apply(node).ifPresent(other -> result.put(other, value)));
     return result;
   }
 
@@ -70,10 +71,10 @@ public sealed interface FaultValue {
 
     @Override
     public Set<String> nodes() {
-      Set<String> named = new TreeSet<>(grudge.drops().keySet());
-      grudge.drops().values().forEach(named::addAll);
-      named.remove(Grudge.CLIENTS);
-      return named;
+      Set<String> nodeNames = new TreeSet<>(grudge.drops().keySet());
+      grudge.drops().values().forEach(nodeNames::addAll);
+      nodeNames.remove(Grudge.CLIENTS);
+      return nodeNames;
     }
 
     @Override
@@ -108,12 +109,12 @@ public sealed interface FaultValue {
     }
   }
 
-  /** The cut links; only for the value of a partition. */
+  /** The cut links; partitions only. */
   default Grudge grudge() {
     return ((CutLinks) this).grudge();
   }
 
-  /** The amounts by node; only for the value of a packet fault. */
+  /** The strength by node; packet faults only. */
   default Map<String, Long> amounts() {
     return ((Amounts) this).byNode();
   }

@@ -31,7 +31,7 @@ public enum FileCorruption {
     return this == REVERT_LOG || this == REVERT_SNAPSHOT;
   }
 
-  /** The name in the form that users write: {@code flip-log}. */
+  /** The user-facing name: {@code flip-log}. */
   String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

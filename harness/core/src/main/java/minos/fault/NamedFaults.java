@@ -30,13 +30,13 @@ public record NamedFaults(String name, List<Fault> faults) {
   private static final String ALL = "all";
   private static final int NODES_MAX = 99;
 
-  /** The name for all supported faults that a correct store must survive in combination. */
+  /** Selects all supported faults that a correct store must survive, even when combined. */
   public static final String AVAILABLE = "available";
 
   /** The keywords {@code none} and {@code all}, which are not fault types. */
   static final List<String> KEYWORDS = List.of(NONE, ALL);
 
-  /** The built-in types of faults by name, with descriptions, in the order of lists and help. */
+  /** Descriptions of the built-in fault types by name, in display order. */
   public static Map<String, String> typeSummaries() {
     Map<String, String> types = new LinkedHashMap<>();
     for (BuiltInFaultType type : BuiltInFaultType.values()) {
@@ -45,17 +45,14 @@ public record NamedFaults(String name, List<Fault> faults) {
     return types;
   }
 
-  /**
-   * The partition shapes by label, with descriptions; all types of partitions between nodes have
-   * these shapes.
-   */
+  /** Descriptions of the partition shapes by label. All node partition types share these shapes. */
   public static Map<String, String> shapeSummaries() {
     return variantSummaries(BuiltInFaultType.PARTITION);
   }
 
   /**
-   * The targets of kills by label, with descriptions; all faults except partitions between nodes
-   * have these targets.
+   * Descriptions of the kill targets by label. All faults except node partitions share these
+   * targets.
    */
   public static Map<String, String> targetSummaries() {
     return variantSummaries(BuiltInFaultType.KILL);
@@ -68,7 +65,7 @@ public record NamedFaults(String name, List<Fault> faults) {
     return variants;
   }
 
-  /** The names that select built-in faults: each type, alone and with each of its usual targets. */
+  /** All built-in fault names, with and without a target: {@code kill}, {@code kill-leader}. */
   public static Stream<String> allNames() {
     return Arrays.stream(BuiltInFaultType.values())
         .flatMap(type ->
@@ -87,7 +84,8 @@ public record NamedFaults(String name, List<Fault> faults) {
         .filter(filter)
         .flatMap(type ->
             Stream.concat(
-                type.faults().stream().flatMap(support::expandByRole), support.betweenRoles(type)));
+                type.faults().stream().flatMap(support::expandByRole),
+                support.rolePartitions(type)));
   }
 
   /**
@@ -188,8 +186,8 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   /** The fallback for these faults if the store does not report its leader. */
-  public NamedFaults withoutLeader() {
-    List<Fault> fallbacks = faults.stream().map(Fault::withoutLeader).distinct().toList();
+  public NamedFaults leaderlessVariant() {
+    List<Fault> fallbacks = faults.stream().map(Fault::leaderlessVariant).distinct().toList();
     return new NamedFaults(
         targetDependsOnLeader() ? fallbacks.getFirst().label() : name, fallbacks);
   }
@@ -213,7 +211,7 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   /**
-   * Whether this name selects the fault, however its nodes were chosen. Exception: {@code
+   * Whether this name selects the fault, regardless of how its nodes were chosen. Exception: {@code
    * kill-leader} does not cover {@code kill-n1}, since n1 may be a follower.
    */
   public boolean covers(Fault fault) {
@@ -236,13 +234,13 @@ public record NamedFaults(String name, List<Fault> faults) {
       throw new FaultUnavailableException(
           name,
           support
-              .lacks()
+              .missingCapabilities()
               .getOrDefault(Capability.CUSTOM_FAULTS, "the store defines no faults itself"));
     }
     if (selectedFaults.isEmpty()) {
       String suggestion =
           ClosestMatch.of(name, names(support))
-              .map(near -> ", did you mean " + near + "?")
+              .map(closest -> ", did you mean " + closest + "?")
               .orElse("");
       throw new IllegalArgumentException(
           "unknown fault '" + name + "'" + suggestion + " (see: minos list faults)");
@@ -255,7 +253,7 @@ public record NamedFaults(String name, List<Fault> faults) {
   }
 
   /**
-   * The exactly matching fault or, failing that, all drawable faults of the named type or family.
+   * The fault with this exact label, or all faults of the named type or family with weight &gt; 0.
    */
   private static List<Fault> selectedBy(String name, FaultSupport support) {
     Optional<Fault> exactMatch =
@@ -270,7 +268,8 @@ public record NamedFaults(String name, List<Fault> faults) {
     if (parts.length == 2) {
       return selectedBy(
               parts[0],
-              new FaultSupport(support.nodeCount(), support.lacks(), support.customFaults()))
+              new FaultSupport(
+                  support.nodeCount(), support.missingCapabilities(), support.customFaults()))
           .stream()
           .filter(fault -> fault.weight() > 0)
           .<Fault>map(fault -> new Fault.InRole(fault, parts[1]))
@@ -296,14 +295,14 @@ public record NamedFaults(String name, List<Fault> faults) {
                     .formatted(
                         name,
                         formatNodeCount(support.candidateCount(selectedFaults.getFirst())),
-                        advice(selectedFaults))));
+                        nodeCountAdvice(selectedFaults))));
   }
 
   private static String formatNodeCount(int nodes) {
     return nodes == 1 ? "1 node" : nodes + " nodes";
   }
 
-  private static String advice(List<Fault> selectedFaults) {
+  private static String nodeCountAdvice(List<Fault> selectedFaults) {
     int nodesNeeded = 1;
     while (!anyApplies(selectedFaults, nodesNeeded) && nodesNeeded < NODES_MAX) {
       nodesNeeded++;

@@ -90,8 +90,8 @@ public sealed interface NodeChange {
     }
   }
 
-  /** The changes that have no amount. */
-  enum Plain implements NodeChange {
+  /** Changes without parameters. */
+  enum SimpleChange implements NodeChange {
     /** The disk is full. */
     FULL,
     /** The next fsync fails. */
@@ -112,9 +112,10 @@ public sealed interface NodeChange {
   }
 
   /**
-   * An unparsable string from a fault script: injecting it fails, and the run records it verbatim.
+   * An unparsable change from a fault script. Injection fails, and the run records the string
+   * verbatim.
    */
-  record Unknown(String label, String expected) implements NodeChange {}
+  record Unknown(String label, String formatHint) implements NodeChange {}
 
   /** The exception for an injector to throw if it cannot apply this change. */
   default IllegalArgumentException unsupportedError() {

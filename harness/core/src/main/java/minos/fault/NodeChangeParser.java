@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import minos.cluster.CallPoint;
 import minos.cluster.ClockSetting;
 import minos.cluster.CrashPoint;
-import minos.fault.NodeChange.Plain;
+import minos.fault.NodeChange.SimpleChange;
 
 /** Reads the {@linkplain NodeChange#label labels} in stored faults. */
 record NodeChangeParser(String text) {
@@ -32,10 +32,15 @@ record NodeChangeParser(String text) {
           firstOrUnknown(
               matchCrash(),
               "a crash point is a name such as before-log-force, or a call as in faults.json");
-      case WIPE -> matchLabel(Plain.WIPE_AND_RESTART).findFirst().orElse(Plain.WIPE);
+      case WIPE -> matchLabel(SimpleChange.WIPE_AND_RESTART).findFirst().orElse(SimpleChange.WIPE);
       case MEMBERS ->
           firstOrUnknown(
-              matchLabel(Plain.REMOVE, Plain.REPLACE, Plain.DEMOTE, Plain.TRANSFER, Plain.JOIN),
+              matchLabel(
+                  SimpleChange.REMOVE,
+                  SimpleChange.REPLACE,
+                  SimpleChange.DEMOTE,
+                  SimpleChange.TRANSFER,
+                  SimpleChange.JOIN),
               "a membership change is 'remove', 'replace', 'demote', 'transfer' or 'join'");
       case RESOURCES ->
           firstOrUnknown(matchLimit(), "a limit is 'cpu 0.1' or 'memory +4194304 bytes'");
@@ -48,8 +53,8 @@ record NodeChangeParser(String text) {
     };
   }
 
-  private NodeChange firstOrUnknown(Stream<NodeChange> matches, String expected) {
-    return matches.findFirst().orElse(new NodeChange.Unknown(text, expected));
+  private NodeChange firstOrUnknown(Stream<NodeChange> matches, String formatHint) {
+    return matches.findFirst().orElse(new NodeChange.Unknown(text, formatHint));
   }
 
   private Stream<NodeChange> matchClock() {
@@ -67,7 +72,7 @@ record NodeChangeParser(String text) {
   private Stream<NodeChange> matchDisk() {
     return Stream.<Stream<NodeChange>>of(
             Stream.of(FileCorruption.values()).flatMap(this::matchCorruption),
-            matchLabel(Plain.FULL, Plain.FAIL),
+            matchLabel(SimpleChange.FULL, SimpleChange.FAIL),
             matchPattern("slow (\\d{1,12})", it -> new NodeChange.SlowFsyncs(longGroup(it, 1))),
             matchPattern(
                 "flip (\\S{1,200}) at (\\d{1,12}) bit ([0-7])",

@@ -5,7 +5,7 @@ import minos.cluster.CallPoint;
 import minos.cluster.ClockSetting;
 import minos.generate.Seed;
 
-/** Draws the strengths of node faults. */
+/** Picks random parameters for node faults. */
 final class NodeChanges {
   /** Differs enough from a fast clock to break leases that lack a safety margin. */
   static final NodeChange SLOW_CLOCK = new NodeChange.Clock(new ClockSetting.Rate(0.6));
@@ -37,16 +37,16 @@ final class NodeChanges {
   }
 
   /** Draws a packet delay; the minimum is about the shortest election timeout of real stores. */
-  static long lateMillis(Seed seed) {
+  static long longDelayMillis(Seed seed) {
     return seed.between(300, 1_500);
   }
 
-  /** Half of the crashes do not hold the thread first; hold times are log-uniform. */
+  /** Half of the crashes block the thread first, for a log-uniform time. */
   static NodeChange atCall(CallPoint.Action action, Seed seed) {
     boolean isStall = action == CallPoint.Action.GO_ON;
-    boolean holds = isStall || (action.kills() && seed.child("holds").flip());
+    boolean holdsThread = isStall || (action.kills() && seed.child("holds").flip());
     long millis =
-        holds ? Math.round(Math.pow(isStall ? 3_000 : 200, seed.child("hold").uniform())) : 0;
+        holdsThread ? Math.round(Math.pow(isStall ? 3_000 : 200, seed.child("hold").uniform())) : 0;
     return new NodeChange.AtCall(
         new CallPoint(
             CallPoint.ANY_KIND_PREFIX + seed.state(),

@@ -14,25 +14,22 @@ public interface Generator {
   /** Returns the next operation, or a time to wait for. */
   Next next(Context context);
 
-  /**
-   * Extra final reads that only this generator knows of, e.g. for an interrupted transaction;
-   * usually none.
-   */
+  /** Additional final reads, such as for an interrupted transaction; usually none. */
   default Generator last() {
     return Generators.nothing();
   }
 
   /**
-   * Follow-up operations that idle processes start as soon as the given operation succeeds; usually
-   * none. They bypass the rate limit.
+   * Follow-up operations for idle processes to start once this operation succeeds; usually none.
+   * They bypass the rate limit.
    */
   default List<Invocation> after(Invocation succeeded) {
     return List.of();
   }
 
   /**
-   * Returns the generator for a load surge around a fault: a higher rate on fewer objects. Usually
-   * returns this.
+   * Returns a generator with a higher rate on fewer objects, for use around a fault. The default is
+   * unchanged.
    *
    * @param factor the rate multiplier; 1 ends the surge
    */

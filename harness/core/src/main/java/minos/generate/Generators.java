@@ -122,9 +122,8 @@ public final class Generators {
   }
 
   /**
-   * Paces the operations of all processes together, with random intervals from zero to twice the
-   * mean. Catches up after a short stall, to keep the rate, but not after a long stall, to avoid a
-   * burst.
+   * Limits the combined rate of all processes, with random gaps in [0, 2 * mean). Catches up after
+   * a short stall. After a long stall, skips ahead to avoid a burst.
    */
   public static Generator stagger(Seed seed, long meanNanos, Generator generator) {
     return new Staggered(seed, meanNanos, 1, OptionalLong.empty(), generator);
@@ -260,10 +259,7 @@ public final class Generators {
       return generator.after(succeeded);
     }
 
-    /**
-     * A surge starts at once: at the usual rate, the next operation might be due only after the
-     * surge.
-     */
+    /** Clears the due time, so that a surge starts at once. */
     @Override
     public Generator surge(int newFactor) {
       OptionalLong due = newFactor > factor ? OptionalLong.empty() : dueNanos;

@@ -10,10 +10,7 @@ public enum BugDetector {
   HISTORY,
   /** Detects nodes that crash on their own, mostly on a failed assertion. */
   NODE,
-  /**
-   * Checks that all objects respond again after all faults were healed, and that the nodes reach a
-   * stable state.
-   */
+  /** Checks that, after all faults are healed, all objects respond and the nodes stabilize. */
   LIVENESS;
 
   /** The name in tables and JSON. */

@@ -1,9 +1,8 @@
 package minos.hunt;
 
 /**
- * The 95 % confidence interval of a probability after k successes in n trials. It is the score
- * interval (E. B. Wilson: Probable inference, the law of succession, and statistical inference,
- * 1927), which also holds for few trials and for no success.
+ * The 95% Wilson score interval for k successes in n trials; valid even for small n or k = 0. See
+ * E. B. Wilson: Probable inference, the law of succession, and statistical inference, 1927.
  *
  * @param low 0 to 1
  * @param high 0 to 1

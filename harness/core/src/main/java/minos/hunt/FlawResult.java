@@ -8,16 +8,16 @@ import java.util.Set;
 import minos.run.Test;
 
 /**
- * How often, how fast and by which detectors one flaw was caught in a hunt.
+ * How often and how fast a hunt caught one planted flaw.
  *
- * @param flaw id; {@link Hunt#NO_FLAW} for the store without a flaw
- * @param doubts trials with verdict unknown, by their reason; the most frequent first
- * @param reached trials in which the flaw took effect, so that it could be caught; empty if unknown
- * @param byDetector catches by each detector; several may catch the same trial
- * @param firstBy how often each detector was the first
- * @param median median cost of a catch; empty if there was none
- * @param conditions results under each set of conditions, in the order of the trials
- * @param examples the first hundred trials that caught the flaw
+ * @param flaw its id, or {@link Hunt#NO_FLAW}
+ * @param doubts trials with an unknown verdict, grouped by reason, most frequent first
+ * @param reached trials in which the flaw took effect; empty if unknown
+ * @param byDetector catches per detector; several may fire in one trial
+ * @param firstBy how often each detector fired first
+ * @param median median cost of a catch; empty without catches
+ * @param conditions results per set of conditions, in trial order
+ * @param examples the first 100 trials that caught the flaw
  */
 public record FlawResult(
     String flaw,
@@ -36,7 +36,7 @@ public record FlawResult(
     return doubts.stream().mapToLong(Doubt::trials).sum();
   }
 
-  /** A group of trials with similar reasons for an unknown verdict, and its first trial. */
+  /** Trials whose verdict was unknown for similar reasons. */
   public record Doubt(long trials, Test first, String reason) {}
 
   /** The first trial that caught the flaw. */

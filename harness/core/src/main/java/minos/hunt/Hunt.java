@@ -23,12 +23,12 @@ import minos.time.Attempt;
 import minos.time.RealTime;
 
 /**
- * Measures how reliably flaws are caught: repeats runs with each flaw under varying conditions and
- * seeds, until it was caught often enough or time is up. Parallelism does not affect the trials.
- * Time saved on flaws caught early goes to the other flaws.
+ * Measures how reliably planted flaws are caught. Runs each flaw with varying conditions and seeds,
+ * until it is caught often enough or time is up. Unused time goes to the other flaws. Parallelism
+ * does not affect the trials.
  */
 public final class Hunt {
-  /** The control: the store without a flaw, in which no detector may find anything. */
+  /** The control: the store without a flaw. No detector should fire. */
   public static final String NO_FLAW = "none";
 
   /** Trials run in batches; each batch waits for its slowest trial. */
@@ -43,15 +43,14 @@ public final class Hunt {
   private volatile long deadlineNanos = Long.MAX_VALUE;
 
   /**
-   * The flaws to hunt, and the limits of the hunt.
+   * The flaws to hunt, and the hunt's limits.
    *
    * @param flaws ids, or {@link #NO_FLAW}
-   * @param conditions at least one
-   * @param catches the catches required per flaw. A client-visible flaw needs at least one from the
-   *     history check. {@link #NO_FLAW} gets an equal share of the time instead
-   * @param runs maximum number of trials of each flaw
+   * @param conditions not empty
+   * @param catches the catches required per flaw. For a client-visible flaw, at least one must come
+   *     from the history check. {@link #NO_FLAW} runs for its time share instead
+   * @param runs maximum trials per flaw
    * @param budget wall-clock limit for all flaws; unfinished trials do not count
-   * @param detectors the detectors to use
    */
   public record Settings(
       List<String> flaws,
@@ -174,15 +173,15 @@ public final class Hunt {
             .boxed()
             .toList(),
         threads,
-        number ->
+        trialIndex ->
             stopped
                 ? Optional.<Trial.Result>empty()
-                : trial(hunt.flaw(), number)
+                : trial(hunt.flaw(), trialIndex)
                     .run(settings.detectors, () -> clock.nanos() >= deadlineNanos),
-        (number, attempt) -> {
+        (trialIndex, attempt) -> {
           Optional<Trial.Result> outcome = attempt.orThrow(ClusterFailed.class);
-          if (outcome.isPresent() && number == hunt.trials() && !isDone(hunt)) {
-            hunt.add(conditions(number), trial(hunt.flaw(), number).test(), outcome.get());
+          if (outcome.isPresent() && trialIndex == hunt.trials() && !isDone(hunt)) {
+            hunt.add(conditions(trialIndex), trial(hunt.flaw(), trialIndex).test(), outcome.get());
           }
         });
   }
@@ -191,18 +190,22 @@ public final class Hunt {
     return settings.conditions.get((int) (trial % settings.conditions.size()));
   }
 
-  private Trial trial(String flaw, long number) {
-    TrialConditions conditions = conditions(number);
+  private Trial trial(String flaw, long trialIndex) {
+    TrialConditions conditions = conditions(trialIndex);
     Workload workload = workload(conditions.workload());
-    Map<Capability, String> lacks = system.lacks(World.SIM);
+    Map<Capability, String> missingCapabilities = system.lacks(World.SIM);
     boolean swarm = conditions.faults().equals(TrialConditions.SWARM);
     Test test =
         template
             .with(template.deployment().withFlaws(flaw.equals(NO_FLAW) ? List.of() : List.of(flaw)))
             .with(template.clients().withWorkload(conditions.workload()))
-            .with(template.faults().withNames(swarm ? List.of() : faultNames(conditions, lacks)))
-            .withSeed(template.seed() + number);
-    return new Trial(swarm ? drawTest(test, workload, lacks) : test, workload, system);
+            .with(
+                template
+                    .faults()
+                    .withNames(swarm ? List.of() : faultNames(conditions, missingCapabilities)))
+            .withSeed(template.seed() + trialIndex);
+    return new Trial(
+        swarm ? drawTest(test, workload, missingCapabilities) : test, workload, system);
   }
 
   private Workload workload(String name) {
@@ -214,18 +217,23 @@ public final class Hunt {
   }
 
   /** Draws a test: two thirds target bugs that clients can see, the rest have arbitrary faults. */
-  private static Test drawTest(Test test, Workload workload, Map<Capability, String> lacks) {
+  private static Test drawTest(
+      Test test, Workload workload, Map<Capability, String> missingCapabilities) {
     boolean canReadFromAll = workload.settings().containsKey(WorkloadSettings.READ_FROM);
     return switch (new Seed(test.seed()).child("generator").below(3)) {
-      case 0 -> SwarmTestGenerator.draw(test, lacks);
-      case 1 -> new TargetedTestGenerator(test, canReadFromAll, lacks).staggered();
-      default -> new TargetedTestGenerator(test, canReadFromAll, lacks).knownSequences();
+      case 0 -> SwarmTestGenerator.draw(test, missingCapabilities);
+      case 1 ->
+          new TargetedTestGenerator(test, canReadFromAll, missingCapabilities).drawStaggered();
+      default ->
+          new TargetedTestGenerator(test, canReadFromAll, missingCapabilities).drawKnownSequences();
     };
   }
 
-  private List<String> faultNames(TrialConditions conditions, Map<Capability, String> lacks) {
+  private List<String> faultNames(
+      TrialConditions conditions, Map<Capability, String> missingCapabilities) {
     return NamedFaults.parse(
-            conditions.faults(), new FaultSupport(template.deployment().nodes(), lacks))
+            conditions.faults(),
+            new FaultSupport(template.deployment().nodes(), missingCapabilities))
         .stream()
         .map(NamedFaults::name)
         .toList();

@@ -17,7 +17,7 @@ public final class HuntResultJson {
   private HuntResultJson() {}
 
   /** The result of an earlier hunt for a flaw. */
-  public record Earlier(long caught, long trials) {}
+  public record PreviousResult(long caught, long trials) {}
 
   public static String toJson(Iterable<FlawResult> rows) {
     ObjectNode root = StoredJsonFormat.HUNT.newObject();
@@ -64,17 +64,17 @@ public final class HuntResultJson {
    * @param source the file name for messages
    * @throws IllegalArgumentException with one line that names the file and the problem
    */
-  public static Map<String, Earlier> read(String source, String json) {
+  public static Map<String, PreviousResult> read(String source, String json) {
     JsonNode root = StoredJsonFormat.HUNT.read(source, json);
     if (!root.path("flaws").isArray()) {
       throw new IllegalArgumentException(source + ": not the output of minos hunt --json");
     }
-    Map<String, Earlier> earlier = new LinkedHashMap<>();
+    Map<String, PreviousResult> resultsByFlaw = new LinkedHashMap<>();
     for (JsonNode flaw : root.path("flaws")) {
-      earlier.put(
+      resultsByFlaw.put(
           flaw.path("flaw").asText(),
-          new Earlier(flaw.path("caught").asLong(), flaw.path("trials").asLong()));
+          new PreviousResult(flaw.path("caught").asLong(), flaw.path("trials").asLong()));
     }
-    return earlier;
+    return resultsByFlaw;
   }
 }

@@ -28,12 +28,12 @@ import minos.run.FaultSelection;
 import minos.run.Test;
 
 /**
- * Generates a random test from a seed: a few kinds of faults, their schedule, and the number of
- * nodes, clients and objects. Many tests that each leave out most features find more than one test
- * with all of them (Groce et al.: Swarm testing, ISSTA 2012).
+ * Generates a random test from a seed: fault kinds, schedule, and the numbers of nodes, clients and
+ * objects. Each test omits most features, which finds more bugs than using all at once (Groce et
+ * al.: Swarm testing, ISSTA 2012).
  */
 final class SwarmTestGenerator {
-  private static final int KINDS_MAX = 5;
+  private static final int FAULT_KINDS_MAX = 5;
   private static final int DEPOSING_FAULTS_MAX = 3;
 
   /**
@@ -46,8 +46,8 @@ final class SwarmTestGenerator {
   private static final long INTERVAL_MAX_MILLIS = 8_000;
 
   /**
-   * The minimum interval in tests with rapid faults, for bugs that need a leader to fail before it
-   * has replicated its last entries.
+   * The minimum interval for rapid faults. Some bugs need a leader to fail before it replicates its
+   * last entries.
    */
   private static final long RAPID_INTERVAL_MIN_MILLIS = 300;
 
@@ -102,7 +102,7 @@ final class SwarmTestGenerator {
    *
    * @param template the settings that are not random, the seed, and the maximum duration
    */
-  static Test draw(Test template, Map<Capability, String> lacks) {
+  static Test draw(Test template, Map<Capability, String> missingCapabilities) {
     Seed seed = new Seed(template.seed()).child("swarm");
     int nodes = seed.child("nodes").pick(List.of(3, 3, 3, 5, 5, 5, 4));
     SchedulePattern schedule =
@@ -111,7 +111,7 @@ final class SwarmTestGenerator {
         seed.child("short").flip()
             ? template.time().dividedBy(SHORT_TEST_DIVISOR)
             : template.time();
-    FaultSupport support = new FaultSupport(nodes, lacks);
+    FaultSupport support = new FaultSupport(nodes, missingCapabilities);
     List<String> faults;
     if (schedule == IN_ORDER) {
       faults =
@@ -147,17 +147,14 @@ final class SwarmTestGenerator {
     return new FaultSelection(faults, Optional.empty(), timing);
   }
 
-  /**
-   * The longest interval at which every fault kind still begins within the test, even if faults
-   * delay each other.
-   */
+  /** The longest interval that still fits every fault kind into the test, allowing for delays. */
   private static long intervalMax(Duration time, int kinds) {
     return Math.clamp(time.toMillis() / (kinds + 2L), INTERVAL_MIN_MILLIS + 1, INTERVAL_MAX_MILLIS);
   }
 
   /**
-   * Chooses fault kinds; for a rotation only one per family, since a second would be scheduled too
-   * late.
+   * Chooses fault kinds. The rotation schedule gets only one per family, since a second would start
+   * too late.
    */
   private static List<String> drawKinds(Seed seed, SchedulePattern schedule, FaultSupport support) {
     List<FaultType> supported =
@@ -166,7 +163,7 @@ final class SwarmTestGenerator {
                 candidate -> !candidate.revertsFile() && isSupported(candidate.label(), support))
             .map(FaultType.class::cast)
             .toList();
-    int size = 1 + seed.child("size").below(KINDS_MAX);
+    int size = 1 + seed.child("size").below(FAULT_KINDS_MAX);
     Stream<FaultType> basicFault =
         seed.child("usual").flip()
             ? Stream.of(seed.child("one").pick(BASIC_FAULTS))

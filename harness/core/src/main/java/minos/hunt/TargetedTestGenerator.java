@@ -22,13 +22,14 @@ import minos.run.WorkloadSettings;
  * @param template the settings that are not random, the seed, and the duration
  * @param canReadFromAll whether clients of the workload can read from all servers
  */
-record TargetedTestGenerator(Test template, boolean canReadFromAll, Map<Capability, String> lacks) {
+record TargetedTestGenerator(
+    Test template, boolean canReadFromAll, Map<Capability, String> missingCapabilities) {
   private static final int READS_PER_NODE = 3;
 
   /** The number of sequences that can be scheduled within half a minute. */
   private static final int SEQUENCES_PER_TEST = 4;
 
-  private static final int SWARM_ONE_IN = 4;
+  private static final int RANDOM_SETUP_ONE_IN = 4;
   private static final List<Integer> CLUSTER_SIZES = List.of(3, 3, 3, 5, 5, 4);
 
   private static final List<String> PARTITIONS =
@@ -55,8 +56,8 @@ record TargetedTestGenerator(Test template, boolean canReadFromAll, Map<Capabili
           "power-loss-torn-all");
 
   /**
-   * Additional faults; a test has at most one from each family, so that a family with many kinds
-   * does not crowd out the others.
+   * Extra faults by family. A test takes at most one per family, so that large families do not
+   * dominate.
    */
   private static final List<List<String>> EXTRA_FAULTS =
       List.of(
@@ -83,14 +84,14 @@ record TargetedTestGenerator(Test template, boolean canReadFromAll, Map<Capabili
    * <p>Most tests use the default network, disk and node settings. The races in these sequences
    * last milliseconds, and a slow network would mask them.
    */
-  Test knownSequences() {
+  Test drawKnownSequences() {
     Seed seed = new Seed(template.seed()).child("sequences");
     int nodes = seed.child("nodes").pick(List.of(3, 3, 5, 5, 4));
     List<List<NamedFaults>> possible = supportedGroups(KnownSequences.names().stream(), nodes);
-    return baseTest(seed, nodes, seed.child("unusual").below(SWARM_ONE_IN) == 0)
+    return baseTest(seed, nodes, seed.child("unusual").below(RANDOM_SETUP_ONE_IN) == 0)
         .with(
             SwarmTestGenerator.faultPlan(
-                withIntactMajority(
+                safeFaultNames(
                     seed.child("faults").shuffle(possible).stream()
                         .limit(SEQUENCES_PER_TEST)
                         .toList()),
@@ -102,13 +103,13 @@ record TargetedTestGenerator(Test template, boolean canReadFromAll, Map<Capabili
    * Draws a partition and usually a kill or power loss. May add a membership change and other
    * faults. Each fault has its own start and end.
    */
-  Test staggered() {
+  Test drawStaggered() {
     Seed seed = new Seed(template.seed()).child("staggered");
     int nodes = seed.child("nodes").pick(CLUSTER_SIZES);
     return baseTest(seed, nodes, true)
         .with(
             SwarmTestGenerator.faultPlan(
-                withIntactMajority(
+                safeFaultNames(
                     supportedGroups(drawFaults(seed, nodes).stream().map(List::of), nodes)),
                 SchedulePattern.STAGGERED,
                 seed.child("interval").pick(List.of(1000, 1750, 2750))));
@@ -136,7 +137,7 @@ record TargetedTestGenerator(Test template, boolean canReadFromAll, Map<Capabili
 
   private static List<String> drawFaults(Seed seed, int nodes) {
     List<String> faults = new ArrayList<>();
-    // Only an equal split makes 2n nodes behave differently from 2n - 1.
+    // Even cluster sizes differ from odd sizes only in a 50/50 split.
     faults.add(nodes % 2 == 0 ? "partition-halves" : seed.child("partition").pick(PARTITIONS));
     if (seed.child("kills").below(4) > 0) {
       faults.add(seed.child("kill").pick(KILLS));
@@ -156,7 +157,7 @@ record TargetedTestGenerator(Test template, boolean canReadFromAll, Map<Capabili
 
   /** The groups in which the cluster supports every fault. */
   private List<List<NamedFaults>> supportedGroups(Stream<List<String>> groups, int nodes) {
-    FaultSupport support = new FaultSupport(nodes, lacks);
+    FaultSupport support = new FaultSupport(nodes, missingCapabilities);
     return groups
         .filter(
             group -> group.stream().allMatch(name -> SwarmTestGenerator.isSupported(name, support)))
@@ -165,12 +166,12 @@ record TargetedTestGenerator(Test template, boolean canReadFromAll, Map<Capabili
   }
 
   /**
-   * Leaves out groups with membership changes if any group loses data: a cluster that also loses
-   * members may have too few intact nodes left.
+   * Drops the groups with membership changes if any group loses data. Together they could leave no
+   * intact majority.
    *
-   * @return the distinct names of the faults
+   * @return the distinct fault names
    */
-  private static List<String> withIntactMajority(List<List<NamedFaults>> groups) {
+  private static List<String> safeFaultNames(List<List<NamedFaults>> groups) {
     boolean losesData = groups.stream().anyMatch(group -> hasAny(group, Fault::losesData));
     return groups.stream()
         .filter(

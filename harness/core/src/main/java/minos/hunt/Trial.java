@@ -55,9 +55,8 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
    * The result of a trial.
    *
    * @param detections what each detector found; empty if nothing is wrong
-   * @param doubt why the run is not valid, although nothing was found
-   * @param flawDeviations how often the nodes' flaw took effect; empty if there is none, or if that
-   *     is unknown
+   * @param doubt why the verdict is unknown, if no detector fired
+   * @param flawDeviations how often the planted flaw took effect; empty without a flaw or a count
    * @param virtualNanos from the start of the load to the end of the final reads
    * @param processorNanos CPU time of the trial
    */
@@ -111,7 +110,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       throws ClusterFailed {
     long startCpuNanos = CpuTime.nanos();
     RunnableTest run = new RunnableTest(test, workload, system);
-    Time time = run.newTime();
+    Time time = run.newEventLoop();
     SystemUnderTest.Setup setup =
         run.setup(test.name(), false, detectors.contains(BugDetector.INVARIANT));
     List<Op> history = new ArrayList<>();
@@ -130,7 +129,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
       Outcome clientOutcome =
           observations
               .outcome(false)
-              .withHistory(
+              .withHistoryVerdict(
                   historyVerdict,
                   historyVerdict.validity() == Validity.INVALID
                       ? fullHistory.operations()
@@ -164,7 +163,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     if (detectors.contains(BugDetector.LIVENESS)) {
       return FinalCheck.LIVENESS;
     }
-    // Without a promise of recovery, unanswered requests cannot make the run fail.
+    // Unanswered requests fail the run only if it has a recovery limit.
     return test.faults().recoveryLimit().isPresent() ? FinalCheck.REQUESTS : FinalCheck.NONE;
   }
 

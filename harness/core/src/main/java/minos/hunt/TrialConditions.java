@@ -6,6 +6,6 @@ package minos.hunt;
  * @param faults in {@code --faults} syntax, or {@link #SWARM}
  */
 public record TrialConditions(String workload, String faults) {
-  /** The name for conditions in which the seed determines the faults and the cluster. */
+  /** Lets the seed choose the faults and the cluster. */
   public static final String SWARM = "swarm";
 }

@@ -69,10 +69,7 @@ public final class JsonTrees {
     return node.hasNonNull(field) ? node.path(field).asLong() : null;
   }
 
-  /**
-   * Parses a line of a file that a killed process may have left incomplete; empty if it is not
-   * valid JSON.
-   */
+  /** Parses JSON; empty if invalid, such as a line truncated by a kill. */
   public static Optional<JsonNode> tryParse(String text) {
     try {
       return Optional.of(JSON.readTree(text));

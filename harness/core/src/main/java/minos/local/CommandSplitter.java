@@ -15,8 +15,8 @@ public final class CommandSplitter {
    *
    * @throws IllegalArgumentException if a quotation mark is never closed
    */
-  public static List<String> of(String command) {
-    return of(command, false, "missing closing quotation mark ");
+  public static List<String> split(String command) {
+    return split(command, false, "missing closing quotation mark ");
   }
 
   /**
@@ -26,25 +26,25 @@ public final class CommandSplitter {
    * @param unclosedMessage the error message for an unclosed quotation mark; the mark is appended
    *     to it
    */
-  public static List<String> of(String command, boolean hasEscapes, String unclosedMessage) {
+  public static List<String> split(String command, boolean hasEscapes, String unclosedMessage) {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
     boolean inWord = false;
     char quote = 0;
     for (int at = 0; at < command.length(); at++) {
       char character = command.charAt(at);
-      boolean separates = quote == 0 && Character.isWhitespace(character);
+      boolean isSeparator = quote == 0 && Character.isWhitespace(character);
       if (hasEscapes && character == '\\' && quote != '\'' && at + 1 < command.length()) {
         word.append(command.charAt(++at));
       } else if (quote == 0 ? character == '"' || character == '\'' : character == quote) {
         quote = quote == 0 ? character : 0;
-      } else if (!separates) {
+      } else if (!isSeparator) {
         word.append(character);
       } else if (inWord) {
         words.add(word.toString());
         word.setLength(0);
       }
-      inWord = !separates;
+      inWord = !isSeparator;
     }
     if (quote != 0) {
       throw new IllegalArgumentException(unclosedMessage + quote);

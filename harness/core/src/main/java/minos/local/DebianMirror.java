@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * {@code bookworm} or {@code stable}.
  */
 public final class DebianMirror {
-  /** For {@code apt-get indextargets}: a source, and the origin that its release file states. */
+  /** The {@code apt-get indextargets} format that prints each source with its origin. */
   public static final String ORIGIN_FORMAT = "$(REPO_URI) $(ORIGIN)";
 
   private static final Pattern RELEASE =
@@ -19,9 +19,9 @@ public final class DebianMirror {
   private DebianMirror() {}
 
   /**
-   * Returns the source whose origin is Debian. Without package lists, as in most containers, apt
-   * knows no origins; then prefers a source with an {@code -updates} suite, or else a path ending
-   * in {@code debian}.
+   * Returns the source whose origin is Debian. Most containers have no package lists, and so no
+   * origins. The fallbacks are a source with an {@code -updates} suite, then a path ending in
+   * {@code debian}.
    *
    * @param uris the output of {@code apt-get --print-uris update}
    * @param origins lines in the {@link #ORIGIN_FORMAT}

@@ -18,7 +18,7 @@ public final class FileArchives {
   private FileArchives() {}
 
   /**
-   * The entries of a project folder, except for results and hidden files other than {@code .minos}.
+   * A project folder's entries. Skips {@code results} and hidden files, but keeps {@code .minos}.
    *
    * @throws IOException if their total size exceeds 2 GB
    */

@@ -24,14 +24,14 @@ public final class FreePorts {
 
   private FreePorts() {}
 
-  /** Keeps {@link #find} from returning this port; returns whether it is free. */
+  /** Keeps {@link #allocate} from returning this port; returns whether it is free. */
   public static synchronized boolean reserve(int port) {
     RESERVED.add(port);
     return port > 0 && port <= Character.MAX_VALUE && isFree(port);
   }
 
   /** Returns a free port; a port is reused only after all others have been tried. */
-  public static synchronized int find() throws IOException {
+  public static synchronized int allocate() throws IOException {
     for (int tried = FIRST_PORT; tried < LAST_PORT; tried++) {
       int port = nextPort;
       nextPort = port + 1 < LAST_PORT ? port + 1 : FIRST_PORT;

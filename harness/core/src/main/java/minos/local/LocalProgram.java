@@ -90,9 +90,8 @@ public record LocalProgram(List<String> commandLine, Path folder, Map<String, St
   }
 
   /**
-   * The same program in a session of its own, so that Ctrl-C in a terminal does not reach it and
-   * Minos can still use it to clean up. Ignoring the signal is not enough: ssh and kubectl install
-   * handlers of their own.
+   * Runs the program in its own session, so that it survives Ctrl-C and can still do cleanup.
+   * Ignoring SIGINT is not enough: ssh and kubectl install their own handlers.
    */
   public LocalProgram detached() {
     return new LocalProgram(NEW_SESSION_PREFIX, folder, environment).withArguments(commandLine);

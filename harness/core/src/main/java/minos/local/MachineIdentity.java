@@ -7,13 +7,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Distinguishes this machine from others that share a Docker engine or a Kubernetes cluster with
- * it. Host names are not enough: CI runners and cloned virtual machines have the same host names
- * and the same files.
+ * Identifies this machine among those sharing a Docker engine or Kubernetes cluster. Host names are
+ * not enough: CI runners and cloned VMs have identical names and files.
  *
- * @param bootId an id that changes whenever the machine boots
- * @param pidNamespace the PID namespace, which differs between containers
- * @param bootsFolder a folder with a file for each boot in which this user has run Minos
+ * @param bootId changes on every boot
+ * @param pidNamespace differs between containers
+ * @param bootsFolder holds one marker file per boot in which this user ran Minos
  */
 record MachineIdentity(String host, String bootId, String pidNamespace, Path bootsFolder) {
   private static final int BOOT_DIGITS = 12;
@@ -62,10 +61,7 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
     }
   }
 
-  /**
-   * Identifies the host, boot and PID namespace. Processes with the same name see each other's
-   * PIDs.
-   */
+  /** Combines host, boot and PID namespace. PIDs are comparable only if this name is equal. */
   String name() {
     return String.join("_", host, bootId, pidNamespace);
   }
@@ -81,10 +77,10 @@ record MachineIdentity(String host, String bootId, String pidNamespace, Path boo
 
   /** Whether a {@link #name} denotes this machine in an earlier boot. */
   boolean hasRebootedSince(String name) {
-    String earlier = name.replaceFirst("_\\d+$", "");
-    return earlier.startsWith(host + "_")
-        && earlier.substring(host.length()).matches("_\\p{XDigit}+")
-        && !earlier.equals(host + "_" + bootId)
-        && Files.exists(bootsFolder.resolve(earlier));
+    String hostAndBoot = name.replaceFirst("_\\d+$", "");
+    return hostAndBoot.startsWith(host + "_")
+        && hostAndBoot.substring(host.length()).matches("_\\p{XDigit}+")
+        && !hostAndBoot.equals(host + "_" + bootId)
+        && Files.exists(bootsFolder.resolve(hostAndBoot));
   }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 public record MachineLoad(double load, int processors) {
   /** The shell command that prints a node's load. */
-  public static final String SCRIPT = "cat /proc/loadavg && nproc";
+  public static final String LOAD_COMMAND = "cat /proc/loadavg && nproc";
 
   private static final Pattern OUTPUT_PATTERN =
       Pattern.compile("(?s)(\\d+\\.\\d+) .*\\n(\\d+)\\s*");
@@ -28,7 +28,7 @@ public record MachineLoad(double load, int processors) {
 
   private static final Duration EXTRA_START_TIME = Duration.ofSeconds(90);
 
-  /** Parses the output of {@link #SCRIPT}. */
+  /** Parses the output of {@link #LOAD_COMMAND}. */
   public static Optional<MachineLoad> parse(String output) {
     Matcher matcher = OUTPUT_PATTERN.matcher(output);
     return matcher.matches()

@@ -35,7 +35,7 @@ public record OwnerProcess(long pid, long startTime, String machine) {
         new OwnerProcess(Long.parseLong(parts.get(0)), Long.parseLong(parts.get(1)), parts.get(2)));
   }
 
-  /** The owner as one word, which {@link #parse} can read. */
+  /** The owner as a string without spaces, for {@link #parse}. */
   public String label() {
     return pid + "@" + startTime + "@" + machine;
   }

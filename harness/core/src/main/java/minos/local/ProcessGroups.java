@@ -21,7 +21,7 @@ public final class ProcessGroups {
   /**
    * These commands need the terminal to ask for credentials, and the watchdog could not kill them.
    */
-  private static final Pattern CHANGES_USER = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
+  private static final Pattern SUDO_PATTERN = Pattern.compile("\\b(sudo|su|doas|pkexec)\\s");
 
   /** Tracks the live groups from stdin, and kills the remaining groups at EOF. */
   private static final String WATCHDOG_SCRIPT =
@@ -62,8 +62,8 @@ public final class ProcessGroups {
   }
 
   /**
-   * Ends the watchdog and all groups before Minos exits. Java delays its exit by 300 ms while a
-   * thread waits for a process, such as the watchdog.
+   * Ends the watchdog and all groups before Minos exits. Otherwise the thread waiting on the
+   * watchdog delays JVM exit by 300 ms.
    */
   public static synchronized void killAll() {
     try {
@@ -87,7 +87,8 @@ public final class ProcessGroups {
   public static Process start(LocalProgram program, UnaryOperator<ProcessBuilder> redirects)
       throws IOException {
     List<String> commandLine = new ArrayList<>(program.commandLine());
-    // A program that cannot start must fail with an exception, not with an exit code of setsid.
+    // Skip setsid if the program cannot start, so the caller gets an exception instead of an exit
+    // code.
     Optional<File> executable =
         ScriptInterpreter.findProgram(
                 commandLine.getFirst(), program.folder().toAbsolutePath().toFile())
@@ -95,7 +96,7 @@ public final class ProcessGroups {
                 file -> file.canExecute() && ScriptInterpreter.describeMissing(program).isEmpty());
     if (executable.isEmpty()
         || !ensureWatchdog()
-        || CHANGES_USER.matcher(String.join(" ", commandLine)).find()) {
+        || SUDO_PATTERN.matcher(String.join(" ", commandLine)).find()) {
       return redirects.apply(program.builder()).start();
     }
     if (program.environment().containsKey("PATH")) {

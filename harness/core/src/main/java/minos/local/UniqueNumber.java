@@ -10,7 +10,7 @@ public final class UniqueNumber {
 
   private UniqueNumber() {}
 
-  /** A number with nine digits, below 900,000,000. */
+  /** A number in [100,000,000, 900,000,000). */
   public static long next() {
     return RANDOM.nextLong(100_000_000, 900_000_000);
   }

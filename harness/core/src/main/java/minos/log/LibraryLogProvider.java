@@ -15,9 +15,8 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Sends what libraries log through SLF4J to the log of the run, so that it stays off the terminal.
- * No services file names this class: only the {@code minos} command selects it, and a user's
- * project keeps its own back end.
+ * Redirects libraries' SLF4J output from the terminal to the run's log. It is not registered as a
+ * service, so a user's project keeps its own backend. Only the {@code minos} command selects it.
  */
 public final class LibraryLogProvider implements SLF4JServiceProvider {
   /**

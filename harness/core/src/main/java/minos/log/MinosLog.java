@@ -5,8 +5,8 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Writes to the logs of active runs. Minos avoids SLF4J: in a user's project the user controls the
- * back end, and {@code minos.log} must be complete regardless.
+ * Writes to the logs of active runs. Bypasses SLF4J, so that {@code minos.log} is complete
+ * whichever backend the user configures.
  *
  * <p>In a format, {@code {}} is replaced by the next argument; a trailing exception is logged with
  * its stack trace.

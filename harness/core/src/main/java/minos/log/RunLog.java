@@ -42,7 +42,7 @@ public final class RunLog implements AutoCloseable {
   }
 
   /** Writes a line about the run itself. */
-  public void note(String line) {
+  public void info(String line) {
     write("INFO", "minos", line, null);
   }
 
@@ -86,7 +86,7 @@ public final class RunLog implements AutoCloseable {
         writer.flush();
       }
     } catch (IOException e) {
-      // The run has ended, or the disk is full, which the run notices when it writes its history.
+      // The run has ended or the disk is full; the history writer reports a full disk.
     }
   }
 

@@ -11,10 +11,7 @@ public record Doubt(RunCheck check, Rank rank, Reason reason) {
     /** The problem kept the run from testing anything, as when no write succeeds. */
     CAUSE,
     INDEPENDENT,
-    /**
-     * A test step was skipped or had no effect, possibly because of a {@link #CAUSE}, crash or
-     * hang.
-     */
+    /** A test step was skipped or had no effect; a {@link #CAUSE}, crash or hang may explain it. */
     CONSEQUENCE,
     /** The doubt may explain other doubts, but not a violation. */
     HINT

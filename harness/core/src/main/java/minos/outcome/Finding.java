@@ -12,10 +12,10 @@ import minos.outcome.stack.ErrorReport;
 import minos.outcome.stack.Signature;
 
 /**
- * Something that is wrong with the store.
+ * A problem found in the store.
  *
- * @param isViolation whether the finding makes the run invalid. A crash or a hang only makes the
- *     run unknown, unless the user has forbidden them
+ * @param isViolation whether it makes the run invalid. By default, a crash or hang only makes the
+ *     verdict unknown
  * @param reasons whole sentences, at least one
  */
 public record Finding(
@@ -80,8 +80,8 @@ public record Finding(
   }
 
   /**
-   * The signature shared by all symptoms of one bug: a missing fsync may show as a lost write, a
-   * stale read or a lost element, all classed as {@code missing write}.
+   * The signature shared by all symptoms of one bug. Example: a missing fsync can cause lost
+   * writes, stale reads or lost elements; all map to {@code missing write}.
    */
   public Signature symptomClass() {
     return kind() == Kind.CONTRADICTION ? Symptoms.classOf(signature) : signature;
@@ -92,11 +92,8 @@ public record Finding(
     return "%s %s: %s".formatted(kind().displayName(), fingerprint(), signature.describe());
   }
 
-  /**
-   * Describes this finding's counterexample in the history, if it has one; otherwise returns the
-   * first reason.
-   */
-  public String sentence() {
+  /** Describes the history counterexample, if any, or returns the first reason. */
+  public String summary() {
     return evidence
         .counterexample()
         .filter(any -> check == RunCheck.HISTORY)

@@ -12,17 +12,14 @@ import minos.check.anomaly.Isolation;
 public record Headline(Validity validity, String text) {
   public static final String LINEARIZABLE = "linearizable";
 
-  /**
-   * The property that a checker verifies: its name if that is a consistency model, otherwise {@code
-   * valid}.
-   */
-  public static String property(String checker) {
+  /** The checker's name if it is a consistency model; otherwise {@code valid}. */
+  public static String checkedProperty(String checker) {
     boolean isConsistencyModel =
         checker.equals(LINEARIZABLE) || Isolation.named(checker).isPresent();
     return isConsistencyModel ? checker : "valid";
   }
 
-  /** The headline for a verdict on a {@link #property}. */
+  /** The headline for a verdict on a {@link #checkedProperty}. */
   public static Headline of(Validity validity, String property) {
     String name = property.toUpperCase(Locale.ROOT);
     return new Headline(

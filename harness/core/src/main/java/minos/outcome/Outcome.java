@@ -18,13 +18,12 @@ import minos.history.Operation;
 import minos.outcome.stack.Signature;
 
 /**
- * The result of a run: what is wrong with the store, and the reasons not to trust a pass. Runs,
- * hunts, shrinking and suites base their decisions on the outcome; a {@link Verdict} is only
- * rendered from it.
+ * The result of a run: findings (problems in the store) and doubts (reasons not to trust a pass).
+ * All decisions use this type; a {@link Verdict} is only its output form.
  *
- * @param historyVerdict the verdict of the workload's checker; valid until the checker has run
+ * @param historyVerdict the workload checker's verdict; valid until that checker has run
  * @param findings every occurrence, including the same bug at several nodes
- * @param checks the checks that ran, whatever their results
+ * @param checks all checks that ran
  */
 public record Outcome(
     Verdict historyVerdict, List<Finding> findings, List<Doubt> doubts, Set<RunCheck> checks) {
@@ -39,12 +38,12 @@ public record Outcome(
   /** Decides the first words of every report, and the exit code. */
   public Headline headline() {
     Validity validity = historyVerdict.validity().and(validity(findings, doubts));
-    if (failure().isPresent()) {
-      return new Headline(validity, failure().get().displayName().toUpperCase(Locale.ROOT));
+    if (storeFailure().isPresent()) {
+      return new Headline(validity, storeFailure().get().displayName().toUpperCase(Locale.ROOT));
     }
     return Headline.of(
         validity,
-        Headline.property(
+        Headline.checkedProperty(
             isViolatedOutsideHistory() ? RunCheck.RUN.label() : historyVerdict.checker()));
   }
 
@@ -59,14 +58,14 @@ public record Outcome(
     return findings.isEmpty() && doubts.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
   }
 
-  /** Whether the run is invalid although its history is not. */
+  /** Whether only checks other than the history check found a violation. */
   public boolean isViolatedOutsideHistory() {
     return historyVerdict.validity() != Validity.INVALID
         && findings.stream().anyMatch(Finding::isViolation);
   }
 
   /** The store's failure, if all findings are crashes or hangs. */
-  public Optional<StoreFailure> failure() {
+  public Optional<StoreFailure> storeFailure() {
     List<Optional<StoreFailure>> failures =
         findings.stream().map(it -> StoreFailure.forCheck(it.check())).toList();
     return failures.contains(Optional.<StoreFailure>empty())
@@ -88,9 +87,7 @@ public record Outcome(
     return List.copyOf(distinct.values());
   }
 
-  /**
-   * The names of all anomalies in the history; if there are none, the names of the other findings.
-   */
+  /** The names of the history's anomalies or, if it has none, of the other findings. */
   public Set<String> anomalies() {
     List<String> rules =
         Verdicts.counterexamples(historyVerdict).map(found -> found.certificate().rule()).toList();
@@ -144,7 +141,7 @@ public record Outcome(
    *
    * @param operations used to distinguish a stale read from a lost write; may be empty
    */
-  public Outcome withHistory(Verdict verdict, List<Operation> operations) {
+  public Outcome withHistoryVerdict(Verdict verdict, List<Operation> operations) {
     Stream<Finding> others =
         findings.stream().filter(finding -> finding.check() != RunCheck.HISTORY);
     List<Finding> newFindings = Symptoms.findings(RunCheck.HISTORY, verdict, operations);
@@ -153,7 +150,7 @@ public record Outcome(
   }
 
   /** Adds the result of a check: a violation if it is invalid, and doubts if it is unknown. */
-  public Outcome with(RunCheck check, Verdict verdict) {
+  public Outcome withCheckResult(RunCheck check, Verdict verdict) {
     List<String> doubtReasons =
         verdict.validity() == Validity.UNKNOWN ? verdict.reasons() : List.of();
     return withChecks(check)

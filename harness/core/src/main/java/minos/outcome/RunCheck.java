@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A check that can yield a finding or a doubt. All except HISTORY and RUN are sub-verdicts of a
- * stored verdict, in this order.
+ * A check that can yield a finding (a problem) or a doubt (an unknown verdict). Stored verdicts
+ * list the checks in this order, except HISTORY and RUN.
  */
 public enum RunCheck {
   HISTORY(Finding.Kind.CONTRADICTION),

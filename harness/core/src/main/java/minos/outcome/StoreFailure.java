@@ -15,10 +15,10 @@ public enum StoreFailure {
   /** A server exited without an injected fault, or violated its protocol. */
   SERVER_FAILED("A server crashed, or violated its protocol.");
 
-  private final String sentence;
+  private final String explanation;
 
-  StoreFailure(String sentence) {
-    this.sentence = sentence;
+  StoreFailure(String explanation) {
+    this.explanation = explanation;
   }
 
   /** The name in tables and sentences: {@code did not recover}. */
@@ -32,8 +32,8 @@ public enum StoreFailure {
   }
 
   /** The meaning, for readers who do not know Minos. */
-  public String sentence() {
-    return sentence;
+  public String explanation() {
+    return explanation;
   }
 
   /** Finds a failure by its {@linkplain #displayName display name}. */

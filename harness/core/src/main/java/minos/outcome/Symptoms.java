@@ -20,9 +20,7 @@ public final class Symptoms {
   private static final String LOST_WRITE = "lost write";
   private static final String STALE_READ = "stale read";
 
-  /**
-   * The anomalies reported when a read misses a write; the key's previous value determines which.
-   */
+  /** Anomalies in which a read misses a write. The name depends on the key's previous value. */
   private static final Set<String> STALE_READ_RULES =
       Set.of(LOST_WRITE, STALE_READ, "reads that exclude each other", "a read that goes back");
 
@@ -94,8 +92,8 @@ public final class Symptoms {
   }
 
   /**
-   * Names the symptom. A missed write is a stale read if a later read returns it, and a lost write
-   * if none does. Empty if a newer write hides the difference.
+   * Names the symptom. If a later read returns the missed write, it is a stale read; otherwise a
+   * lost write. Empty if a newer write makes this undecidable.
    */
   private static Optional<String> symptom(
       Counterexample counterexample, List<Operation> operations) {

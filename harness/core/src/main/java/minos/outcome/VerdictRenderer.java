@@ -13,8 +13,8 @@ import minos.check.proof.Reasons;
  */
 record VerdictRenderer(Outcome outcome) {
   /**
-   * Renders the whole tree. Without a violation, the run's reasons come first, since they may
-   * explain the history's reasons.
+   * Renders the whole tree. Unless the history is invalid, run-level reasons come first, since they
+   * may explain the rest.
    */
   Verdict render() {
     Verdict history = outcome.historyVerdict();
@@ -38,7 +38,7 @@ record VerdictRenderer(Outcome outcome) {
                     .thenComparing(Finding::check))
             .toList();
     List<Verdict> parts =
-        Stream.of(RunCheck.values()).filter(this::hasPart).map(this::renderCheck).toList();
+        Stream.of(RunCheck.values()).filter(this::hasSubVerdict).map(this::renderCheck).toList();
     return new Verdict(
         Outcome.validity(findings, outcome.doubts()),
         RunCheck.RUN.label(),
@@ -46,7 +46,7 @@ record VerdictRenderer(Outcome outcome) {
         parts);
   }
 
-  private boolean hasPart(RunCheck check) {
+  private boolean hasSubVerdict(RunCheck check) {
     return check != RunCheck.HISTORY
         && check != RunCheck.RUN
         && (outcome.checks().contains(check)

@@ -25,9 +25,9 @@ import minos.json.JsonTrees;
 import minos.local.OwnerProcess;
 
 /**
- * Writes {@code in-force.jsonl}, the journal of active faults, so that the next start can heal them
- * after a {@code kill -9}. It records each fault before it is injected, each family of faults when
- * it is healed, and the end of the run. Every line is synced to disk.
+ * Writes {@code in-force.jsonl}, the journal of active faults. After a {@code kill -9}, the next
+ * Minos process uses it to heal them. It records each fault before injection, each healed family,
+ * and the run's end. Every line is fsynced.
  */
 public final class ActiveFaultJournalFile implements ActiveFaultJournal {
   static final String FILE = "in-force.jsonl";
@@ -53,16 +53,16 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
    *
    * @param keepsCluster whether the cluster outlives the run
    */
-  public static ActiveFaultJournalFile begin(RunFolder folder, String run, boolean keepsCluster)
+  public static ActiveFaultJournalFile begin(RunFolder folder, String runName, boolean keepsCluster)
       throws FileAccessException {
     Path path = folder.path().resolve(FILE);
     try {
       FileChannel file =
           FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-      append(file, JsonTrees.newObject().put(RUN, run).put(OWNER, OwnerProcess.self().label()));
+      append(file, JsonTrees.newObject().put(RUN, runName).put(OWNER, OwnerProcess.self().label()));
       return new ActiveFaultJournalFile(file, keepsCluster);
     } catch (IOException e) {
-      throw FileAccessException.writing(path, e);
+      throw FileAccessException.writeError(path, e);
     }
   }
 
@@ -94,7 +94,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
     file.force(false);
   }
 
-  /** Records the end of the run, unless faults remain in a cluster that is kept. */
+  /** Records the run's end, unless the cluster stays up with active faults. */
   @Override
   public void close() {
     try (file) {
@@ -102,7 +102,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
         append(file, JsonTrees.newObject().put(RUN_ENDED, keepsCluster ? "healed" : "removed"));
       }
     } catch (IOException e) {
-      // The next start then looks for leftovers, and finds none.
+      // Harmless: the next Minos process finds no leftovers.
     }
   }
 
@@ -111,21 +111,21 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
    *
    * @param unhealed label and family of each fault that may not be healed
    */
-  public record UnfinishedRun(Path file, String run, Map<String, Family> unhealed) {
+  public record UnfinishedRun(Path file, String runName, Map<String, Family> unhealed) {
     /** Describes the run in one line. */
-    String sentence() {
+    String describe() {
       return unhealed.isEmpty()
-          ? run + " was killed without active faults"
-          : run + " was killed with active faults: " + String.join(", ", unhealed.keySet());
+          ? runName + " was killed without active faults"
+          : runName + " was killed with active faults: " + String.join(", ", unhealed.keySet());
     }
 
-    /** The run as an abandoned run to heal; empty if no fault is active. */
+    /** The healing request for this run; empty if no fault is active. */
     Optional<BrokenOff> toAbandonedRun() {
       boolean hasInProcessFault =
           unhealed.values().stream().anyMatch(family -> family.has(FamilyTrait.INSIDE_PROCESS));
       return unhealed.isEmpty()
           ? Optional.empty()
-          : Optional.of(new BrokenOff(run, hasInProcessFault));
+          : Optional.of(new BrokenOff(runName, hasInProcessFault));
     }
 
     /** Records that nothing is left to clean up, so that the next start ignores this run. */
@@ -135,7 +135,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
         journal.write(ByteBuffer.wrap(new byte[] {'\n'}));
         append(journal, JsonTrees.newObject().put(RUN_ENDED, description));
       } catch (IOException e) {
-        throw FileAccessException.writing(file, e);
+        throw FileAccessException.writeError(file, e);
       }
     }
   }
@@ -146,7 +146,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
    * @throws FileAccessException if it cannot be read
    */
   static Optional<UnfinishedRun> readUnfinished(Path file) throws FileAccessException {
-    String run = "";
+    String runName = "";
     Optional<OwnerProcess> owner = Optional.empty();
     Map<String, Family> unhealed = new TreeMap<>();
     for (JsonNode line : lines(file)) {
@@ -154,7 +154,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
         return Optional.empty();
       }
       if (line.has(RUN)) {
-        run = line.path(RUN).asText();
+        runName = line.path(RUN).asText();
         owner = OwnerProcess.parse(line.path(OWNER).asText());
       }
       Fault.fromRecordedLabel(line.path(INJECTING).asText())
@@ -162,7 +162,7 @@ public final class ActiveFaultJournalFile implements ActiveFaultJournal {
       unhealed.values().removeIf(family -> family.label().equals(line.path(HEALED).asText()));
     }
     return owner.filter(OwnerProcess::hasExited).isPresent()
-        ? Optional.of(new UnfinishedRun(file, run, Map.copyOf(unhealed)))
+        ? Optional.of(new UnfinishedRun(file, runName, Map.copyOf(unhealed)))
         : Optional.empty();
   }
 

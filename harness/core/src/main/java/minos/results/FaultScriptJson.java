@@ -24,20 +24,20 @@ import minos.text.ClosestMatch;
  */
 final class FaultScriptJson {
   private static final String FAULT = "fault";
-  private static final String BEGIN = "askedNanos";
-  private static final String END = "healedNanos";
+  private static final String START_KEY = "askedNanos";
+  private static final String END_KEY = "healedNanos";
   private static final String VALUE = "value";
-  private static final String AFTER = "after";
+  private static final String TRIGGER_KEY = "after";
   private static final String LEADER = "leader";
-  private static final String WAITED = "waitedNanos";
+  private static final String WAIT_KEY = "waitedNanos";
 
   /** The keys that affect a script's behaviour. */
-  private static final List<String> SCRIPT_KEYS = List.of(FAULT, BEGIN, END, VALUE);
+  private static final List<String> SCRIPT_KEYS = List.of(FAULT, START_KEY, END_KEY, VALUE);
 
   /** The keys in which a run records its results. */
-  private static final Set<String> RECORDED_KEYS =
+  private static final Set<String> RESULT_KEYS =
       Set.of(
-          WAITED,
+          WAIT_KEY,
           LEADER,
           "appliedNanos",
           "effective",
@@ -53,9 +53,7 @@ final class FaultScriptJson {
           "proven",
           "unobserved");
 
-  /**
-   * Matches keys that are probably meant as a time, even if they do not resemble the correct key.
-   */
+  /** Matches keys that look like a time, such as {@code healAfter}. */
   private static final Pattern TIME_LIKE_KEY =
       Pattern.compile("(?i).*nanos|heal(ed)?[-_]?(at|after|time|[mn]?s|micros|millis|seconds)?");
 
@@ -64,8 +62,8 @@ final class FaultScriptJson {
   static void write(FaultScript script, ArrayNode array) {
     for (FaultScript.Entry entry : script.entries()) {
       ObjectNode node = array.addObject();
-      node.put(FAULT, entry.fault().label()).put(BEGIN, entry.startNanos());
-      entry.endNanos().ifPresent(end -> node.put(END, end));
+      node.put(FAULT, entry.fault().label()).put(START_KEY, entry.startNanos());
+      entry.endNanos().ifPresent(end -> node.put(END_KEY, end));
       entry.trigger().ifPresent(trigger -> write(trigger, node));
       entry.leader().ifPresent(leader -> node.put(LEADER, leader));
       if (entry.fault() instanceof Fault.Resolved resolved) {
@@ -105,13 +103,13 @@ final class FaultScriptJson {
    * accepted, since scripts may have comments, and newer runs may record more.
    */
   private static void requireNoMisspelling(String key, JsonNode fault) {
-    if (SCRIPT_KEYS.contains(key) || RECORDED_KEYS.contains(key)) {
+    if (SCRIPT_KEYS.contains(key) || RESULT_KEYS.contains(key)) {
       return;
     }
     List<String> missingKeys = SCRIPT_KEYS.stream().filter(known -> !fault.has(known)).toList();
     Optional<String> suggestion = ClosestMatch.of(key, missingKeys);
     if (suggestion.isEmpty() && TIME_LIKE_KEY.matcher(key).matches()) {
-      suggestion = Stream.of(BEGIN, END).filter(missingKeys::contains).findFirst();
+      suggestion = Stream.of(START_KEY, END_KEY).filter(missingKeys::contains).findFirst();
     }
     if (suggestion.isPresent()) {
       throw new IllegalArgumentException(
@@ -131,19 +129,16 @@ final class FaultScriptJson {
         .toList();
   }
 
-  /**
-   * Describes an ignored key, with the reason if the key itself is known; empty if the key is not
-   * ignored.
-   */
+  /** Returns the key if it is ignored, plus the reason if its value is invalid. */
   private static Optional<String> describeIfIgnored(String key, JsonNode fault) {
     JsonNode value = fault.path(key);
-    if (key.equals(END) && !value.isNumber() && !value.isNull()) {
-      return Optional.of(END + " (not a number)");
+    if (key.equals(END_KEY) && !value.isNumber() && !value.isNull()) {
+      return Optional.of(END_KEY + " (not a number)");
     }
     if (key.equals(LEADER) && !value.isTextual() && !value.isNull()) {
       return Optional.of(LEADER + " (not the name of a node)");
     }
-    if (key.equals(AFTER) || key.equals(WAITED)) {
+    if (key.equals(TRIGGER_KEY) || key.equals(WAIT_KEY)) {
       return Optional.of(key + " ('after' names no event)")
           .filter(any -> readTrigger(fault).isEmpty());
     }
@@ -151,7 +146,7 @@ final class FaultScriptJson {
   }
 
   static boolean isFaultKey(String key) {
-    return SCRIPT_KEYS.contains(key) || RECORDED_KEYS.contains(key) || key.equals(AFTER);
+    return SCRIPT_KEYS.contains(key) || RESULT_KEYS.contains(key) || key.equals(TRIGGER_KEY);
   }
 
   /** Version 0.3.0 recorded a partition that cut no links with the value <code>{}</code>. */
@@ -165,11 +160,11 @@ final class FaultScriptJson {
     Fault original =
         Fault.fromRecordedLabel(label)
             .orElseThrow(() -> new IllegalArgumentException("unknown fault '" + label + "'"));
-    JsonNode end = node.path(END);
+    JsonNode end = node.path(END_KEY);
     return new FaultScript.Entry(
         node.has(VALUE) ? readResolved(original, node) : original,
-        nanos(node.path(BEGIN), BEGIN),
-        end.isNumber() ? OptionalLong.of(nanos(end, END)) : OptionalLong.empty(),
+        nanos(node.path(START_KEY), START_KEY),
+        end.isNumber() ? OptionalLong.of(nanos(end, END_KEY)) : OptionalLong.empty(),
         readTrigger(node),
         Optional.ofNullable(node.path(LEADER).textValue()));
   }
@@ -179,7 +174,7 @@ final class FaultScriptJson {
     if (value == null) {
       throw new IllegalArgumentException(original.label() + " never took effect: it has no value");
     }
-    return Fault.Resolved.read(original, value);
+    return Fault.Resolved.fromStored(original, value);
   }
 
   private static long nanos(JsonNode node, String field) {
@@ -199,7 +194,7 @@ final class FaultScriptJson {
   }
 
   static void write(FaultTrigger trigger, ObjectNode fault) {
-    fault.put(AFTER, trigger.event().label()).put(WAITED, trigger.waitedNanos());
+    fault.put(TRIGGER_KEY, trigger.event().label()).put(WAIT_KEY, trigger.waitedNanos());
   }
 
   /**
@@ -208,8 +203,8 @@ final class FaultScriptJson {
    */
   static Optional<FaultTrigger> readTrigger(JsonNode fault) {
     return Stream.of(StoreEvent.Kind.values())
-        .filter(event -> event.label().equals(fault.path(AFTER).asText()))
+        .filter(event -> event.label().equals(fault.path(TRIGGER_KEY).asText()))
         .findFirst()
-        .map(event -> new FaultTrigger(event, Math.max(0, fault.path(WAITED).asLong())));
+        .map(event -> new FaultTrigger(event, Math.max(0, fault.path(WAIT_KEY).asLong())));
   }
 }

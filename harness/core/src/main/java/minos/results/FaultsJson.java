@@ -29,7 +29,7 @@ public final class FaultsJson {
 
   private FaultsJson() {}
 
-  public static String of(List<FaultRecord> faults) {
+  public static String toJson(List<FaultRecord> faults) {
     ObjectNode root = StoredJsonFormat.FAULTS.newObject();
     var array = root.putArray(FAULTS);
     faults.forEach(fault -> fill(array.addObject(), fault));
@@ -49,7 +49,7 @@ public final class FaultsJson {
         faults -> {
           FaultScript script =
               new FaultScript(file.toString(), FaultScriptJson.readEntries(faults, nodes));
-          Optional<String> conflict = script.conflict();
+          Optional<String> conflict = script.findConflict();
           if (conflict.isPresent() && !isRecorded(faults)) {
             throw new IllegalArgumentException(conflict.get());
           }
@@ -85,15 +85,15 @@ public final class FaultsJson {
   }
 
   /**
-   * Whether a run recorded the faults. Recorded faults may seem to conflict, since a late healing
-   * is stored with its actual time.
+   * Whether a run recorded the faults. Recorded faults may overlap illegally, since a heal can
+   * finish late.
    */
   private static boolean isRecorded(JsonNode faults) {
     return faults.findValues("evidence").stream().anyMatch(evidence -> !evidence.isEmpty());
   }
 
   /** Reads the faults of an earlier run that took effect. */
-  static List<FaultScript.Entry> readApplied(Path file, Collection<String> nodes)
+  static List<FaultScript.Entry> readInjected(Path file, Collection<String> nodes)
       throws FileAccessException {
     return read(
         file,
@@ -159,13 +159,13 @@ public final class FaultsJson {
         .put("proven", fault.proven())
         .put("healed", fault.healed())
         .put("askedNanos", fault.requestedNanos())
-        .put("appliedNanos", fault.appliedNanos())
+        .put("appliedNanos", fault.injectedNanos())
         .put("healedNanos", fault.healedNanos());
     fault.injection().trigger().ifPresent(trigger -> FaultScriptJson.write(trigger, node));
     node.set("value", JsonTrees.toTree(fault.storedValue()));
-    node.put("operations", fault.service().operations())
-        .put("ok", fault.service().ok())
-        .put("leavesMajority", fault.service().leavesMajority());
+    node.put("operations", fault.availability().operations())
+        .put("ok", fault.availability().ok())
+        .put("leavesMajority", fault.availability().leavesMajority());
     fillExposure(node, fault);
     fault.injection().evidence().forEach(node.putArray("evidence")::add);
     fault.healing().evidence().forEach(node.putArray("healEvidence")::add);

@@ -24,19 +24,19 @@ public final class FileAccessException extends Exception {
   }
 
   /** Describes why a user-specified file could not be written. */
-  public static FileAccessException writingUserFile(Path path, IOException cause) {
+  public static FileAccessException userFileWriteError(Path path, IOException cause) {
     String why = cause instanceof NoSuchFileException ? "no such folder" : describeCause(cause);
     return new FileAccessException("cannot write " + path + ": " + why, cause);
   }
 
   /** Describes why a file in the folder of the results could not be written. */
-  public static FileAccessException writing(Path path, IOException cause) {
+  public static FileAccessException writeError(Path path, IOException cause) {
     return new FileAccessException(
         "cannot write " + path + ": " + describeCause(cause) + advice(cause), cause);
   }
 
   /** Describes why a file could not be read. */
-  public static FileAccessException reading(Path path, IOException cause) {
+  public static FileAccessException readError(Path path, IOException cause) {
     return new FileAccessException("cannot read " + path + ": " + describeCause(cause), cause);
   }
 
@@ -45,31 +45,31 @@ public final class FileAccessException extends Exception {
     T apply(Path path) throws IOException;
   }
 
-  /** Reads a path, and describes a failure as {@link #reading} does. */
+  /** Reads a path, and describes a failure as {@link #readError} does. */
   public static <T> T readOrThrow(Path path, PathAction<T> reader) throws FileAccessException {
     try {
       return reader.apply(path);
     } catch (IOException e) {
-      throw reading(path, e);
+      throw readError(path, e);
     }
   }
 
-  /** Writes a path, and describes a failure as {@link #writing} does. */
+  /** Writes a path, and describes a failure as {@link #writeError} does. */
   public static <T> T writeOrThrow(Path path, PathAction<T> writer) throws FileAccessException {
     try {
       return writer.apply(path);
     } catch (IOException e) {
-      throw writing(path, e);
+      throw writeError(path, e);
     }
   }
 
-  /** Writes a path, and describes a failure as {@link #writingUserFile} does. */
+  /** Writes a path, and describes a failure as {@link #userFileWriteError} does. */
   public static <T> T writeUserFileOrThrow(Path path, PathAction<T> writer)
       throws FileAccessException {
     try {
       return writer.apply(path);
     } catch (IOException e) {
-      throw writingUserFile(path, e);
+      throw userFileWriteError(path, e);
     }
   }
 

@@ -24,9 +24,9 @@ public record FinishedRun(
 
   /** Marks the run as a shrinking result, in {@code run.json} and in the returned copy. */
   public FinishedRun markAsShrunk(String shrinkNote) throws FileAccessException {
-    RunInfo smallest = info.shrunk(shrinkNote);
-    smallest.writeTo(folder);
-    return new FinishedRun(folder, smallest, history, outcome, faults, coverage, checkNanos);
+    RunInfo shrunkInfo = info.shrunk(shrinkNote);
+    shrunkInfo.writeTo(folder);
+    return new FinishedRun(folder, shrunkInfo, history, outcome, faults, coverage, checkNanos);
   }
 
   public Verdict verdict() {

@@ -43,20 +43,20 @@ public record KilledRuns(List<ActiveFaultJournalFile.UnfinishedRun> runs) {
   }
 
   /**
-   * Cleans up after all killed runs, including clusters that are known only by their labels.
+   * Cleans up after all killed runs, including labeled clusters without a journal.
    *
    * @return what was found and done, one line each
-   * @throws ClusterFailed if anything is left; the next cleanup finds it again
+   * @throws ClusterFailed if anything is left; the next cleanup retries
    */
   public List<String> cleanUp(Cleanup cleanup) throws ClusterFailed, FileAccessException {
     List<String> lines =
-        new ArrayList<>(runs.stream().map(ActiveFaultJournalFile.UnfinishedRun::sentence).toList());
+        new ArrayList<>(runs.stream().map(ActiveFaultJournalFile.UnfinishedRun::describe).toList());
     List<BrokenOff> abandonedRuns =
         runs.stream().flatMap(run -> run.toAbandonedRun().stream()).toList();
     lines.addAll(cleanup.removeLeftovers(abandonedRuns));
     for (ActiveFaultJournalFile.UnfinishedRun run : runs) {
       run.recordCleanup("healed and removed by a later start");
-      lines.add(run.run() + ": verified that none of its faults is active");
+      lines.add(run.runName() + ": verified that none of its faults is active");
     }
     return lines;
   }

@@ -63,7 +63,7 @@ final class OutcomeJson {
         Finding finding = Finding.of(check, part.validity() == Validity.INVALID, part.reasons());
         outcome = outcome.withFindings(List.of(withStoredSignature(finding, root)));
       } else if (part.validity() == Validity.UNKNOWN) {
-        // Skip reasons missing from the run's verdict: they were mere consequences.
+        // Skip reasons that the run's verdict omitted as side effects of another problem.
         List<String> reportedReasons =
             part.reasons().stream().filter(run.reasons()::contains).toList();
         outcome =
@@ -77,7 +77,7 @@ final class OutcomeJson {
       }
     }
     if (outcome.validity() != run.validity()) {
-      return outcome.with(
+      return outcome.withCheckResult(
           RunCheck.RUN, new Verdict(run.validity(), run.checker(), run.reasons(), List.of()));
     }
     return run.validity() == Validity.VALID

@@ -35,7 +35,7 @@ public record RecordedRun(
         folder, info, RunFolder.readHistory(folder.historyFile()), faults(folder, info));
   }
 
-  /** The run's test, with ballast turned off if the run ended before the ballast started. */
+  /** The run's test, without ballast (background writes) if the run ended before it started. */
   public Test testWithoutUnusedBallast() {
     Test test = info.test();
     WorkloadSettings settings = test.clients().settings();
@@ -64,6 +64,6 @@ public record RecordedRun(
               + " is unfinished: the run has not ended yet, or was aborted; wait for it, or run "
               + info.repeatCommand(folder.path().toString()));
     }
-    return FaultsJson.readApplied(folder.faultsFile(), test.nodeNames());
+    return FaultsJson.readInjected(folder.faultsFile(), test.nodeNames());
   }
 }

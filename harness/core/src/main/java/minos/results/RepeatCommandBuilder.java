@@ -61,7 +61,7 @@ public final class RepeatCommandBuilder {
         || losesMessages
         || test.faults()
             .script()
-            .filter(it -> it.isScenario() || it.source().equals(FaultScript.SHRUNK))
+            .filter(it -> it.isScenario() || it.source().equals(FaultScript.SHRUNK_SOURCE))
             .isPresent();
   }
 
@@ -70,7 +70,7 @@ public final class RepeatCommandBuilder {
     return of(neededOptions(test, failFast, limits));
   }
 
-  /** The options that repeat a test, regardless of its store's defaults. */
+  /** The minimal options that repeat a test, whatever its store's defaults are. */
   public static SequencedMap<String, String> neededOptions(
       Test test, boolean failFast, Limits limits) {
     return options(test, failFast, limits, List.of());
@@ -95,7 +95,7 @@ public final class RepeatCommandBuilder {
             .with(CHECK_MEMORY, new MemorySize(limits.memoryBytes()));
     if (test.faults().script().isPresent()) {
       options = options.without(FAULTS, FAULT_SCHEDULE, FAULT_INTERVAL);
-    } else if (!test.faults().timing().pattern().faults().isEmpty()) {
+    } else if (!test.faults().timing().pattern().fixedFaults().isEmpty()) {
       options = options.without(FAULTS); // The schedule picks the faults.
     }
     List<RunOption<?>> varyingDefaults = optionsWithVaryingDefaults(test);
@@ -116,8 +116,7 @@ public final class RepeatCommandBuilder {
     if (!system.equals(RunDescription.EMPTY.get(SYSTEM))) {
       options.addAll(List.of(WORKLOAD, NODES));
     }
-    // Stores such as nats@2.9.10 have their own defaults for the load, and so does the dense
-    // schedule.
+    // The dense schedule and versioned stores such as nats@2.9.10 have their own load defaults.
     if (system.contains("@") || test.faults().timing().isDense()) {
       options.addAll(List.of(TIME, CONCURRENCY, RATE, KEYS));
     }

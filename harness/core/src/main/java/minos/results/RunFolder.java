@@ -64,7 +64,7 @@ public record RunFolder(Path path) {
       updateLink(results.resolve(LATEST), results.relativize(path));
       return new RunFolder(path);
     } catch (IOException e) {
-      throw FileAccessException.writing(testFolder, e);
+      throw FileAccessException.writeError(testFolder, e);
     }
   }
 
@@ -72,29 +72,29 @@ public record RunFolder(Path path) {
    * Opens the folder of an earlier run.
    *
    * @param results where to look for {@code latest}
-   * @param run a folder, {@code latest} or {@code latest-failed}
+   * @param folderOrAlias a folder, {@code latest} or {@code latest-failed}
    */
-  public static RunFolder open(Path results, String run) throws FileAccessException {
-    if (run.equals(LATEST_FAILED)) {
+  public static RunFolder open(Path results, String folderOrAlias) throws FileAccessException {
+    if (folderOrAlias.equals(LATEST_FAILED)) {
       return latestFailed(results)
           .orElseThrow(() -> new FileAccessException("no run in " + results + " has a violation"));
     }
-    if (run.equals(LATEST)) {
-      return newestFirst(results).stream()
+    if (folderOrAlias.equals(LATEST)) {
+      return runsNewestFirst(results).stream()
           .findFirst()
           .orElseThrow(() ->
               new FileAccessException("no runs in " + results + " yet; start one with: minos run"));
     }
-    Path path = Path.of(run);
+    Path path = Path.of(folderOrAlias);
     if (!Files.isDirectory(path)) {
-      throw new FileAccessException("no such run folder: " + run);
+      throw new FileAccessException("no such run folder: " + folderOrAlias);
     }
     return new RunFolder(path);
   }
 
   /** The latest run whose verdict is a violation. */
   public static Optional<RunFolder> latestFailed(Path results) throws FileAccessException {
-    for (RunFolder run : newestFirst(results)) {
+    for (RunFolder run : runsNewestFirst(results)) {
       if (VerdictJson.readValidity(run).equals(Optional.of(Validity.INVALID))) {
         return Optional.of(run);
       }
@@ -108,7 +108,7 @@ public record RunFolder(Path path) {
   }
 
   /** Whether a folder's name is a run timestamp, not a user-chosen name such as {@code golden}. */
-  public static boolean hasRunName(Path folder) {
+  public static boolean hasTimestampName(Path folder) {
     return TIMESTAMP_PATTERN.matcher(folder.getFileName().toString()).matches();
   }
 
@@ -140,7 +140,7 @@ public record RunFolder(Path path) {
       Files.write(temporary, content.getBytes(StandardCharsets.UTF_8));
       replace(temporary, target);
     } catch (IOException e) {
-      throw FileAccessException.writing(target, e);
+      throw FileAccessException.writeError(target, e);
     }
   }
 
@@ -172,7 +172,7 @@ public record RunFolder(Path path) {
       String text = TextFiles.read(file);
       return reader.apply(format.read(file.toString(), text));
     } catch (IOException e) {
-      throw FileAccessException.reading(file, e);
+      throw FileAccessException.readError(file, e);
     } catch (UnreadableJsonException | TextFiles.EncodingException e) {
       throw new FileAccessException(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
@@ -185,14 +185,15 @@ public record RunFolder(Path path) {
     try (InputStream in = Files.newInputStream(file)) {
       return HistoryReader.readMinosHistory(in, file.toString()).history();
     } catch (IOException e) {
-      throw FileAccessException.reading(file, e);
+      throw FileAccessException.readError(file, e);
     } catch (MalformedHistoryException e) {
       throw new FileAccessException(String.valueOf(e.getMessage()));
     }
   }
 
   /**
-   * Deletes all but the summary files. For valid simulated runs, which their seed can reproduce.
+   * Deletes all but the summary files. Used for valid simulated runs, since the seed reproduces the
+   * rest.
    */
   public void deleteAllButSummary() throws FileAccessException {
     try {
@@ -200,7 +201,7 @@ public record RunFolder(Path path) {
           path,
           file -> file.equals(path) || SUMMARY_FILES.contains(path.relativize(file).toString()));
     } catch (IOException e) {
-      throw FileAccessException.writing(path, e);
+      throw FileAccessException.writeError(path, e);
     }
   }
 
@@ -222,7 +223,7 @@ public record RunFolder(Path path) {
     try {
       replace(Files.createSymbolicLink(temporary, target), link);
     } catch (IOException | UnsupportedOperationException e) {
-      // Links are optional; newestFirst() sorts by folder name.
+      // Links are optional; readers can sort by folder name.
     }
   }
 
@@ -234,7 +235,7 @@ public record RunFolder(Path path) {
     }
   }
 
-  private static List<RunFolder> newestFirst(Path results) throws FileAccessException {
+  private static List<RunFolder> runsNewestFirst(Path results) throws FileAccessException {
     if (!Files.isDirectory(results)) {
       return List.of();
     }
@@ -242,12 +243,12 @@ public record RunFolder(Path path) {
       return folders
           .filter(folder -> Files.exists(folder.resolve("run.json")))
           .filter(folder -> !Files.isSymbolicLink(folder))
-          .filter(RunFolder::hasRunName)
+          .filter(RunFolder::hasTimestampName)
           .sorted(Comparator.comparing(Path::getFileName).reversed())
           .map(RunFolder::new)
           .toList();
     } catch (IOException e) {
-      throw FileAccessException.reading(results, e);
+      throw FileAccessException.readError(results, e);
     }
   }
 

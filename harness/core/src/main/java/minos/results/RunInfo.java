@@ -40,13 +40,13 @@ public record RunInfo(
   private static final String MESSAGES = "messages between nodes";
   private static final String FLAW_DEVIATIONS = "times the flaw was reached";
   private static final String LOAD_NANOS = "nanoseconds of load";
-  private static final String SHRUNK = "shrunk";
+  private static final String SHRINK_NOTE = "shrunk";
   private static final String STORE_NAME = "store name";
   private static final String CHECK_MILLIS = "checkMillis";
   private static final String CHECK_BYTES = "checkBytes";
   private static final String KNOWN_BUG = "knownBug";
 
-  /** A run may overshoot its deadline by this much, since only its next task notices it. */
+  /** Allowed overshoot, since a run checks its deadline only between tasks. */
   private static final Duration LOAD_DURATION_TOLERANCE = Duration.ofMillis(100);
 
   public RunInfo withCluster(Map<String, String> description) {
@@ -54,7 +54,7 @@ public record RunInfo(
   }
 
   /** A copy with one more entry in the description of the cluster. */
-  public RunInfo withEntry(String name, String value) {
+  public RunInfo withClusterEntry(String name, String value) {
     Map<String, String> description = new TreeMap<>(clusterInfo);
     description.put(name, value);
     return withCluster(description);
@@ -76,7 +76,7 @@ public record RunInfo(
                 argument.substring(argument.lastIndexOf('/') + 1).startsWith(name + "."));
     return isFileName || name.equals(test.deployment().system())
         ? this
-        : withEntry(STORE_NAME, name);
+        : withClusterEntry(STORE_NAME, name);
   }
 
   /** The name of the user's store, from its description; empty if there is none. */
@@ -84,7 +84,6 @@ public record RunInfo(
     return Optional.ofNullable(clusterInfo.get(STORE_NAME));
   }
 
-  /** A copy with another test, which describes the same run. */
   public RunInfo withTest(Test other) {
     return new RunInfo(other, failFast, limits, startTime, versions, clusterInfo, knownBug);
   }
@@ -103,18 +102,18 @@ public record RunInfo(
   public RunInfo withLoadDuration(long nanos) {
     boolean isLonger =
         Duration.ofNanos(nanos).minus(test.time()).compareTo(LOAD_DURATION_TOLERANCE) > 0;
-    return isLonger ? withEntry(LOAD_NANOS, Long.toString(nanos)) : this;
+    return isLonger ? withClusterEntry(LOAD_NANOS, Long.toString(nanos)) : this;
   }
 
   /** The test with the actual duration of its load; later operations are final reads. */
-  public Test actualTest() {
+  public Test testWithActualTime() {
     OptionalLong nanos = longEntry(LOAD_NANOS);
     return nanos.isEmpty() ? test : test.withTime(Duration.ofNanos(nanos.getAsLong()));
   }
 
   /**
-   * When the load began; empty if that is unknown. For simulated runs the epoch, since their
-   * timestamps are relative to the start.
+   * When the load began; empty if unknown. Simulated runs return the epoch, since their clocks
+   * start at 0.
    */
   public Optional<Instant> loadStartTime() {
     return test.isSimulated()
@@ -123,7 +122,7 @@ public record RunInfo(
   }
 
   private RunInfo withLongEntry(String name, OptionalLong number) {
-    return number.isEmpty() ? this : withEntry(name, Long.toString(number.getAsLong()));
+    return number.isEmpty() ? this : withClusterEntry(name, Long.toString(number.getAsLong()));
   }
 
   /**
@@ -132,12 +131,12 @@ public record RunInfo(
    * @param shrinkNote names the original run, and says how often this run failed when repeated
    */
   public RunInfo shrunk(String shrinkNote) {
-    return withEntry(SHRUNK, shrinkNote);
+    return withClusterEntry(SHRINK_NOTE, shrinkNote);
   }
 
   /** The note on how this run was shrunk; empty if it was not. */
   public Optional<String> shrunk() {
-    return Optional.ofNullable(clusterInfo.get(SHRUNK));
+    return Optional.ofNullable(clusterInfo.get(SHRINK_NOTE));
   }
 
   /** The number of messages between nodes; empty if unknown. */

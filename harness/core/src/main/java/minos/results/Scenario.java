@@ -29,7 +29,7 @@ public record Scenario(
     List<String> description, Test test, int failedRuns, int runs, Optional<String> finding) {
   public static final String FILE = StoredJsonFormat.SCENARIO.fileName();
 
-  /** The maximum probability of confirming a fix although the bug is still there. */
+  /** The accepted probability of wrongly confirming a fix. */
   public static final double FALSE_CONFIRMATION_RISK = 0.01;
 
   /** Creates a scenario with a description generated from its faults. */
@@ -81,8 +81,7 @@ public record Scenario(
       return Optional.empty();
     }
     Test test = TestJson.read(root.get("test"));
-    // With the typo "scrpt" for "script", the scenario would have no faults, and so confirm any
-    // fix.
+    // Reject typos: with "scrpt" for "script", the scenario would have no faults and always pass.
     ObjectNode knownFields = JsonTrees.JSON.createObjectNode();
     TestJson.write(test, knownFields);
     for (Map.Entry<String, JsonNode> field : root.get("test").properties()) {
@@ -100,7 +99,7 @@ public record Scenario(
             Optional.ofNullable(root.path("finding").textValue())));
   }
 
-  /** Sets the power-loss rule of a test that needs a rule and has none. */
+  /** Sets the rule if the test has power losses but no rule yet. */
   private static Test withDefaultRule(Test test, PowerLossRule rule) {
     boolean losesPower =
         test.faults().script().stream()
@@ -114,15 +113,18 @@ public record Scenario(
   }
 
   /**
-   * Merges the given options over the scenario's options, which list fault types instead of the
-   * script. Ignores a given script, node count, workload or shorter time: they would change the
-   * test, and suites and JUnit pass defaults for them.
+   * Overrides the scenario's options with the given options. Ignores a given script, node count,
+   * workload or shorter time, since these would change the test. Suites and JUnit pass them by
+   * default. The result lists fault types, not the script.
    */
-  public RunDescription options(RunDescription given) {
+  public RunDescription mergeOptions(RunDescription userOptions) {
     boolean isShorter =
-        given.find(RunOptions.TIME).filter(time -> time.compareTo(test.time()) < 0).isPresent();
+        userOptions
+            .find(RunOptions.TIME)
+            .filter(time -> time.compareTo(test.time()) < 0)
+            .isPresent();
     RunDescription overrides =
-        given.without(RunOptions.FAULT_SCRIPT, RunOptions.NODES, RunOptions.WORKLOAD);
+        userOptions.without(RunOptions.FAULT_SCRIPT, RunOptions.NODES, RunOptions.WORKLOAD);
     return (isShorter ? overrides.without(RunOptions.TIME) : overrides)
         .withDefaults(recordedOptions());
   }
@@ -138,13 +140,13 @@ public record Scenario(
         RunDescription.of(test)
             .without(RunOptions.FAULT_SCRIPT, RunOptions.SEED)
             .with(RunOptions.FAULTS, types.isEmpty() ? "none" : String.join(",", types));
-    // The script replaces the schedule; only dense is kept, since it also shapes the load.
+    // The script replaces the schedule. Keep the dense schedule, since it also affects the load.
     return test.faults().timing().isDense()
         ? options
         : options.without(RunOptions.FAULT_SCHEDULE, RunOptions.FAULT_INTERVAL);
   }
 
-  /** Adds the parts that options cannot express to a test built from {@link #options}. */
+  /** Completes a test built from {@link #mergeOptions} with the settings that have no option. */
   public Test completeTest(Test fromOptions) {
     Deployment deployment = fromOptions.deployment();
     return fromOptions

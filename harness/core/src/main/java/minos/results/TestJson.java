@@ -58,7 +58,7 @@ final class TestJson {
   private static final String SCRIPT = "script";
   private static final String OPS = "ops";
   private static final String LOAD = "load";
-  private static final String FINALS = "finals";
+  private static final String FINAL_OPS = "finals";
   private static final String SETTINGS = "settings";
   private static final String PART_SEEDS = "partSeeds";
   private static final String FIRST_NODE = "firstNode";
@@ -150,7 +150,8 @@ final class TestJson {
     return test.with(deployment)
         .with(
             ops.isObject()
-                ? clients.withOps(new OpScript(readOps(ops.path(LOAD)), readOps(ops.path(FINALS))))
+                ? clients.withOps(
+                    new OpScript(readOps(ops.path(LOAD)), readOps(ops.path(FINAL_OPS))))
                 : clients)
         .with(
             test.faults()
@@ -224,7 +225,7 @@ final class TestJson {
     Function<List<Op>, List<JsonNode>> toTrees =
         ops -> ops.stream().map(JsonLines::line).map(JsonTrees::parseTrusted).toList();
     fields.putArray(LOAD).addAll(toTrees.apply(script.load()));
-    fields.putArray(FINALS).addAll(toTrees.apply(script.finalOps()));
+    fields.putArray(FINAL_OPS).addAll(toTrees.apply(script.finalOps()));
   }
 
   /** Parses each operation separately, because a script has no completions. */

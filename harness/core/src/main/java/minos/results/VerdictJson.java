@@ -27,19 +27,19 @@ import minos.untested.NotTestedText;
 
 /** Reads and writes {@code verdict.json}: the verdict and all of its parts. */
 public final class VerdictJson {
-  /** The field with the {@linkplain StoreFailure#label label} of a failure of the store. */
+  /** The JSON field for a {@linkplain StoreFailure#label store failure}. */
   public static final String FAILURE = "failure";
 
   private VerdictJson() {}
 
-  public static String of(Verdict verdict, long checkNanos) {
+  public static String toJson(Verdict verdict, long checkNanos) {
     return JsonTrees.prettyPrint(tree(verdict, Optional.empty(), checkNanos));
   }
 
   /** The verdict of a run, with what the run has tested. */
-  public static String of(
+  public static String toJson(
       Outcome outcome, long checkNanos, Coverage coverage, List<FaultRecord> faults) {
-    ObjectNode root = tree(outcome.verdict(), outcome.failure(), checkNanos);
+    ObjectNode root = tree(outcome.verdict(), outcome.storeFailure(), checkNanos);
     OutcomeJson.write(outcome, root);
     ObjectNode tested = root.putObject("tested");
     tested.setAll((ObjectNode) JsonTrees.toTree(coverage.total()));
@@ -135,16 +135,16 @@ public final class VerdictJson {
   /** Replaces {@link #resultLine} if two checkers disagree. */
   public static String disagreementLine(String file, SecondOpinion opinion) {
     ObjectNode root = StoredJsonFormat.CHECK.newObject().put("file", file);
-    root.put("error", opinion.disagreement());
+    root.put("error", opinion.disagreementText());
     fillSecondOpinion(root, opinion.combined());
     return root + "\n";
   }
 
   /**
-   * Reads the run's own outcome (fault evidence, progress, recovery), which rechecking the history
-   * cannot reproduce.
+   * Reads the run-level outcome: fault evidence, progress and recovery. The history alone cannot
+   * reproduce it.
    *
-   * @return empty without a verdict.json: the run was aborted
+   * @return empty if the run was aborted and has no verdict.json
    */
   public static Optional<Outcome> readRunOutcome(RunFolder folder) throws FileAccessException {
     return folder
@@ -162,7 +162,9 @@ public final class VerdictJson {
     return readVerdict(folder).map(Verdict::reasons).orElse(List.of());
   }
 
-  /** The end times of the first wrong ballast read and of the write that it missed. */
+  /**
+   * The end times of the first wrong read of ballast (background data), and of the write it missed.
+   */
   public static List<Long> wrongBallastNanos(RunFolder folder) throws FileAccessException {
     return folder
         .readJson(StoredJsonFormat.VERDICT, root -> root.at("/tested/ballast").findValues("nanos"))
@@ -172,7 +174,7 @@ public final class VerdictJson {
         .toList();
   }
 
-  /** The indices of the operations that fit no valid order, one for each object that failed. */
+  /** The index of the violating operation for each failed object. */
   public static Set<Long> rejectedOpIndices(RunFolder folder) throws FileAccessException {
     return folder.readJson(StoredJsonFormat.VERDICT, root -> root.findValues("refused")).stream()
         .flatMap(List::stream)

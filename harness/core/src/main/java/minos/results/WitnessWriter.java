@@ -36,7 +36,7 @@ public final class WitnessWriter implements AutoCloseable {
         out.newLine();
       }
     } catch (IOException e) {
-      throw FileAccessException.writingUserFile(file, e);
+      throw FileAccessException.userFileWriteError(file, e);
     }
   }
 
@@ -68,7 +68,7 @@ public final class WitnessWriter implements AutoCloseable {
         Files.delete(file);
       }
     } catch (IOException e) {
-      throw FileAccessException.writingUserFile(file, e);
+      throw FileAccessException.userFileWriteError(file, e);
     }
   }
 }

@@ -6,9 +6,9 @@ import java.util.OptionalInt;
 /**
  * A store's limits for ballast (background writes outside the history).
  *
- * @param valueBytes size of the largest value; 0 for integers only, empty for no ballast at all
- * @param reason why the limits are lower than requested; empty if they are not
- * @param suspectsCorruption whether an acknowledged value of that size was read back differently
+ * @param valueBytes the maximum value size; 0 for integers only, empty for no ballast
+ * @param reason why the limits are lower than requested, if they are
+ * @param suspectsCorruption whether a value of the maximum size came back altered
  */
 public record BallastLimits(
     OptionalInt valueBytes,

@@ -45,7 +45,6 @@ public record ClientPlan(
         WorkloadSettings.NONE);
   }
 
-  /** A copy with these settings of the workload. */
   public ClientPlan with(WorkloadSettings others) {
     return new ClientPlan(workload, concurrency, rate, keyCount, ops, isolation, others);
   }

@@ -9,12 +9,12 @@ import minos.untested.NotTested;
 /**
  * What the clients of a run have tested.
  *
- * @param nodes successful operations by node, in the order of the cluster; empty if clients do not
- *     report which node answered
+ * @param nodes successful operations by node, in cluster order; empty if the answering nodes are
+ *     unknown
  * @param total successful operations on all nodes
- * @param leaderChanges how often another node became leader; empty if no leader was ever known
- * @param depth what was tested outside the history
- * @param notTested what the run has left out, the most important first
+ * @param leaderChanges empty if no leader was ever known
+ * @param depth the results of checks outside the history
+ * @param notTested the run's gaps, most important first
  */
 public record Coverage(
     Map<String, Successes> nodes,
@@ -23,8 +23,8 @@ public record Coverage(
     ReadBack readBack,
     Depth depth,
     List<NotTested> notTested) {
-  /** Below this many acknowledged writes, most dense faults have no data to destroy. */
-  public static final int ENOUGH_CHANGES = 100;
+  /** With fewer acknowledged writes, most faults of the dense schedule have nothing to destroy. */
+  public static final int ACKED_WRITES_MIN = 100;
 
   public static final Coverage NONE =
       new Coverage(

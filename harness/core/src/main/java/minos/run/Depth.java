@@ -31,13 +31,13 @@ public record Depth(
   public static final String REPLICAS = "replicas";
 
   /**
-   * The results of the ballast load.
+   * The results of the ballast (background write) load.
    *
    * @param changes acknowledged writes and deletes
    * @param largestBytes size of the largest acknowledged value; 0 if all were integers
-   * @param readBack the number of keys that were read from at least one node after the healing
-   * @param readBackAt the nodes from which all keys were read
-   * @param contradiction the first wrong read, preceded by the change that it should have returned
+   * @param readBack how many keys were read from any node after healing
+   * @param readBackAt the nodes that returned all keys
+   * @param contradiction the expected change, then the first wrong read
    */
   public record Ballast(
       long changes,

@@ -6,8 +6,8 @@ import minos.untested.NotTested;
 
 /** A system with a user's store description, which tells Minos what a run should test. */
 public interface DescribedStore {
-  /** Whether the description has keys specific to this fault family, such as {@code files}. */
-  boolean hasKeysFor(Fault.Family family);
+  /** Whether the description has settings for this fault family, such as {@code files}. */
+  boolean configuresFamily(Fault.Family family);
 
   /** The ballast that a test requests, capped by the store description. */
   BallastLimits ballastLimits(Test test);

@@ -20,9 +20,9 @@ import minos.run.PartSeeds.Part;
  * @param script source of the schedule; empty if it is random
  * @param seed the seed for choosing targets
  * @param canTargetLeader whether the system reports its leader
- * @param needsEachKind whether the user chose the kinds, so that each must be injected
+ * @param isUserSelected whether the user chose the kinds, so that each must be injected
  * @param unscheduled kinds that the user named but the schedule cannot use
- * @param memory what this and other runs have tested
+ * @param storeMemory what this and other runs have tested
  */
 public record FaultPlan(
     List<NamedFaults> kinds,
@@ -30,16 +30,18 @@ public record FaultPlan(
     Optional<FaultScript> script,
     Seed seed,
     boolean canTargetLeader,
-    boolean needsEachKind,
+    boolean isUserSelected,
     List<NamedFaults> unscheduled,
-    StoreMemory memory) {
+    StoreMemory storeMemory) {
 
   static FaultPlan of(Test test, FaultSupport support, boolean reportsLeader) {
     FaultSelection selected = test.faults();
     List<NamedFaults> kinds = selected.scheduled(support);
     Seed seed = new Seed(test.seed(Part.FAULTS));
     return new FaultPlan(
-        reportsLeader ? kinds : kinds.stream().map(NamedFaults::withoutLeader).distinct().toList(),
+        reportsLeader
+            ? kinds
+            : kinds.stream().map(NamedFaults::leaderlessVariant).distinct().toList(),
         selected
             .script()
             .map(FaultScript::schedule)
@@ -53,22 +55,19 @@ public record FaultPlan(
         new StoreMemory());
   }
 
-  FaultPlan with(StoreMemory shared) {
+  FaultPlan withMemory(StoreMemory shared) {
     return new FaultPlan(
-        kinds, schedule, script, seed, canTargetLeader, needsEachKind, unscheduled, shared);
+        kinds, schedule, script, seed, canTargetLeader, isUserSelected, unscheduled, shared);
   }
 
-  /**
-   * The fault types that an earlier run has tested, so this run may skip them; none if the user
-   * chose the faults.
-   */
+  /** The fault types that earlier runs already tested. Empty if the user chose the faults. */
   public Set<FaultType> skippableTypes() {
-    return needsEachKind ? Set.of() : memory.testedTypes();
+    return isUserSelected ? Set.of() : storeMemory.testedTypes();
   }
 
-  /** Draws the skippable types that this run avoids; see {@link SuspectFaults}. */
+  /** Randomly picks already-tested types to avoid; see {@link SuspectFaults}. */
   public Set<FaultType> drawAvoidedTypes() {
-    return memory.drawSuspectTypes(seed.child("avoided")).stream()
+    return storeMemory.drawSuspectTypes(seed.child("avoided")).stream()
         .filter(skippableTypes()::contains)
         .collect(Collectors.toSet());
   }

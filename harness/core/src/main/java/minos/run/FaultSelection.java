@@ -28,7 +28,7 @@ public record FaultSelection(
     Optional<Duration> recoveryLimit,
     boolean checksNodes) {
 
-  /** Creates a selection without a promise that the store recovers. */
+  /** Creates a selection without a recovery limit. */
   public FaultSelection(List<String> names, Optional<FaultScript> script, FaultTiming timing) {
     this(names, script, timing, Optional.empty(), false);
   }
@@ -53,8 +53,8 @@ public record FaultSelection(
   }
 
   /** Why the schedule cannot work with these faults; throws as {@link #resolve} does. */
-  public Optional<String> conflict(FaultSupport support) {
-    return timing.pattern().conflict(resolve(support), support.nodeCount());
+  public Optional<String> findConflict(FaultSupport support) {
+    return timing.pattern().findConflict(resolve(support), support.nodeCount());
   }
 
   /** The selected faults that the script or the schedule uses. */
@@ -65,8 +65,8 @@ public record FaultSelection(
   }
 
   /**
-   * The faults that the user named but the schedule does not use; {@code all} and {@code available}
-   * do not count as naming a fault.
+   * The explicitly named faults that the schedule does not use. Ignores {@code all} and {@code
+   * available}.
    */
   List<NamedFaults> unscheduled(FaultSupport support) {
     if (script.isPresent()) {
@@ -84,7 +84,7 @@ public record FaultSelection(
    */
   public void requireInjectable(FaultSupport support) throws ClusterFailed {
     try {
-      Optional<String> conflict = conflict(support);
+      Optional<String> conflict = findConflict(support);
       if (conflict.isPresent()) {
         throw new ClusterFailed(conflict.get());
       }

@@ -33,7 +33,7 @@ public final class GeneratorQueue {
   private final LongSupplier clock;
   private final Consumer<Invocation> startOperation;
   private final ArrayDeque<Generator> generators = new ArrayDeque<>();
-  private LongUnaryOperator delay = now -> 0;
+  private LongUnaryOperator delayFunction = now -> 0;
   private LongConsumer onPause = nanos -> {};
   private Time.@Nullable Timer timer;
   private boolean isDispatching;
@@ -56,8 +56,8 @@ public final class GeneratorQueue {
    * Sets a function that maps the current time to the delay before the next operation, in
    * nanoseconds.
    */
-  public void setDelay(LongUnaryOperator nanos) {
-    delay = nanos;
+  public void setDelay(LongUnaryOperator function) {
+    delayFunction = function;
   }
 
   /** Reports each pause that a generator asks for, in nanoseconds. */
@@ -151,7 +151,7 @@ public final class GeneratorQueue {
       return;
     }
     long now = clock.getAsLong();
-    long wait = delay.applyAsLong(now);
+    long wait = delayFunction.applyAsLong(now);
     if (wait > 0) {
       wakeIn(wait);
       return;

@@ -10,11 +10,11 @@ import minos.generate.Generator;
 import minos.generate.Seed;
 
 /**
- * Makes clients switch nodes before some reads, even during a fault, to test that nodes are
- * consistent. After a write, other clients read from different nodes. At the end, every object is
- * read at each node.
+ * Makes clients switch nodes before some reads, even during a fault, to test consistency across
+ * nodes. Follow-up reads of a write go to different nodes. At the end, every object is read at each
+ * node.
  *
- * <p>Clients switch only before reads, since a timed-out read does not make the state uncertain.
+ * <p>Only reads switch, since a timed-out write would leave the state unknown.
  *
  * @param reads mean number of reads per node before switching
  * @param nodes the node names
@@ -74,7 +74,7 @@ public record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator o
 
   /** Whether an operation reads at one node, and changes nothing. */
   private static boolean isRead(Invocation invocation) {
-    return !OperationEffect.of(invocation.f(), invocation.value()).changes()
+    return !OperationEffect.of(invocation.f(), invocation.value()).mayWrite()
         && !invocation.f().endsWith("-all");
   }
 

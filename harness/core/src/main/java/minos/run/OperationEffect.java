@@ -8,13 +8,13 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operation does to the objects of a store. An operation that Minos does not know, for
- * example from a user's workload, may both read and change.
+ * Whether an operation reads or writes. Unknown operations, such as from a user's workload, are
+ * assumed to do both.
  *
  * @param reads whether the result reveals the state of the objects
- * @param changes whether the operation may change the objects
+ * @param mayWrite whether the operation may change the objects
  */
-public record OperationEffect(boolean reads, boolean changes) {
+public record OperationEffect(boolean reads, boolean mayWrite) {
   /** The placeholder key for operations that have no key. */
   public static final Object NO_KEY = "";
 

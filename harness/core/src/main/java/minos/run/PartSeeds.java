@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Random seeds for individual parts of a run, so that one part can be drawn again while the others
- * stay the same.
+ * Separate seeds for faults, operations and network, so that one can vary while the others stay
+ * fixed.
  *
- * @param values the seeds by part; other parts use the seed of the run
+ * @param values the overrides; missing parts use the run's seed
  */
 public record PartSeeds(Map<Part, Long> values) {
   public static final PartSeeds NONE = new PartSeeds(Map.of());

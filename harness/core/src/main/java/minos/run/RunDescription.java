@@ -93,7 +93,7 @@ public final class RunDescription {
   }
 
   /**
-   * A copy with the parsed value, merged with earlier values for a multi-valued option.
+   * Parses and sets a value; a multi-valued option merges it with earlier values.
    *
    * @throws IllegalArgumentException naming the option and the expected form
    */
@@ -157,7 +157,7 @@ public final class RunDescription {
             "--%s %s: must be %s".formatted(option.name(), option.print(get(option)), requirement));
   }
 
-  /** The world that was chosen, by {@code in} or by {@code hosts}. */
+  /** Where the nodes run, from {@code --in} or implied by {@code --hosts}. */
   public Optional<World> world() {
     return find(RunOptions.IN).or(() -> find(RunOptions.HOSTS).map(hosts -> World.SSH));
   }

@@ -36,7 +36,7 @@ public record RunOption<T>(
         value -> Optional.empty());
   }
 
-  /** A copy with this help, with {@code {default}} replaced by the default value. */
+  /** Sets the help text; {@code {default}} expands to the default value. */
   public RunOption<T> help(String text) {
     String filled = text.replace("{default}", defaultValue.map(this::print).orElse(""));
     return new RunOption<>(name, type, placeholder, filled, defaultValue, valueGetter, rangeCheck);
@@ -82,7 +82,7 @@ public record RunOption<T>(
     return type.printer().apply(value);
   }
 
-  /** The command-line arguments for a value, given as a string as in a suite. */
+  /** Converts a suite's string value to command-line arguments. */
   public List<String> arguments(String text) {
     String option = "--" + name;
     return switch (type.form()) {

@@ -33,10 +33,10 @@ public record RunPlan(
   private static final int BALLAST_CLIENTS = 4;
 
   /**
-   * What is tested outside the history.
+   * The checks outside the history.
    *
-   * @param clients number of clients that write ballast concurrently
-   * @param forbidsStaleReads whether even a temporarily stale ballast read is a violation
+   * @param clients number of clients that write ballast (background data)
+   * @param forbidsStaleReads whether any stale ballast read is a violation
    * @param awaitsConvergence whether the final reads wait until the nodes agree
    */
   public record BackgroundPlan(
@@ -51,11 +51,11 @@ public record RunPlan(
   }
 
   /** A copy with the store's ballast limits and the state shared across its runs. */
-  public RunPlan with(BallastLimits ballast, StoreMemory memory) {
+  public RunPlan withStoreState(BallastLimits ballast, StoreMemory memory) {
     return new RunPlan(
         operations,
         clients,
-        faults.with(memory),
+        faults.withMemory(memory),
         loadDuration,
         timeouts,
         new BackgroundPlan(
@@ -88,14 +88,14 @@ public record RunPlan(
    * @param pipelineDepth number of processes that share a connection; 1 for none
    * @param surgeFactor the rate multiplier around faults; 1 for a steady load
    * @param areRouted whether the run chooses the node of each operation
-   * @param adaptive how the rate adapts to the store; empty for a fixed rate
+   * @param adaptiveLoad how the rate adapts to the store; empty for a fixed rate
    */
   public record Clients(
       int concurrency,
       int pipelineDepth,
       int surgeFactor,
       boolean areRouted,
-      Optional<AdaptiveLoad> adaptive) {}
+      Optional<AdaptiveLoad> adaptiveLoad) {}
 
   /**
    * The settings of a load that adapts to the store's speed.
@@ -126,10 +126,10 @@ public record RunPlan(
             settings.pipeline(),
             settings.surge(),
             system.clientsSwitchNodes(),
-            adaptive(test)),
+            adaptiveLoad(test)),
         FaultPlan.of(test, support, system.tellsWhoLeads()),
         test.time(),
-        test.faults().recoveryLimit().map(timeouts::withPromisedRecovery).orElse(timeouts),
+        test.faults().recoveryLimit().map(timeouts::withRequiredRecovery).orElse(timeouts),
         background(test, workload, system));
   }
 
@@ -147,7 +147,7 @@ public record RunPlan(
         new Seed(test.seed(Part.OPERATIONS)).child("ballast"));
   }
 
-  private static Optional<AdaptiveLoad> adaptive(Test test) {
+  private static Optional<AdaptiveLoad> adaptiveLoad(Test test) {
     boolean rereads = test.clients().settings().text(WorkloadSettings.CHANGES_PER_KEY).isPresent();
     return Optional.of(
             new AdaptiveLoad(
@@ -162,7 +162,7 @@ public record RunPlan(
     Generator reads = finalReads(test, workload, options);
     double rate = test.clients().rate();
     return new Operations(
-        rate > 0 && adaptive(test).isEmpty()
+        rate > 0 && adaptiveLoad(test).isEmpty()
             ? Generators.stagger(seed.child("rate"), Math.round(NANOS_PER_SECOND / rate), load)
             : load,
         test.clients().ops(),
@@ -184,8 +184,8 @@ public record RunPlan(
     Generator reads =
         test.clients()
             .ops()
-            // A real run stopped at its violation recorded no final reads; a passing replay needs
-            // the workload's.
+            // A real run that stopped at a violation recorded no final reads, so use the
+            // workload's.
             .filter(script -> test.isSimulated() || !script.finalOps().isEmpty())
             .map(OpScript::finalReads)
             .orElseGet(() -> {

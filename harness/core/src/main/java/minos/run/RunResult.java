@@ -48,16 +48,16 @@ public record RunResult(
    * What the {@link minos.cluster.Cluster} reports about its servers at the end.
    *
    * @param exits nodes that died without an injected fault
-   * @param reportLeaders whether the store reports its leader; if so, faults aimed at the leader
+   * @param reportsLeader whether the store reports its leader; if so, faults aimed at the leader
    *     must hit it
    */
   public record Servers(
       List<ServerExit> exits,
       Optional<String> overload,
-      long takeoverNanos,
-      boolean reportLeaders) {
+      long failoverNanos,
+      boolean reportsLeader) {
     public List<String> exitMessages() {
-      return exits.stream().map(ServerExit::sentence).toList();
+      return exits.stream().map(ServerExit::message).toList();
     }
   }
 
@@ -78,25 +78,25 @@ public record RunResult(
   public record Span(Phase phase, long beginNanos, long endNanos) {}
 
   /**
-   * Whether clients were served again after the load had ended and all faults were healed.
+   * Whether the store served clients again after all faults were healed.
    *
-   * @param unanswered operations, such as {@code write}, that no server answered although the final
-   *     reads succeeded; each with its last error
+   * @param unanswered the last error of each operation, such as {@code write}, that kept failing
+   *     after the final reads succeeded
    * @param limitNanos time limit of the final reads
-   * @param isPromised whether the user promised that the store recovers within this limit
-   * @param allNodesExited whether every node had ended by itself
+   * @param isRequired whether the user requires recovery within this limit
+   * @param allNodesExited whether every node exited on its own
    * @param lastLeaderChange empty if no leader was ever known
    */
   public record Recovery(
       Reads reads,
       Map<String, String> unanswered,
       long limitNanos,
-      boolean isPromised,
+      boolean isRequired,
       boolean allNodesExited,
       Optional<LeaderChange> lastLeaderChange) {
     Recovery withUnanswered(Map<String, String> operations) {
       return new Recovery(
-          reads, operations, limitNanos, isPromised, allNodesExited, lastLeaderChange);
+          reads, operations, limitNanos, isRequired, allNodesExited, lastLeaderChange);
     }
   }
 

@@ -9,7 +9,7 @@ import minos.check.Counts;
  *
  * @param nanos since the run began
  * @param counts client operations so far
- * @param endedLastSecond operations that completed in the last whole second
+ * @param opsLastSecond operations that completed in the last whole second
  * @param faults labels of the active faults
  * @param leader the last known leader; empty if unknown
  */
@@ -17,6 +17,6 @@ public record RunStatus(
     RunResult.Phase phase,
     long nanos,
     Counts counts,
-    long endedLastSecond,
+    long opsLastSecond,
     List<String> faults,
     Optional<String> leader) {}

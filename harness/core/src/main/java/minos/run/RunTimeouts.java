@@ -8,44 +8,43 @@ import java.util.List;
  * Time limits of a run.
  *
  * @param opTimeout the limit for a client operation; longer than the client's own timeout
- * @param faultCall the limit for injecting or healing a fault
- * @param recovery the limit for all final reads to succeed, after all faults are healed
- * @param promisesRecovery whether the user promised that the store recovers within that limit, so
- *     that the run fails otherwise
+ * @param faultTimeout the limit for injecting or healing a fault
+ * @param recovery the limit for all final reads to succeed after healing
+ * @param requiresRecovery whether exceeding the recovery limit fails the run
  */
 public record RunTimeouts(
-    Duration opTimeout, Duration faultCall, Duration recovery, boolean promisesRecovery) {
+    Duration opTimeout, Duration faultTimeout, Duration recovery, boolean requiresRecovery) {
 
   /** The default recovery limit is at least this multiple of the failover time. */
-  private static final int RECOVERY_TAKEOVERS = 3;
+  private static final int FAILOVER_MULTIPLE = 3;
 
   public static final RunTimeouts DEFAULT =
       new RunTimeouts(Duration.ofSeconds(5), Duration.ofSeconds(60), Duration.ofSeconds(30), false);
 
   /**
-   * A copy for clients with this timeout; an operation may take twice as long if its client has to
-   * connect first.
+   * Raises the operation limit to twice the client timeout, since a client may have to connect
+   * first.
    */
   public RunTimeouts withClientTimeout(Duration timeout) {
     return new RunTimeouts(
         Collections.max(List.of(opTimeout, timeout.multipliedBy(2))),
-        faultCall,
+        faultTimeout,
         recovery,
-        promisesRecovery);
+        requiresRecovery);
   }
 
   /** A copy in which the store must recover within this time. */
-  public RunTimeouts withPromisedRecovery(Duration promised) {
-    return new RunTimeouts(opTimeout, faultCall, promised, true);
+  public RunTimeouts withRequiredRecovery(Duration limit) {
+    return new RunTimeouts(opTimeout, faultTimeout, limit, true);
   }
 
   /**
-   * The time limit of the final reads. Without a promise, a slow store gets more time.
+   * The time limit of the final reads. Unless the user set it, it grows with the failover time.
    *
    * @param takeover see {@link minos.cluster.Cluster#takeover()}
    */
   public Duration recovery(Duration takeover) {
-    Duration electionTime = takeover.multipliedBy(RECOVERY_TAKEOVERS);
-    return promisesRecovery || electionTime.compareTo(recovery) < 0 ? recovery : electionTime;
+    Duration scaledLimit = takeover.multipliedBy(FAILOVER_MULTIPLE);
+    return requiresRecovery || scaledLimit.compareTo(recovery) < 0 ? recovery : scaledLimit;
   }
 }

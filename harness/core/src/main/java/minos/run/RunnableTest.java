@@ -23,7 +23,7 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
   }
 
   /** Creates the clock and the event loop of a run. */
-  public Time newTime() {
+  public Time newEventLoop() {
     return test.isSimulated() ? new VirtualTime() : new RealTime();
   }
 
@@ -56,10 +56,10 @@ public record RunnableTest(Test test, Workload workload, SystemUnderTest system)
   /**
    * The faults that the system supports in this test.
    *
-   * @param lacks capabilities that the running servers turned out to lack
+   * @param missingCapabilities capabilities that the running servers turned out to lack
    */
-  public FaultSupport faultSupport(Map<Capability, String> lacks) {
-    return FaultSupport.of(system, test.deployment()).without(lacks);
+  public FaultSupport faultSupport(Map<Capability, String> missingCapabilities) {
+    return FaultSupport.of(system, test.deployment()).without(missingCapabilities);
   }
 
   /** The plan of a run on a started cluster. */

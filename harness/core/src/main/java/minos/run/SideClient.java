@@ -24,13 +24,13 @@ public final class SideClient implements AutoCloseable {
    */
   private static final long FIRST_INDEX = 1_000_000_000;
 
-  private final Source source;
+  private final Factory factory;
   private @Nullable Client client;
   private int process;
   private boolean closed;
 
-  /** Opens side clients for one cluster, and numbers their operations. */
-  public static final class Source {
+  /** Opens these clients for one cluster, and numbers their operations. */
+  public static final class Factory {
     private final ClientSource cluster;
     private final Time time;
     private final Duration timeout;
@@ -40,18 +40,18 @@ public final class SideClient implements AutoCloseable {
     private int nextProcess = 4_000_000;
 
     /**
-     * Creates a source of side clients.
+     * Creates a factory.
      *
      * @param timeout the timeout of an operation; longer than the client's own timeout
      */
-    public Source(ClientSource cluster, Time time, Duration timeout) {
+    public Factory(ClientSource cluster, Time time, Duration timeout) {
       this.cluster = cluster;
       this.time = time;
       this.timeout = timeout;
     }
 
-    /** Skips the operation indices that an earlier source has used. */
-    public Source skipIndices(long operations) {
+    /** Skips operation indices that are already used. */
+    public Factory skipIndices(long operations) {
       nextIndex += operations;
       return this;
     }
@@ -61,8 +61,8 @@ public final class SideClient implements AutoCloseable {
     }
   }
 
-  private SideClient(Source source) {
-    this.source = source;
+  private SideClient(Factory factory) {
+    this.factory = factory;
   }
 
   /**
@@ -74,14 +74,14 @@ public final class SideClient implements AutoCloseable {
     Call call = new Call(done);
     try {
       if (client == null) {
-        process = source.nextProcess++;
-        client = source.cluster.open(process);
+        process = factory.nextProcess++;
+        client = factory.cluster.open(process);
       }
       client.invoke(
-          NodeSwitches.routeTo(node, request).op(source.nextIndex++, 0, process),
-          completion -> source.time.after(0, () -> call.end(completion)));
+          NodeSwitches.routeTo(node, request).op(factory.nextIndex++, 0, process),
+          completion -> factory.time.after(0, () -> call.end(completion)));
     } catch (ClientContractViolationException e) {
-      source.time.after(0, () -> call.giveUp(String.valueOf(e.getMessage())));
+      factory.time.after(0, () -> call.giveUp(String.valueOf(e.getMessage())));
     }
   }
 
@@ -89,7 +89,7 @@ public final class SideClient implements AutoCloseable {
   public Completion sendAndWait(Invocation request, String node) {
     List<Completion> completions = new ArrayList<>();
     send(request, node, completions::add);
-    source.time.runUntil(() -> !completions.isEmpty());
+    factory.time.runUntil(() -> !completions.isEmpty());
     return completions.getFirst();
   }
 
@@ -105,7 +105,7 @@ public final class SideClient implements AutoCloseable {
 
     Call(Consumer<Completion> done) {
       this.done = done;
-      this.timeout = source.time.after(source.timeout.toNanos(), () -> giveUp("no answer"));
+      this.timeout = factory.time.after(factory.timeout.toNanos(), () -> giveUp("no answer"));
     }
 
     void giveUp(String why) {

@@ -20,10 +20,10 @@ import minos.generate.Seed;
  */
 public final class StoreMemory {
   /**
-   * Penalty hits for a system call after which a server did not restart, so that later runs avoid
-   * it.
+   * Added to a system call's hit count if the server then failed to restart, so later runs avoid
+   * that call.
    */
-  private static final int FATAL_CALL_HITS = 30;
+  private static final int FATAL_CALL_PENALTY = 30;
 
   private final Map<String, Integer> callHits = new ConcurrentHashMap<>();
   private final Map<Situation, Integer> situations = new ConcurrentHashMap<>();
@@ -57,8 +57,8 @@ public final class StoreMemory {
   }
 
   /**
-   * Makes later runs avoid the fault types of failed runs, and system calls after which a server
-   * did not restart. Otherwise one bug would end most runs and hide all others.
+   * Steers later runs away from the fault types of failed runs, and from system calls that broke a
+   * restart. Otherwise one bug would hide all others.
    */
   public void addOutcome(List<FaultRecord> faults, boolean hasFindings) {
     suspects.addRun(
@@ -72,13 +72,13 @@ public final class StoreMemory {
       if (value != null && fault.proven() && !fault.errors().isEmpty()) {
         value
             .callPoints()
-            .forEach(point -> callHits.merge(point.kind(), FATAL_CALL_HITS, Integer::sum));
+            .forEach(point -> callHits.merge(point.kind(), FATAL_CALL_PENALTY, Integer::sum));
       }
     }
   }
 
   Set<FaultType> drawSuspectTypes(Seed seed) {
-    return suspects.draw(seed);
+    return suspects.drawSkippedTypes(seed);
   }
 
   public Set<FaultType> testedTypes() {

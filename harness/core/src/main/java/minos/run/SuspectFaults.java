@@ -29,11 +29,11 @@ final class SuspectFaults {
    * Draws the types to skip, each with probability {@code failures / (runs + 1)}, so no type is
    * ruled out.
    */
-  synchronized Set<FaultType> draw(Seed seed) {
+  synchronized Set<FaultType> drawSkippedTypes(Seed seed) {
     return runs.keySet().stream()
-        .filter(SuspectFaults::isDispensable)
+        .filter(SuspectFaults::isSkippable)
         .filter(type -> {
-          // One draw for all power losses, since each of them shows the same bugs.
+          // All power loss types share one draw, since they reveal the same bugs.
           double drawn =
               seed.child(discardsUnsyncedData(type) ? "power loss" : type.label()).uniform();
           return drawn * (runs.getOrDefault(type, 0) + 1) < failedRuns.getOrDefault(type, 0);
@@ -42,7 +42,7 @@ final class SuspectFaults {
   }
 
   /** Rounds are built from partitions, kills and pauses, so those are never left out. */
-  private static boolean isDispensable(FaultType type) {
+  private static boolean isSkippable(FaultType type) {
     return type.denseUse() == DenseUse.ALONE
         || type.denseUse() == DenseUse.DAMAGE
         || discardsUnsyncedData(type);

@@ -91,7 +91,6 @@ public record Test(
     return new Test(deployment, clients, faults, time, other, partSeeds);
   }
 
-  /** A copy with other random seeds for single parts. */
   public Test with(PartSeeds others) {
     return new Test(deployment, clients, faults, time, seed, others);
   }

@@ -58,10 +58,7 @@ public final class TimedCheck {
     return new TimedVerdict(verdict, clock.nanos() - startNanos);
   }
 
-  /**
-   * Finds a legal order of the operations on an object, which proves them valid; empty if time or
-   * memory ran out.
-   */
+  /** Finds a linearization of one object's operations; empty if time or memory ran out. */
   public Optional<Witness> findWitness(Columns columns, Linearizability checker, int object) {
     return checker.witness(columns, object, budget());
   }

@@ -33,8 +33,8 @@ public interface Workload {
   Generator finalGenerator(Options options);
 
   /**
-   * Returns the retry for a failed final read. The default repeats the read; override if a failed
-   * attempt can make that impossible.
+   * Returns the retry for a failed final read; by default, the same read. Override this if a failed
+   * read cannot be repeated.
    */
   default Invocation nextAttempt(Invocation finalRead) {
     return finalRead;

@@ -37,7 +37,7 @@ public record WorkloadSettings(Map<String, String> values) {
   /** Setting: how many writes an object gets before a new object replaces it. */
   public static final String CHANGES_PER_KEY = "changes-per-key";
 
-  /** Setting: the size of the largest ballast value, or {@code off}. */
+  /** Setting: the maximum value size for ballast (background writes), or {@code off}. */
   public static final String BALLAST = "ballast";
 
   /** Setting: the read consistency that the store promises. */
@@ -106,10 +106,10 @@ public record WorkloadSettings(Map<String, String> values) {
   }
 
   /**
-   * The number of clients that share a connection, each sending requests without waiting for the
-   * others' responses; 1 if connections are not shared.
+   * How many clients pipeline their requests on one connection; 1 for no sharing.
    *
-   * @throws IllegalArgumentException with one clear line if the setting is not a positive integer
+   * @throws IllegalArgumentException with a one-line message if the setting is not a positive
+   *     integer
    */
   public int pipeline() {
     return count(PIPELINE, 1);
@@ -125,9 +125,9 @@ public record WorkloadSettings(Map<String, String> values) {
   }
 
   /**
-   * The size of the largest value of ballast; empty for no ballast.
+   * The maximum ballast value size; empty for no ballast.
    *
-   * @throws IllegalArgumentException with one clear line if it is neither off nor such a size
+   * @throws IllegalArgumentException with a one-line message if the setting is invalid
    */
   public OptionalInt ballastBytes() {
     String expected = "off, or the size of the largest value, from 1k to 1m";

@@ -12,8 +12,8 @@ import minos.shrink.ScheduleExecution.Ending;
 import minos.time.Attempt;
 
 /**
- * Executes schedules in parallel, since real programs mostly wait; executes fewer at a time if the
- * machine is busy, or if clusters do not start.
+ * Runs candidate schedules in parallel, since real runs mostly wait. Reduces parallelism if the
+ * machine is busy or clusters fail to start.
  */
 final class CandidateBatches<R> {
   private static final long POLL_NANOS = 1_000_000_000;
@@ -32,7 +32,7 @@ final class CandidateBatches<R> {
   private final ShrinkDeadline deadline;
   private final RealTrials.Listener listener;
   private final ParallelRuns<ActiveRun<R>, Ending<R>> pool = new ParallelRuns<>();
-  private int finished;
+  private int finishedRuns;
   private long failedRunNanos;
 
   /** A run in progress; compared by identity, since one schedule may run twice concurrently. */
@@ -53,9 +53,9 @@ final class CandidateBatches<R> {
   /**
    * The results of a series of runs.
    *
-   * @param finished the number of runs that were not aborted
+   * @param finishedRuns the number of runs that were not aborted
    */
-  record Batch<R>(List<Failed<R>> failed, int started, int finished) {}
+  record Batch<R>(List<Failed<R>> failed, int startedRuns, int finishedRuns) {}
 
   CandidateBatches(
       Function<RunSchedule, ScheduleExecution<R>> runFactory,
@@ -69,8 +69,8 @@ final class CandidateBatches<R> {
   }
 
   /** The number of runs so far, excluding aborted runs. */
-  int finished() {
-    return finished;
+  int finishedRuns() {
+    return finishedRuns;
   }
 
   /**
@@ -82,13 +82,13 @@ final class CandidateBatches<R> {
   }
 
   /**
-   * Runs schedules in order until the given number has failed, then cancels the rest.
+   * Runs schedules in order until enough have failed, then cancels the rest.
    *
    * @param reserveNanos how long before the deadline to stop
    */
   Batch<R> run(Iterator<Reduction> schedules, int failuresMax, long reserveNanos) {
     List<Failed<R>> failed = new ArrayList<>();
-    int finishedBefore = finished;
+    int finishedBefore = finishedRuns;
     int started = 0;
     while (true) {
       long remainingNanos = deadline.remainingNanos() - reserveNanos;
@@ -106,7 +106,7 @@ final class CandidateBatches<R> {
         pool.activeJobs().forEach(entry -> entry.run.cancel());
       }
       if (pool.activeJobs().isEmpty() || remainingNanos < -CLEANUP_WAIT_NANOS) {
-        return new Batch<>(failed, started, finished - finishedBefore);
+        return new Batch<>(failed, started, finishedRuns - finishedBefore);
       }
       await(shouldContinue ? Math.min(remainingNanos, POLL_NANOS) : POLL_NANOS, failed);
     }
@@ -149,7 +149,7 @@ final class CandidateBatches<R> {
     if (ending instanceof Ending.Aborted<R>(String why, boolean wasCancelled)) {
       parallelism = wasCancelled ? parallelism : Math.max(1, parallelism / 2);
     } else {
-      finished++;
+      finishedRuns++;
     }
     listener.onRunEnded(run.candidate.description(), run.candidate.schedule(), ending);
   }

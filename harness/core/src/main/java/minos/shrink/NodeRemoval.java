@@ -52,7 +52,7 @@ final class NodeRemoval {
 
   /** Renames the targets of the faults, and drops faults with no target left. */
   List<FaultScript.Entry> applyTo(List<FaultScript.Entry> faults) {
-    return faults.stream().flatMap(fault -> fault.renamed(this::newName).stream()).toList();
+    return faults.stream().flatMap(fault -> fault.renameNodes(this::newName).stream()).toList();
   }
 
   /** Returns the lost and delayed messages between the remaining nodes. */

@@ -173,7 +173,7 @@ public final class RealTrials<R> implements Trials {
                     loadDuration(TRIAL_MTTF_FACTOR, LOAD_MAX)
                         .plusNanos(schedule.endNanos())
                         .truncatedTo(ChronoUnit.SECONDS))
-                .withSeed(schedule.seed() + runs.finished()));
+                .withSeed(schedule.seed() + runs.finishedRuns()));
   }
 
   private static Reduction reseed(String description, RunSchedule schedule, int seedOffset) {
@@ -195,7 +195,7 @@ public final class RealTrials<R> implements Trials {
     smallest = failure;
     long passedNanos =
         failure.schedule().generatedLoad().map(Duration::toNanos).orElse(0L)
-            * (batch.finished() - batch.failed().size());
+            * (batch.finishedRuns() - batch.failed().size());
     meanNanosToFailure =
         (failure.failedAtNanos()
                 + batch.failed().stream().mapToLong(it -> it.run().failedAtNanos()).sum()
@@ -260,7 +260,7 @@ public final class RealTrials<R> implements Trials {
                 .min(Comparator.comparingLong(FailedRun::failedAtNanos))
                 .orElse(smallest);
     // Passing runs take longest, so runs that the deadline cut off count as passed.
-    return new Result<>(reportedRun, batch.started(), batch.failed().size());
+    return new Result<>(reportedRun, batch.startedRuns(), batch.failed().size());
   }
 
   /** The time to reserve for the last repeats; at most a third of the whole time. */
@@ -282,6 +282,6 @@ public final class RealTrials<R> implements Trials {
 
   @Override
   public long runCount() {
-    return runs.finished();
+    return runs.finishedRuns();
   }
 }

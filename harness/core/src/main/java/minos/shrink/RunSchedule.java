@@ -111,7 +111,7 @@ public record RunSchedule(
         ? Optional.empty()
         : Optional.of(
             new FaultScript(
-                FaultScript.SHRUNK,
+                FaultScript.SHRUNK_SOURCE,
                 faults.stream()
                     .sorted(Comparator.comparingLong(FaultScript.Entry::startNanos))
                     .toList(),

@@ -69,7 +69,7 @@ public final class WeakerFaults {
             ? new NodeChange.AtCall(
                 new CallPoint(
                     point.kind(),
-                    point.isAfter(),
+                    point.isAfterCall(),
                     point.holdMillis(),
                     CallPoint.Action.KILL,
                     point.timing()))

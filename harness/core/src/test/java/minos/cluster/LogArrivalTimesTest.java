@@ -28,12 +28,12 @@ class LogArrivalTimesTest {
     }
     Files.writeString(LogArrivalTimes.timesFile(log), "4000", StandardOpenOption.APPEND);
 
-    LogArrivalTimes times = LogArrivalTimes.of(log);
+    LogArrivalTimes times = LogArrivalTimes.read(log);
 
     assertEquals(OptionalLong.of(1_000_000), times.microsAt(10));
     assertEquals(OptionalLong.of(3_000_000), times.microsAt(11));
     assertEquals(OptionalLong.empty(), times.microsAt(31));
     assertEquals(
-        OptionalLong.empty(), LogArrivalTimes.of(folder.resolve("other")).microsAt(1), "no file");
+        OptionalLong.empty(), LogArrivalTimes.read(folder.resolve("other")).microsAt(1), "no file");
   }
 }

@@ -3,7 +3,7 @@ package minos.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import minos.cluster.LogLines;
+import minos.cluster.LogLineRules;
 import minos.fault.FaultRecord;
 import minos.fault.FaultValue;
 import minos.fault.ProvenFaults;
@@ -27,6 +27,7 @@ class PanicAfterFailedWriteTest {
         ProvenFaults.healed(ProvenFaults.active(fault, new FaultValue.Nodes(List.of("n1"))));
     NodeLogs.Line panic = new NodeLogs.Line(seconds * 1_000_000_000, node, "panic: no space left");
 
-    assertEquals(isExcused, new LogLineCheck(LogLines.NONE, List.of(healed)).isExcused(panic));
+    assertEquals(
+        isExcused, new LogLineCheck(LogLineRules.NONE, List.of(healed)).isExcusedByFault(panic));
   }
 }

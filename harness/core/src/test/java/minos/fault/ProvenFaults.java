@@ -26,7 +26,7 @@ public final class ProvenFaults {
         fault.injection(),
         new FaultRecord.Proof(1L, List.of("seen")),
         List.of(),
-        fault.service(),
+        fault.availability(),
         fault.exposure());
   }
 }

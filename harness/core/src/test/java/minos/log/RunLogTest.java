@@ -24,7 +24,7 @@ class RunLogTest {
   void has_the_lines_of_Minos_whatever_the_back_end_of_the_project_filters() throws IOException {
     Path file = folder.resolve("minos.log");
     try (RunLog log = RunLog.open(file)) {
-      log.note("the run began");
+      log.info("the run began");
       MinosLog.of(String.class).error("n{} failed", 1, new IOException("no disk"));
     }
     MinosLog.of(String.class).info("too late");
@@ -40,12 +40,12 @@ class RunLogTest {
   void has_the_lines_of_helper_threads_but_not_those_of_a_parallel_run() throws Exception {
     Path file = folder.resolve("minos.log");
     try (RunLog log = RunLog.open(file)) {
-      log.note("own");
+      log.info("own");
       Thread.ofPlatform().start(() -> MinosLog.of(String.class).warn("helper")).join();
       FutureTask<Boolean> parallel =
           new FutureTask<>(() -> {
             try (RunLog other = RunLog.open(folder.resolve("other.log"))) {
-              other.note("parallel");
+              other.info("parallel");
               Thread.ofPlatform().start(() -> MinosLog.of(String.class).warn("its helper")).join();
               return true;
             }
@@ -64,7 +64,7 @@ class RunLogTest {
     Path file = folder.resolve("minos.log");
     var loggers = new LibraryLogProvider().getLoggerFactory();
     try (RunLog log = RunLog.open(file)) {
-      log.note("own");
+      log.info("own");
       loggers.getLogger("driver").warn("lost {}", "n1");
       loggers.getLogger("driver").debug("detail");
       loggers.getLogger("org.testcontainers.Any").error("noise");

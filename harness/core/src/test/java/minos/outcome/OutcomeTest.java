@@ -43,7 +43,7 @@ class OutcomeTest {
     assertEquals(new Headline(Validity.INVALID, "NOT VALID"), with(CRASH, race).headline());
     assertEquals(
         new Headline(Validity.INVALID, "NOT LINEARIZABLE"),
-        with(CRASH, HANG).withHistory(stale, List.of()).headline());
+        with(CRASH, HANG).withHistoryVerdict(stale, List.of()).headline());
   }
 
   @Test
@@ -98,7 +98,7 @@ class OutcomeTest {
 
     assertEquals(
         List.of(symptom),
-        Outcome.EMPTY.withHistory(verdict, history.operations()).findings().stream()
+        Outcome.EMPTY.withHistoryVerdict(verdict, history.operations()).findings().stream()
             .map(it -> it.signature().reason())
             .toList());
   }

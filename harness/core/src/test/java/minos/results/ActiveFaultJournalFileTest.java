@@ -51,7 +51,7 @@ class ActiveFaultJournalFileTest {
     List<ActiveFaultJournalFile.UnfinishedRun> runs = KilledRuns.find(results).runs();
 
     assertEquals(1, runs.size());
-    assertEquals("killed was killed with active faults: pause-one", runs.getFirst().sentence());
+    assertEquals("killed was killed with active faults: pause-one", runs.getFirst().describe());
   }
 
   @Test
@@ -66,7 +66,7 @@ class ActiveFaultJournalFileTest {
 
     assertEquals(
         "killed was killed with active faults: partition-leader",
-        KilledRuns.find(results).runs().getFirst().sentence());
+        KilledRuns.find(results).runs().getFirst().describe());
   }
 
   @Test
@@ -91,7 +91,7 @@ class ActiveFaultJournalFileTest {
     assertEquals(
         List.of("broken"),
         KilledRuns.find(results).runs().stream()
-            .map(ActiveFaultJournalFile.UnfinishedRun::run)
+            .map(ActiveFaultJournalFile.UnfinishedRun::runName)
             .toList());
   }
 

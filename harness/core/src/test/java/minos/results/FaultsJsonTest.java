@@ -33,7 +33,7 @@ class FaultsJsonTest {
   void is_a_script_for_another_run() throws Exception {
     Map<String, List<String>> cut = Map.of("n1", List.of("n2"), "n2", List.of("n1"));
     String json =
-        FaultsJson.of(
+        FaultsJson.toJson(
             List.of(
                 StoredFaults.record(
                     Fault.byLabel("partition-halves").orElseThrow(),
@@ -163,7 +163,7 @@ class FaultsJsonTest {
   }
 
   private static Fault.Resolved chosen(String label, Object value) {
-    return Fault.Resolved.read(Fault.byLabel(label).orElseThrow(), value);
+    return Fault.Resolved.fromStored(Fault.byLabel(label).orElseThrow(), value);
   }
 
   private Path written(String text) throws IOException {
@@ -194,6 +194,6 @@ class FaultsJsonTest {
         List.of("leader (it belongs inside a fault)", "repeat", "healedNanos (not a number)"),
         FaultsJson.ignoredKeys(file));
     assertEquals(1, FaultsJson.read(file, NODES).entries().size());
-    assertEquals(List.of(), FaultsJson.ignoredKeys(written(FaultsJson.of(List.of()))));
+    assertEquals(List.of(), FaultsJson.ignoredKeys(written(FaultsJson.toJson(List.of()))));
   }
 }

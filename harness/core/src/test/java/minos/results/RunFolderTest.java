@@ -86,7 +86,7 @@ class RunFolderTest {
   private RunFolder run(Instant started, Verdict verdict) throws FileAccessException {
     RunFolder run = RunFolder.create(results, "t", started);
     run.write("run.json", "{}");
-    run.write("verdict.json", VerdictJson.of(verdict, 0));
+    run.write("verdict.json", VerdictJson.toJson(verdict, 0));
     return run;
   }
 

@@ -76,13 +76,13 @@ class RunInfoTest {
             "results/old/faults.json",
             List.of(
                 new FaultScript.Entry(
-                    Fault.Resolved.read(
+                    Fault.Resolved.fromStored(
                         Fault.byLabel("partition-one").orElseThrow(),
                         Map.of("n1", List.of("n2", "n3"))),
                     5,
                     OptionalLong.of(9)),
                 new FaultScript.Entry(
-                    Fault.Resolved.read(
+                    Fault.Resolved.fromStored(
                         Fault.byLabel("kill-all").orElseThrow(), List.of("n1", "n3")),
                     20,
                     OptionalLong.empty())));

@@ -42,7 +42,7 @@ class FaultExposureTest {
     RunResult result = runs.run();
 
     assertTrue(result.faults().getFirst().requestedNanos() > 5 * SECOND, result.faults()::toString);
-    assertEquals(List.of(), RunTrustCheck.of(result).runVerdict().reasons());
+    assertEquals(List.of(), RunTrustCheck.check(result).runVerdict().reasons());
   }
 
   @Test
@@ -55,7 +55,7 @@ class FaultExposureTest {
         List.of(
             "Fault kill-all at 21.5 s was not observed: no change had been acknowledged before"
                 + " it."),
-        RunTrustCheck.of(runs.run()).runVerdict().reasons());
+        RunTrustCheck.check(runs.run()).runVerdict().reasons());
   }
 
   @Test
@@ -86,7 +86,7 @@ class FaultExposureTest {
 
     assertEquals(
         List.of("Fault kill-one at 1.5 s was not observed: no changed object was read after it."),
-        RunTrustCheck.of(runs.run()).runVerdict().reasons());
+        RunTrustCheck.check(runs.run()).runVerdict().reasons());
   }
 
   @Test
@@ -100,7 +100,7 @@ class FaultExposureTest {
 
     assertEquals(
         List.of("Fault partition-n2 at 1.5 s was not observed: no client asked n2 during it."),
-        RunTrustCheck.of(result).runVerdict().reasons());
+        RunTrustCheck.check(result).runVerdict().reasons());
     assertTrue(
         result.faults().getFirst().activeNanos() > 7 * SECOND,
         "it lasted longer, to give clients a chance");
@@ -149,7 +149,7 @@ class FaultExposureTest {
     assertEquals(
         List.of("kill-one", "kill-leader"),
         result.faults().stream().map(FaultRecord::label).toList());
-    assertEquals(List.of(), RunTrustCheck.of(result).runVerdict().reasons());
+    assertEquals(List.of(), RunTrustCheck.check(result).runVerdict().reasons());
   }
 
   @Test
@@ -160,7 +160,7 @@ class FaultExposureTest {
 
     assertEquals(
         List.of("Fault partition-leader at 7.5 s missed its target: no leader was known."),
-        RunTrustCheck.of(runs.run()).runVerdict().reasons());
+        RunTrustCheck.check(runs.run()).runVerdict().reasons());
   }
 
   @Test
@@ -168,7 +168,7 @@ class FaultExposureTest {
     runs.faults = "kill-all";
     runs.system.servesWhileDown = true;
 
-    String reason = RunTrustCheck.of(runs.run()).runVerdict().reasons().getFirst();
+    String reason = RunTrustCheck.check(runs.run()).runVerdict().reasons().getFirst();
 
     assertTrue(
         reason.matches(
@@ -183,6 +183,6 @@ class FaultExposureTest {
 
     assertEquals(
         List.of("The run was stopped after 3.0 s, before it was complete."),
-        RunTrustCheck.of(runner.run()).runVerdict().reasons());
+        RunTrustCheck.check(runner.run()).runVerdict().reasons());
   }
 }

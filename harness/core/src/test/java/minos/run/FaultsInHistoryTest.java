@@ -140,7 +140,7 @@ class FaultsInHistoryTest {
 
     FaultRecord fault = result.faults().getFirst();
     assertTrue(!fault.proven() && !fault.healed(), fault::toString);
-    assertEquals(Validity.UNKNOWN, RunTrustCheck.of(result).validity());
+    assertEquals(Validity.UNKNOWN, RunTrustCheck.check(result).validity());
     assertEquals("no answer within 60000 ms", runs.nemesisOps().get(1).extra().get("error"));
   }
 

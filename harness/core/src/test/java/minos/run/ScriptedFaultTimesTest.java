@@ -83,7 +83,7 @@ class ScriptedFaultTimesTest {
 
     assertEquals(
         List.of(4.0, 9.0), faults.stream().map(it -> seconds(it.requestedNanos())).toList());
-    assertEquals(1, faults.get(1).service().operations());
+    assertEquals(1, faults.get(1).availability().operations());
   }
 
   private static Op write(long second) {

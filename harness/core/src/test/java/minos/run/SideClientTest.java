@@ -34,8 +34,8 @@ class SideClientTest {
 
   @Test
   void sends_operations_as_the_process_that_opened_its_connection() {
-    SideClient.Source source =
-        new SideClient.Source(SessionClient::new, new VirtualTime(), Duration.ofSeconds(1));
+    SideClient.Factory source =
+        new SideClient.Factory(SessionClient::new, new VirtualTime(), Duration.ofSeconds(1));
 
     try (SideClient first = source.open();
         SideClient second = source.open()) {

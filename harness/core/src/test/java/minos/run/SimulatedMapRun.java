@@ -63,8 +63,8 @@ public final class SimulatedMapRun {
     List<NamedFaults> kinds = NamedFaults.parse(faults, new FaultSupport(NODES, Map.of()));
     Pace pace =
         faultInterval
-            .map(interval -> Pace.every(interval, length))
-            .orElseGet(() -> Pace.within(length, kinds.size()));
+            .map(interval -> Pace.ofInterval(interval, length))
+            .orElseGet(() -> Pace.fitToRun(length, kinds.size()));
     return new RunPlan(
         new RunPlan.Operations(
             Generators.stagger(root.child("rate"), Math.round(1e9 / rate), load),

@@ -26,7 +26,7 @@ class SuspectFaultsTest {
 
   private double shareWithout(FaultType type) {
     return LongStream.range(0, 1_000)
-            .filter(seed -> suspects.draw(new Seed(seed)).contains(type))
+            .filter(seed -> suspects.drawSkippedTypes(new Seed(seed)).contains(type))
             .count()
         / 1_000.0;
   }

@@ -68,18 +68,18 @@ class WorkloadSettingsTest {
   void make_a_run_invalid_in_which_too_few_operations_succeed() {
     Counts operations = new Counts(2000, 1997, 1, 2);
 
-    Verdict verdict = AvailabilityCheck.of(operations, 1);
+    Verdict verdict = AvailabilityCheck.check(operations, 1);
 
     assertEquals(Validity.INVALID, verdict.validity());
     assertEquals(
         List.of("Only 1,997 of 2,000 operations succeeded (99.85 %), but the test requires all."),
         verdict.reasons());
-    assertEquals(Validity.VALID, AvailabilityCheck.of(operations, 0.998).validity());
+    assertEquals(Validity.VALID, AvailabilityCheck.check(operations, 0.998).validity());
   }
 
   @Test
   void name_the_required_share_as_users_write_it() {
-    Verdict verdict = AvailabilityCheck.of(new Counts(100, 1, 99, 0), 0.07);
+    Verdict verdict = AvailabilityCheck.check(new Counts(100, 1, 99, 0), 0.07);
 
     assertEquals(
         List.of("Only 1 of 100 operations succeeded (1.00 %), but the test requires 7.00 %."),

@@ -371,7 +371,7 @@ class RealTrialsTest {
 
   private static FaultScript.Entry kill(String node, long second) {
     return new FaultScript.Entry(
-        Fault.Resolved.read(Fault.byLabel("kill-one").orElseThrow(), List.of(node)),
+        Fault.Resolved.fromStored(Fault.byLabel("kill-one").orElseThrow(), List.of(node)),
         second * SECOND,
         OptionalLong.of((second + 3) * SECOND));
   }

@@ -239,7 +239,7 @@ class ShrinkerTest {
 
   private static FaultScript.Entry fault(String label, Object value, long second) {
     return new FaultScript.Entry(
-        Fault.Resolved.read(Fault.byLabel(label).orElseThrow(), value),
+        Fault.Resolved.fromStored(Fault.byLabel(label).orElseThrow(), value),
         second * SECOND,
         OptionalLong.of((second + 3) * SECOND));
   }

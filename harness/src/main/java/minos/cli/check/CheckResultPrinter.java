@@ -57,7 +57,7 @@ record CheckResultPrinter(
     CheckReportText.Summary summary =
         new CheckReportText.Summary(
             name,
-            isRunVerdict ? Headline.property(RunCheck.RUN.label()) : choice.property(),
+            isRunVerdict ? Headline.checkedProperty(RunCheck.RUN.label()) : choice.property(),
             choice.model().label() + checkResult.notes(),
             counts,
             omissions,

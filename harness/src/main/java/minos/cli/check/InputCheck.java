@@ -70,7 +70,7 @@ record InputCheck(
     String name = input.name();
     printer.warn(loaded.warnings());
     Columns columns = loaded.columns();
-    RecordedHistory history = new RecordedHistory(columns, loaded.omissions());
+    RecordedHistory history = new RecordedHistory(columns, loaded.missingEvents());
     requireValues(name, history);
     UnusedInput.unusedFieldsWarning(columns, loader.fieldNames())
         .ifPresent(warning -> warn(name, Stream.of(warning)));
@@ -81,7 +81,7 @@ record InputCheck(
     List<ChosenChecker> choices =
         historyChecker.options().checkersForHistory(name, columns, jepsenTest);
     if (!printer.showsDetails()) {
-      choices = choices.stream().map(ChosenChecker::brief).toList();
+      choices = choices.stream().map(ChosenChecker::withoutExplanations).toList();
     }
     HistoryChecker.Checks checks = new HistoryChecker.Checks(historyChecker, name, columns);
     AmbiguousModelCheck.Result decision =
@@ -99,7 +99,7 @@ record InputCheck(
         decision.choice(),
         OperationCounts.of(columns),
         Optional.of(columns),
-        loaded.omissions(),
+        loaded.missingEvents(),
         checkResult.withJepsenResults(jepsenTest.results()));
   }
 
@@ -145,7 +145,7 @@ record InputCheck(
         new ChosenChecker(
             runChecker,
             new AssumedModel(workload.name(), null, AssumedModel.Source.RUN),
-            Headline.property(runChecker.name()));
+            Headline.checkedProperty(runChecker.name()));
     CheckResult checkResult;
     if (historyChecker.options().overridesRun() || historyChecker.options().usesKnossos()) {
       HistoryChecker.Checks checks = new HistoryChecker.Checks(historyChecker, name, columns);
@@ -169,14 +169,14 @@ record InputCheck(
         checkResult
             .mapVerdict(verdict ->
                 HistoryTrustCheck.checkSkippedLines(
-                    loaded.omissions(), verdict, historyChecker.options().needsCompletions()))
-            .mapVerdict(verdict -> runOutcome.withHistory(verdict, List.of()).verdict());
+                    loaded.missingEvents(), verdict, historyChecker.options().needsCompletions()))
+            .mapVerdict(verdict -> runOutcome.withHistoryVerdict(verdict, List.of()).verdict());
     return printer.print(
         name,
         choice,
         OperationCounts.of(columns),
         Optional.of(columns),
-        loaded.omissions(),
+        loaded.missingEvents(),
         combinedResult);
   }
 

@@ -47,7 +47,7 @@ public final class CaseRunResultFactory {
   public static CaseRunResult of(
       FinishedRun finished, String store, RunReport report, Path resultsFolder, long wallNanos) {
     Validity validity = finished.outcome().validity();
-    Optional<StoreFailure> failure = finished.outcome().failure();
+    Optional<StoreFailure> failure = finished.outcome().storeFailure();
     return new CaseRunResult(
         switch (validity) {
           case VALID -> CaseRunResult.Ending.VALID;
@@ -160,7 +160,7 @@ public final class CaseRunResultFactory {
         occurrences.putIfAbsent(
             symptom,
             new Occurrence(
-                symptom, finding.sentence(), faultGroups(finished.faults(), seenAtNanos(finding))));
+                symptom, finding.summary(), faultGroups(finished.faults(), seenAtNanos(finding))));
       }
     }
     return List.copyOf(occurrences.values());
@@ -183,7 +183,7 @@ public final class CaseRunResultFactory {
     return FaultGroups.of(
         faults.stream()
             .filter(it ->
-                it.appliedNanos() != null && !it.hitNoNode() && it.requestedNanos() <= untilNanos)
+                it.injectedNanos() != null && !it.hitNoNode() && it.requestedNanos() <= untilNanos)
             .map(FaultRecord::fault));
   }
 

@@ -51,7 +51,7 @@ public record CiReportFolder(Path path) {
         Files.deleteIfExists(path.resolve(name));
       }
     } catch (IOException e) {
-      throw FileAccessException.writingUserFile(path, e);
+      throw FileAccessException.userFileWriteError(path, e);
     }
   }
 
@@ -113,7 +113,7 @@ public record CiReportFolder(Path path) {
       throw new FileAccessException(
           e.getFile() + " exists already; name a new folder, such as --results merged");
     } catch (IOException e) {
-      throw FileAccessException.writingUserFile(to, e);
+      throw FileAccessException.userFileWriteError(to, e);
     }
   }
 }

@@ -110,7 +110,7 @@ public final class CiReportOptions {
       }
       Files.writeString(file, content, options);
     } catch (IOException e) {
-      throw FileAccessException.writingUserFile(file, e);
+      throw FileAccessException.userFileWriteError(file, e);
     }
   }
 }

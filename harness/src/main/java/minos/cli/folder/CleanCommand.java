@@ -78,7 +78,7 @@ public final class CleanCommand implements Callable<Integer> {
     List<RunSummary> all = new RunIndex(results.folder()).runs();
     RunPruner pruner = new RunPruner(results.folder(), now);
     List<Removal> removals =
-        pruner.choose(all, ResultsCommand.query(searchTerms, "").select(all), limits);
+        pruner.chooseRemovals(all, ResultsCommand.query(searchTerms, "").select(all), limits);
     if (dryRun) {
       removals.forEach(
           each -> console.say(each.run().path() + "  " + each.run().outcome().verdict()));

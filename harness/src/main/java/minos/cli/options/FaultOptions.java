@@ -83,7 +83,7 @@ public final class FaultOptions {
    */
   public static List<String> faultsOfSchedule(FaultTiming timing, boolean userChoseFaults)
       throws BadArguments {
-    List<String> scheduleFaults = timing.pattern().faults();
+    List<String> scheduleFaults = timing.pattern().fixedFaults();
     BadArguments.unless(
         !userChoseFaults || scheduleFaults.isEmpty(),
         "--fault-schedule %s picks its own faults (%s); drop --faults"
@@ -100,7 +100,7 @@ public final class FaultOptions {
       throws BadArguments {
     SchedulePattern schedule = selection.timing().pattern();
     Optional<String> conflict =
-        ArgumentChecks.parseOrReject(source + ": ", () -> selection.conflict(support));
+        ArgumentChecks.parseOrReject(source + ": ", () -> selection.findConflict(support));
     BadArguments.unless(
         conflict.isEmpty(), "--fault-schedule " + schedule.label() + ": " + conflict.orElse(""));
   }

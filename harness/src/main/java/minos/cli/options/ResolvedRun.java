@@ -55,7 +55,9 @@ public record ResolvedRun(
   public static ResolvedRun of(RunDescription userOptions, InstalledExtensions extensions)
       throws BadArguments {
     RunDescription merged =
-        FaultOptions.scenario(userOptions).map(it -> it.options(userOptions)).orElse(userOptions);
+        FaultOptions.scenario(userOptions)
+            .map(it -> it.mergeOptions(userOptions))
+            .orElse(userOptions);
     return of(
         userOptions,
         extensions.system(merged.get(SYSTEM), splitCommand(merged.get(PROGRAM))),
@@ -75,7 +77,7 @@ public record ResolvedRun(
         SystemDefaults.withDefaultsOf(
             baseSystem,
             scenario
-                .map(it -> it.options(userOptions).withDefault(FAIL_FAST, true))
+                .map(it -> it.mergeOptions(userOptions).withDefault(FAIL_FAST, true))
                 .orElse(userOptions));
     requireInRange(options);
     SystemUnderTest system = InstalledExtensions.applyChoices(baseSystem, options.storeChoices());
@@ -210,6 +212,6 @@ public record ResolvedRun(
       return List.of(program);
     }
     return ArgumentChecks.parseOrReject(
-        "--program " + program + ": ", () -> CommandSplitter.of(program));
+        "--program " + program + ": ", () -> CommandSplitter.split(program));
   }
 }

@@ -165,7 +165,7 @@ public final class HuntCommand implements Callable<Integer> {
         && conditions.stream().allMatch(it -> it.faults().equals(TrialConditions.SWARM))) {
       console.complain("warning: each run draws its own --nodes and --rate; add --faults LIST");
     }
-    Map<String, HuntResultJson.Earlier> baseline = readBaseline();
+    Map<String, HuntResultJson.PreviousResult> baseline = readBaseline();
     ArgumentChecks.requirePositive("--threads", threads);
     int parallelism = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
 
@@ -212,7 +212,7 @@ public final class HuntCommand implements Callable<Integer> {
             .withDefault(RunOptions.SEED, 1L));
   }
 
-  private Map<String, HuntResultJson.Earlier> readBaseline()
+  private Map<String, HuntResultJson.PreviousResult> readBaseline()
       throws BadArguments, FileAccessException {
     if (baselineFile == null) {
       return Map.of();
@@ -222,7 +222,7 @@ public final class HuntCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new BadArguments("--compare " + e.getMessage());
     } catch (IOException e) {
-      throw FileAccessException.reading(baselineFile, e);
+      throw FileAccessException.readError(baselineFile, e);
     }
   }
 

@@ -41,7 +41,7 @@ final class HuntPrinter {
       MinosCommandName.get() + " hunt --catches 1 --budget 1m";
 
   private final Console console;
-  private final Map<String, HuntResultJson.Earlier> baseline;
+  private final Map<String, HuntResultJson.PreviousResult> baseline;
   private final SystemUnderTest system;
   private final String commonOptions;
 
@@ -52,7 +52,7 @@ final class HuntPrinter {
    */
   HuntPrinter(
       Console console,
-      Map<String, HuntResultJson.Earlier> baseline,
+      Map<String, HuntResultJson.PreviousResult> baseline,
       SystemUnderTest system,
       Test baseTest) {
     this.console = console;
@@ -78,7 +78,7 @@ final class HuntPrinter {
                 Durations.label(budget)));
     if (!lacksPlantableFlaws()) {
       console.say(
-          TABLE.line(
+          TABLE.formatRow(
               "flaw",
               "caught",
               "rate (95 % CI)",
@@ -98,14 +98,14 @@ final class HuntPrinter {
     if (!lacksPlantableFlaws()) {
       console.say(line(row));
     }
-    HuntResultJson.Earlier before = baseline.get(row.flaw());
+    HuntResultJson.PreviousResult before = baseline.get(row.flaw());
     if (before != null) {
       printComparison(row, before);
     }
   }
 
   private String line(FlawResult row) {
-    return TABLE.line(
+    return TABLE.formatRow(
         row.flaw(),
         row.caught() + "/" + row.trials(),
         formatCatchRate(row.caught(), row.trials()),
@@ -163,7 +163,7 @@ final class HuntPrinter {
     if (faults.equals(TrialConditions.SWARM)) {
       return "";
     }
-    return (timing.pattern().faults().isEmpty() ? " --faults " + faults : "")
+    return (timing.pattern().fixedFaults().isEmpty() ? " --faults " + faults : "")
         + (timing.pattern() == FaultTiming.DEFAULT.pattern()
             ? ""
             : " --fault-schedule " + timing.pattern().label())
@@ -171,7 +171,7 @@ final class HuntPrinter {
   }
 
   /** Prints the change from an earlier hunt, if it is statistically significant. */
-  private void printComparison(FlawResult row, HuntResultJson.Earlier before) {
+  private void printComparison(FlawResult row, HuntResultJson.PreviousResult before) {
     ConfidenceInterval now = row.catchProbability();
     ConfidenceInterval earlier = ConfidenceInterval.of(before.caught(), before.trials());
     String suffix = " than before: " + formatCatchRate(before.caught(), before.trials());

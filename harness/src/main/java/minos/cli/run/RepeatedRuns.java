@@ -105,7 +105,11 @@ public final class RepeatedRuns {
         finished.history().operations().size(),
         nanos,
         CaseRunResultFactory.of(
-            finished, firstRequest.system().storeName(), report, firstRequest.results(), nanos),
+            finished,
+            firstRequest.system().storeName(),
+            report,
+            firstRequest.resultsFolder(),
+            nanos),
         validity == Validity.VALID ? Optional.empty() : Optional.of(report));
   }
 }

@@ -358,7 +358,7 @@ public final class ReplayCommand implements Callable<Integer> {
           "history.jsonl differs from %s in line %d: it was %s, and now is %s"
               .formatted(oldFile, line + 1, lineAt(oldLines, line), lineAt(newLines, line)));
     } catch (IOException e) {
-      throw FileAccessException.reading(oldFile, e);
+      throw FileAccessException.readError(oldFile, e);
     }
   }
 

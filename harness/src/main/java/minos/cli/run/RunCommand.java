@@ -313,7 +313,8 @@ public final class RunCommand implements Callable<Integer> {
     RepeatedRuns batch = new RepeatedRuns(firstRequest, runCount, threads, listener);
     ConsoleTestRun.handleCtrlC(status, "no further run starts", batch::stop, batch::abort);
     String checker = firstRequest.run().checker().name();
-    RepeatedRunsPrinter printer = new RepeatedRunsPrinter(console, Headline.property(checker));
+    RepeatedRunsPrinter printer =
+        new RepeatedRunsPrinter(console, Headline.checkedProperty(checker));
     long startNanos = clock.nanos();
     batch.run(result -> {
       status.clear();

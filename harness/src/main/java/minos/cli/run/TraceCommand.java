@@ -120,7 +120,7 @@ public final class TraceCommand implements Callable<Integer> {
     if (events.isPresent()) {
       return TraceWriter.buildTrace(recorded, test.nodeNames(), window, events.get());
     }
-    status.warning(
+    status.onWarning(
         "this version of Minos repeats the run differently, so its messages are unknown; the trace"
             + " shows the recorded logs");
     return TraceWriter.readRecorded(recorded, window);

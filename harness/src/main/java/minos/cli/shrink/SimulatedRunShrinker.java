@@ -88,7 +88,7 @@ record SimulatedRunShrinker(Console console, ShrinkDeadline deadline, ResultsOpt
    */
   private Optional<FailureReproducer.Reproduction> reproduce(
       RecordedRun recorded, Workload workload, SystemUnderTest system) throws FileAccessException {
-    Test test = recorded.info().actualTest();
+    Test test = recorded.info().testWithActualTime();
     History history = recorded.history();
     List<FaultScript.Entry> faults = recorded.faults();
     LongFunction<Optional<FailureReproducer.Reproduction>> withSeed =

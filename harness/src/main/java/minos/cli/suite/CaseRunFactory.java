@@ -158,7 +158,8 @@ final class CaseRunFactory {
       String group = new Seed(Long.parseLong(testCase.option(SuiteCase.SEED))).pick(groups);
       SuiteCase candidate =
           reduced.with(
-              SuiteCase.FAULTS, ExcludedFaults.add(reduced.option(SuiteCase.FAULTS), group));
+              SuiteCase.FAULTS,
+              ExcludedFaults.appendExclusion(reduced.option(SuiteCase.FAULTS), group));
       reduced = prerequisites.whyUnavailable(candidate).isEmpty() ? candidate : reduced;
     }
     return reduced;

@@ -27,7 +27,7 @@ final class LocalCaseRun implements CaseRun {
   private final RealTime clock = new RealTime();
 
   LocalCaseRun(RunRequest request, StoreMemory memory, ShortRepeatCommand repeatCommands) {
-    this.results = request.results();
+    this.results = request.resultsFolder();
     this.repeatCommands = repeatCommands;
     this.store = request.system().storeName();
     this.isSimulated = request.test().isSimulated();

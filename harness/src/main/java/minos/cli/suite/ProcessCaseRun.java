@@ -63,7 +63,7 @@ final class ProcessCaseRun implements CaseRun {
       Thread.currentThread().interrupt();
       return errorResult("The run was interrupted.", startNanos);
     } catch (IOException e) {
-      throw FileAccessException.writing(log, e);
+      throw FileAccessException.writeError(log, e);
     }
   }
 

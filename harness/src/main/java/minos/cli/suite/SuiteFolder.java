@@ -126,7 +126,7 @@ record SuiteFolder(RunFolder folder) {
       Files.writeString(
           file, AttemptJson.of(line), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      throw FileAccessException.writing(file, e);
+      throw FileAccessException.writeError(file, e);
     }
   }
 
@@ -150,7 +150,7 @@ record SuiteFolder(RunFolder folder) {
       }
       return work.execute();
     } catch (IOException e) {
-      throw FileAccessException.writing(file, e);
+      throw FileAccessException.writeError(file, e);
     }
   }
 

@@ -64,7 +64,8 @@ public final class RunReportWriter {
    * in it.
    */
   public static String jsonLines(Contradiction contradiction, List<OperationSpan> all) {
-    List<Operation> core = contradiction.core().stream().map(OperationSpan::operation).toList();
+    List<Operation> core =
+        contradiction.operations().stream().map(OperationSpan::operation).toList();
     List<Operation> operationsOnKey =
         all.stream()
             .map(OperationSpan::operation)

@@ -86,7 +86,7 @@ final class StatisticsJson {
     node.put("rule", violation.anomaly());
     node.set("key", JsonTrees.toTree(violation.key()));
     node.put("seenNanos", violation.endNanos());
-    node.put(SENTENCE, run.formatWithTimes(violation.keyedSentence()));
+    node.put(SENTENCE, run.formatWithTimes(violation.sentenceWithKey()));
   }
 
   /**

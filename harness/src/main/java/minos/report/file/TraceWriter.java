@@ -48,7 +48,7 @@ public final class TraceWriter {
     List<String> nodes = run.info().test().nodeNames();
     List<Traced> events = new ArrayList<>(logs(run).events(line -> true, window::keeps));
     if (events.isEmpty()) {
-      events.addAll(LeadershipReader.of(folder, run.info(), run.history()));
+      events.addAll(LeadershipReader.read(folder, run.info(), run.history()));
     }
     Path log = folder.nodesFolder().resolve("messages.jsonl");
     if (Files.exists(log)) {
@@ -59,7 +59,7 @@ public final class TraceWriter {
         events.addAll(messages.events());
         nodes = messages.nodes();
       } catch (IOException e) {
-        throw FileAccessException.reading(log, e);
+        throw FileAccessException.readError(log, e);
       } catch (IllegalArgumentException | UncheckedIOException e) {
         throw new FileAccessException(log + ": " + e.getMessage());
       }
@@ -105,7 +105,7 @@ public final class TraceWriter {
         out.append(jsonLines.next()).append('\n');
       }
     } catch (IOException e) {
-      throw FileAccessException.writing(ndjsonFile, e);
+      throw FileAccessException.writeError(ndjsonFile, e);
     }
     List<OperationSpan> counterexample = readCounterexample(folder);
     Set<Long> illegalIndices = new HashSet<>(VerdictJson.rejectedOpIndices(folder));

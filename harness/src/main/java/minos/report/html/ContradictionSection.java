@@ -1,6 +1,6 @@
 package minos.report.html;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +52,7 @@ final class ContradictionSection {
   private static void writeRawRequests(MarkupWriter markup, Contradiction contradiction) {
     List<OperationSpan> recorded =
         contradiction.excerpt(ROWS_MAX).stream()
-            .filter(span -> !span.exchange().isEmpty())
+            .filter(span -> !span.requestLog().isEmpty())
             .toList();
     if (!recorded.isEmpty()) {
       markup.textTag("h3", "Requests and answers");
@@ -62,7 +62,7 @@ final class ContradictionSection {
           markup,
           span.heading()
               + (span.index() == contradiction.illegalIndex() ? " ← fits no order" : ""));
-      markup.textTag("pre", String.join("\n", span.exchange()), "class", "log", "tabindex", 0);
+      markup.textTag("pre", String.join("\n", span.requestLog()), "class", "log", "tabindex", 0);
     }
   }
 
@@ -90,10 +90,10 @@ final class ContradictionSection {
         .excerpt(ROWS_MAX)
         .forEach(span -> writeRow(markup, contradiction, span, statesInOrder));
     markup.close().close();
-    if (contradiction.core().size() > ROWS_MAX) {
+    if (contradiction.operations().size() > ROWS_MAX) {
       Html.note(
           markup,
-          contradiction.core().size()
+          contradiction.operations().size()
               - ROWS_MAX
               + " more operations come before and after these"
               + file.map(name -> ", see " + name).orElse(""));
@@ -111,8 +111,8 @@ final class ContradictionSection {
     if (!statesInOrder.isEmpty()) {
       markup.textTag("td", step == 0 ? isIllegal ? "✗" : "" : step, "class", "number");
     }
-    markup.textTag("td", seconds(span.from()), "class", "number");
-    String end = span.to() == Long.MAX_VALUE ? "open" : seconds(span.to());
+    markup.textTag("td", formatSeconds(span.from()), "class", "number");
+    String end = span.to() == Long.MAX_VALUE ? "open" : formatSeconds(span.to());
     // On narrow screens, a row becomes a sentence, with data-before as each value's prefix.
     markup.textTag("td", end, "class", "number", "data-before", "to");
     markup.textTag("td", span.process(), "class", "number", "data-before", "process");

@@ -1,6 +1,6 @@
 package minos.report.html;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.stream.Stream;
 import minos.report.FaultPeriod;
@@ -50,8 +50,8 @@ final class FaultSection {
 
   private static void writeRow(MarkupWriter markup, FaultPeriod fault, FaultImpact impact) {
     markup.open("tr");
-    markup.textTag("td", seconds(fault.from()), "class", "number");
-    markup.textTag("td", seconds(fault.to()), "class", "number");
+    markup.textTag("td", formatSeconds(fault.from()), "class", "number");
+    markup.textTag("td", formatSeconds(fault.to()), "class", "number");
     markup.textTag("td", fault.label());
     markup.textTag("td", fault.proof().proven() ? "yes" : "NO");
     markup.textTag("td", fault.proof().healed() ? "yes" : "NO");

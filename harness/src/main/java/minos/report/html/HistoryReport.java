@@ -82,7 +82,7 @@ public record HistoryReport(
 
   /** The first operation to draw, chosen to centre the contradiction in a long history. */
   private static int firstDrawn(Columns history, Contradiction contradiction, int drawnMax) {
-    long index = contradiction.core().getFirst().index();
+    long index = contradiction.operations().getFirst().index();
     int operation = 0;
     while (history.operation(operation).invocation().index() != index) {
       operation++;
@@ -101,7 +101,7 @@ public record HistoryReport(
               end,
               history.size()));
     }
-    if (!RecordedTimes.isTimed(history)) {
+    if (!RecordedTimes.hasUsableTimes(history)) {
       notes.add("The history has no times to show; the charts draw its events 1 ms apart.");
     }
     return notes;

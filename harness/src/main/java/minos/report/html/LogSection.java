@@ -1,6 +1,6 @@
 package minos.report.html;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import minos.report.html.chart.Html;
 import minos.report.html.markup.MarkupWriter;
@@ -44,11 +44,11 @@ final class LogSection {
       if (!hasMarker && line.nanos() > contradictionNanos) {
         hasMarker = true;
         markup.open("tr", "class", "moment");
-        markup.textTag("td", seconds(contradictionNanos), "class", "number");
+        markup.textTag("td", formatSeconds(contradictionNanos), "class", "number");
         markup.textTag("td", "end of the contradiction", "colspan", 2).close();
       }
       markup.open("tr", "data-t", line.nanos() / 1_000);
-      markup.textTag("td", seconds(line.nanos()), "class", "number");
+      markup.textTag("td", formatSeconds(line.nanos()), "class", "number");
       markup.textTag("td", line.node()).textTag("td", line.text()).close();
     }
     markup.close().close();

@@ -1,6 +1,6 @@
 package minos.report.html;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +34,7 @@ final class StorySection {
     for (int row = 0; row < events.size(); row++) {
       Story.Event event = events.get(row);
       markup.open("tr", "class", event.kind().name().toLowerCase(Locale.ROOT));
-      markup.textTag("td", seconds(event.nanos()), "class", "number");
+      markup.textTag("td", formatSeconds(event.nanos()), "class", "number");
       markup.textTag(
           "td",
           event.description()

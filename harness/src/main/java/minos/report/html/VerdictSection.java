@@ -118,7 +118,7 @@ final class VerdictSection {
     markup.text(formatTime(Instant.parse(matchingRuns.getLast().started())) + ": ");
     for (RunSummary run : matchingRuns.subList(0, Math.min(matchingRuns.size(), LINKED_RUNS_MAX))) {
       markup
-          .textTag("a", "seed " + run.tested().seed(), "href", "../" + run.path() + "/report.html")
+          .textTag("a", "seed " + run.setup().seed(), "href", "../" + run.path() + "/report.html")
           .text(" ");
     }
     markup.close();
@@ -141,7 +141,8 @@ final class VerdictSection {
 
     boolean isInvalid = run.outcome().validity() == Validity.INVALID;
     if (run.test().isSimulated()
-        ? isInvalid && !run.outcome().failure().equals(Optional.of(StoreFailure.DID_NOT_RECOVER))
+        ? isInvalid
+            && !run.outcome().storeFailure().equals(Optional.of(StoreFailure.DID_NOT_RECOVER))
         : !run.outcome().findings().isEmpty()) {
       commands.put("shrink", MinosCommandName.get() + " shrink " + folder);
     }

@@ -28,7 +28,7 @@ public record EarlierOccurrences(int searchedCount, List<RunSummary> matchingRun
         earlier.size(),
         earlier.stream()
             .filter(other ->
-                other.outcome().rule().equals(anomaly) && other.tested().flaws().equals(flaws))
+                other.outcome().anomaly().equals(anomaly) && other.setup().flaws().equals(flaws))
             .toList());
   }
 }

@@ -42,7 +42,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
     List<String> names = run.test().nodeNames();
     List<TracedNodeEvent> leadership =
         TracedNodeEvent.extractFrom(
-            LeadershipReader.of(finished.folder(), finished.info(), finished.history()));
+            LeadershipReader.read(finished.folder(), finished.info(), finished.history()));
     List<NodeStates> nodes =
         NodeStates.of(names, finished.faults(), leadership, run.spans(), run.end()).stream()
             .map(node ->
@@ -66,7 +66,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
             ? List.of(failureNanos.getAsLong())
             : anchorTimes(
                 finished.faults(),
-                run.contradiction().map(Contradiction::core).orElse(List.of()),
+                run.contradiction().map(Contradiction::operations).orElse(List.of()),
                 from,
                 detectedNanos);
     List<NodeLogs.Line> shown = nearestLines(lines, anchorTimes);
@@ -83,7 +83,7 @@ public record NodeActivity(List<NodeStates> nodes, List<NodeLogs.Line> log, int 
             Stream.of(to),
             contradiction.stream().map(OperationSpan::lastKnownTime),
             faults.stream()
-                .flatMap(fault -> Stream.of(fault.appliedNanos(), fault.healedNanos()))
+                .flatMap(fault -> Stream.of(fault.injectedNanos(), fault.healedNanos()))
                 .filter(Objects::nonNull))
         .<Long>flatMap(times -> times)
         .filter(nanos -> nanos >= from && nanos <= to)

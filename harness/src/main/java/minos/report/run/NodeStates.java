@@ -136,7 +136,7 @@ public record NodeStates(String node, List<StatePeriod> periods) {
   /** The period in which a fault made a node unavailable; empty if it did not. */
   private static Optional<StatePeriod> outageFrom(
       String node, List<String> nodes, FaultRecord fault, long end) {
-    Long from = fault.appliedNanos();
+    Long from = fault.injectedNanos();
     if (from == null) {
       return Optional.empty();
     }

@@ -1,6 +1,6 @@
 package minos.report.run;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,8 +42,8 @@ public record OperationTimes(List<OperationSpan> spans) {
             .flatMap(reference -> find(columns, reference.index()).stream())
             .map(RecordedTimes.of(columns)::of)
             .forEach(span -> spans.putIfAbsent(span.index(), span)));
-    Set<String> times = new HashSet<>(Set.of(seconds(0)));
-    return spans.values().stream().allMatch(span -> times.add(seconds(span.waitedUntil())))
+    Set<String> times = new HashSet<>(Set.of(formatSeconds(0)));
+    return spans.values().stream().allMatch(span -> times.add(formatSeconds(span.waitedUntil())))
         ? Optional.of(new OperationTimes(List.copyOf(spans.values())))
         : Optional.empty();
   }
@@ -61,7 +61,7 @@ public record OperationTimes(List<OperationSpan> spans) {
                   Stream.concat(Stream.of(span.invocation()), Stream.ofNullable(span.completion())))
               .filter(op -> op.index() == moment.index())
               .findFirst()
-              .map(op -> seconds(op.time()));
+              .map(op -> formatSeconds(op.time()));
       case Reference.Position position ->
           spans.stream()
               .filter(span -> span.index() == position.index())
@@ -74,10 +74,10 @@ public record OperationTimes(List<OperationSpan> spans) {
 
   private static Optional<String> timeSuffix(OperationSpan span, OptionalLong endIndex) {
     return endIndex.isEmpty()
-        ? Optional.of(", begun at " + seconds(span.from()))
+        ? Optional.of(", begun at " + formatSeconds(span.from()))
         : Optional.ofNullable(span.completion())
             .filter(completion -> completion.index() == endIndex.getAsLong())
-            .map(completion -> " at " + seconds(completion.time()));
+            .map(completion -> " at " + formatSeconds(completion.time()));
   }
 
   /** The operation that has an event with this index. */

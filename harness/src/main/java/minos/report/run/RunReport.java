@@ -190,7 +190,8 @@ public record RunReport(
         contradiction.isPresent() && !outcome().findingsOf(RunCheck.BALLAST).isEmpty()
             ? Stream.concat(
                     spans.stream(),
-                    contradiction.get().core().stream().filter(span -> span.index() > lastIndex))
+                    contradiction.get().operations().stream()
+                        .filter(span -> span.index() > lastIndex))
                 .sorted(Comparator.comparingLong(OperationSpan::from))
                 .toList()
             : spans;

@@ -39,7 +39,7 @@ public final class StoreFailureTrace {
     return run.outcome().distinctFindings().stream()
         .findFirst()
         .filter(finding ->
-            run.outcome().failure().isPresent() || finding.evidence().node().isPresent());
+            run.outcome().storeFailure().isPresent() || finding.evidence().node().isPresent());
   }
 
   private static OptionalLong startNanos(RunReport run, Finding finding) {

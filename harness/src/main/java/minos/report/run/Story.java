@@ -1,6 +1,6 @@
 package minos.report.run;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,7 +80,7 @@ public record Story(
         addIfInRange.accept(event(timeline, fault.to(), Kind.HEALING, "end of " + fault.kind()));
         fault.proof().lines().stream()
             .filter(DiskUse::namesFiles)
-            .forEach(line -> powerLossNotes.add("at " + seconds(fault.from()) + ", " + line));
+            .forEach(line -> powerLossNotes.add("at " + formatSeconds(fault.from()) + ", " + line));
       }
     }
     timeline.nodes().stream()

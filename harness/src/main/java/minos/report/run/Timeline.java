@@ -1,6 +1,6 @@
 package minos.report.run;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public record Timeline(
    */
   public String faultsAround(Contradiction violation) {
     long illegalStartNanos =
-        violation.core().stream()
+        violation.operations().stream()
             .filter(span -> span.index() == violation.illegalIndex())
             .mapToLong(OperationSpan::from)
             .findFirst()
@@ -60,7 +60,7 @@ public record Timeline(
         // A fault may take effect before it is proven.
         String requestNote =
             fault.from() > violation.endNanos()
-                ? ", requested at " + seconds(fault.requestedNanos())
+                ? ", requested at " + formatSeconds(fault.requestedNanos())
                 : "";
         (fault.to() < illegalStartNanos ? healed : active).add(labelWithTimes(fault) + requestNote);
       }
@@ -73,7 +73,8 @@ public record Timeline(
 
   /** Formats a fault with its times: {@code kill-one n2 (1.000 s to 2.500 s)}. */
   public static String labelWithTimes(FaultPeriod fault) {
-    return "%s (%s to %s)".formatted(fault.label(), seconds(fault.from()), seconds(fault.to()));
+    return "%s (%s to %s)"
+        .formatted(fault.label(), formatSeconds(fault.from()), formatSeconds(fault.to()));
   }
 
   /** A checker's sentence with the times of operations instead of their indices. */

@@ -53,7 +53,7 @@ public final class ViolationCircumstances {
                         FAMILIES_BY_SEVERITY.indexOf(family), FAMILIES_BY_SEVERITY.size() + 1)))
             .map("after "::concat)
             .orElse("without a fault");
-    return contradiction.core().stream()
+    return contradiction.operations().stream()
         .filter(operation ->
             operation.index() == contradiction.illegalIndex() && !operation.node().isEmpty())
         .findFirst()

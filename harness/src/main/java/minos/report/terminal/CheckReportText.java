@@ -116,7 +116,7 @@ public final class CheckReportText {
       Optional<Contradiction> shownContradiction,
       Optional<Columns> history,
       Function<Reason, String> fallbackFormatter) {
-    List<OperationSpan> core = shownContradiction.map(Contradiction::core).orElse(List.of());
+    List<OperationSpan> core = shownContradiction.map(Contradiction::operations).orElse(List.of());
     return reason ->
         OperationTimes.ifDistinct(reason, history, core)
             .map(times -> times.format(reason))

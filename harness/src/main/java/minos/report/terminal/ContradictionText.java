@@ -1,6 +1,6 @@
 package minos.report.terminal;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +35,8 @@ final class ContradictionText {
       Contradiction contradiction, String fullListHint, Paint paint, int columns) {
     List<OperationSpan> shown = contradiction.excerpt(ROWS_MAX);
     List<String> lines = table(contradiction, shown, paint);
-    int before = contradiction.core().indexOf(shown.getFirst());
-    int after = contradiction.core().size() - shown.size() - before;
+    int before = contradiction.operations().indexOf(shown.getFirst());
+    int after = contradiction.operations().size() - shown.size() - before;
     if (before + after > 0) {
       lines.addAll(
           WordWrap.of(
@@ -45,9 +45,9 @@ final class ContradictionText {
               columns));
     }
     for (OperationSpan span : shown) {
-      if (span.index() == contradiction.illegalIndex() && !span.exchange().isEmpty()) {
+      if (span.index() == contradiction.illegalIndex() && !span.requestLog().isEmpty()) {
         lines.add("request and answer of the operation that fits no order");
-        for (String entry : span.exchange()) {
+        for (String entry : span.requestLog()) {
           String line = ChartFrame.truncate(entry.replaceAll("\\s+", " "), EXCHANGE_CHARS_MAX);
           lines.addAll(WordWrap.hanging(INDENT, Paint.harmless(line), columns));
         }
@@ -61,10 +61,10 @@ final class ContradictionText {
    */
   static List<String> exchanges(Contradiction contradiction) {
     List<String> lines = new ArrayList<>();
-    for (OperationSpan span : contradiction.core()) {
-      if (!span.exchange().isEmpty()) {
+    for (OperationSpan span : contradiction.operations()) {
+      if (!span.requestLog().isEmpty()) {
         lines.add(INDENT + Paint.harmless(span.heading()));
-        span.exchange().stream()
+        span.requestLog().stream()
             .flatMap(String::lines)
             .forEach(line -> lines.add(INDENT + INDENT + Paint.harmless(line)));
       }
@@ -79,16 +79,16 @@ final class ContradictionText {
   static List<String> table(Contradiction contradiction, List<OperationSpan> shown, Paint paint) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        (shown.size() < contradiction.core().size()
+        (shown.size() < contradiction.operations().size()
                 ? "part of the smallest contradiction"
                 : "the smallest contradiction")
             + (contradiction.key() == null ? "" : ", key " + contradiction.key()));
     List<List<String>> rows = new ArrayList<>(List.of(HEADINGS));
     // Without times, the indices of the events show what was concurrent.
     boolean hasTimes =
-        !seconds(contradiction.startNanos()).equals(seconds(contradiction.endNanos()));
+        !formatSeconds(contradiction.startNanos()).equals(formatSeconds(contradiction.endNanos()));
     shown.forEach(span -> rows.add(row(span, hasTimes)));
-    List<String> table = TextTable.lines(rows);
+    List<String> table = TextTable.formatRows(rows);
     lines.add(paint.quiet(INDENT + table.getFirst()));
     for (int i = 0; i < shown.size(); i++) {
       String line = INDENT + table.get(i + 1);
@@ -118,12 +118,12 @@ final class ContradictionText {
     if (completion == null || completion.type() == Op.Type.INFO) {
       return "open";
     }
-    return hasTimes ? seconds(completion.time()) : "op " + completion.index();
+    return hasTimes ? formatSeconds(completion.time()) : "op " + completion.index();
   }
 
   private static List<String> row(OperationSpan span, boolean hasTimes) {
     return List.of(
-        hasTimes ? seconds(span.from()) : "op " + span.index(),
+        hasTimes ? formatSeconds(span.from()) : "op " + span.index(),
         formatEnd(span, hasTimes),
         Integer.toString(span.process()),
         Paint.harmless(span.node()),

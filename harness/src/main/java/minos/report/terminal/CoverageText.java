@@ -1,6 +1,6 @@
 package minos.report.terminal;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -161,7 +161,7 @@ public final class CoverageText {
     return "except %s at %s: %s"
         .formatted(
             fault.kind(),
-            seconds(fault.from()),
+            formatSeconds(fault.from()),
             fault.exposure().ineffectiveReason().or(fault.exposure()::unobservedReason).orElse(""));
   }
 }

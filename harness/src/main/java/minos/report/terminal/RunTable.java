@@ -35,7 +35,7 @@ public final class RunTable {
     List<List<String>> rows = new ArrayList<>();
     rows.add(HEADINGS);
     runs.forEach(run -> rows.add(row(run)));
-    List<String> lines = new ArrayList<>(TextTable.lines(rows));
+    List<String> lines = new ArrayList<>(TextTable.formatRows(rows));
     lines.set(0, paint.quiet(lines.getFirst()));
     for (int i = 0; i < runs.size(); i++) {
       String line = shortened(lines.get(i + 1), rows.get(i + 1), columns);
@@ -64,15 +64,15 @@ public final class RunTable {
   private static List<String> row(RunSummary run) {
     return List.of(
         run.outcome().verdict(),
-        run.tested().world(),
-        run.isReadable() ? Long.toString(run.tested().seed()) : "",
-        run.tested().flaws(),
-        run.figures().ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.figures().ops()),
-        formatPercent(run.figures().availability()),
-        formatNanos(run.figures().p99Nanos()),
-        formatNanos(run.figures().recoveryNanos()),
+        run.setup().world(),
+        run.isReadable() ? Long.toString(run.setup().seed()) : "",
+        run.setup().flaws(),
+        run.metrics().ops() == 0 ? "" : String.format(Locale.ROOT, "%,d", run.metrics().ops()),
+        formatPercent(run.metrics().availability()),
+        formatNanos(run.metrics().p99Nanos()),
+        formatNanos(run.metrics().recoveryNanos()),
         run.path(),
-        Paint.harmless(run.outcome().reason()).strip());
+        Paint.harmless(run.outcome().shortReason()).strip());
   }
 
   private static String shortened(String line, List<String> row, int columns) {

@@ -1,6 +1,6 @@
 package minos.report.terminal;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -185,7 +185,7 @@ public final class TerminalReport {
     Reasons.unwrap(run.verdict().reasons())
         .forEach(it -> lines.add(Paint.harmless(run.formatWithTimes(it))));
     lines.add("");
-    lines.addAll(ContradictionText.table(contradiction, contradiction.core(), Paint.NONE));
+    lines.addAll(ContradictionText.table(contradiction, contradiction.operations(), Paint.NONE));
     lines.addAll(faults(run, contradiction, UNLIMITED_WIDTH));
     lines.add("");
     lines.addAll(
@@ -243,12 +243,12 @@ public final class TerminalReport {
           Paint.harmless(event.description())
               + (event.kind() == Story.Kind.REFUSED_OPERATION ? "   <- fits no order" : "");
       rows.add(
-          Stream.of(List.of(seconds(event.nanos())), event.states(), List.of(description))
+          Stream.of(List.of(formatSeconds(event.nanos())), event.states(), List.of(description))
               .flatMap(List::stream)
               .toList());
     }
     List<String> lines = new ArrayList<>(List.of("what happened"));
-    TextTable.lines(rows).forEach(line -> lines.add(INDENT + line.stripTrailing()));
+    TextTable.formatRows(rows).forEach(line -> lines.add(INDENT + line.stripTrailing()));
     story.omissionNote().ifPresent(lines::add);
     return lines;
   }

@@ -87,7 +87,7 @@ public final class VerdictLine {
     return injectedKinds.contains(selected) || !selected.contains("-")
         ? selected
         : Fault.fromRecordedLabel(selected)
-            .map(fault -> fault.withoutLeader().label())
+            .map(fault -> fault.leaderlessVariant().label())
             .filter(injectedKinds::contains)
             .orElse(selected);
   }

@@ -224,7 +224,7 @@ public final class HtmlSummary {
         caseReport.status() == CaseStatus.VIOLATION || caseReport.status() == CaseStatus.UNKNOWN;
     return storeFailure(caseReport)
         .filter(failure -> mayHaveFinding)
-        .map(StoreFailure::sentence)
+        .map(StoreFailure::explanation)
         .orElseGet(() ->
             mayHaveFinding && isLogReport(caseReport)
                 ? "A server logged a forbidden error."

@@ -74,7 +74,7 @@ class CheckLenientTest {
     LoadedHistory loaded = load(text.replace(';', '\n'));
 
     assertEquals(expected, verdict(new Register(), loaded).validity(), loaded::toString);
-    assertEquals(omitted, loaded.omissions().describe());
+    assertEquals(omitted, loaded.missingEvents().describe());
   }
 
   @ParameterizedTest
@@ -143,6 +143,6 @@ class CheckLenientTest {
         new TimedCheck(Limits.DEFAULT)
             .check(loaded.columns(), Linearizability.ofRecorded(model))
             .verdict();
-    return HistoryTrustCheck.checkSkippedLines(loaded.omissions(), verdict, false);
+    return HistoryTrustCheck.checkSkippedLines(loaded.missingEvents(), verdict, false);
   }
 }

@@ -232,7 +232,7 @@ class InferredVerdictTest {
       AmbiguousModelCheck.Result result =
           new RecordedHistory(columns, MissingEventCounts.NONE)
               .check(
-                  CheckerChoice.byDefault().inferCheckers(columns, test),
+                  CheckerChoice.defaults().inferCheckers(columns, test),
                   false,
                   it -> it.checker().check(columns, new Budget(Limits.DEFAULT, System::nanoTime)));
       return Optional.of(result.choice().model().name())

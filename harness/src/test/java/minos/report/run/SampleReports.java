@@ -288,7 +288,7 @@ public final class SampleReports {
     return report(
         INFO,
         keysInTurn().finished().history(),
-        Outcome.EMPTY.with(RunCheck.BALLAST, verdict),
+        Outcome.EMPTY.withCheckResult(RunCheck.BALLAST, verdict),
         List.of(partition()));
   }
 
@@ -298,7 +298,8 @@ public final class SampleReports {
 
   private static RunReport report(
       RunInfo info, History history, Verdict verdict, List<FaultRecord> faults) {
-    return report(info, history, Outcome.EMPTY.withHistory(verdict, history.operations()), faults);
+    return report(
+        info, history, Outcome.EMPTY.withHistoryVerdict(verdict, history.operations()), faults);
   }
 
   private static RunReport report(

@@ -43,7 +43,7 @@ class StoryTest {
 
   @Test
   void keeps_the_operations_and_says_what_it_has_left_out() {
-    int operations = SAMPLE.contradiction().orElseThrow().core().size();
+    int operations = SAMPLE.contradiction().orElseThrow().operations().size();
 
     Story story = story(operations + 1);
 

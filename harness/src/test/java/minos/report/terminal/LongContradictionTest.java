@@ -34,8 +34,8 @@ class LongContradictionTest {
   void ends_with_the_one_that_fits_no_order() {
     Contradiction found = run.contradiction().orElseThrow();
 
-    assertEquals(BEFORE + 1, found.core().size());
-    assertEquals(found.illegalIndex(), found.core().getLast().index());
+    assertEquals(BEFORE + 1, found.operations().size());
+    assertEquals(found.illegalIndex(), found.operations().getLast().index());
   }
 
   @Test

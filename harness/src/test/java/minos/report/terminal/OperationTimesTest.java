@@ -124,7 +124,7 @@ class OperationTimesTest {
 
     Verdict whole =
         Outcome.aborted("Stopped.")
-            .withHistory(Verdict.of("all", List.of(part)), List.of())
+            .withHistoryVerdict(Verdict.of("all", List.of(part)), List.of())
             .verdict();
 
     assertEquals(List.of("key 1: process 2 wrote 4 (ops 2-3)", "Stopped."), whole.reasons());
@@ -137,7 +137,7 @@ class OperationTimesTest {
   void keeps_indices_if_times_do_not_distinguish_the_operations() {
     Contradiction found = SampleReports.staleRead().contradiction().orElseThrow();
     List<OperationSpan> instant =
-        found.core().stream()
+        found.operations().stream()
             .map(span -> new OperationSpan(atOnce(span.invocation()), atOnce(span.completion())))
             .toList();
     String words = "process 2 wrote 4 (ops 2-3)";
@@ -160,13 +160,13 @@ class OperationTimesTest {
         found.illegalIndex(),
         found.anomaly(),
         found.sentence(),
-        found.keyedSentence(),
+        found.sentenceWithKey(),
         found.details());
   }
 
   private static String timed(Contradiction found) {
     Reason reason = Reason.of("process 2 wrote 4", position(2, 3, ""));
-    return OperationTimes.ifDistinct(reason, Optional.empty(), found.core())
+    return OperationTimes.ifDistinct(reason, Optional.empty(), found.operations())
         .map(times -> times.format(reason))
         .orElse(reason.toString());
   }

@@ -54,7 +54,7 @@ class LeadershipReaderTest {
   }
 
   private List<String> events(History history) throws Exception {
-    return LeadershipReader.of(new RunFolder(folder), SampleReports.INFO, history).stream()
+    return LeadershipReader.read(new RunFolder(folder), SampleReports.INFO, history).stream()
         .map(event -> (Traced.Noted) event)
         .map(noted ->
             noted.nanos()

@@ -140,7 +140,7 @@ public final class ProgramModel
   }
 
   @Override
-  public String describeOne(String state) {
+  public String describeState(String state) {
     return state.equals(INITIAL) ? "nil" : UserProgram.abbreviate(state);
   }
 }

@@ -74,7 +74,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
   }
 
   @Override
-  public boolean hasKeysFor(Fault.Family family) {
+  public boolean configuresFamily(Fault.Family family) {
     return new DescribedFaultLimits(store).isConfigured(family);
   }
 

@@ -264,7 +264,7 @@ public class HostNode implements ServerNode {
         unexpectedExits.size() < 2 ? "" : "; it exited %d times".formatted(unexpectedExits.size());
     return unexpectedExits.stream()
         .findFirst()
-        .map(first -> first.withSentence(first.sentence() + countSuffix));
+        .map(first -> first.withMessage(first.message() + countSuffix));
   }
 
   private synchronized void recordUnexpectedExit() throws FaultNotInjected {

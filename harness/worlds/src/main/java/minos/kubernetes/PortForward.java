@@ -41,7 +41,7 @@ final class PortForward implements AutoCloseable {
     this.host = host;
     this.ports = ports;
     while (localPorts.size() < ports.size()) {
-      localPorts.add(FreePorts.find());
+      localPorts.add(FreePorts.allocate());
     }
     Thread.ofPlatform().daemon().name("minos-port-forward").start(this::keepOpen);
   }

@@ -75,9 +75,9 @@ final class ProcessDiagnostics {
       }
     });
     if (exits.isEmpty()) {
-      return List.of(ServerExit.fromSentence(diagnosis));
+      return List.of(ServerExit.fromMessage(diagnosis));
     }
-    exits.set(0, exits.getFirst().withSentence(diagnosis));
+    exits.set(0, exits.getFirst().withMessage(diagnosis));
     return exits;
   }
 

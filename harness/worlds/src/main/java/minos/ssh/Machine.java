@@ -79,7 +79,7 @@ final class Machine implements RemoteAccess, AutoCloseable {
       return new InetSocketAddress(addresses().address(), port);
     }
     if (!forwardedPorts.containsKey(port)) {
-      int localPort = FreePorts.find();
+      int localPort = FreePorts.allocate();
       connection.forward(localPort, addresses().address(), port);
       forwardedPorts.put(port, localPort);
     }

@@ -347,7 +347,7 @@ class ContainersTest {
     assertTrue(Files.readString(folder.resolve("n2/container.log")).startsWith("up\n"));
     assertTrue(Files.readString(folder.resolve("n2/starts")).startsWith("started\n"));
     assertTrue(Files.readString(folder.resolve("n1/container.log")).startsWith("up\n"));
-    assertTrue(LogArrivalTimes.of(folder.resolve("n1/container.log")).microsAt(1).isPresent());
+    assertTrue(LogArrivalTimes.read(folder.resolve("n1/container.log")).microsAt(1).isPresent());
   }
 
   @Test

@@ -67,7 +67,7 @@ class RunExecutionTest {
 
     assertEquals(
         List.of("The run was aborted: no disk.", "Nothing was checked."),
-        ofRun.withHistory(ofHistory, List.of()).verdict().reasons());
+        ofRun.withHistoryVerdict(ofHistory, List.of()).verdict().reasons());
   }
 
   @Test
@@ -169,7 +169,7 @@ class RunExecutionTest {
     public void notice(String what) {}
 
     @Override
-    public void warning(String what) {}
+    public void onWarning(String what) {}
   }
 
   /** A workload whose generator throws after some operations. */

@@ -11,7 +11,7 @@ import minos.wire.Frame;
 import minos.wire.FrameStream;
 import minos.wire.TrafficCounters;
 
-/** Connects clients to servers, and creates the threads that wait for their sockets. */
+/** Opens client connections and creates their I/O threads. */
 final class ClientSockets {
   /**
    * How often an idle client pings, since servers close a connection that is silent for half a
@@ -31,7 +31,7 @@ final class ClientSockets {
 
   private ClientSockets() {}
 
-  /** Opens a long-lived connection, and writes the hello; see {@link #handshake}. */
+  /** Opens a long-lived connection and starts the {@link #handshake}. */
   static FrameStream connect(
       Socket socket, InetSocketAddress address, Optional<NodeId> server, Credentials credentials)
       throws IOException {
@@ -41,9 +41,9 @@ final class ClientSockets {
   }
 
   /**
-   * Starts TLS if the credentials configure it, and writes the hello, which the next flush sends.
+   * Starts TLS if configured, and buffers the Hello frame until the next flush.
    *
-   * @param server the server that must answer; empty for any
+   * @param server the expected server; empty for any
    */
   static FrameStream handshake(Socket socket, Optional<NodeId> server, Credentials credentials)
       throws IOException {

@@ -9,13 +9,12 @@ import minos.raft.Membership;
 import minos.raft.MembershipCodec;
 
 /**
- * An entry of the replicated log, decoded for users of the client. A command that was retried
- * appears more than once, with the same session and sequence number; the store has executed only
- * the first.
+ * A decoded entry of the replicated log. A retried command appears several times with the same
+ * session and sequence number; only the first was executed.
  *
- * @param lsn log sequence number: the index, from 1, without gaps
- * @param command the command; empty for entries of the protocol itself
- * @param membership the members from this entry on, if the entry changes them
+ * @param lsn the log index: from 1, without gaps
+ * @param command empty for Raft's internal entries
+ * @param membership the new membership, if the entry changes it
  */
 public record DecodedLogEntry(
     long lsn,

@@ -27,8 +27,8 @@ final class ServerConnection {
   /**
    * Creates a connection without starting it.
    *
-   * @param listener receives the responses and finally the disconnect event, on the threads of the
-   *     connection
+   * @param listener receives each response, then one disconnect event; runs on the connection's
+   *     threads
    */
   ServerConnection(
       NodeId server,
@@ -101,7 +101,7 @@ final class ServerConnection {
         if (frame instanceof Frame.Answer(ClientResponse response)) {
           listener.accept(this, new ClientCore.Event.Received(server, response));
         } else if (!(frame instanceof Frame.Pong)) {
-          throw frame.unexpected();
+          throw frame.unexpectedError();
         }
       }
     } catch (IOException e) {

@@ -113,8 +113,8 @@ public final class SocketClient implements AutoCloseable {
   }
 
   /** Sets the server to try first for follower reads. */
-  public void readFrom(NodeId server) {
-    step(() -> new ClientCore.Event.ReadFrom(server));
+  public void setReadServer(NodeId server) {
+    step(() -> new ClientCore.Event.SetReadServer(server));
   }
 
   /** Closes all connections. Calls in progress end as indeterminate. */
@@ -147,8 +147,8 @@ public final class SocketClient implements AutoCloseable {
     try {
       ClientCore.Event event = eventSupplier.get();
       if (event != null && !closed) {
-        core.step(new ClientCore.Event.Tick(clock.getAsLong()), e -> carryOut(e, dueCallbacks));
-        core.step(event, effect -> carryOut(effect, dueCallbacks));
+        core.step(new ClientCore.Event.Tick(clock.getAsLong()), e -> applyEffect(e, dueCallbacks));
+        core.step(event, effect -> applyEffect(effect, dueCallbacks));
         setTimer(core.nextDeadlineNanos());
       }
     } finally {
@@ -157,7 +157,7 @@ public final class SocketClient implements AutoCloseable {
     dueCallbacks.forEach(Runnable::run);
   }
 
-  private void carryOut(ClientCore.Effect effect, List<Runnable> dueCallbacks) {
+  private void applyEffect(ClientCore.Effect effect, List<Runnable> dueCallbacks) {
     switch (effect) {
       case ClientCore.Effect.Send send ->
           connections.computeIfAbsent(send.to(), this::connect).send(send.request());

@@ -78,7 +78,7 @@ public final class Subscription implements AutoCloseable {
           case SubscriptionEnd.TooSlow slow -> new IOException("this client was too slow");
         };
       } else if (!(frame instanceof Frame.Pong)) {
-        throw frame.unexpected();
+        throw frame.unexpectedError();
       }
     }
     Entry entry = received.removeFirst();

@@ -25,10 +25,10 @@ public final class AdminEndpoint implements Closeable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
   /**
-   * Binds the endpoint to an address.
+   * Binds the endpoint to an address. Both suppliers throw if the server cannot answer now.
    *
-   * @param status supplies the status as JSON; throws if the server cannot answer now
-   * @param metrics supplies the metrics in Prometheus' format, and throws likewise
+   * @param status supplies the status as JSON
+   * @param metrics supplies the metrics in Prometheus format
    */
   public AdminEndpoint(InetSocketAddress address, Supplier<String> status, Supplier<String> metrics)
       throws IOException {
@@ -63,7 +63,7 @@ public final class AdminEndpoint implements Closeable {
    * @param commandHandler executes a command and returns JSON; throws IllegalArgumentException with
    *     a one-line message for an unknown command
    */
-  public void enableSabotage(UnaryOperator<String> commandHandler) {
+  public void enableFaultCommands(UnaryOperator<String> commandHandler) {
     server.createContext(
         "/sabotage",
         exchange -> {

@@ -8,7 +8,6 @@ public final class PrometheusText {
 
   private final StringBuilder text = new StringBuilder();
 
-  /** Adds a value that can increase and decrease. */
   public PrometheusText gauge(String name, String help, long value) {
     return unlabelled(name, "gauge", help, value);
   }

@@ -66,7 +66,7 @@ public final class ServerCounters implements Consumer<NodeEvent> {
     switch (request) {
       case ClientRequest.Propose p -> proposals.add(response, nanos);
       case ClientRequest.Read r -> reads.add(response, nanos);
-      case ClientRequest.Administer r -> {} // requests of operators are rare and may take long
+      case ClientRequest.Administer r -> {} // not counted: admin requests are rare and may be slow
     }
   }
 

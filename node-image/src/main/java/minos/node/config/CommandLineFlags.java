@@ -11,8 +11,8 @@ import java.util.Set;
 import minos.node.net.HostPort;
 
 /**
- * The flags on the command line with their values. Every error is an {@link
- * IllegalArgumentException} with one line that begins with the flag.
+ * Parsed command-line flags. Errors are {@link IllegalArgumentException}s whose one-line message
+ * starts with the flag.
  */
 final class CommandLineFlags {
   private static final long POSITIVE_MAX = 3_600_000;
@@ -57,14 +57,14 @@ final class CommandLineFlags {
     return values.stream().findFirst();
   }
 
-  String required(String flag) {
+  String requiredValue(String flag) {
     return singleValue(flag)
         .filter(value -> !value.isBlank())
         .orElseThrow(() -> new IllegalArgumentException(flag + ": is required; see --help"));
   }
 
   /** Parses an integer from 1 to 3,600,000 (one hour in milliseconds). */
-  long positive(String flag, long defaultValue) {
+  long positiveLong(String flag, long defaultValue) {
     long number = singleValue(flag).map(text -> parseLong(flag, text)).orElse(defaultValue);
     if (number < 1 || number > POSITIVE_MAX) {
       throw new IllegalArgumentException(flag + " " + number + ": must be 1 to " + POSITIVE_MAX);

@@ -16,8 +16,8 @@ import minos.node.json.JsonReader.Literal;
 import minos.node.json.JsonReader.Located;
 
 /**
- * Reads options from a JSON file: an object whose keys are the flags without dashes, or a {@link
- * StudentClusterConfig}.
+ * Reads options from a JSON file. Its keys are the flag names without {@code --}. Also accepts the
+ * {@link StudentClusterConfig} format.
  */
 final class ConfigFile {
   private final Map<String, String> options = new LinkedHashMap<>();
@@ -31,18 +31,19 @@ final class ConfigFile {
    *
    * @param knownFlags all valid flags
    * @param id this server's name, if given on the command line
-   * @throws IllegalArgumentException with one line: file, line, key, and what to do
+   * @throws IllegalArgumentException with a one-line message naming the file, line, key and fix
    */
   static ConfigFile read(Path file, Set<String> knownFlags, Optional<String> id) {
     Located root = JsonReader.read(file.toString(), content(file));
-    if (!(root.value() instanceof Map<?, ?> members)) {
+    if (!(root.value() instanceof Map<?, ?> jsonFields)) {
       throw new IllegalArgumentException(file + ":" + root.line() + ": expected an object");
     }
     ConfigFile config = new ConfigFile();
-    if (StudentClusterConfig.isStudentFormat(members.keySet())) {
-      new StudentClusterConfig(file, members, id).addTo(config);
+    if (StudentClusterConfig.isStudentFormat(jsonFields.keySet())) {
+      new StudentClusterConfig(file, jsonFields, id).addTo(config);
     } else {
-      members.forEach((key, value) -> config.add(file, knownFlags, (String) key, (Located) value));
+      jsonFields.forEach(
+          (key, value) -> config.add(file, knownFlags, (String) key, (Located) value));
     }
     return config;
   }
@@ -77,7 +78,7 @@ final class ConfigFile {
     origins.put(option, origin);
   }
 
-  /** Adds a line that the user should see. */
+  /** Adds a notice to log at startup. */
   void addNote(String line) {
     notes.add(line);
   }
@@ -91,7 +92,7 @@ final class ConfigFile {
     return switch (value.value()) {
       case String text -> text;
       case Literal number when !number.text().equals("null") -> number.text();
-      case Map<?, ?> members when key.equals("peers") -> formatPeers(file, members);
+      case Map<?, ?> jsonFields when key.equals("peers") -> formatPeers(file, jsonFields);
       default ->
           throw new IllegalArgumentException(
               location(file, key, value)
@@ -102,9 +103,9 @@ final class ConfigFile {
     };
   }
 
-  private static String formatPeers(Path file, Map<?, ?> members) {
+  private static String formatPeers(Path file, Map<?, ?> jsonFields) {
     List<String> peers = new ArrayList<>();
-    members.forEach((name, address) -> {
+    jsonFields.forEach((name, address) -> {
       if (!(((Located) address).value() instanceof String text)) {
         throw new IllegalArgumentException(
             location(file, name, (Located) address) + ": expected \"HOST:PORT\"");

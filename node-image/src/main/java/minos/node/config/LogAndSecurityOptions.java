@@ -10,11 +10,11 @@ import minos.secure.MutualTls;
 /**
  * Optional settings of a server: event log, TLS, token.
  *
- * @param eventFile file of the structured event log
+ * @param eventFile the structured event log
  * @param tls certificates for all connections
- * @param tokenFile file with the token that clients must send
- * @param notes lines that the user should see at the start
- * @param acceptsFaultCommands whether tests may make the server fail
+ * @param tokenFile holds the token that clients must send
+ * @param notes notices to log at startup
+ * @param acceptsFaultCommands whether tests may inject faults
  */
 public record LogAndSecurityOptions(
     Optional<Path> eventFile,
@@ -33,9 +33,9 @@ public record LogAndSecurityOptions(
   public record TlsFiles(Path certificate, Path key, Path authority) {}
 
   /**
-   * Reads the files with certificates and token.
+   * Reads the certificate and token files.
    *
-   * @throws IOException with one line: which file, what is wrong, what to do
+   * @throws IOException with a one-line message naming the file, problem and fix
    */
   public Credentials loadCredentials() throws IOException {
     Optional<MutualTls> mutualTls =

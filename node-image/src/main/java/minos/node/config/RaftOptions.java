@@ -8,9 +8,9 @@ import minos.raft.RaftTimeouts;
 /**
  * The options that change how a server runs Raft.
  *
- * @param flaws at most one flaw id
+ * @param flaws the id of a planted bug; at most one
  * @param seed the random seed for election timeouts
- * @param leaseDrift the bound on clock drift (0.01 is 1 %) if leaders serve reads from a lease
+ * @param leaseDrift the clock drift bound for lease reads (0.01 is 1%); empty disables leases
  */
 public record RaftOptions(
     RaftTimeouts timeouts, List<String> flaws, Optional<Long> seed, OptionalDouble leaseDrift) {}

@@ -23,7 +23,7 @@ import minos.raft.RaftTimeouts;
 /**
  * Options of a server.
  *
- * @param listen where this server listens, if not at its own address
+ * @param listen the bind address, if different from the advertised address
  * @param admin address of the admin endpoint, if any
  * @param logAndSecurity event log, TLS and token
  */
@@ -39,18 +39,18 @@ public record ServerOptions(
   /**
    * The cluster that a server belongs to.
    *
-   * @param servers addresses of this and other servers: all members of a new cluster, or known
-   *     members of an existing one
-   * @param joins whether to wait until an existing cluster adds this server, instead of starting a
-   *     new cluster
+   * @param servers the known members' addresses, including this server's; a new cluster must list
+   *     all members
+   * @param joinsExisting true to wait to be added to an existing cluster, false to bootstrap a new
+   *     one
    */
-  public record Peers(Map<NodeId, HostPort> servers, boolean joins) {}
+  public record Peers(Map<NodeId, HostPort> servers, boolean joinsExisting) {}
 
   /** The membership to use before the log's first membership entry. */
   public Membership initialMembership() {
     SortedMap<NodeId, Member> members = new TreeMap<>();
     peers.servers().forEach((id, address) -> members.put(id, Member.at(address.toString())));
-    return peers.joins() ? Membership.EMPTY : Membership.of(members);
+    return peers.joinsExisting() ? Membership.EMPTY : Membership.of(members);
   }
 
   /** The address on which this server listens. */
@@ -169,10 +169,10 @@ public record ServerOptions(
   }
 
   private static ServerOptions of(CommandLineFlags flags, List<String> notes) {
-    NodeId id = new NodeId(flags.required("--id"));
-    Map<NodeId, HostPort> servers = servers(flags.required("--peers"));
-    long timeout = flags.positive("--election-timeout-ms", 300);
-    long heartbeat = flags.positive("--heartbeat-ms", 50);
+    NodeId id = new NodeId(flags.requiredValue("--id"));
+    Map<NodeId, HostPort> servers = servers(flags.requiredValue("--peers"));
+    long timeout = flags.positiveLong("--election-timeout-ms", 300);
+    long heartbeat = flags.positiveLong("--heartbeat-ms", 50);
     if (heartbeat >= timeout) {
       throw new IllegalArgumentException(
           "--heartbeat-ms " + heartbeat + ": must be less than --election-timeout-ms " + timeout);

@@ -39,11 +39,11 @@ public record StorageOptions(
   }
 
   static StorageOptions of(CommandLineFlags flags) {
-    Path data = CommandLineFlags.path("--data", flags.required("--data"));
+    Path data = CommandLineFlags.path("--data", flags.requiredValue("--data"));
     CompactionSettings defaults = CompactionSettings.DEFAULT;
-    long snapshotAfterBytes = size("--snapshot-after", flags, defaults.logBytes());
+    long snapshotAfterBytes = parseSize("--snapshot-after", flags, defaults.thresholdBytes());
     long keepLogBytes =
-        size("--keep-log", flags, Math.min(defaults.tailBytes(), snapshotAfterBytes));
+        parseSize("--keep-log", flags, Math.min(defaults.retainedBytes(), snapshotAfterBytes));
     if (snapshotAfterBytes < 1) {
       throw new IllegalArgumentException("--snapshot-after 0: must be at least 1");
     }
@@ -51,7 +51,7 @@ public record StorageOptions(
         data,
         Kind.valueOf(flags.choice("--disk", "real", "volatile", "torn").toUpperCase(Locale.ROOT)),
         new CompactionSettings(snapshotAfterBytes, keepLogBytes, defaults.chunkBytes()),
-        checkedSegmentBytes(size("--segment", flags, DurableLog.SEGMENT_BYTES)));
+        checkedSegmentBytes(parseSize("--segment", flags, DurableLog.SEGMENT_BYTES)));
   }
 
   private static int checkedSegmentBytes(long bytes) {
@@ -61,11 +61,11 @@ public record StorageOptions(
     return (int) bytes;
   }
 
-  private static long size(String option, CommandLineFlags flags, long defaultBytes) {
-    return flags.singleValue(option).map(text -> size(option, text)).orElse(defaultBytes);
+  private static long parseSize(String option, CommandLineFlags flags, long defaultBytes) {
+    return flags.singleValue(option).map(text -> parseSize(option, text)).orElse(defaultBytes);
   }
 
-  private static long size(String option, String text) {
+  private static long parseSize(String option, String text) {
     Matcher matcher = SIZE.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(

@@ -37,19 +37,21 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
 
   void addTo(ConfigFile config) {
     requireKnownKeys();
-    Set<String> pids = pids();
+    Set<String> serverIds = serverIds();
     if (id.isEmpty()) {
       throw new IllegalArgumentException(
-          "--id: is required with this configuration file: which of " + pids + " is this server?");
+          "--id: is required with this configuration file: which of "
+              + serverIds
+              + " is this server?");
     }
-    if (!pids.contains(id.get())) {
+    if (!serverIds.contains(id.get())) {
       throw invalid("peersPid", "must contain --id " + id.get());
     }
     String host = host();
     long basePort = longValue("startAddress");
     List<String> peers =
-        pids.stream()
-            .map(pid -> pid + "=" + host + ":" + (basePort + Long.parseLong(pid)))
+        serverIds.stream()
+            .map(serverId -> serverId + "=" + host + ":" + (basePort + Long.parseLong(serverId)))
             .toList();
     config.set("--peers", String.join(",", peers), location("startAddress"));
     if (members.containsKey(TIMEOUT_KEY)) {
@@ -76,14 +78,14 @@ record StudentClusterConfig(Path file, Map<?, ?> members, Optional<String> id) {
     }
   }
 
-  private Set<String> pids() {
-    Set<String> pids = new LinkedHashSet<>();
-    for (String pid : stringValue("peersPid").split(",", -1)) {
-      if (!pid.strip().matches("[0-9]{1,5}") || !pids.add(pid.strip())) {
+  private Set<String> serverIds() {
+    Set<String> serverIds = new LinkedHashSet<>();
+    for (String serverId : stringValue("peersPid").split(",", -1)) {
+      if (!serverId.strip().matches("[0-9]{1,5}") || !serverIds.add(serverId.strip())) {
         throw invalid("peersPid", "expected distinct numbers such as \"1,2,3\"");
       }
     }
-    return pids;
+    return serverIds;
   }
 
   private String host() {

@@ -6,21 +6,22 @@ import minos.node.memory.InMemoryServerOptions;
 import minos.raft.RaftTimeouts;
 
 /**
- * The command line of a server for the course CS3700: options of Minos, then {@code --cs3700}, then
- * the arguments of the course's simulator.
+ * The command line in CS3700 course mode: Minos options, then {@code --cs3700}, then the course
+ * simulator's arguments.
  *
- * @param port the port of the simulated network, on the loopback interface
- * @param others the ids of the other replicas
+ * @param port the simulated network's loopback port
+ * @param peerIds the ids of the other replicas
  */
 public record CourseOptions(
-    int port, String id, List<String> others, InMemoryServerOptions server) {
-  /** The flag that starts the server as a replica of the course. */
+    int port, String id, List<String> peerIds, InMemoryServerOptions server) {
+  /** The flag that selects CS3700 mode. */
   public static final String FLAG = "--cs3700";
 
   private static final int PORT_MAX = 65_535;
 
   /**
-   * The defaults tolerate lost heartbeats; more frequent heartbeats would lower the course's score.
+   * The defaults tolerate lost heartbeats. More frequent heartbeats would lower the simulator's
+   * score.
    */
   private static final InMemoryServerOptions DEFAULTS =
       new InMemoryServerOptions(Optional.empty(), RaftTimeouts.ofMillis(450, 150));

@@ -18,13 +18,12 @@ import minos.raft.Role;
 import minos.wire.MessageCodec;
 
 /**
- * A replica for the course CS3700 as a pure state machine: receives and returns JSON strings,
- * without a socket or clock. All state is in memory, as the course allows, so a replica must not
- * restart.
+ * A replica for the CS3700 course, as a pure state machine: JSON strings in and out, with no socket
+ * or clock. All state is in memory, as the course allows, so a replica must not restart.
  *
- * <p>A request waits until there is a leader. The leader that accepted a put answers once the put
- * is committed, or redirects the client if it is deposed first. No other leader answers: the course
- * counts a second answer as a duplicate, and an answer after a redirect as an error.
+ * <p>Requests wait until there is a leader. Only the leader that accepted a put answers it: with ok
+ * on commit, or a redirect if deposed first. The course's simulator would count a later leader's
+ * answer as a duplicate or an error.
  */
 final class CourseReplica implements InMemoryServer.Callbacks {
   static final String BROADCAST_ID = "FFFF";
@@ -75,7 +74,7 @@ final class CourseReplica implements InMemoryServer.Callbacks {
   /**
    * Handles a message from a client or replica.
    *
-   * @throws IllegalArgumentException (one line) if it is invalid
+   * @throws IllegalArgumentException if the message is invalid, with a one-line reason
    */
   void receive(String json) {
     JsonFields message = JsonFields.of(json);

@@ -54,7 +54,7 @@ public final class CourseServer {
 
   static RaftConfig config(CourseOptions options, long seed) {
     List<NodeId> servers = new ArrayList<>(List.of(new NodeId(options.id())));
-    options.others().forEach(other -> servers.add(new NodeId(other)));
+    options.peerIds().forEach(other -> servers.add(new NodeId(other)));
     return options
         .server()
         .config(servers.getFirst(), servers, BATCH_BYTES, seed)

@@ -131,7 +131,7 @@ public final class FolderDisk implements Disk {
         throw new IOException(
             "an earlier fsync failed, so the state of the disk is unknown; restart the server");
       }
-      fsyncFailed = true; // until the fsync succeeds: the kernel may drop the data if it fails
+      fsyncFailed = true; // cleared only on success: a failed fsync may drop the dirty pages
       channel.force(false);
       fsyncFailed = false;
     }

@@ -16,8 +16,8 @@ import minos.raft.NodeId;
 
 /**
  * Appends events to a file as JSON lines on a dedicated thread, so that callers never block. If the
- * disk is too slow, lines are dropped, and the next line has their count in {@code "leftOut"}.
- * Every line is complete; a killed process loses the last few lines.
+ * disk is too slow, lines are dropped; the next line's {@code "leftOut"} field counts them. A kill
+ * loses the last few lines, and may truncate one.
  */
 public final class EventFile implements Consumer<NodeEvent>, AutoCloseable {
   private static final int QUEUE_CAPACITY = 8192;

@@ -1,7 +1,6 @@
 /**
- * The structured event log: events as values ({@link minos.node.events.NodeEvent}), derived from
- * the effects of the Raft core ({@code EventRecorder}), and written as JSON lines ({@link
- * minos.node.events.EventFile}).
+ * The structured event log. {@code EventRecorder} turns the Raft core's effects into {@link
+ * minos.node.events.NodeEvent}s, and {@link minos.node.events.EventFile} writes them as JSON lines.
  */
 @NullMarked
 package minos.node.events;

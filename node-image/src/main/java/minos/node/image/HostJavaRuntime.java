@@ -22,13 +22,13 @@ import java.util.stream.Stream;
  * possible.
  *
  * @param home the runtime's folder
- * @param copiesLibraries whether to copy this machine's glibc, too, because the base image's is too
- *     old for the runtime
+ * @param copiesLibraries whether to also copy the host's glibc; needed if the base image has too
+ *     old a version
  */
 public record HostJavaRuntime(Path home, boolean copiesLibraries) implements ImageJavaRuntime {
   private static final Pattern GLIBC_VERSION = Pattern.compile("GLIBC_2\\.(\\d{1,3})");
 
-  /** Libraries of glibc, which must all be of the same version. */
+  /** Matches glibc's libraries, which must all have the same version. */
   private static final Pattern GLIBC_LIBRARY =
       Pattern.compile(
           "ld-linux.*|lib(c|m|dl|pthread|rt|resolv|util|anl|mvec|thread_db|BrokenLocale"
@@ -96,10 +96,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
     return new HostJavaRuntime(home, neededGlibc > base.glibcMinor());
   }
 
-  /**
-   * The newest minor version of glibc that the programs and libraries of the runtime need; 0 for
-   * none.
-   */
+  /** The glibc minor version that the runtime's binaries require; 0 if they do not use glibc. */
   static int glibcNeededBy(Path home) throws IOException {
     int newest = 0;
     for (Path binary : binaries(home)) {
@@ -134,7 +131,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
     try {
       Jlink.link(home, runtime);
     } catch (IOException e) {
-      copyUnlinked(runtime, e);
+      copyWithoutJlink(runtime, e);
     }
     if (copiesLibraries) {
       copyLibraries(runtime, root);
@@ -142,7 +139,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
   }
 
   /** Copies the runtime without jlink, which is missing or has failed. */
-  private void copyUnlinked(Path runtime, IOException jlinkError) throws IOException {
+  private void copyWithoutJlink(Path runtime, IOException jlinkError) throws IOException {
     List<String> missing =
         Arrays.stream(MODULES.split(",", -1))
             .filter(module -> !module.equals("jdk.jcmd"))
@@ -172,10 +169,7 @@ public record HostJavaRuntime(Path home, boolean copiesLibraries) implements Ima
     return !isExcluded && Files.isRegularFile(file) && Files.isReadable(file);
   }
 
-  /**
-   * Copies all libraries that the runtime loads, and the rest of glibc, to where Debian's loader
-   * finds them.
-   */
+  /** Copies the runtime's shared libraries and all of glibc into Debian's library path. */
   private static void copyLibraries(Path runtime, Path root) throws IOException {
     Set<Path> libraries = new TreeSet<>();
     for (Path binary : binaries(runtime)) {

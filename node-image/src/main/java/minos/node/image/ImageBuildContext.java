@@ -34,9 +34,9 @@ public final class ImageBuildContext {
   /**
    * Prepares a folder for {@code docker build}.
    *
-   * @param folder created if necessary; existing files of the same names are replaced
+   * @param folder created if necessary; existing files are overwritten
    * @param runtime the Java runtime to include
-   * @throws IOException with one line for the user
+   * @throws IOException with a one-line message for the user
    */
   public static void write(Path folder, ImageJavaRuntime runtime) throws IOException {
     Files.createDirectories(folder);

@@ -20,7 +20,7 @@ public interface ImageJavaRuntime {
    * Writes the runtime's files.
    *
    * @param root the folder that is copied to / in the image
-   * @throws IOException with one line for the user
+   * @throws IOException with a one-line message for the user
    */
   void write(Path root) throws IOException;
 

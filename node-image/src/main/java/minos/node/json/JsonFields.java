@@ -28,16 +28,16 @@ public record JsonFields(Map<?, ?> members) {
   }
 
   /**
-   * Returns the value of a required field, like {@link #find}.
+   * Like {@link #find}, for a required field.
    *
-   * @throws IllegalArgumentException with one line if it is missing
+   * @throws IllegalArgumentException if the field is missing
    */
   public String string(String name) {
     return find(name).orElseThrow(() -> missingField(name));
   }
 
   /** Returns the value of a required field as JSON, whatever its type. */
-  public String json(String name) {
+  public String rawJson(String name) {
     return JsonFormatter.of(field(name).orElseThrow(() -> missingField(name)));
   }
 

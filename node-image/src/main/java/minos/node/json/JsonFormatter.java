@@ -10,8 +10,8 @@ public final class JsonFormatter {
   private JsonFormatter() {}
 
   /**
-   * Formats maps, lists, strings, numbers, booleans and optionals (null if empty), and values of
-   * {@link JsonReader}.
+   * Formats maps, lists, strings, numbers, booleans, optionals (empty as null) and {@link
+   * JsonReader} results.
    */
   public static String of(Object value) {
     return switch (value) {

@@ -29,9 +29,9 @@ public final class JsonReader {
    * Parses one JSON value.
    *
    * @param inputName the name of the input, for error messages
-   * @return a map, list, string, {@link Literal} for a number, or boolean; members of maps and
-   *     lists are {@link Located}
-   * @throws IllegalArgumentException with one line: {@code name:line:column: what was expected}
+   * @return a map, list, string, boolean or {@link Literal}; nested values are wrapped in {@link
+   *     Located}
+   * @throws IllegalArgumentException with the message {@code name:line:column: expected ...}
    */
   public static Located read(String inputName, String text) {
     JsonReader reader = new JsonReader(inputName, text);

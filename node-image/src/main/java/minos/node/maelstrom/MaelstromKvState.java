@@ -14,7 +14,10 @@ final class MaelstromKvState {
 
   private final Map<String, String> values = new HashMap<>();
 
-  /** Executes a request. It is already committed, so a missing field must not stop the node. */
+  /**
+   * Executes a committed request. A malformed request gets an error reply, since it must not crash
+   * the node.
+   */
   MaelstromReply execute(JsonFields request) {
     try {
       return dispatch(request);
@@ -25,12 +28,12 @@ final class MaelstromKvState {
 
   private MaelstromReply dispatch(JsonFields request) {
     return switch (request.string("type")) {
-      case "read" -> read(request.json("key"));
+      case "read" -> read(request.rawJson("key"));
       case "write" -> {
-        values.put(request.json("key"), request.json("value"));
+        values.put(request.rawJson("key"), request.rawJson("value"));
         yield MaelstromReply.ok("write");
       }
-      case "cas" -> compareAndSet(request.json("key"), request);
+      case "cas" -> compareAndSet(request.rawJson("key"), request);
       default ->
           MaelstromReply.error(NOT_SUPPORTED, "unknown type of request: " + request.string("type"));
     };
@@ -46,12 +49,12 @@ final class MaelstromKvState {
     if (current == null && !request.find("create_if_not_exists").equals(Optional.of("true"))) {
       return noSuchKey(key);
     }
-    String expected = request.json("from");
+    String expected = request.rawJson("from");
     if (current != null && !current.equals(expected)) {
       return MaelstromReply.error(
           PRECONDITION_FAILED, "expected " + expected + ", found " + current);
     }
-    values.put(key, request.json("to"));
+    values.put(key, request.rawJson("to"));
     return MaelstromReply.ok("cas");
   }
 

@@ -20,9 +20,9 @@ import minos.raft.RaftRules;
 import minos.wire.MessageCodec;
 
 /**
- * A node of a Maelstrom cluster as a pure state machine: receives and returns JSON lines, without
- * streams or a clock. Every request, reads included, goes through the log. A non-leader forwards
- * requests to the leader, and answers once it has applied them itself.
+ * A Maelstrom node as a pure state machine: JSON lines in and out, with no streams or clock. Every
+ * request, reads included, goes through the log. A follower forwards requests to the leader, and
+ * replies after applying them locally.
  */
 final class MaelstromNode implements InMemoryServer.Callbacks {
   private static final int TEMPORARILY_UNAVAILABLE = 11;
@@ -70,7 +70,7 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   /**
    * Handles a message from a client or node.
    *
-   * @throws IllegalArgumentException (one line) if it is invalid
+   * @throws IllegalArgumentException if the message is invalid, with a one-line reason
    */
   void receive(JsonFields message) {
     String source = message.string("src");
@@ -82,7 +82,7 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
                   new NodeId(source), MessageCodec.fromBase64(body.string(DATA_FIELD))));
       case PROPOSE -> propose(new Payload(Base64.getDecoder().decode(body.string(DATA_FIELD))));
       default -> {
-        clients.put(nextRequestNumber, new Client(source, body.json("msg_id")));
+        clients.put(nextRequestNumber, new Client(source, body.rawJson("msg_id")));
         propose(new MaelstromRequest(self.name(), nextRequestNumber++, body.toString()).encode());
       }
     }
@@ -118,8 +118,8 @@ final class MaelstromNode implements InMemoryServer.Callbacks {
   }
 
   /**
-   * Forwards a rejected request to the leader, or replies with an error if no leader is known;
-   * drops a request forwarded by another node.
+   * Forwards a rejected request to the leader, or fails it if no leader is known. An already
+   * forwarded request is dropped.
    */
   @Override
   public void reject(long request) {

@@ -21,7 +21,7 @@ import minos.raft.RaftTimeouts;
 
 /** Runs a {@link MaelstromNode} as a process: one thread reads lines, another handles them. */
 public final class MaelstromProcess {
-  /** The flag that starts the server as a program for Maelstrom. */
+  /** The flag that selects Maelstrom mode. */
   public static final String FLAG = "--maelstrom";
 
   private static final InMemoryServerOptions DEFAULTS =
@@ -88,7 +88,7 @@ public final class MaelstromProcess {
     long now = System.nanoTime();
     RaftConfig config = options.config(self, servers, BATCH_BYTES, now);
     MaelstromNode node = new MaelstromNode(config, rules, now, out::println);
-    String body = MaelstromReply.ok("init").body(init.json("msg_id"));
+    String body = MaelstromReply.ok("init").body(init.rawJson("msg_id"));
     out.println(MaelstromNode.formatLine(self.name(), message.string("src"), body));
     return node;
   }

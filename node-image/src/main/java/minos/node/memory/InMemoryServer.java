@@ -37,8 +37,8 @@ public final class InMemoryServer {
     /**
      * Applies a committed entry.
      *
-     * @param request the request that proposed the entry at this server; empty if another server or
-     *     an earlier leader accepted it
+     * @param request the local request that proposed it; empty if it was proposed elsewhere or in
+     *     an earlier term
      */
     void apply(Entry entry, OptionalLong request);
 
@@ -48,7 +48,7 @@ public final class InMemoryServer {
     /** Rejects a request that had no effect, because this server does not lead. */
     void reject(long request);
 
-    /** Gives up a request that may still take effect, because the leader was deposed. */
+    /** Reports that a request's outcome is unknown, because this leader was deposed. */
     void abandon(long request);
   }
 
@@ -73,12 +73,12 @@ public final class InMemoryServer {
     }
     stepping = true;
     while (!events.isEmpty()) {
-      core.step(events.removeFirst(), this::carryOut);
+      core.step(events.removeFirst(), this::applyEffect);
     }
     stepping = false;
   }
 
-  private void carryOut(Effect effect) {
+  private void applyEffect(Effect effect) {
     switch (effect) {
       case Effect.Send send -> callbacks.send(send.to(), send.message());
       case Effect.Write write -> step(new Event.Persisted(write.number()));
@@ -94,7 +94,7 @@ public final class InMemoryServer {
       case Effect.Reject reject -> callbacks.reject(reject.request());
       case Effect.Abandon abandon -> callbacks.abandon(abandon.request());
       case Effect.NoSpace noSpace -> callbacks.reject(noSpace.request());
-      case Effect.Transition change -> {}
+      case Effect.RoleChanged change -> {}
       case Effect.MembershipChanged change -> {}
       case Effect.Confirm confirm -> throw unsupported(confirm);
       case Effect.Decline decline -> throw unsupported(decline);
@@ -114,9 +114,9 @@ public final class InMemoryServer {
   }
 
   private void serveReads() {
-    List<Effect.ServeRead> due =
-        pendingReads.stream().filter(read -> read.atIndex() <= lastApplied).toList();
-    pendingReads.removeAll(due);
-    due.forEach(read -> callbacks.serveRead(read.request()));
+    List<Effect.ServeRead> readyReads =
+        pendingReads.stream().filter(read -> read.readIndex() <= lastApplied).toList();
+    pendingReads.removeAll(readyReads);
+    readyReads.forEach(read -> callbacks.serveRead(read.request()));
   }
 }

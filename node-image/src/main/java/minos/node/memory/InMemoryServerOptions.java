@@ -12,7 +12,7 @@ import minos.raft.RaftTimeouts;
 /**
  * Command-line options of an {@link InMemoryServer}.
  *
- * @param flaw id of a flaw
+ * @param flaw the id of a bug to plant, if any
  */
 public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts) {
 
@@ -78,7 +78,7 @@ public record InMemoryServerOptions(Optional<String> flaw, RaftTimeouts timeouts
   /**
    * Parses a positive integer.
    *
-   * @throws IllegalArgumentException with one line for the user
+   * @throws IllegalArgumentException with a one-line message for the user
    */
   public static long parsePositive(String text) {
     if (!text.matches("[1-9]\\d{0,8}")) {

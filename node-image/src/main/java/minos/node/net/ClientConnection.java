@@ -11,7 +11,7 @@ import minos.wire.FrameSizeEstimate;
 import minos.wire.FrameStream;
 import minos.wire.Outbox;
 
-/** The connection of one client, after it has identified itself. */
+/** A client's connection, after the handshake. */
 final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBudget {
   /**
    * The time after which a silent client is disconnected; clients send a ping at least every ten
@@ -35,7 +35,7 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
   /**
    * Creates the connection without starting it.
    *
-   * @param log receives the reason if the connection is closed because of the client's error
+   * @param log receives the reason if a client error closes the connection
    */
   ClientConnection(
       FrameStream stream,
@@ -71,25 +71,25 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
 
   private void dispatch(Frame frame) throws MalformedBytesException {
     switch (frame) {
-      case Frame.Ask ask -> {
+      case Frame.Ask clientRequest -> {
         lastRequestNanos = System.nanoTime();
-        handler.onRequest(ask, response -> send(new Frame.Answer(response)));
+        handler.onRequest(clientRequest, response -> send(new Frame.Answer(response)));
       }
       case Frame.Ping() -> send(new Frame.Pong());
       case Frame.Admin(ServerAdminRequest request) ->
           handler.onRequest(request, response -> send(new Frame.AdminAnswer(response)));
       case Frame.Subscribe f -> {
         if (!subscription.subscribe(f.from())) {
-          throw f.unexpected();
+          throw f.unexpectedError();
         }
       }
-      case Frame.Hello f -> throw f.unexpected();
-      case Frame.Pong f -> throw f.unexpected();
-      case Frame.Peer f -> throw f.unexpected();
-      case Frame.Answer f -> throw f.unexpected();
-      case Frame.AdminAnswer f -> throw f.unexpected();
-      case Frame.Committed f -> throw f.unexpected();
-      case Frame.SubscriptionEnded f -> throw f.unexpected();
+      case Frame.Hello f -> throw f.unexpectedError();
+      case Frame.Pong f -> throw f.unexpectedError();
+      case Frame.Peer f -> throw f.unexpectedError();
+      case Frame.Answer f -> throw f.unexpectedError();
+      case Frame.AdminAnswer f -> throw f.unexpectedError();
+      case Frame.Committed f -> throw f.unexpectedError();
+      case Frame.SubscriptionEnded f -> throw f.unexpectedError();
     }
   }
 
@@ -141,7 +141,7 @@ final class ClientConnection implements Transport.Receiver, FrameStream.MemoryBu
         != CLOSED;
   }
 
-  /** Stops accounting memory to this client, and returns the bytes that were reserved. */
+  /** Marks this client's memory counter as closed, and returns the bytes still reserved. */
   long stopAccounting() {
     return Math.max(0, reservedBytes.getAndSet(CLOSED));
   }

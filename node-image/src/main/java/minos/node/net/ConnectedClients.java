@@ -8,14 +8,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
 /**
- * All connected clients, which share a connection limit and a memory limit. Above the connection
- * limit, the longest-idle client is evicted; above the memory limit, the client that uses the most
- * memory.
+ * All connected clients, which share a connection limit and a memory limit. Too many connections
+ * evict the longest-idle client. Too much memory use evicts the largest consumer.
  */
 public final class ConnectedClients {
-  /**
-   * The maximum memory for long frames that are being received and responses that are being sent.
-   */
+  /** The total memory limit for large incoming frames and unsent responses. */
   private static final long MAX_BYTES = 64L << 20;
 
   private final int maxClients;

@@ -16,9 +16,9 @@ import minos.wire.FrameStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts connections from peers and clients. A connection has its own thread until its hello frame
- * arrives; then the {@link Reactor} takes over. So a slow or broken connection delays no other.
- * Unidentified connections, clients and peers have separate limits.
+ * Accepts connections from peers and clients. Each handshake runs on its own thread, so a slow
+ * connection cannot delay others. After the hello frame, the {@link Reactor} takes over. Pending
+ * handshakes, clients and peers have separate limits.
  */
 public final class ConnectionAcceptor {
   /**
@@ -29,8 +29,8 @@ public final class ConnectionAcceptor {
   private static final int HELLO_TIMEOUT_MILLIS = 2000;
 
   /**
-   * The maximum number of connected servers; they need not be members, since this server may not
-   * know a new member yet.
+   * The maximum number of peer connections. Non-members may connect, since they may have just
+   * joined.
    */
   private static final int MAX_PEERS = 64;
 
@@ -40,7 +40,7 @@ public final class ConnectionAcceptor {
   private final NetworkResources network;
   private final Consumer<String> log;
   private final Thread thread;
-  private final UnidentifiedConnections unidentified;
+  private final PendingHandshakes handshakes;
   private final ConnectedClients clients;
   private final Map<NodeId, InboundPeerConnection> peers = new ConcurrentHashMap<>();
   private final Set<Socket> handshakingSockets = ConcurrentHashMap.newKeySet();
@@ -64,13 +64,13 @@ public final class ConnectionAcceptor {
     this.handler = handler;
     this.network = network;
     this.log = new RateLimitedLogger(log);
-    this.unidentified = new UnidentifiedConnections(self.name());
+    this.handshakes = new PendingHandshakes(self.name());
     this.clients = new ConnectedClients(maxClients);
     this.thread = Thread.ofPlatform().name(self + "-listener").daemon().unstarted(this::run);
   }
 
   public void start() {
-    unidentified.start();
+    handshakes.start();
     thread.start();
   }
 
@@ -84,7 +84,7 @@ public final class ConnectionAcceptor {
     closed = true;
     socket.close();
     thread.join();
-    unidentified.close();
+    handshakes.close();
   }
 
   public void close() throws IOException, InterruptedException {
@@ -110,10 +110,7 @@ public final class ConnectionAcceptor {
     }
   }
 
-  /**
-   * Pauses after accept has failed for lack of file descriptors, instead of retrying in a busy
-   * loop.
-   */
+  /** Avoids a busy loop when accept fails, as it does without free file descriptors. */
   private static void backOff() {
     try {
       Thread.sleep(100);
@@ -138,7 +135,7 @@ public final class ConnectionAcceptor {
     } finally {
       handshakingSockets.remove(accepted);
       if (!isAdmitted) {
-        UnidentifiedConnections.closeQuietly(accepted);
+        PendingHandshakes.closeQuietly(accepted);
       }
     }
   }
@@ -150,7 +147,7 @@ public final class ConnectionAcceptor {
   private void handshake(Socket accepted) throws IOException {
     FrameStream stream;
     Frame.Hello hello;
-    unidentified.add(accepted);
+    handshakes.add(accepted);
     try {
       accepted.setSoTimeout(HELLO_TIMEOUT_MILLIS);
       Socket securedSocket = network.credentials().secureIncoming(accepted);
@@ -159,7 +156,7 @@ public final class ConnectionAcceptor {
       Optional<String> peerName = hello.server().map(caller -> caller.id().name());
       network.credentials().authenticate(securedSocket, peerName, hello.token());
     } finally {
-      unidentified.remove(accepted);
+      handshakes.remove(accepted);
     }
     if (hello.server().isPresent()) {
       servePeer(hello.server().get(), stream);

@@ -10,10 +10,10 @@ import minos.wire.Frame;
 
 /** Handles the messages and requests that arrive over a server's connections. */
 public interface InboundHandler {
-  /** Called when a server has connected; the protocol decides whether it is a member. */
+  /** Called when a peer has connected. It may not be a member; the Raft core checks that. */
   void peerConnected(Frame.Caller peer);
 
-  /** Handles a message of a peer; drops it if the server is overloaded, as a network may do. */
+  /** Handles a peer's message, or drops it under overload; Raft tolerates message loss. */
   void onMessage(Frame.Caller peer, Frame.Peer message);
 
   /**

@@ -58,7 +58,7 @@ final class InboundPeerConnection implements Transport.Receiver {
       pongs.addDroppingOldest(new Frame.Pong());
       transport.flush();
     } else {
-      throw next.unexpected();
+      throw next.unexpectedError();
     }
   }
 

@@ -20,17 +20,17 @@ import minos.wire.Outbox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages to one peer over an outbound connection, best effort: messages are dropped if the
- * queue is full or there is no connection, and Raft resends them.
+ * Sends messages to one peer, best effort. Messages are dropped if the queue is full or the link is
+ * down; Raft resends them.
  *
  * <p>A broken network can leave a connection that looks alive while writes block for minutes. So
- * the link sends pings, and disconnects if they time out. Connection attempts are short and
- * frequent, so the link is back within a second after the network heals.
+ * the link sends pings, and disconnects if they time out. Short, frequent connection attempts
+ * restore it within a second after the network heals.
  *
  * <p>The link's thread connects and pings; the thread that calls {@link #send} writes the message.
  */
 public final class OutboundPeerLink {
-  private static final int CONNECT_MILLIS = 300;
+  private static final int CONNECT_TIMEOUT_MILLIS = 300;
   private static final int BUFFER_BYTES = 8 << 10;
   private static final int RECONNECT_DELAY_MILLIS = 100;
   private static final int PING_INTERVAL_MILLIS = 200;
@@ -47,7 +47,7 @@ public final class OutboundPeerLink {
   private final Thread thread;
   private volatile boolean closed;
   private volatile @Nullable Connection connection;
-  private boolean reportedLost;
+  private boolean disconnectLogged;
   private long lastReportNanos = System.nanoTime() - TimeUnit.SECONDS.toNanos(10);
 
   /**
@@ -114,7 +114,7 @@ public final class OutboundPeerLink {
       while (!closed) {
         String why = network.detached().get() ? "detached" : connectAndPing();
         if (!closed) {
-          reportLost(why);
+          logDisconnect(why);
           outbox.clear();
           Thread.sleep(RECONNECT_DELAY_MILLIS);
         }
@@ -132,7 +132,7 @@ public final class OutboundPeerLink {
     try (Socket socket = SocketChannel.open().socket()) {
       socket.setTcpNoDelay(true);
       socket.setSoLinger(true, 0); // discard unsent data of a dead connection
-      socket.connect(address.get().resolve(), CONNECT_MILLIS);
+      socket.connect(address.get().resolve(), CONNECT_TIMEOUT_MILLIS);
       socket.setSoTimeout(PING_TIMEOUT_MILLIS);
       Socket securedSocket = network.credentials().secureOutgoing(socket, Optional.of(peer.name()));
       FrameStream stream = new FrameStream(securedSocket, socket, BUFFER_BYTES, network.traffic());
@@ -201,17 +201,17 @@ public final class OutboundPeerLink {
     }
   }
 
-  private synchronized void reportLost(String why) {
+  private synchronized void logDisconnect(String why) {
     long now = System.nanoTime();
-    if (!reportedLost && now - lastReportNanos > TimeUnit.SECONDS.toNanos(1)) {
+    if (!disconnectLogged && now - lastReportNanos > TimeUnit.SECONDS.toNanos(1)) {
       log.accept("no connection to " + peer + " at " + address.get() + ": " + why);
-      reportedLost = true;
+      disconnectLogged = true;
       lastReportNanos = now;
     }
   }
 
   private synchronized void reportConnected() {
     log.accept("connected to " + peer + " at " + address.get());
-    reportedLost = false;
+    disconnectLogged = false;
   }
 }

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * The outbound links to other members. A non-member that needs a reply also gets a link, until the
  * next membership change.
  *
- * <p>Each connection attempt looks up the peer's address in this order: the local configuration
- * (which operators update), the membership, the peer's hello frame.
+ * <p>Each connection attempt looks up the peer's address again. The local configuration wins, since
+ * operators update it; then the membership; then the peer's hello frame.
  *
- * <p>Only {@link #send} and {@link #membershipChanged} are not thread-safe.
+ * <p>Thread-safe, except for {@link #send} and {@link #membershipChanged}.
  */
 public final class PeerLinks {
   private final Frame.Caller self;
@@ -52,7 +52,7 @@ public final class PeerLinks {
   }
 
   /** Describes an invalid address in a membership change; empty if all addresses are valid. */
-  public static Optional<String> invalidAddressIn(ClientRequest request) {
+  public static Optional<String> findAddressError(ClientRequest request) {
     if (request
         instanceof ClientRequest.Administer(long id, ClusterAdminRequest.Change(var change))) {
       for (Map<NodeId, String> joining : List.of(change.voters(), change.learners())) {

@@ -125,7 +125,7 @@ final class PlaintextTransport implements Transport {
     try {
       assembler.accept(bytes, receiver::onFrame);
     } catch (RuntimeException e) {
-      throw Transport.wrapBug(e);
+      throw Transport.wrapUnexpected(e);
     }
   }
 

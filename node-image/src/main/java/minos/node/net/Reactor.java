@@ -13,8 +13,8 @@ import minos.wire.FrameStream;
 import minos.wire.Outbox;
 
 /**
- * Reads and writes all connections without TLS, on one thread. A connection costs a few hundred
- * bytes, and a frame reaches the loop without waking up another thread.
+ * Serves all non-TLS connections on one selector thread. A connection costs a few hundred bytes,
+ * and frames reach the event loop without a thread handoff.
  */
 public final class Reactor implements Closeable {
   private static final int BUFFER_BYTES = 256 << 10;

@@ -10,9 +10,9 @@ import minos.raft.Entry;
 import minos.wire.Frame;
 
 /**
- * Sends committed entries to one subscriber, one batch at a time: the next batch is requested once
- * the previous batch is written to the socket. So a slow subscriber costs one batch of memory and
- * does not delay the server. A subscriber that stalls for too long is unsubscribed.
+ * Streams committed entries to one subscriber. Fetches the next batch only after the previous one
+ * is written to the socket. A slow subscriber therefore costs one batch of memory and never delays
+ * the server. A subscriber that stalls for too long is dropped.
  */
 final class SubscriptionSender {
   /** How long a batch may wait to be read by the subscriber. */
@@ -20,7 +20,7 @@ final class SubscriptionSender {
 
   private enum State {
     NOT_SUBSCRIBED,
-    /** The server was overloaded and refused the request for entries; retry later. */
+    /** The entries must be requested again, because the server was overloaded. */
     TO_ASK,
     ASKED,
     /** A batch is being written to the socket. */
@@ -32,10 +32,7 @@ final class SubscriptionSender {
   private final Consumer<Frame> send;
   private final LongSupplier clock;
 
-  /**
-   * The callback for new entries; always the same object, since it identifies this subscription to
-   * the server.
-   */
+  /** Kept in a field because the server identifies the watch by this callback instance. */
   private final Consumer<WatchUpdate> onWatchResult = this::onWatchResult;
 
   private State state = State.NOT_SUBSCRIBED;
@@ -107,7 +104,7 @@ final class SubscriptionSender {
   /**
    * Ends a stalled subscription; called for each incoming frame, such as a ping.
    *
-   * @return false if the end-of-subscription frame is stalled, too
+   * @return false if even the SubscriptionEnded frame could not be written in time
    */
   synchronized boolean checkProgress() {
     if (state == State.NOT_SUBSCRIBED) {

@@ -58,7 +58,7 @@ final class TlsTransport implements Transport {
     } catch (IOException e) {
       closeWith(e);
     } catch (RuntimeException e) {
-      closeWith(Transport.wrapBug(e));
+      closeWith(Transport.wrapUnexpected(e));
     }
   }
 

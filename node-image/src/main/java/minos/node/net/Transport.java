@@ -26,8 +26,8 @@ interface Transport {
     void onClosed(IOException cause);
   }
 
-  /** Wraps an exception that a frame has caused, so that a bug closes only this connection. */
-  static MalformedBytesException wrapBug(RuntimeException bug) {
+  /** Converts a frame handler's runtime exception, so that a bug closes only this connection. */
+  static MalformedBytesException wrapUnexpected(RuntimeException bug) {
     return new MalformedBytesException("internal error while handling a frame: " + bug);
   }
 

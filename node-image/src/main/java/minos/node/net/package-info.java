@@ -1,7 +1,7 @@
 /**
- * The sockets of a server, for peers and clients. Start with {@link minos.node.net.Reactor}, which
- * reads them and passes frames to the {@link minos.node.net.InboundHandler}; the sending thread
- * does the write ({@link minos.node.net.FlushBatcher}).
+ * A server's peer and client sockets. Start with {@link minos.node.net.Reactor}, which reads frames
+ * and passes them to the {@link minos.node.net.InboundHandler}. Writes happen on the sender's
+ * thread; see {@link minos.node.net.FlushBatcher}.
  */
 @NullMarked
 package minos.node.net;

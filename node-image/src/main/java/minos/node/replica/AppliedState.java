@@ -24,7 +24,7 @@ final class AppliedState {
    * Wraps a state machine.
    *
    * @param lastApplied the index of the last applied entry
-   * @param clock also timestamps the commands that this server accepts as leader
+   * @param clock the cluster clock, which also timestamps a leader's new commands
    */
   AppliedState(
       NodeId self, RaftRules rules, ClusterClock clock, StateMachine machine, long lastApplied) {
@@ -89,8 +89,8 @@ final class AppliedState {
   }
 
   /**
-   * Decodes and executes the command in an entry; decoding fails only if a server has a bug, since
-   * servers encode all commands.
+   * Decodes and executes an entry's command. Servers encode all commands, so a decoding error means
+   * a server bug.
    */
   private Reply execute(Entry entry, long nowNanos) {
     try {

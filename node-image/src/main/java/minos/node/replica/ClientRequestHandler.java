@@ -21,9 +21,8 @@ import minos.raft.RaftCore;
 import minos.raft.RaftRules;
 
 /**
- * Handles client requests: passes each to the Raft core, and sends exactly one response when the
- * core or the state machine has the result. A read waits here until the state machine has applied
- * its read index (dissertation §6.4).
+ * Passes client requests to the Raft core, and sends exactly one response to each. A read waits
+ * here until its read index is applied (Raft dissertation §6.4).
  */
 final class ClientRequestHandler {
   private final RaftCore core;
@@ -79,8 +78,8 @@ final class ClientRequestHandler {
   }
 
   /**
-   * Predicts the reply to a command. Only flawed rules need this; they are recognized by not
-   * stopping on violations.
+   * Predicts the reply to a command. Only planted bugs use this, and only they disable {@code
+   * stopsOnViolation}.
    */
   private Optional<Reply> predictReply(ClientRequest request) {
     return !rules.stopsOnViolation()
@@ -92,13 +91,12 @@ final class ClientRequestHandler {
   // Reads
 
   /**
-   * Answers a read that the core allows, at once or after the state machine has applied its read
-   * index.
+   * Serves a confirmed read now, or queues it until its read index is applied.
    *
    * @param isStateReady whether the state machine is available now
    */
   void serveOrQueue(Effect.ServeRead read, boolean isStateReady) {
-    if (read.atIndex() <= state.lastApplied() && isStateReady) {
+    if (read.readIndex() <= state.lastApplied() && isStateReady) {
       serve(read);
     } else {
       waitingReads.add(read);
@@ -108,7 +106,7 @@ final class ClientRequestHandler {
   /** Answers the reads whose index was applied; the state machine must be available. */
   void answerReads() {
     waitingReads.removeIf(read -> {
-      boolean due = read.atIndex() <= state.lastApplied();
+      boolean due = read.readIndex() <= state.lastApplied();
       if (due) {
         serve(read);
       }
@@ -119,11 +117,12 @@ final class ClientRequestHandler {
   private void serve(Effect.ServeRead read) {
     Optional<ClientRequest> request = pending.find(read.request()).map(PendingRequest::request);
     if (request.isPresent()
-        && request.get() instanceof ClientRequest.Read(long id, StateQuery query, var anywhere)) {
+        && request.get()
+            instanceof ClientRequest.Read(long id, StateQuery query, var allowsFollower)) {
       Reply reply = state.machine().query(query);
       pending.answer(read.request(), waiting -> new ClientResponse.Answered(id, reply));
     } else {
-      confirm(read.request());
+      answerAdminOk(read.request());
     }
   }
 
@@ -143,12 +142,12 @@ final class ClientRequestHandler {
   }
 
   /** Reports to the client that the outcome of the request is unknown. */
-  void abandon(long number, Optional<NodeId> leader) {
+  void answerUnknown(long number, Optional<NodeId> leader) {
     pending.answer(number, waiting -> waiting.abandonedResponse(leader, rules));
   }
 
-  /** Answers an operator whose request was carried out, with the cluster's current state. */
-  void confirm(long number) {
+  /** Answers a successful admin request with the cluster's current state. */
+  void answerAdminOk(long number) {
     RaftCore.Status status = core.status();
     ClusterView cluster = new ClusterView(status.leader(), status.term(), status.membership());
     answer(number, id -> new ClientResponse.Administered(id, cluster));

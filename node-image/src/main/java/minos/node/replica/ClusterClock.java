@@ -1,9 +1,8 @@
 package minos.node.replica;
 
 /**
- * The clock that decides when sessions expire: the latest time stamp in the log, plus the time
- * since then on this server's monotonic clock. It starts at 0 with the log, and stops only while
- * there is no leader.
+ * The clock for session expiry: the latest log timestamp + the local monotonic time since. It
+ * starts at 0 with a new log, and pauses only while there is no leader.
  */
 final class ClusterClock {
   private final int speedFactor;

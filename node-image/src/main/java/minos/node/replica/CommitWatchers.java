@@ -8,8 +8,8 @@ import minos.raft.Entry;
 import minos.raft.RaftCore;
 
 /**
- * The subscribers that wait for newly committed entries. Each long-polls for entries from an index
- * and gets one response per request, so no subscriber receives more than it can handle.
+ * The subscribers waiting for newly committed entries. They long-poll with one response per
+ * request, which gives backpressure.
  */
 public final class CommitWatchers {
   /** The maximum size of the entries in one answer, unless a single entry is larger. */

@@ -8,7 +8,7 @@ import minos.raft.NodeId;
 
 /** The messages that may be sent only after a write is durable. */
 final class MessagesAwaitingDisk {
-  /** The maximum number of waiting messages; further ones are dropped, as a network may do. */
+  /** Beyond this many held messages, new ones are dropped; Raft tolerates message loss. */
   private static final int MAX_HELD = 4096;
 
   private final BiConsumer<NodeId, Message> network;

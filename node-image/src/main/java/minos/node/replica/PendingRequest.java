@@ -9,9 +9,9 @@ import minos.raft.NodeId;
 import minos.raft.RaftRules;
 
 /**
- * A client's request that is not answered yet.
+ * An unanswered client request.
  *
- * @param predictedReply the predicted reply, used only by flawed rules
+ * @param predictedReply a guess made before execution; used only by planted bugs
  */
 record PendingRequest(
     ClientRequest request, Consumer<ClientResponse> callback, Optional<Reply> predictedReply) {

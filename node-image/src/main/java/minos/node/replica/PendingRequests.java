@@ -7,7 +7,7 @@ import java.util.function.Function;
 import minos.client.ClientResponse;
 
 /**
- * The client requests without an answer, by their number in the Raft core; each is answered once.
+ * The unanswered client requests, keyed by the Raft core's request number. Each is answered once.
  */
 final class PendingRequests {
   private final Map<Long, PendingRequest> pending = new LinkedHashMap<>();

@@ -23,10 +23,7 @@ import minos.raft.SnapshotMetadata;
  * returns at once; the replica's thread gets the result later.
  */
 public final class QueuedSnapshotOperations {
-  /**
-   * The number of bytes after which a snapshot is fsynced: a larger fsync would delay the log's
-   * fsyncs on the same disk.
-   */
+  /** Snapshots are fsynced at this interval, since one large fsync would delay the log's fsyncs. */
   private static final long FSYNC_EVERY_BYTES = 1 << 20;
 
   /** An operation on the disk, which may take a while. */
@@ -45,10 +42,10 @@ public final class QueuedSnapshotOperations {
   /**
    * Creates the queue for a snapshot store.
    *
-   * @param diskExecutor runs the steps in order; its queue stays short
-   * @param send sends a message, best effort; called from a step
-   * @param replicaExecutor runs a task on the replica's thread soon, and never drops it; called
-   *     from a step
+   * @param diskExecutor runs disk operations in order; its queue stays short
+   * @param send sends a message, best effort; called on the disk executor
+   * @param replicaExecutor runs a task on the replica's thread, and never drops it; called on the
+   *     disk executor
    */
   public QueuedSnapshotOperations(
       SnapshotStore store,
@@ -74,10 +71,7 @@ public final class QueuedSnapshotOperations {
         : new StateMachine(rules);
   }
 
-  /**
-   * Queues a step of writing the server's own snapshot, and cancels the snapshot if it cannot be
-   * written.
-   */
+  /** Queues a write for a local snapshot. A write error cancels the snapshot. */
   private void queueWriteStep(Step step) {
     diskExecutor.accept(() -> {
       try {
@@ -86,7 +80,7 @@ public final class QueuedSnapshotOperations {
         SnapshotMetadata metadata = snapshotInProgress.orElseThrow();
         store.abandon();
         replicaExecutor.accept(
-            replica -> replica.onSnapshotEvent(new Event.SnapshotGivenUp(metadata, messageOf(e))));
+            replica -> replica.onSnapshotEvent(new Event.SnapshotFailed(metadata, messageOf(e))));
       }
     });
   }
@@ -96,8 +90,8 @@ public final class QueuedSnapshotOperations {
   }
 
   /**
-   * Begins a snapshot of this server's state, and cancels an unfinished one; calls {@link
-   * Replica#continueSnapshot} when the disk is ready for the first piece.
+   * Begins a local snapshot, canceling any unfinished one. Calls {@link Replica#continueSnapshot}
+   * when ready for the first chunk.
    */
   public void begin(SnapshotMetadata metadata) {
     queueWriteStep(() -> {
@@ -108,11 +102,11 @@ public final class QueuedSnapshotOperations {
     });
   }
 
-  /** Writes the next piece; then calls {@link Replica#continueSnapshot}. */
-  public void append(byte[] piece) {
+  /** Writes the next chunk; then calls {@link Replica#continueSnapshot}. */
+  public void append(byte[] chunk) {
     queueWriteStep(() -> {
-      store.append(piece);
-      bytesSinceFsync += piece.length;
+      store.append(chunk);
+      bytesSinceFsync += chunk.length;
       if (bytesSinceFsync >= FSYNC_EVERY_BYTES) {
         store.fsync();
         bytesSinceFsync = 0;
@@ -122,8 +116,8 @@ public final class QueuedSnapshotOperations {
   }
 
   /**
-   * Makes the snapshot durable; reports {@link Event.SnapshotTaken}. If it cannot be written, this
-   * or an earlier call reports {@link Event.SnapshotGivenUp}.
+   * Makes the snapshot durable and reports {@link Event.SnapshotTaken}. A write error at any stage
+   * reports {@link Event.SnapshotFailed} instead.
    */
   public void finish() {
     queueWriteStep(() -> {
@@ -142,7 +136,7 @@ public final class QueuedSnapshotOperations {
   /** Reads a chunk and sends it; does nothing if the snapshot no longer exists. */
   public void sendChunk(Effect.SendChunk effect) {
     diskExecutor.accept(() -> {
-      if (store.newest().isPresent() && store.newest().get().metadata().equals(effect.mark())) {
+      if (store.newest().isPresent() && store.newest().get().metadata().equals(effect.metadata())) {
         SnapshotFile file = store.newest().get();
         if (effect.offset() == 0) {
           file.verify(); // followers would reject a damaged snapshot again and again
@@ -159,7 +153,7 @@ public final class QueuedSnapshotOperations {
     boolean last = effect.offset() + bytes.size() >= file.size();
     return new Message.InstallRequest(
         effect.term(),
-        effect.mark(),
+        effect.metadata(),
         SnapshotChunk.of(effect.offset(), bytes, last),
         effect.round());
   }
@@ -170,9 +164,9 @@ public final class QueuedSnapshotOperations {
    */
   public void storeChunk(Effect.StoreChunk effect) {
     diskExecutor.accept(() -> {
-      SnapshotMetadata metadata = effect.mark();
+      SnapshotMetadata metadata = effect.metadata();
       try {
-        Event.OfSnapshot event = storeChunk(metadata, effect.chunk());
+        Event.SnapshotEvent event = storeChunk(metadata, effect.chunk());
         replicaExecutor.accept(replica -> replica.onSnapshotEvent(event));
       } catch (SnapshotWriteException e) {
         replicaExecutor.accept(replica ->
@@ -181,7 +175,7 @@ public final class QueuedSnapshotOperations {
     });
   }
 
-  private Event.OfSnapshot storeChunk(SnapshotMetadata metadata, SnapshotChunk chunk)
+  private Event.SnapshotEvent storeChunk(SnapshotMetadata metadata, SnapshotChunk chunk)
       throws IOException {
     long nextOffset = store.storeChunk(chunk.offset(), chunk.bytes().bytes());
     if (nextOffset != chunk.end() || !chunk.last()) {

@@ -40,7 +40,7 @@ public final class Replica {
   private final SnapshotInProgress snapshot;
 
   /** Effects that wait until the state machine is available. */
-  private final ArrayDeque<Effect> postponed = new ArrayDeque<>();
+  private final ArrayDeque<Effect> postponedEffects = new ArrayDeque<>();
 
   private final CommitWatchers watchers;
   private final ClientRequestHandler requests;
@@ -74,15 +74,15 @@ public final class Replica {
   }
 
   /**
-   * Runs several calls and then passes all their events to the core at once: many requests then
-   * need only one write, and one message to each peer.
+   * Runs the calls and passes their events to the core as one batch. Many requests then share one
+   * disk write and one message per peer.
    */
   public void batch(Runnable calls) {
     isBatching = true;
     calls.run();
     isBatching = false;
     batchedEvents.forEach(listener::beforeEvent);
-    core.step(batchedEvents, this::carryOut);
+    core.step(batchedEvents, this::runOrPostpone);
     batchedEvents.forEach(listener::afterEvent);
     batchedEvents.clear();
   }
@@ -92,7 +92,7 @@ public final class Replica {
       batchedEvents.add(event);
     } else {
       listener.beforeEvent(event);
-      core.step(event, this::carryOut);
+      core.step(event, this::runOrPostpone);
       listener.afterEvent(event);
     }
   }
@@ -111,8 +111,7 @@ public final class Replica {
   /**
    * Handles a message from a peer.
    *
-   * @param incarnation the incarnation that the sender claims; {@link Member#UNKNOWN} if it is not
-   *     checked
+   * @param incarnation the id of the sender's disk; {@link Member#UNKNOWN} if it is not checked
    */
   public void onMessage(NodeId from, long incarnation, Message message) {
     step(new Event.Received(from, incarnation, message));
@@ -144,7 +143,7 @@ public final class Replica {
   }
 
   /** The number of pending requests. */
-  public int pendingRequests() {
+  public int pendingRequestCount() {
     return requests.pendingCount();
   }
 
@@ -173,9 +172,9 @@ public final class Replica {
     return core.status();
   }
 
-  /** Writes the next piece of the snapshot in progress, if there is one. */
+  /** Writes the next chunk of the snapshot in progress, if any. */
   public void continueSnapshot() {
-    snapshot.writeNextPiece();
+    snapshot.writeNextChunk();
   }
 
   public boolean isTakingSnapshot() {
@@ -183,7 +182,7 @@ public final class Replica {
   }
 
   /** Called when an operation on a snapshot has ended. */
-  public void onSnapshotEvent(Event.OfSnapshot event) {
+  public void onSnapshotEvent(Event.SnapshotEvent event) {
     step(event);
     snapshot.onSnapshotEvent(event);
   }
@@ -198,8 +197,8 @@ public final class Replica {
 
   /** Continues with postponed effects; to be called when the state machine is available again. */
   public void runPostponed() {
-    while (!postponed.isEmpty() && isStateReady()) {
-      carryOutNow(postponed.removeFirst());
+    while (!postponedEffects.isEmpty() && isStateReady()) {
+      runEffect(postponedEffects.removeFirst());
     }
     if (isStateReady()) {
       serveReads();
@@ -208,7 +207,7 @@ public final class Replica {
 
   /** Whether there are committed entries that are not applied yet. */
   public boolean hasUnapplied() {
-    return !postponed.isEmpty();
+    return !postponedEffects.isEmpty();
   }
 
   private boolean isStateReady() {
@@ -228,47 +227,49 @@ public final class Replica {
     return state.lastApplied();
   }
 
-  private void carryOut(Effect effect) {
+  private void runOrPostpone(Effect effect) {
     if (effect instanceof Effect.Apply apply) {
       listener.committed(apply.entry());
     }
-    boolean needsMachine = effect instanceof Effect.Apply || effect instanceof Effect.TakeSnapshot;
-    if (needsMachine && !(postponed.isEmpty() && isStateReady())) {
-      postponed.addLast(effect);
+    boolean needsStateMachine =
+        effect instanceof Effect.Apply || effect instanceof Effect.TakeSnapshot;
+    if (needsStateMachine && !(postponedEffects.isEmpty() && isStateReady())) {
+      postponedEffects.addLast(effect);
     } else {
-      carryOutNow(effect);
+      runEffect(effect);
     }
   }
 
-  private void carryOutNow(Effect effect) {
+  private void runEffect(Effect effect) {
     listener.beforeEffect(effect);
     switch (effect) {
       case Effect.Send send -> heldMessages.sendOrHold(send);
       case Effect.Write write -> environment.persist(write);
       case Effect.Apply apply -> apply(apply);
-      case Effect.TakeSnapshot take -> snapshot.begin(take.mark(), state.machine());
-      case Effect.LoadSnapshot load -> loadSnapshot(load.mark());
+      case Effect.TakeSnapshot take -> snapshot.begin(take.metadata(), state.machine());
+      case Effect.LoadSnapshot load -> loadSnapshot(load.metadata());
       case Effect.SendChunk chunk -> environment.snapshots().sendChunk(chunk);
       case Effect.StoreChunk chunk -> environment.snapshots().storeChunk(chunk);
       case Effect.Compact compact -> environment.compact(compact.upTo());
-      case Effect.ResetLog reset -> environment.resetLog(reset.at());
+      case Effect.ResetLog reset -> environment.resetLog(reset.newBase());
       case Effect.ServeRead read -> requests.serveOrQueue(read, isStateReady());
       case Effect.Reject(long number, Optional<NodeId> leader) ->
           requests.answer(number, id -> new ClientResponse.Rejected(id, leader));
       case Effect.NoSpace(long number) -> requests.answer(number, ClientResponse.NoSpace::new);
-      case Effect.Abandon(long number, Optional<NodeId> leader) -> requests.abandon(number, leader);
-      case Effect.Confirm(long number) -> requests.confirm(number);
+      case Effect.Abandon(long number, Optional<NodeId> leader) ->
+          requests.answerUnknown(number, leader);
+      case Effect.Confirm(long number) -> requests.answerAdminOk(number);
       case Effect.Decline(long number, String why) ->
           requests.answer(number, id -> new ClientResponse.Declined(id, why));
       case Effect.MembershipChanged(Membership membership) ->
           environment.membershipChanged(membership);
-      case Effect.Transition transition -> environment.roleChanged(transition);
+      case Effect.RoleChanged transition -> environment.roleChanged(transition);
     }
   }
 
   private void loadSnapshot(SnapshotMetadata metadata) {
     snapshot.abandon();
-    postponed.clear();
+    postponedEffects.clear();
     state.beginLoading(metadata);
     environment.snapshots().load(metadata);
     watchers.notifyWatchers();

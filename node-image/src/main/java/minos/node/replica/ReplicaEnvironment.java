@@ -23,12 +23,12 @@ public interface ReplicaEnvironment {
   /** Removes the log up to this entry, after all earlier writes. */
   void compact(EntryId upTo);
 
-  /** Removes the whole log, after all earlier writes; new entries follow {@code at}. */
-  void resetLog(EntryId at);
+  /** Removes the whole log, after all earlier writes. New entries follow the given entry. */
+  void resetLog(EntryId base);
 
   QueuedSnapshotOperations snapshots();
 
-  void roleChanged(Effect.Transition transition);
+  void roleChanged(Effect.RoleChanged transition);
 
   /** Returns the listener for this replica's events; the replica calls this method only once. */
   ReplicaListener listener();
@@ -38,7 +38,10 @@ public interface ReplicaEnvironment {
     return 1;
   }
 
-  /** Whether the state machine is busy; if so, call {@link Replica#runPostponed} afterwards. */
+  /**
+   * Whether the state machine is busy. Once it is free, the environment must call {@link
+   * Replica#runPostponed}.
+   */
   default boolean isStateMachineBusy() {
     return false;
   }

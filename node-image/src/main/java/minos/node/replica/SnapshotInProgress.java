@@ -7,20 +7,17 @@ import minos.raft.EntryId;
 import minos.raft.Event;
 import minos.raft.SnapshotMetadata;
 
-/** A snapshot that is being written piece by piece while the state machine continues. */
+/** A snapshot that is written in chunks while the state machine keeps running. */
 final class SnapshotInProgress {
-  /** The approximate size of one piece of a snapshot, small enough not to delay requests. */
-  private static final int PIECE_BYTES = 1 << 16;
+  /** The approximate chunk size, small enough not to delay requests. */
+  private static final int CHUNK_BYTES = 1 << 16;
 
   private final ReplicaEnvironment environment;
   private final ReplicaListener listener;
   private Optional<SnapshotEncoder> encoder = Optional.empty();
   private Optional<SnapshotMetadata> metadata = Optional.empty();
 
-  /**
-   * Identifies the last received snapshot that was reported as failed, so that retries are not
-   * reported again.
-   */
+  /** The incoming snapshot whose failure was last reported; suppresses repeats on retries. */
   private Optional<EntryId> lastReportedFailure = Optional.empty();
 
   SnapshotInProgress(ReplicaEnvironment environment, ReplicaListener listener) {
@@ -34,10 +31,10 @@ final class SnapshotInProgress {
     encoder = Optional.of(machine.beginSnapshot());
   }
 
-  void writeNextPiece() {
+  void writeNextChunk() {
     encoder.ifPresent(activeEncoder ->
         activeEncoder
-            .nextPiece(PIECE_BYTES)
+            .nextChunk(CHUNK_BYTES)
             .ifPresentOrElse(
                 environment.snapshots()::append,
                 () -> {
@@ -57,11 +54,11 @@ final class SnapshotInProgress {
     }
   }
 
-  /** Called when an operation on this or another snapshot has ended. */
-  void onSnapshotEvent(Event.OfSnapshot event) {
+  /** Handles the result of any snapshot operation, local or incoming. */
+  void onSnapshotEvent(Event.SnapshotEvent event) {
     switch (event) {
-      case Event.SnapshotTaken taken -> listener.snapshotTaken(taken.mark().last());
-      case Event.SnapshotGivenUp(SnapshotMetadata snapshot, String why) -> {
+      case Event.SnapshotTaken taken -> listener.snapshotTaken(taken.metadata().last());
+      case Event.SnapshotFailed(SnapshotMetadata snapshot, String why) -> {
         if (metadata.equals(Optional.of(snapshot))) {
           discardEncoder();
         }

@@ -14,28 +14,28 @@ import minos.disk.Disk;
  * marker survives either way.
  */
 record DamagedLogQuarantine(Disk disk, TermAndVoteFile voteFile) {
-  private static final int PIECE_BYTES = 1 << 20;
+  private static final int CHUNK_BYTES = 1 << 20;
 
   /**
    * Quarantines everything after the intact part of the log.
    *
    * @return the prefix of the new names of the damaged files
    */
-  String quarantine(LogReader.Outcome scanResult, SortedMap<Long, String> segmentNames)
+  String quarantine(LogReader.ScanResult scanResult, SortedMap<Long, String> segmentNames)
       throws IOException {
     long lastSegment = scanResult.headers().isEmpty() ? 0 : scanResult.headers().getLast().number();
-    long oldest = voteFile.latestSlot().extent().oldest();
+    long oldest = voteFile.latestSlot().extent().firstSegment();
     String prefix =
         voteFile.recordDamage(
-            new TermAndVoteFile.Extent(oldest, lastSegment, scanResult.replay().batchCount()));
+            new TermAndVoteFile.Extent(oldest, lastSegment, scanResult.rebuilder().batchCount()));
     for (String name : segmentNames.tailMap(lastSegment + 1).reversed().values()) {
       disk.rename(name, prefix + name);
       disk.fsyncFolder();
     }
-    if (lastSegment > 0 && scanResult.dirtyEnd() > scanResult.goodEnd()) {
+    if (lastSegment > 0 && scanResult.nonZeroEnd() > scanResult.intactEnd()) {
       String name = LogSegments.fileName(lastSegment);
       copy(name, prefix + name);
-      zeroRange(name, scanResult.goodEnd(), scanResult.dirtyEnd());
+      zeroRange(name, scanResult.intactEnd(), scanResult.nonZeroEnd());
     }
     return prefix;
   }
@@ -43,8 +43,8 @@ record DamagedLogQuarantine(Disk disk, TermAndVoteFile voteFile) {
   private void copy(String from, String to) throws IOException {
     try (Disk.File source = disk.open(from);
         Disk.File target = disk.open(to)) {
-      for (long at = 0; at < source.size(); at += PIECE_BYTES) {
-        target.write(at, source.read(at, (int) Math.min(PIECE_BYTES, source.size() - at)));
+      for (long at = 0; at < source.size(); at += CHUNK_BYTES) {
+        target.write(at, source.read(at, (int) Math.min(CHUNK_BYTES, source.size() - at)));
       }
       target.fsync();
     }
@@ -54,8 +54,8 @@ record DamagedLogQuarantine(Disk disk, TermAndVoteFile voteFile) {
   /** Overwrites a part of a segment with zeros, durably. */
   void zeroRange(String name, long from, long to) throws IOException {
     try (Disk.File file = disk.open(name)) {
-      for (long at = from; at < to; at += PIECE_BYTES) {
-        file.write(at, new byte[(int) Math.min(PIECE_BYTES, to - at)]);
+      for (long at = from; at < to; at += CHUNK_BYTES) {
+        file.write(at, new byte[(int) Math.min(CHUNK_BYTES, to - at)]);
       }
       file.fsync();
     }

@@ -12,7 +12,7 @@ import minos.kv.SnapshotEncoder;
  * Damaged files pass; {@link ServerStorage#open} handles them.
  */
 public final class DataFormatCheck {
-  /** The format version always lies within this many leading bytes of a snapshot's state. */
+  /** Enough leading bytes of a snapshot's state to include its format version. */
   private static final int STATE_HEAD_BYTES = 15;
 
   private DataFormatCheck() {}

@@ -40,7 +40,7 @@ public final class DurableLog implements AutoCloseable {
   private Optional<RecoveredState> recovered;
   private final EntryId base;
   private final List<LogRecord> staged = new ArrayList<>();
-  private Optional<TermAndVote> stagedBallot = Optional.empty();
+  private Optional<TermAndVote> stagedTermAndVote = Optional.empty();
   private final SegmentManifest manifest;
   private final SegmentAppender appender;
   private boolean failed;
@@ -49,29 +49,29 @@ public final class DurableLog implements AutoCloseable {
    * The settings of a log.
    *
    * @param owner the server's name; other servers' files are refused
-   * @param epoch a random id for the folder, if it is new
+   * @param folderId a random id for a new data folder
    * @param segmentBytes maximum size of a segment
-   * @param hasPeers whether other servers can restore entries that a damaged log has lost
+   * @param hasPeers whether peers exist to restore entries lost to damage
    */
   public record Settings(
-      NodeId owner, long epoch, int segmentBytes, boolean hasPeers, StorageRules rules) {}
+      NodeId owner, long folderId, int segmentBytes, boolean hasPeers, StorageRules rules) {}
 
   private DurableLog(LogSegments segments, Settings settings, LogRecovery.RecoveredLog recovery)
       throws IOException {
     this.segments = segments;
     this.rules = settings.rules();
     this.voteFile = recovery.voteFile();
-    LogRebuilder replay = recovery.replay();
-    this.base = replay.base();
-    this.recovered = Optional.of(recoveredState(List.copyOf(replay.entries())));
-    this.manifest = new SegmentManifest(recovery.headers(), replay);
+    LogRebuilder rebuilder = recovery.rebuilder();
+    this.base = rebuilder.base();
+    this.recovered = Optional.of(recoveredState(List.copyOf(rebuilder.entries())));
+    this.manifest = new SegmentManifest(recovery.headers(), rebuilder);
     this.appender =
         new SegmentAppender(
             Math.min(MAX_BUFFER_BYTES, settings.segmentBytes()),
             recovery.file(),
             recovery.file().size(),
             recovery.end(),
-            replay.lastBatchChecksum());
+            rebuilder.lastBatchChecksum());
   }
 
   /**
@@ -102,7 +102,7 @@ public final class DurableLog implements AutoCloseable {
 
   private RecoveredState recoveredState(List<Entry> entries) {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
-    return new RecoveredState(slot.ballot(), Optional.empty(), entries, slot.damagedInTerm());
+    return new RecoveredState(slot.termAndVote(), Optional.empty(), entries, slot.damagedInTerm());
   }
 
   /**
@@ -114,22 +114,22 @@ public final class DurableLog implements AutoCloseable {
 
   /** Adds a write to the next batch. */
   public void stage(Effect.Write write) {
-    write.ballot().ifPresent(ballot -> stagedBallot = Optional.of(ballot));
+    write.termAndVote().ifPresent(termAndVote -> stagedTermAndVote = Optional.of(termAndVote));
     write.truncateFrom().ifPresent(index -> staged.add(LogRecord.truncation(index)));
     write.append().forEach(entry -> staged.add(LogRecord.of(entry)));
   }
 
   /**
-   * Writes the current batch and makes it durable. Term and vote come first, since no entry may be
-   * newer than the term.
+   * Writes the current batch and makes it durable. Term and vote go first, so that no entry's term
+   * exceeds the stored term.
    *
-   * @throws IOException if this fails; the state of the disk is then unknown until the next start
+   * @throws IOException on failure; the disk's state is then unknown until restart
    */
   public void commit() throws IOException {
     beginWriting();
-    if (stagedBallot.isPresent()) {
-      commitBallot(stagedBallot.get());
-      stagedBallot = Optional.empty();
+    if (stagedTermAndVote.isPresent()) {
+      commitTermAndVote(stagedTermAndVote.get());
+      stagedTermAndVote = Optional.empty();
     }
     if (!staged.isEmpty()) {
       writeStaged();
@@ -147,9 +147,9 @@ public final class DurableLog implements AutoCloseable {
     failed = true; // until the commit succeeds
   }
 
-  private void commitBallot(TermAndVote ballot) throws IOException {
+  private void commitTermAndVote(TermAndVote termAndVote) throws IOException {
     try {
-      voteFile.write(voteFile.latestSlot().next(ballot, manifest.extent()));
+      voteFile.write(voteFile.latestSlot().next(termAndVote, manifest.extent()));
     } catch (IOException e) {
       if (rules.stopsWhenVoteIsLost()) {
         throw e;
@@ -160,7 +160,7 @@ public final class DurableLog implements AutoCloseable {
   /** Records in the {@link TermAndVoteFile} which segments are in use. */
   private void persistExtent() throws IOException {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
-    voteFile.write(slot.next(slot.ballot(), manifest.extent()));
+    voteFile.write(slot.next(slot.termAndVote(), manifest.extent()));
   }
 
   private void fsync() throws IOException {
@@ -200,9 +200,8 @@ public final class DurableLog implements AutoCloseable {
   }
 
   private void beginSegment(
-      boolean startsOver, EntryId newBase, int prevChecksum, long requiredBytes)
-      throws IOException {
-    SegmentHeader next = manifest.nextHeader(startsOver, newBase, prevChecksum);
+      boolean resetsLog, EntryId newBase, int prevChecksum, long requiredBytes) throws IOException {
+    SegmentHeader next = manifest.nextHeader(resetsLog, newBase, prevChecksum);
     appender.close();
     Disk.File file = segments.createSegment(next, requiredBytes);
     manifest.add(next);
@@ -212,7 +211,7 @@ public final class DurableLog implements AutoCloseable {
   // The next segment
 
   /** Whether the next segment still has to be preallocated. */
-  public boolean needsSpare() {
+  public boolean needsSpareSegment() {
     return !segments.isSpareReady();
   }
 
@@ -225,23 +224,21 @@ public final class DurableLog implements AutoCloseable {
   }
 
   /**
-   * Allocates the next segment in advance, which may take long; another thread may call this during
-   * {@link #commit}.
+   * Preallocates the next segment, which can be slow. May run concurrently with {@link #commit}.
    *
-   * @param betweenPieces runs between pieces of the work, so that the disk can serve other writes
-   * @return the reason if there is no space for the segment; the log can still fill the current
-   *     segment
-   * @throws IOException if an fsync fails; do not try again
+   * @param betweenChunks runs between chunks, so that the disk can serve other writes
+   * @return an error if the disk is full; the current segment stays usable
+   * @throws IOException if an fsync fails; do not retry
    */
-  public Optional<String> preallocate(Runnable betweenPieces) throws IOException {
-    return segments.preallocate(betweenPieces);
+  public Optional<String> preallocate(Runnable betweenChunks) throws IOException {
+    return segments.preallocate(betweenChunks);
   }
 
   // Removing segments
 
   /**
-   * Removes the segments with no entry after {@code upTo}, which a durable snapshot covers. Some
-   * earlier entries may remain.
+   * Deletes the segments that end at or before {@code upTo}, which a durable snapshot must cover.
+   * Partly covered segments stay.
    */
   public void compact(EntryId upTo) throws IOException {
     beginWriting();
@@ -260,28 +257,28 @@ public final class DurableLog implements AutoCloseable {
   }
 
   /**
-   * Removes all entries, since a durable snapshot has replaced them; new entries follow {@code at}.
-   * If power fails midway, the old log survives either whole or not at all.
+   * Removes all entries, since a durable snapshot has replaced them. New entries follow the given
+   * entry. Atomic under power failure.
    */
-  public void reset(EntryId at) throws IOException {
+  public void reset(EntryId newBase) throws IOException {
     commit();
     beginWriting();
     Assertion.that(staged.isEmpty(), "staged writes must be committed first");
-    removeSegments(startOver(at));
+    removeSegments(beginResetSegment(newBase));
     failed = false;
   }
 
   /** Starts a self-contained segment, and returns the earlier segments, which are now obsolete. */
-  private List<SegmentHeader> startOver(EntryId at) throws IOException {
-    beginSegment(true, at, (int) manifest.newest().epoch(), 0);
-    return manifest.startOver(at);
+  private List<SegmentHeader> beginResetSegment(EntryId newBase) throws IOException {
+    beginSegment(true, newBase, (int) manifest.newest().folderId(), 0);
+    return manifest.resetTo(newBase);
   }
 
   /**
-   * Recovers after the snapshot was lost: records that acknowledged entries may be missing, and
-   * quarantines log entries that are useless without the snapshot.
+   * Recovers from a lost snapshot. Records that acknowledged entries may be missing, and
+   * quarantines the log if it depends on the snapshot.
    *
-   * @param state the state that this log held when it was opened
+   * @param state the log's state when it was opened
    * @return the remaining state
    */
   RecoveredState recoverWithoutSnapshot(RecoveredState state) throws IOException {
@@ -289,7 +286,7 @@ public final class DurableLog implements AutoCloseable {
     if (base.equals(EntryId.NONE)) {
       return recoveredState(state.log());
     }
-    List<SegmentHeader> obsoleteSegments = startOver(EntryId.NONE);
+    List<SegmentHeader> obsoleteSegments = beginResetSegment(EntryId.NONE);
     persistExtent();
     for (SegmentHeader header : obsoleteSegments) {
       segments.quarantine(header.number(), prefix);

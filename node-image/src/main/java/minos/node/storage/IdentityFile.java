@@ -8,9 +8,8 @@ import minos.disk.VolatileDisk;
 import minos.raft.Member;
 
 /**
- * Stores the incarnation of the server: a random number that is drawn when the server first starts
- * on a disk. If the disk is wiped, the server draws another one, and the cluster notices that its
- * persistent state is gone.
+ * Stores the server's incarnation: a random id generated on first start with an empty disk. A wiped
+ * disk gets a new id, so peers notice that the server has lost its state.
  */
 public final class IdentityFile {
   /** The name of the file. */
@@ -19,7 +18,7 @@ public final class IdentityFile {
   private static final int FILE_BYTES = 12;
 
   /**
-   * The magic number for future versions; version 1, which this build writes, is not a {@link
+   * Used only to recognize future versions. This build writes version 1, which is not a {@link
    * VersionedBlock}.
    */
   private static final long MAGIC = 0x4d494e4f5349444eL; // "MINOSIDN"

@@ -3,8 +3,8 @@ package minos.node.storage;
 import java.io.IOException;
 
 /**
- * A file of the log is damaged; the server does not start unless other servers can restore what was
- * lost.
+ * Thrown if a log file is damaged. The server then starts only if peers can restore the lost
+ * entries.
  */
 public final class LogCorruptedException extends IOException {
   private final String description;

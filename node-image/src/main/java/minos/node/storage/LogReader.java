@@ -13,15 +13,15 @@ final class LogReader {
   private final Disk disk;
   private final TermAndVoteFile.Slot slot;
   private final StorageRules rules;
-  private final LogRebuilder replay = new LogRebuilder();
+  private final LogRebuilder rebuilder = new LogRebuilder();
   private final List<SegmentHeader> headers = new ArrayList<>();
-  private long goodEnd;
-  private long dirtyEnd;
+  private long intactEnd;
+  private long nonZeroEnd;
 
   /**
    * Creates a reader.
    *
-   * @param slot says which segments and batches must exist
+   * @param slot the term-and-vote record, which lists the segments and batches that must exist
    */
   LogReader(Disk disk, TermAndVoteFile.Slot slot, StorageRules rules) {
     this.disk = disk;
@@ -32,17 +32,17 @@ final class LogReader {
   /**
    * The readable part of the log, and the damage after it.
    *
-   * @param headers the headers of the segments that are at least partly intact, in order
-   * @param goodEnd the offset at which the intact part of the last segment ends
-   * @param dirtyEnd the offset after that segment's last non-zero byte
-   * @param damage the corruption that lost acknowledged entries, if any; it lies after {@code
-   *     goodEnd}, or in the next segment
+   * @param headers the headers of the fully or partly intact segments, in order
+   * @param intactEnd the end offset of the last segment's intact part
+   * @param nonZeroEnd the offset after that segment's last non-zero byte
+   * @param damage any corruption of acknowledged entries, after the intact part or in the next
+   *     segment
    */
-  record Outcome(
-      LogRebuilder replay,
+  record ScanResult(
+      LogRebuilder rebuilder,
       List<SegmentHeader> headers,
-      long goodEnd,
-      long dirtyEnd,
+      long intactEnd,
+      long nonZeroEnd,
       Optional<LogCorruptedException> damage) {}
 
   /**
@@ -50,16 +50,16 @@ final class LogReader {
    *
    * @param segmentNames the file names of the segments, by number
    */
-  Outcome read(SortedMap<Long, String> segmentNames) throws IOException {
+  ScanResult read(SortedMap<Long, String> segmentNames) throws IOException {
     try {
-      for (long number = slot.extent().oldest(); number <= segmentNames.lastKey(); number++) {
+      for (long number = slot.extent().firstSegment(); number <= segmentNames.lastKey(); number++) {
         readSegment(number, LogSegments.fileName(number), segmentNames);
       }
       checkNothingIsMissing(segmentNames);
-      return new Outcome(replay, headers, goodEnd, dirtyEnd, Optional.empty());
+      return new ScanResult(rebuilder, headers, intactEnd, nonZeroEnd, Optional.empty());
     } catch (LogCorruptedException e) {
-      replay.discardOpenBatch();
-      return new Outcome(replay, headers, goodEnd, dirtyEnd, Optional.of(e));
+      rebuilder.discardOpenBatch();
+      return new ScanResult(rebuilder, headers, intactEnd, nonZeroEnd, Optional.of(e));
     }
   }
 
@@ -71,20 +71,20 @@ final class LogReader {
     try (Disk.File file = disk.open(name)) {
       SegmentHeader header = linkSegment(readHeader(file, number, name), name);
       headers.add(header);
-      SegmentReader reader = new SegmentReader(name, file, header, replay, rules);
+      SegmentReader reader = new SegmentReader(name, file, header, rebuilder, rules);
       try {
-        dirtyEnd = reader.scan();
+        nonZeroEnd = reader.scan();
         checkLength(name, header, file.size());
       } catch (LogCorruptedException e) {
-        dirtyEnd = Math.max(file.size(), header.fileBytes());
+        nonZeroEnd = Math.max(file.size(), header.fileBytes());
         throw e;
       } finally {
-        goodEnd = reader.goodEnd();
+        intactEnd = reader.intactEnd();
       }
     }
-    if (dirtyEnd > goodEnd && number < segmentNames.lastKey()) {
+    if (nonZeroEnd > intactEnd && number < segmentNames.lastKey()) {
       throw new LogCorruptedException(
-          name, goodEnd, "incomplete batch that is not at the end of the log");
+          name, intactEnd, "incomplete batch that is not at the end of the log");
     }
   }
 
@@ -104,7 +104,7 @@ final class LogReader {
     SegmentHeader header =
         SegmentHeader.read(name, file)
             .orElseThrow(() -> new LogCorruptedException(name, 0, "damaged header"));
-    if (header.number() != number || header.epoch() != slot.epoch()) {
+    if (header.number() != number || header.folderId() != slot.folderId()) {
       throw new LogCorruptedException(
           name, 0, "the file belongs to another server or to another part of the log");
     }
@@ -114,29 +114,29 @@ final class LogReader {
   private SegmentHeader linkSegment(SegmentHeader header, String name)
       throws LogCorruptedException {
     if (headers.isEmpty()) {
-      replay.startAt(header);
+      rebuilder.startAt(header);
       return header;
     }
-    Optional<String> mismatch = replay.whyNotContiguous(header);
+    Optional<String> mismatch = rebuilder.whyNotContiguous(header);
     if (mismatch.isPresent()) {
       throw new LogCorruptedException(name, 0, mismatch.get());
     }
-    replay.enterSegment(header);
+    rebuilder.enterSegment(header);
     return header;
   }
 
   private void checkNothingIsMissing(SortedMap<Long, String> segmentNames)
       throws LogCorruptedException {
-    if (segmentNames.lastKey() < slot.extent().newest()) {
+    if (segmentNames.lastKey() < slot.extent().lastSegment()) {
       throw new LogCorruptedException(
-          LogSegments.fileName(slot.extent().newest()), 0, "the file is missing");
+          LogSegments.fileName(slot.extent().lastSegment()), 0, "the file is missing");
     }
-    if (replay.batchCount() < slot.extent().batches()) {
+    if (rebuilder.batchCount() < slot.extent().batches()) {
       throw new LogCorruptedException(
           LogSegments.fileName(segmentNames.lastKey()),
-          goodEnd,
+          intactEnd,
           "the log ends with batch %s, but batch %s was already fsynced"
-              .formatted(replay.batchCount(), slot.extent().batches()));
+              .formatted(rebuilder.batchCount(), slot.extent().batches()));
     }
   }
 }

@@ -9,7 +9,10 @@ import minos.raft.Entry;
 import minos.raft.EntryId;
 import minos.raft.Payload;
 
-/** Rebuilds the log from the records of its segments. A batch takes effect at its trailer. */
+/**
+ * Rebuilds the log by replaying segment records. A batch (the records of one fsync) takes effect
+ * only when its trailer is read.
+ */
 final class LogRebuilder {
   private EntryId base = EntryId.NONE;
   private final List<Entry> entries = new ArrayList<>();
@@ -27,7 +30,7 @@ final class LogRebuilder {
   void startAt(SegmentHeader first) {
     base = first.base();
     entries.clear();
-    batchCount = first.batches();
+    batchCount = first.priorBatches();
     batchChecksum = first.prevChecksum();
     enterSegment(first);
     discardOpenBatch();
@@ -40,14 +43,14 @@ final class LogRebuilder {
 
   /** Why a segment cannot follow the last one; empty if it can. */
   Optional<String> whyNotContiguous(SegmentHeader next) {
-    if (next.batches() == batchCount
+    if (next.priorBatches() == batchCount
         && next.prevChecksum() == batchChecksum
-        && next.base().equals(lastComplete())) {
+        && next.base().equals(lastCompleteEntry())) {
       return Optional.empty();
     }
     return Optional.of(
         "this segment continues after batch %s and entry %s, but the segment before ends with batch %s and entry %s"
-            .formatted(next.batches(), next.base(), batchCount, lastComplete()));
+            .formatted(next.priorBatches(), next.base(), batchCount, lastCompleteEntry()));
   }
 
   /** The last record's checksum, which is chained into the next record's. */
@@ -81,7 +84,7 @@ final class LogRebuilder {
   }
 
   private Optional<String> append(Entry entry) {
-    EntryId last = lastRead();
+    EntryId last = lastReadEntry();
     if (entry.index() != last.index() + 1) {
       return Optional.of(
           "entry " + entry.index() + " where " + (last.index() + 1) + " is expected");
@@ -94,7 +97,7 @@ final class LogRebuilder {
   }
 
   private Optional<String> truncate(long index) {
-    EntryId last = lastRead();
+    EntryId last = lastReadEntry();
     if (index <= base.index() || index > last.index()) {
       return Optional.of(
           "truncation at index " + index + " of entries " + base.index() + " to " + last.index());
@@ -124,11 +127,11 @@ final class LogRebuilder {
   }
 
   /** The last entry, including the current batch. */
-  private EntryId lastRead() {
+  private EntryId lastReadEntry() {
     if (!appended.isEmpty()) {
       return appended.getLast().id();
     }
-    return truncateFrom == Long.MAX_VALUE ? lastComplete() : idAt(truncateFrom - 1);
+    return truncateFrom == Long.MAX_VALUE ? lastCompleteEntry() : idAt(truncateFrom - 1);
   }
 
   private int listIndex(long index) {
@@ -143,8 +146,8 @@ final class LogRebuilder {
     return base;
   }
 
-  /** The last entry of the complete batches. */
-  EntryId lastComplete() {
+  /** The last entry, excluding the current batch. */
+  EntryId lastCompleteEntry() {
     return entries.isEmpty() ? base : entries.getLast().id();
   }
 

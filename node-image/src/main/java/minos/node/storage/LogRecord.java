@@ -18,7 +18,7 @@ import minos.raft.Entry;
 record LogRecord(Kind kind, long term, long index, byte[] payload) {
   static final int HEADER_BYTES = 24;
 
-  /** The maximum length of the payload: one command, which arrived in one frame. */
+  /** The maximum payload length: enough for a command that fills a network frame. */
   static final int MAX_PAYLOAD_BYTES = 17 << 20;
 
   private static final int TRAILER_CHECKSUM_BYTES = 4;
@@ -71,9 +71,9 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
   }
 
   /**
-   * Creates a record that ends a batch.
+   * Creates the trailer record of a batch.
    *
-   * @param end offset of the first byte of this record
+   * @param end the trailer's own offset
    */
   static LogRecord batchEnd(SegmentHeader segment, long batchNumber, long batchStart, long end) {
     byte[] trailerChecksum =
@@ -162,8 +162,8 @@ record LogRecord(Kind kind, long term, long index, byte[] payload) {
   }
 
   /**
-   * Whether these bytes end a batch of this segment; does not check the records before them. A
-   * trailer encodes its own position and file, so a copy elsewhere is not mistaken for a trailer.
+   * Whether these bytes are a batch trailer of this segment; the batch itself is not checked. A
+   * trailer's checksum covers its offset and file, so a stray copy does not match.
    *
    * @param offset the offset of the bytes in the segment
    */

@@ -10,8 +10,8 @@ import minos.raft.EntryId;
 import minos.raft.NodeId;
 
 /**
- * Reads the log at startup and repairs it: removes a torn write, and quarantines damaged data in
- * other files.
+ * Reads and repairs the log at startup. Removes a torn write, and moves damaged data to quarantine
+ * files.
  */
 record LogRecovery(
     Disk disk, DurableLog.Settings settings, Consumer<String> logger, LogSegments segments) {
@@ -27,7 +27,7 @@ record LogRecovery(
    */
   record RecoveredLog(
       TermAndVoteFile voteFile,
-      LogRebuilder replay,
+      LogRebuilder rebuilder,
       List<SegmentHeader> headers,
       Disk.File file,
       long end) {}
@@ -56,7 +56,7 @@ record LogRecovery(
     if (disk.names().contains(TermAndVoteFile.FILE)) {
       voteFile = TermAndVoteFile.open(disk, logger);
     } else if (segments.list().isEmpty()) {
-      voteFile = TermAndVoteFile.create(disk, settings.owner(), settings.epoch());
+      voteFile = TermAndVoteFile.create(disk, settings.owner(), settings.folderId());
     } else {
       throw new LogCorruptedException(
           TermAndVoteFile.FILE, 0, "the file is missing, but there is a log");
@@ -72,9 +72,9 @@ record LogRecovery(
 
   private RecoveredLog startEmpty(TermAndVoteFile voteFile) throws IOException {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
-    if (slot.extent().newest() > 0) {
+    if (slot.extent().lastSegment() > 0) {
       throw new LogCorruptedException(
-          LogSegments.fileName(slot.extent().newest()),
+          LogSegments.fileName(slot.extent().lastSegment()),
           0,
           "the file is missing, like all other segments");
     }
@@ -83,7 +83,7 @@ record LogRecovery(
 
   private static SegmentHeader firstHeader(TermAndVoteFile.Slot slot) {
     return new SegmentHeader(
-        slot.epoch(), slot.owner(), 1, true, EntryId.NONE, 0, (int) slot.epoch(), 0);
+        slot.folderId(), slot.owner(), 1, true, EntryId.NONE, 0, (int) slot.folderId(), 0);
   }
 
   private RecoveredLog createFirstSegment(TermAndVoteFile voteFile, SegmentHeader header)
@@ -92,25 +92,25 @@ record LogRecovery(
     if (spaceError.isPresent()) {
       throw new IOException(LogSegments.SPARE_FILE + ": " + spaceError.get());
     }
-    LogRebuilder replay = new LogRebuilder();
-    replay.startAt(header);
+    LogRebuilder rebuilder = new LogRebuilder();
+    rebuilder.startAt(header);
     Disk.File file = segments.createSegment(header, 0);
-    return new RecoveredLog(voteFile, replay, List.of(header), file, SegmentHeader.BYTES);
+    return new RecoveredLog(voteFile, rebuilder, List.of(header), file, SegmentHeader.BYTES);
   }
 
   /** Removes segments that are no longer in use, left over from a crash. */
   private void dropObsoleteSegments(SortedMap<Long, String> segmentNames, TermAndVoteFile voteFile)
       throws IOException {
     TermAndVoteFile.Slot slot = voteFile.latestSlot();
-    long oldest = slot.extent().oldest();
+    long oldest = slot.extent().firstSegment();
     for (var segment : segmentNames.tailMap(oldest + 1).entrySet()) {
       Optional<SegmentHeader> header =
-          readHeader(segment.getKey(), segment.getValue()).filter(SegmentHeader::startsOver);
+          readHeader(segment.getKey(), segment.getValue()).filter(SegmentHeader::resetsLog);
       if (header.isPresent()) {
         oldest = segment.getKey();
         TermAndVoteFile.Extent extent =
-            new TermAndVoteFile.Extent(oldest, oldest, header.get().batches());
-        voteFile.write(slot.next(slot.ballot(), extent));
+            new TermAndVoteFile.Extent(oldest, oldest, header.get().priorBatches());
+        voteFile.write(slot.next(slot.termAndVote(), extent));
       }
     }
     while (!segmentNames.isEmpty() && segmentNames.firstKey() < oldest) {
@@ -127,7 +127,7 @@ record LogRecovery(
 
   private RecoveredLog readAndRepair(TermAndVoteFile voteFile, SortedMap<Long, String> segmentNames)
       throws IOException {
-    LogReader.Outcome scan =
+    LogReader.ScanResult scan =
         new LogReader(disk, voteFile.latestSlot(), settings.rules()).read(segmentNames);
     DamagedLogQuarantine quarantine = new DamagedLogQuarantine(disk, voteFile);
     if (scan.damage().isPresent()) {
@@ -136,7 +136,7 @@ record LogRecovery(
       } else {
         quarantineDamage(scan, segmentNames, voteFile, quarantine);
       }
-    } else if (scan.dirtyEnd() > scan.goodEnd()) {
+    } else if (scan.nonZeroEnd() > scan.intactEnd()) {
       clearTornTail(scan, quarantine);
     }
     if (scan.headers().isEmpty()) {
@@ -145,22 +145,22 @@ record LogRecovery(
     long lastSegment = scan.headers().getLast().number();
     segments.setNextNumber(lastSegment + 1);
     Disk.File file = disk.open(LogSegments.fileName(lastSegment));
-    // After a kill, some writes may be only in the page cache, but the Raft core treats all
-    // recovered entries as durable.
+    // Raft treats recovered entries as durable, but after a kill they may be only in the page
+    // cache.
     file.fsync();
     disk.fsyncFolder();
-    return new RecoveredLog(voteFile, scan.replay(), scan.headers(), file, scan.goodEnd());
+    return new RecoveredLog(voteFile, scan.rebuilder(), scan.headers(), file, scan.intactEnd());
   }
 
   private void quarantineDamage(
-      LogReader.Outcome scan,
+      LogReader.ScanResult scan,
       SortedMap<Long, String> segmentNames,
       TermAndVoteFile voteFile,
       DamagedLogQuarantine quarantine)
       throws IOException {
     LogCorruptedException damage = scan.damage().orElseThrow();
     boolean isLogStartKnown =
-        !scan.headers().isEmpty() || voteFile.latestSlot().extent().oldest() == 1;
+        !scan.headers().isEmpty() || voteFile.latestSlot().extent().firstSegment() == 1;
     if (!settings.hasPeers() || !isLogStartKnown) {
       throw damage;
     }
@@ -170,31 +170,33 @@ record LogRecovery(
             + "; renamed to "
             + prefix
             + "*; entries after "
-            + scan.replay().lastComplete().index()
+            + scan.rebuilder().lastCompleteEntry().index()
             + " may be lost, so this server does not vote or lead until it has received them from"
             + " a leader of a later term");
   }
 
   private void discardDamage(
-      LogReader.Outcome scan, SortedMap<Long, String> segmentNames, DamagedLogQuarantine quarantine)
+      LogReader.ScanResult scan,
+      SortedMap<Long, String> segmentNames,
+      DamagedLogQuarantine quarantine)
       throws IOException {
     long lastSegment = scan.headers().isEmpty() ? 0 : scan.headers().getLast().number();
     for (String name : segmentNames.tailMap(lastSegment + 1).values()) {
       disk.delete(name);
     }
     if (lastSegment > 0) {
-      quarantine.zeroRange(LogSegments.fileName(lastSegment), scan.goodEnd(), scan.dirtyEnd());
+      quarantine.zeroRange(LogSegments.fileName(lastSegment), scan.intactEnd(), scan.nonZeroEnd());
     }
   }
 
-  private void clearTornTail(LogReader.Outcome scan, DamagedLogQuarantine quarantine)
+  private void clearTornTail(LogReader.ScanResult scan, DamagedLogQuarantine quarantine)
       throws IOException {
     String name = LogSegments.fileName(scan.headers().getLast().number());
     logger.accept(
         "%s: removed an unfinished write from offset %s to %s, which was never acknowledged"
-            .formatted(name, scan.goodEnd(), scan.dirtyEnd()));
+            .formatted(name, scan.intactEnd(), scan.nonZeroEnd()));
     if (settings.rules().clearsTornWrites()) {
-      quarantine.zeroRange(name, scan.goodEnd(), scan.dirtyEnd());
+      quarantine.zeroRange(name, scan.intactEnd(), scan.nonZeroEnd());
     }
   }
 }

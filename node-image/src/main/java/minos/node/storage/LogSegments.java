@@ -12,9 +12,9 @@ import minos.disk.Disk;
 import minos.raft.StorageRules;
 
 /**
- * The segment files of a log, and a spare file, which was allocated in advance for the next
- * segment. The spare is filled with zeros and fsynced: fsyncs are faster if the length of a file
- * does not change, and a full disk is noticed early.
+ * A log's segment files, plus a spare file preallocated for the next segment. The spare is
+ * zero-filled and fsynced. This detects a full disk early, and speeds up fsyncs because the file
+ * length never changes.
  *
  * <p>Another thread may call {@link #preallocate}.
  */
@@ -23,9 +23,9 @@ public final class LogSegments {
   static final String TEMP_FILE = "segment.new";
   public static final String PREFIX = "log-";
   private static final Pattern NAME_PATTERN = Pattern.compile(PREFIX + "([0-9]{10})");
-  private static final int PIECE_BYTES = 256 << 10;
+  private static final int CHUNK_BYTES = 256 << 10;
 
-  /** First segment size = maximum size / this; each further segment doubles the size. */
+  /** The first segment has 1/16 of the maximum size; each further segment doubles. */
   private static final int FIRST_SEGMENT_DIVISOR = 16;
 
   private final Disk disk;
@@ -89,17 +89,17 @@ public final class LogSegments {
   /**
    * Allocates the spare file if there is none, which may take long.
    *
-   * @param betweenPieces runs between chunks, so that the disk can serve other writes
+   * @param betweenChunks runs between chunks, so that the disk can serve other writes
    * @return the reason if there is no space for the file
    * @throws IOException if an fsync fails; do not retry
    */
-  Optional<String> preallocate(Runnable betweenPieces) throws IOException {
+  Optional<String> preallocate(Runnable betweenChunks) throws IOException {
     if (isSpareReady()) {
       return Optional.empty();
     }
     long capacityBytes = nextCapacity();
     disk.delete(SPARE_FILE);
-    Optional<String> allocationError = zeroFillSpare(capacityBytes, betweenPieces);
+    Optional<String> allocationError = zeroFillSpare(capacityBytes, betweenChunks);
     if (allocationError.isPresent()) {
       disk.delete(SPARE_FILE);
     }
@@ -134,18 +134,18 @@ public final class LogSegments {
     return capacity(nextNumber);
   }
 
-  private Optional<String> zeroFillSpare(long capacityBytes, Runnable betweenPieces)
+  private Optional<String> zeroFillSpare(long capacityBytes, Runnable betweenChunks)
       throws IOException {
     try (Disk.File spare = disk.open(SPARE_FILE)) {
-      for (long at = 0; at < capacityBytes; at += PIECE_BYTES) {
-        ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, capacityBytes - at));
+      for (long at = 0; at < capacityBytes; at += CHUNK_BYTES) {
+        ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, capacityBytes - at));
         try {
           spare.write(at, zeros);
         } catch (IOException e) {
           return Optional.of(String.valueOf(e.getMessage()));
         }
         spare.fsync();
-        betweenPieces.run();
+        betweenChunks.run();
       }
     }
     return Optional.empty();

@@ -11,21 +11,21 @@ import minos.raft.NodeId;
 /**
  * The header of a segment, which fills its first sector.
  *
- * @param epoch a random id of the server's folder, to recognize foreign files
+ * @param folderId a random id of the server's folder, to recognize foreign files
  * @param number the segment number, from 1
- * @param startsOver whether all earlier segments are obsolete
+ * @param resetsLog whether all earlier segments are obsolete
  * @param base the entry before the segment's first entry
- * @param batches the number of batches before this segment
+ * @param priorBatches the number of batches before this segment
  * @param prevChecksum the checksum of the last record before this segment
  * @param fileBytes the size of the file, which never shrinks; 0 if unknown
  */
 record SegmentHeader(
-    long epoch,
+    long folderId,
     NodeId owner,
     long number,
-    boolean startsOver,
+    boolean resetsLog,
     EntryId base,
-    long batches,
+    long priorBatches,
     int prevChecksum,
     long fileBytes) {
   /** The size of the header: one sector, which a drive writes completely or not at all. */
@@ -38,14 +38,14 @@ record SegmentHeader(
 
   SegmentHeader withFileBytes(long fileBytes) {
     return new SegmentHeader(
-        epoch, owner, number, startsOver, base, batches, prevChecksum, fileBytes);
+        folderId, owner, number, resetsLog, base, priorBatches, prevChecksum, fileBytes);
   }
 
   byte[] encode() {
     ByteBuffer buffer = VersionedBlock.allocate(BYTES, MAGIC, VERSION);
-    buffer.putLong(epoch).putLong(number);
-    buffer.put((byte) (startsOver ? 1 : 0)).putLong(base.term()).putLong(base.index());
-    buffer.putLong(batches).putInt(prevChecksum);
+    buffer.putLong(folderId).putLong(number);
+    buffer.put((byte) (resetsLog ? 1 : 0)).putLong(base.term()).putLong(base.index());
+    buffer.putLong(priorBatches).putInt(prevChecksum);
     VersionedBlock.putName(buffer, owner.name());
     return VersionedBlock.seal(buffer.putLong(fileBytes));
   }
@@ -64,20 +64,20 @@ record SegmentHeader(
   }
 
   private static SegmentHeader decode(ByteBuffer buffer) {
-    long epoch = buffer.getLong();
+    long folderId = buffer.getLong();
     long number = buffer.getLong();
-    boolean startsOver = buffer.get() == 1;
+    boolean resetsLog = buffer.get() == 1;
     EntryId base = new EntryId(buffer.getLong(), buffer.getLong());
-    long batches = buffer.getLong();
+    long priorBatches = buffer.getLong();
     int prevChecksum = buffer.getInt();
     NodeId owner = new NodeId(VersionedBlock.getName(buffer));
     return new SegmentHeader(
-        epoch, owner, number, startsOver, base, batches, prevChecksum, buffer.getLong());
+        folderId, owner, number, resetsLog, base, priorBatches, prevChecksum, buffer.getLong());
   }
 
-  /** Computes the checksum that identifies the end of a batch at this position. */
+  /** Computes a batch trailer's checksum, which binds it to this segment and offset. */
   int trailerChecksum(long batch, long start, long end) {
-    ByteBuffer buffer = ByteBuffer.allocate(40).putLong(epoch).putLong(number);
+    ByteBuffer buffer = ByteBuffer.allocate(40).putLong(folderId).putLong(number);
     buffer.putLong(batch).putLong(start).putLong(end);
     return VersionedBlock.checksum(buffer.array(), buffer.capacity());
   }

@@ -8,8 +8,8 @@ import java.util.NavigableMap;
 import minos.raft.EntryId;
 
 /**
- * The list of a log's segments with the entries that they contain; needed to create the next
- * segment and to remove old ones. It exists only in memory.
+ * An in-memory list of a log's segments and their entry ranges. Used to create the next segment and
+ * to remove old ones.
  */
 final class SegmentManifest {
   /** Headers of the segments in use, in order; never empty. */
@@ -76,17 +76,17 @@ final class SegmentManifest {
   /**
    * Creates the header of the next segment.
    *
-   * @param startsOver whether the log is independent of earlier segments
+   * @param resetsLog whether it makes all earlier segments obsolete
    * @param base the entry before the segment's first entry
-   * @param previousChecksum the checksum that its first record depends on
+   * @param previousChecksum the checksum chained into its first record
    */
-  SegmentHeader nextHeader(boolean startsOver, EntryId base, int previousChecksum) {
+  SegmentHeader nextHeader(boolean resetsLog, EntryId base, int previousChecksum) {
     SegmentHeader before = newest();
     return new SegmentHeader(
-        before.epoch(),
+        before.folderId(),
         before.owner(),
         before.number() + 1,
-        startsOver,
+        resetsLog,
         base,
         batchCount,
         previousChecksum,
@@ -98,26 +98,26 @@ final class SegmentManifest {
   }
 
   /**
-   * Removes the segments with no entry after {@code upTo}.
+   * Removes the segments that end at or before {@code upTo}.
    *
-   * @return the headers of the removed segments, in order
+   * @return their headers, in order
    */
   List<SegmentHeader> removeCoveredBy(EntryId upTo) {
     long firstKept =
         headers.stream()
-            .filter(header -> header.base().index() <= upTo.index() && mayBeFirst(header))
+            .filter(header -> header.base().index() <= upTo.index() && canStartLog(header))
             .mapToLong(SegmentHeader::number)
             .reduce(headers.getFirst().number(), (before, last) -> last);
     return removeBefore(firstKept);
   }
 
   /**
-   * Removes all segments but the newest, whose entries follow {@code at}.
+   * Removes all segments but the newest, which starts after the given entry.
    *
-   * @return the headers of the removed segments, in order
+   * @return the removed headers, in order
    */
-  List<SegmentHeader> startOver(EntryId at) {
-    terms.startAfter(at);
+  List<SegmentHeader> resetTo(EntryId newBase) {
+    terms.startAfter(newBase);
     return removeBefore(newest().number());
   }
 
@@ -131,7 +131,7 @@ final class SegmentManifest {
   }
 
   /** A segment can start the log only if no later record truncates the segment's base entry. */
-  private boolean mayBeFirst(SegmentHeader segment) {
+  private boolean canStartLog(SegmentHeader segment) {
     long base = segment.base().index();
     return truncations.tailMap(segment.number()).values().stream().allMatch(cut -> cut > base);
   }

@@ -10,17 +10,18 @@ import minos.raft.Payload;
 import minos.raft.StorageRules;
 
 /**
- * Reads one segment up to its last complete batch, and decides whether the bytes after it are a
- * torn write or damage.
+ * Reads one segment up to its last complete batch, and classifies any later bytes as a torn write
+ * or damage.
  *
- * <p>Each batch is fsynced before the next starts, so only the last batch can be torn. Bad bytes
- * followed by a later batch's trailer are therefore damage.
+ * <p>Each batch is fsynced before the next starts, so only the last batch can be torn. A bad batch
+ * followed by a later batch's trailer is therefore damage.
  *
- * <p>If only their own batch's trailer follows, the batch counts as torn if a sector is all zeros,
- * and as damaged otherwise. Segments are written once, over zeros, so a sector lost to a power
+ * <p>A bad last batch with an intact trailer is torn if it has an all-zero sector, and damaged
+ * otherwise. Segments start out zero-filled and are written once, so a sector lost to a power
  * failure reads as zeros.
  *
- * <p>Damage is mistaken for a torn write if it leaves zeros or hits the very end of the last batch.
+ * <p>Limitation: damage to the last batch looks like a torn write if it zeroes a sector or hits the
+ * trailer.
  */
 final class SegmentReader {
   private static final int WINDOW_BYTES = 4 << 20;
@@ -38,7 +39,7 @@ final class SegmentReader {
   private long windowStart;
 
   private long position = SegmentHeader.BYTES;
-  private long goodEnd = SegmentHeader.BYTES;
+  private long intactEnd = SegmentHeader.BYTES;
 
   SegmentReader(
       String name, Disk.File file, SegmentHeader header, LogRebuilder rebuilder, StorageRules rules)
@@ -52,17 +53,16 @@ final class SegmentReader {
   }
 
   /** The offset after the last complete batch, even if {@link #scan} has thrown. */
-  long goodEnd() {
-    return goodEnd;
+  long intactEnd() {
+    return intactEnd;
   }
 
   /**
    * Reads the records of the segment.
    *
-   * @return the end of data that was never acknowledged; {@link #goodEnd} if there is none
+   * @return the end offset of a torn write; {@link #intactEnd} if there is none
    * @throws LogCorruptedException if acknowledged data is damaged
-   * @throws UnsupportedFormatException if an intact record is of a kind that this build does not
-   *     know
+   * @throws UnsupportedFormatException if an intact record has an unknown kind
    */
   long scan() throws IOException {
     boolean more = true;
@@ -70,9 +70,11 @@ final class SegmentReader {
       more = readNextRecord();
     }
     rebuilder.discardOpenBatch();
-    long dirtyEnd = dirtyEnd();
-    // Trailers can be recognized anywhere, so search for one after the first bad record.
-    for (long at = position; at < dirtyEnd && at + LogRecord.BATCH_END_BYTES <= fileSize; at += 8) {
+    long nonZeroEnd = nonZeroEnd();
+    // Trailers are self-validating, so scan for one after the first bad record.
+    for (long at = position;
+        at < nonZeroEnd && at + LogRecord.BATCH_END_BYTES <= fileSize;
+        at += 8) {
       int index = loadWindow(at, LogRecord.BATCH_END_BYTES);
       if (LogRecord.isBatchEnd(window, index, header, at)) {
         requireTornWrite(
@@ -81,7 +83,7 @@ final class SegmentReader {
             at + LogRecord.BATCH_END_BYTES);
       }
     }
-    return dirtyEnd;
+    return nonZeroEnd;
   }
 
   /**
@@ -114,7 +116,7 @@ final class SegmentReader {
     replayRecord(kind.get(), at);
     position += LogRecord.sizeBytes(payloadBytes);
     if (kind.get() == LogRecord.Kind.BATCH_END) {
-      goodEnd = position;
+      intactEnd = position;
     }
     return true;
   }
@@ -122,7 +124,7 @@ final class SegmentReader {
   private void replayRecord(LogRecord.Kind kind, int at) throws LogCorruptedException {
     long index = LogRecord.index(window, at);
     boolean isTrailer = kind == LogRecord.Kind.BATCH_END;
-    if (isTrailer && index != goodEnd) {
+    if (isTrailer && index != intactEnd) {
       throw corrupted(position, "unexpected end of a batch that begins at offset " + index);
     }
     Optional<String> error =
@@ -137,10 +139,10 @@ final class SegmentReader {
     }
   }
 
-  /** The offset after the last non-zero byte, but at least {@link #goodEnd}. */
-  private long dirtyEnd() throws IOException {
-    long end = goodEnd;
-    for (long from = goodEnd; from < fileSize; from = windowStart + window.capacity()) {
+  /** The offset after the last non-zero byte, but at least {@link #intactEnd}. */
+  private long nonZeroEnd() throws IOException {
+    long end = intactEnd;
+    for (long from = intactEnd; from < fileSize; from = windowStart + window.capacity()) {
       int start = loadWindow(from, 1);
       byte[] bytes = window.array();
       int last = bytes.length;
@@ -155,18 +157,20 @@ final class SegmentReader {
   }
 
   private void requireTornWrite(long batchNumber, long start, long end) throws IOException {
-    if (batchNumber != rebuilder.batchCount() + 1 || start != goodEnd || !hasUnwrittenSector(end)) {
+    if (batchNumber != rebuilder.batchCount() + 1
+        || start != intactEnd
+        || !hasUnwrittenSector(end)) {
       throw corrupted(position, "wrong checksum before the end of batch " + batchNumber);
     }
   }
 
   /** Whether a sector between the last complete batch and this offset was never written. */
   private boolean hasUnwrittenSector(long end) throws IOException {
-    long from = goodEnd;
+    long from = intactEnd;
     while (from < end) {
       long to = from / VolatileDisk.SECTOR_BYTES * VolatileDisk.SECTOR_BYTES;
       to = Math.min(end, to + VolatileDisk.SECTOR_BYTES);
-      // The last sector may hold only the trailer, which is intact.
+      // Skip the last sector: it may hold only the trailer, which is intact.
       if (to < end && isZero(from, (int) (to - from))) {
         return true;
       }

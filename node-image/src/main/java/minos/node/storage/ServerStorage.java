@@ -9,9 +9,9 @@ import minos.raft.RecoveredState;
 /**
  * A server's persistent state: log and snapshots.
  *
- * @param durable the state recovered at startup
+ * @param recovered the state recovered at startup
  */
-public record ServerStorage(DurableLog log, SnapshotStore snapshots, RecoveredState durable)
+public record ServerStorage(DurableLog log, SnapshotStore snapshots, RecoveredState recovered)
     implements Closeable {
 
   /**

@@ -13,12 +13,12 @@ import minos.wire.MessageCodec;
 
 /** Reads a complete snapshot from disk. */
 public final class SnapshotFile implements AutoCloseable {
-  private static final int PIECE_BYTES = 1 << 18;
+  private static final int CHUNK_BYTES = 1 << 18;
   private static final int SUPPORTED_VERSION = version(SnapshotWriter.MAGIC);
 
-  /** Receives the state in the snapshot, piece by piece. */
+  /** Receives the snapshot's state in chunks. */
   public interface Sink {
-    void add(byte[] piece) throws IOException;
+    void add(byte[] chunk) throws IOException;
   }
 
   private final String name;
@@ -119,10 +119,10 @@ public final class SnapshotFile implements AutoCloseable {
     checksum.update(read(0, (int) stateOffset));
     long offset = stateOffset;
     while (offset < end) {
-      byte[] piece = read(offset, (int) Math.min(PIECE_BYTES, end - offset));
-      checksum.update(piece);
-      sink.add(piece);
-      offset += piece.length;
+      byte[] chunk = read(offset, (int) Math.min(CHUNK_BYTES, end - offset));
+      checksum.update(chunk);
+      sink.add(chunk);
+      offset += chunk.length;
     }
     byte[] trailer = read(end, SnapshotWriter.TRAILER_BYTES);
     if (!Arrays.equals(trailer, SnapshotWriter.trailer((int) checksum.getValue(), end))) {
@@ -136,7 +136,7 @@ public final class SnapshotFile implements AutoCloseable {
    * @throws SnapshotCorruptedException if it is damaged
    */
   public void verify() throws IOException {
-    readState(piece -> {});
+    readState(chunk -> {});
   }
 
   @Override

@@ -7,9 +7,9 @@ import minos.raft.SnapshotMetadata;
 import minos.raft.StorageRules;
 
 /**
- * Stores a server's newest snapshot. A snapshot is written to a temporary file, fsynced and read
- * back before it replaces the previous one, so a wrong checksum in the final file means later
- * damage. Not thread-safe.
+ * Stores a server's newest snapshot. Each snapshot is written to a temporary file, fsynced,
+ * verified and then renamed. A bad checksum in the final file therefore means later damage. Not
+ * thread-safe.
  */
 public final class SnapshotStore implements AutoCloseable {
   /** The name of the file with the newest snapshot. */
@@ -34,9 +34,9 @@ public final class SnapshotStore implements AutoCloseable {
   }
 
   /**
-   * Opens the newest snapshot, if there is one, and removes unfinished ones.
+   * Opens the newest snapshot, if any, and deletes unfinished ones.
    *
-   * @throws SnapshotCorruptedException if it is damaged; nothing is open then
+   * @throws SnapshotCorruptedException if the snapshot is damaged; no file stays open
    */
   public static SnapshotStore open(Disk disk, StorageRules rules) throws IOException {
     SnapshotStore store = new SnapshotStore(disk, rules);
@@ -79,8 +79,8 @@ public final class SnapshotStore implements AutoCloseable {
     writer.writeHeader(metadata);
   }
 
-  public void append(byte[] piece) throws IOException {
-    localWriter.orElseThrow().append(piece);
+  public void append(byte[] chunk) throws IOException {
+    localWriter.orElseThrow().append(chunk);
   }
 
   /** Makes the appended data durable, so that {@link #finish} takes less time. */
@@ -156,7 +156,7 @@ public final class SnapshotStore implements AutoCloseable {
     SnapshotWriter writer = incomingWriter.orElseThrow();
     incomingWriter = Optional.empty();
     fsync(writer);
-    writer.close(); // a file can be open only once
+    writer.close(); // close before reopening: the disk allows one handle per file
     boolean isValid = receivedFileMatches(metadata);
     if (isValid) {
       promoteIfNewer(RECEIVED_TEMP_FILE);
@@ -195,7 +195,7 @@ public final class SnapshotStore implements AutoCloseable {
   private void promoteIfNewer(String name) throws IOException {
     SnapshotFile newFile = SnapshotFile.open(disk, name);
     long index = newFile.metadata().index();
-    newFile.close(); // a file can be open only once
+    newFile.close(); // close before reopening: the disk allows one handle per file
     if (newest.isPresent() && !rules.replacesSnapshot(newest.get().metadata().index(), index)) {
       disk.delete(name);
       return;

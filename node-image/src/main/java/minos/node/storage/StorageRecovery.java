@@ -10,10 +10,9 @@ import minos.raft.RecoveredState;
 import minos.raft.SnapshotMetadata;
 
 /**
- * Reconciles the log and the newest snapshot at startup. Removes a superseded log if power failed
- * while a received snapshot was being installed. Quarantines a damaged snapshot, which may lose
- * acknowledged entries unless the log still has them. See {@link
- * minos.raft.StorageRules#mayVoteWith}.
+ * Reconciles the log and the newest snapshot at startup. Removes an obsolete log left by a power
+ * failure during InstallSnapshot. Quarantines a damaged snapshot; its entries are lost unless the
+ * log still has them. See {@link minos.raft.StorageRules#mayVoteWith}.
  *
  * @param log the log that was just opened
  * @param logState the state recovered from the log
@@ -46,8 +45,8 @@ record StorageRecovery(
           metadata);
     }
     RecoveredState combined = logState.with(metadata, logState.log());
-    boolean isEmptyWithOtherBase = logState.log().isEmpty() && !log.base().equals(lastIncluded);
-    if (combined.isLogSuperseded() || isEmptyWithOtherBase) {
+    boolean isEmptyLogMisaligned = logState.log().isEmpty() && !log.base().equals(lastIncluded);
+    if (combined.isLogSuperseded() || isEmptyLogMisaligned) {
       log.reset(lastIncluded);
       return new ServerStorage(log, snapshots, logState.with(metadata, List.of()));
     }
@@ -65,7 +64,7 @@ record StorageRecovery(
     if (!nothingIsLost && !settings.hasPeers()) {
       throw damage;
     }
-    String prefix = TermAndVoteFile.quarantinePrefix(logState.ballot().term());
+    String prefix = TermAndVoteFile.quarantinePrefix(logState.termAndVote().term());
     RecoveredState remaining = nothingIsLost ? logState : log.recoverWithoutSnapshot(logState);
     if (disk.names().contains(SnapshotStore.FILE)) {
       disk.rename(SnapshotStore.FILE, prefix + SnapshotStore.FILE);

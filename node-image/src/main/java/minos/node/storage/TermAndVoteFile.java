@@ -10,9 +10,8 @@ import minos.raft.NodeId;
 import minos.raft.TermAndVote;
 
 /**
- * Stores term and vote (the ballot) in a small file with two slots. An update writes and fsyncs one
- * slot, then writes the other without an fsync. So if one slot is torn or damaged, the other is
- * still valid.
+ * Stores term and vote in a small file with two slots. An update writes and fsyncs one slot, then
+ * writes the other without an fsync. So if one slot is torn or damaged, the other is still valid.
  */
 public final class TermAndVoteFile implements AutoCloseable {
   public static final String FILE = "ballot";
@@ -36,31 +35,32 @@ public final class TermAndVoteFile implements AutoCloseable {
    * @param damagedInTerm term in which the log was last found damaged; 0 if never
    */
   record Slot(
-      long epoch,
+      long folderId,
       NodeId owner,
       long sequence,
-      TermAndVote ballot,
+      TermAndVote termAndVote,
       long damagedInTerm,
       Extent extent) {
 
-    Slot next(TermAndVote newBallot, Extent newExtent) {
-      return new Slot(epoch, owner, sequence + 1, newBallot, damagedInTerm, newExtent);
+    Slot next(TermAndVote newTermAndVote, Extent newExtent) {
+      return new Slot(folderId, owner, sequence + 1, newTermAndVote, damagedInTerm, newExtent);
     }
 
-    Slot withDamage(TermAndVote newBallot, Extent remainingExtent) {
-      return new Slot(epoch, owner, sequence + 1, newBallot, ballot.term(), remainingExtent);
+    Slot withDamage(TermAndVote newTermAndVote, Extent remainingExtent) {
+      return new Slot(
+          folderId, owner, sequence + 1, newTermAndVote, termAndVote.term(), remainingExtent);
     }
   }
 
   /**
-   * The segments in use and the number of batches when the slot was written; if the log ends
-   * earlier at the next start, entries were lost.
+   * How far the log reached when the slot was written. A shorter log at the next start means lost
+   * entries.
    *
-   * @param oldest first segment in use
-   * @param newest last segment; 0 before the first
+   * @param firstSegment first segment in use
+   * @param lastSegment last segment; 0 if there is none yet
    * @param batches number of batches
    */
-  record Extent(long oldest, long newest, long batches) {
+  record Extent(long firstSegment, long lastSegment, long batches) {
     static final Extent EMPTY = new Extent(1, 0, 0);
   }
 
@@ -71,8 +71,8 @@ public final class TermAndVoteFile implements AutoCloseable {
   }
 
   /** Creates the file; it is durable when this returns. */
-  static TermAndVoteFile create(Disk disk, NodeId owner, long epoch) throws IOException {
-    Slot emptySlot = new Slot(epoch, owner, 1, TermAndVote.NONE, 0, Extent.EMPTY);
+  static TermAndVoteFile create(Disk disk, NodeId owner, long folderId) throws IOException {
+    Slot emptySlot = new Slot(folderId, owner, 1, TermAndVote.NONE, 0, Extent.EMPTY);
     disk.delete(TEMP_FILE);
     try (Disk.File file = disk.open(TEMP_FILE)) {
       file.write(0, encode(emptySlot));
@@ -143,7 +143,7 @@ public final class TermAndVoteFile implements AutoCloseable {
    * @return prefix for the names of damaged files
    */
   String recordDamage(Extent remainingExtent) throws IOException {
-    long term = latest.ballot().term();
+    long term = latest.termAndVote().term();
     write(latest.withDamage(new TermAndVote(term + 1, Optional.empty()), remainingExtent));
     fsync();
     return quarantinePrefix(term);
@@ -166,12 +166,12 @@ public final class TermAndVoteFile implements AutoCloseable {
 
   private static byte[] encode(Slot slot) {
     ByteBuffer buffer = VersionedBlock.allocate(SLOT_BYTES, MAGIC, VERSION);
-    buffer.putLong(slot.epoch).putLong(slot.sequence);
-    buffer.putLong(slot.ballot.term()).putLong(slot.damagedInTerm);
-    buffer.putLong(slot.extent.oldest).putLong(slot.extent.newest);
+    buffer.putLong(slot.folderId).putLong(slot.sequence);
+    buffer.putLong(slot.termAndVote.term()).putLong(slot.damagedInTerm);
+    buffer.putLong(slot.extent.firstSegment).putLong(slot.extent.lastSegment);
     buffer.putLong(slot.extent.batches);
     VersionedBlock.putName(buffer, slot.owner.name());
-    VersionedBlock.putName(buffer, slot.ballot.votedFor().map(NodeId::name).orElse(""));
+    VersionedBlock.putName(buffer, slot.termAndVote.votedFor().map(NodeId::name).orElse(""));
     return VersionedBlock.seal(buffer);
   }
 
@@ -190,16 +190,16 @@ public final class TermAndVoteFile implements AutoCloseable {
   }
 
   private static Slot decode(ByteBuffer buffer) {
-    long epoch = buffer.getLong();
+    long folderId = buffer.getLong();
     long sequence = buffer.getLong();
     long term = buffer.getLong();
     long damagedInTerm = buffer.getLong();
     Extent extent = new Extent(buffer.getLong(), buffer.getLong(), buffer.getLong());
     NodeId owner = new NodeId(VersionedBlock.getName(buffer));
     String votedFor = VersionedBlock.getName(buffer);
-    TermAndVote ballot =
+    TermAndVote termAndVote =
         new TermAndVote(
             term, votedFor.isEmpty() ? Optional.empty() : Optional.of(new NodeId(votedFor)));
-    return new Slot(epoch, owner, sequence, ballot, damagedInTerm, extent);
+    return new Slot(folderId, owner, sequence, termAndVote, damagedInTerm, extent);
   }
 }

@@ -5,11 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The layout of blocks that identify a file: a magic number (8 bytes), the format version (4), the
- * content, and a CRC32C of everything before (4).
+ * The layout of a file's header block: magic number (8 bytes), format version (4), content, and a
+ * CRC32C of all that (4).
  *
- * <p>It is the same in all versions, so that a build can tell a file of a newer version from a
- * damaged one.
+ * <p>The layout never changes, so that a build can tell a newer format from damage.
  */
 final class VersionedBlock {
   private static final int CHECKSUM_BYTES = 4;

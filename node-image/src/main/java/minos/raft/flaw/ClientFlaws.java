@@ -6,8 +6,7 @@ import java.util.List;
 final class ClientFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that a retry is not executed again (§8), so a change can take effect
-          // twice.
+          // A retry must not execute again (§8). Here a change can take effect twice.
           new Flaw(
               "CL01",
               "A retried command is executed again.",
@@ -21,8 +20,8 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the rule that sessions expire by the time in the log (dissertation §6.3), so
-          // servers expire them at different entries and their states differ.
+          // Sessions must expire by log time (dissertation §6.3). Here servers expire them at
+          // different entries and diverge.
           new Flaw(
               "CL03",
               "Each server expires sessions by its own clock, so that states differ.",
@@ -37,8 +36,8 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the rule that a command of an unknown session gets an error (dissertation §6.3),
-          // so a retry can be executed twice.
+          // A command with an unknown session must fail (dissertation §6.3). Here a retry can
+          // execute twice.
           new Flaw(
               "CL04",
               "A command of an expired session is executed as if it were new.",
@@ -53,8 +52,8 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the rule that an unanswered write has an unknown outcome (§8): the client
-          // reports a failure, but the write may take effect.
+          // An unanswered write has an unknown outcome (§8). Here it is reported as failed, but may
+          // take effect.
           new Flaw(
               "CL06",
               "A client reports a change as failed when its time limit is reached.",
@@ -68,8 +67,8 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the rule that a deposed leader's pending commands have an unknown outcome (§8):
-          // clients receive a failure, although the commands may still commit.
+          // A deposed leader's pending commands have an unknown outcome (§8). Here they are
+          // reported as failed, but may commit.
           new Flaw(
               "CL07",
               "A deposed leader reports its pending commands as failed, although they may still"
@@ -84,9 +83,8 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the rule that the client gets the result of the execution (§5.3): a
-          // compare-and-set is answered from the state at its proposal, and the answer can be
-          // wrong.
+          // The client must get the actual result (§5.3). Here a cas is answered from the state at
+          // proposal time, which may be stale.
           new Flaw(
               "CL08",
               "A leader evaluates a compare-and-set when it is proposed, not when it is applied.",
@@ -100,8 +98,8 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the rule that a retried compare-and-set is not executed again (§8), so the retry
-          // fails because the first execution changed the value.
+          // A retried cas must not execute again (§8). Here the retry fails, because the first
+          // attempt changed the value.
           new Flaw(
               "CL09",
               "A retried compare-and-set is executed again, and fails because of its own first"
@@ -116,8 +114,7 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the rule that a retried pop from a queue is not executed again (§8), so one
-          // element is lost.
+          // A retried pop must not execute again (§8). Here an element is lost.
           new Flaw(
               "CL10",
               "A retried pop takes a second element, and the first one is lost.",
@@ -131,8 +128,8 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the promise to serve many clients at a time: a server rejects all requests while
-          // one is pending.
+          // A server must serve many clients at once. Here it rejects all requests while one is
+          // pending.
           new Flaw(
               "CL12",
               "A server handles one request at a time, and rejects all others meanwhile.",
@@ -147,8 +144,8 @@ final class ClientFlaws {
             }
           },
 
-          // Breaks the promise that requests wait while there is no leader (§8): they are rejected
-          // at once, so clients flood the servers with retries.
+          // Requests must wait while there is no leader (§8). Here instant rejections cause a retry
+          // storm.
           new Flaw(
               "CL13",
               "A server without a leader rejects requests at once, so that clients retry at once.",

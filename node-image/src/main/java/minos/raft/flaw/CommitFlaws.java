@@ -6,8 +6,8 @@ import java.util.List;
 final class CommitFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that only entries of the current term are committed by counting
-          // replicas (§5.4.2), so a later leader can overwrite committed entries.
+          // Only current-term entries may be committed by counting replicas (§5.4.2). Here a later
+          // leader can overwrite committed entries.
           new Flaw(
               "CM01",
               "A leader commits entries of earlier terms by counting replicas.",
@@ -22,8 +22,8 @@ final class CommitFlaws {
             }
           },
 
-          // Breaks the rule that a leader counts itself only after its own write is durable
-          // (dissertation §10.2.1), so entries are committed with one copy too few.
+          // A leader may count itself only once its write is durable (dissertation §10.2.1). Here
+          // entries commit one replica short.
           new Flaw(
               "CM03",
               "A leader counts its own copy of an entry before it is on disk.",
@@ -38,8 +38,7 @@ final class CommitFlaws {
             }
           },
 
-          // Breaks the rule that a leader counts as one server of the majority (§5.3), so entries
-          // are committed with one copy too few.
+          // A leader counts once toward a majority (§5.3). Here entries commit one replica short.
           new Flaw(
               "CM04",
               "A leader counts itself twice in a majority.",
@@ -54,8 +53,8 @@ final class CommitFlaws {
             }
           },
 
-          // Breaks the rule that learners "are not considered for majorities" (§6), so entries are
-          // committed without a majority of the voters.
+          // Learners "are not considered for majorities" (§6). Here entries commit without a
+          // majority of voters.
           new Flaw(
               "CM05",
               "Learners count in majorities.",
@@ -71,8 +70,8 @@ final class CommitFlaws {
             }
           },
 
-          // Breaks the rule that a command is answered after it was applied (§5.3): a deposed
-          // leader reports pending commands as done, although they may get lost.
+          // A command must be applied before it is answered (§5.3). Here a deposed leader
+          // acknowledges commands that may be lost.
           new Flaw(
               "CM07",
               "A deposed leader reports its pending commands as successful.",
@@ -86,8 +85,8 @@ final class CommitFlaws {
             }
           },
 
-          // Breaks the rule that a server applies only committed entries (figure 2), so clients see
-          // changes that are later undone.
+          // Only committed entries may be applied (figure 2). Here clients see changes that are
+          // later undone.
           new Flaw(
               "CM08",
               "A server applies log entries before they are committed.",
@@ -102,8 +101,8 @@ final class CommitFlaws {
             }
           },
 
-          // Breaks the rule that a leader commits any index that a majority holds (figure 2): it
-          // checks only its last index, so commits stall while writes continue.
+          // A leader must commit any index that a majority holds (figure 2). Here it checks only
+          // its last index, so steady writes stall commits.
           new Flaw(
               "CM10",
               "A leader commits only when a majority has its last entry, not when it has an"

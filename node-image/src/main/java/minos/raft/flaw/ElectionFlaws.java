@@ -12,8 +12,8 @@ import minos.raft.TermAndVote;
 final class ElectionFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that a vote is on stable storage before it is sent (figure 2), so a
-          // server can vote twice in a term if it crashes in between.
+          // A vote must be durable before it is sent (figure 2). Here a crash lets a server vote
+          // twice in a term.
           new Flaw(
               "EL01",
               "A vote is sent before it is on disk.",
@@ -28,8 +28,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that term and vote survive a restart (figure 2), so a server can vote
-          // twice in a term.
+          // Term and vote must survive a restart (figure 2). Here a server can vote twice in a
+          // term.
           new Flaw(
               "EL02",
               "A restarted server takes its term from its log, and forgets its vote.",
@@ -45,8 +45,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a server keeps its vote until the term changes (§5.2), so a server
-          // can vote twice in a term.
+          // A server must keep its vote until the term changes (§5.2). Here it can vote twice in a
+          // term.
           new Flaw(
               "EL03",
               "A server that steps down forgets its vote, even if the term stays the same.",
@@ -61,8 +61,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a server votes for at most one candidate per term (§5.2), so a
-          // term can have two leaders.
+          // A server may vote for only one candidate per term (§5.2). Here a term can have two
+          // leaders.
           new Flaw(
               "EL04",
               "A server votes for every candidate that asks, in the same term.",
@@ -77,8 +77,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the election restriction (§5.4.1): a voter does not compare logs, so a leader
-          // can lack committed entries.
+          // A voter must compare logs (the election restriction, §5.4.1). Here a leader can lack
+          // committed entries.
           new Flaw(
               "EL06",
               "A voter does not compare the candidate's log with its own.",
@@ -94,8 +94,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a voter compares the last terms of two logs before their lengths
-          // (§5.4.1), so a leader can lack committed entries.
+          // A voter must compare last terms before log lengths (§5.4.1). Here a leader can lack
+          // committed entries.
           new Flaw(
               "EL07",
               "A voter compares the lengths of the logs before their last terms.",
@@ -113,8 +113,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a voter accepts candidates whose log is as up-to-date as its own
-          // (§5.4.1), so servers with equal logs elect no leader.
+          // A voter must accept an equally up-to-date log (§5.4.1). Here servers with equal logs
+          // elect no leader.
           new Flaw(
               "EL08",
               "A voter accepts only candidates whose log is more up-to-date than its own, not"
@@ -129,8 +129,7 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a majority is more than half of the servers (§5.2), so with an
-          // even number of servers two leaders can be elected.
+          // A majority is more than half (§5.2). Here an even-sized cluster can elect two leaders.
           new Flaw(
               "EL09",
               "With an even number of servers, half of them count as a majority.",
@@ -145,8 +144,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that each server has one vote (§5.2): a repeated reply counts again, so
-          // a term can have two leaders.
+          // Each server has one vote (§5.2). Here duplicate replies count, so a term can have two
+          // leaders.
           new Flaw(
               "EL10",
               "A candidate counts replies instead of voters.",
@@ -161,8 +160,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a candidate follows the leader of its own term (§5.2), so it keeps
-          // campaigning and deposes working leaders.
+          // A candidate must follow the leader of its own term (§5.2). Here it keeps campaigning
+          // and deposes healthy leaders.
           new Flaw(
               "EL12",
               "A candidate ignores the leader of its own term and continues to campaign.",
@@ -176,8 +175,7 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that election timeouts are random (§5.2), so votes are split again and
-          // again.
+          // Election timeouts must be random (§5.2). Here split votes keep recurring.
           new Flaw(
               "EL13",
               "All servers have the same election timeout, so that votes are split again and"
@@ -193,8 +191,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a server runs a Pre-Vote before it campaigns (dissertation §9.6),
-          // so it deposes the leader when it returns from a partition.
+          // A server must win a Pre-Vote before campaigning (dissertation §9.6). Here it deposes
+          // the leader after a partition heals.
           new Flaw(
               "EL14",
               "A server starts elections without a Pre-Vote, and returns from a partition with a"
@@ -209,8 +207,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a server ignores candidates while it hears from a leader
-          // (dissertation §4.2.3), so removed or isolated servers depose working leaders.
+          // A server with a live leader must ignore candidates (dissertation §4.2.3). Here removed
+          // or isolated servers depose healthy leaders.
           new Flaw(
               "EL16",
               "A server votes although it still hears a leader.",
@@ -224,8 +222,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a leader steps down if no majority answers (dissertation §6.2), so
-          // clients wait on a leader that can commit nothing.
+          // A leader must step down without a majority (dissertation §6.2). Here clients wait on a
+          // leader that cannot commit.
           new Flaw(
               "EL17",
               "A leader without a majority does not step down, and accepts commands that it"
@@ -240,8 +238,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a majority is counted over the full cluster (§5.2), so both sides
-          // of a partition commit entries.
+          // A majority must be counted over the full cluster (§5.2). Here both sides of a partition
+          // commit entries.
           new Flaw(
               "EL18",
               "A leader counts a majority only of the servers that it can reach.",
@@ -256,8 +254,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a newer term in a response makes a server step down (§5.1), so a
-          // deposed leader continues to accept requests.
+          // A newer term in a response must cause a step-down (§5.1). Here a deposed leader keeps
+          // accepting requests.
           new Flaw(
               "EL19",
               "A server ignores a newer term in a response.",
@@ -273,8 +271,7 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a leader leads only the term that it won (§5.2), so a term can
-          // have two leaders.
+          // A leader may lead only the term that it won (§5.2). Here a term can have two leaders.
           new Flaw(
               "EL20",
               "A leader that learns of a newer term continues to send messages, in the newer"
@@ -292,8 +289,7 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that non-voting members do not campaign (§6), so a learner that does
-          // not hear from a leader disturbs the cluster.
+          // Learners must not campaign (§6). Here a learner without a leader disrupts the cluster.
           new Flaw(
               "EL21",
               "A learner starts elections.",
@@ -307,8 +303,8 @@ final class ElectionFlaws {
             }
           },
 
-          // Breaks the rule that a leadership transfer ends when the leader steps down
-          // (dissertation §3.10): if re-elected, the server rejects all requests.
+          // A leadership transfer must end on step-down (dissertation §3.10). Here a re-elected
+          // leader rejects all requests.
           new Flaw(
               "LT01",
               "A leader that was deposed during a leadership transfer rejects requests when it"

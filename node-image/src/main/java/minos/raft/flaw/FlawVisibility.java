@@ -2,17 +2,17 @@ package minos.raft.flaw;
 
 /** Who can observe a flaw. */
 public enum FlawVisibility {
-  /** The checkers that run after every step of the servers. */
+  /** The invariant checkers, which run after every server step. */
   STEPS,
   /** Clients, because they get wrong replies. */
   CLIENTS,
   /** A comparison of disks and states at the end of a run. */
   DISKS,
-  /** Clients, because requests are answered late or never, or cost too much. */
+  /** Clients, as degraded service: slow, missing or overly costly responses. */
   SERVICE,
   /**
-   * Only a test written for the flaw. An ordinary run cannot detect it, since correct servers stop
-   * in the same situation.
+   * Only a dedicated test scenario. Ordinary runs cannot expose the flaw, because its trigger also
+   * halts correct servers.
    */
   SCENE
 }

@@ -8,8 +8,8 @@ import minos.raft.NodeId;
 final class MembershipFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that a leader commits an entry of its term before it changes the
-          // membership (Ongaro, raft-dev, 10 July 2015), so two majorities need not overlap.
+          // A leader must commit an entry of its term before changing the membership (Ongaro,
+          // raft-dev, 10 July 2015). Here majorities can be disjoint.
           new Flaw(
               "MB01",
               "A new leader changes the membership before it has committed an entry of its own"
@@ -24,8 +24,8 @@ final class MembershipFlaws {
             }
           },
 
-          // Breaks the rule that membership changes run one at a time (dissertation, figure 4.1),
-          // so two majorities need not overlap and two leaders can be elected.
+          // Membership changes must run one at a time (dissertation, figure 4.1). Here disjoint
+          // majorities can elect two leaders.
           new Flaw(
               "MB02",
               "A leader begins a membership change before the last one is committed.",
@@ -39,8 +39,8 @@ final class MembershipFlaws {
             }
           },
 
-          // Breaks the rule that a server uses the latest configuration in its log, committed or
-          // not (§6), so old and new members can elect a leader each.
+          // A server must use its latest configuration, committed or not (§6). Here old and new
+          // members can each elect a leader.
           new Flaw(
               "MB03",
               "A server uses the latest committed membership instead of the latest in its log.",
@@ -54,8 +54,8 @@ final class MembershipFlaws {
             }
           },
 
-          // Breaks the rule that a joint configuration needs both majorities (§6), so old and new
-          // members can elect a leader each.
+          // Joint consensus needs both majorities (§6). Here old and new members can each elect a
+          // leader.
           new Flaw(
               "MB04",
               "During a membership change, a majority of the new voters alone decides.",
@@ -71,8 +71,8 @@ final class MembershipFlaws {
             }
           },
 
-          // Breaks the rule that a new server catches up before it votes (dissertation §4.2.1), so
-          // the cluster can commit nothing meanwhile.
+          // A new server must catch up before it votes (dissertation §4.2.1). Here commits can
+          // stall until it does.
           new Flaw(
               "MB06",
               "A new server counts as a voter before it has caught up.",

@@ -7,8 +7,8 @@ import minos.raft.Role;
 final class ReadFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that a leader asks a majority before it serves reads (§8), so a deposed
-          // leader serves stale reads.
+          // A leader must contact a majority before serving reads (§8). Here a deposed leader
+          // serves stale reads.
           new Flaw(
               "RD01",
               "A leader answers reads without confirming with a majority that it still leads.",
@@ -22,8 +22,8 @@ final class ReadFlaws {
             }
           },
 
-          // Breaks the rule that a new leader commits its no-op before it serves reads (§8), so
-          // reads miss the previous leader's writes.
+          // A new leader must commit its no-op before serving reads (§8). Here reads miss the
+          // previous leader's writes.
           new Flaw(
               "RD02",
               "A new leader serves reads before it knows what is committed.",
@@ -38,8 +38,8 @@ final class ReadFlaws {
             }
           },
 
-          // Breaks the rule that a read waits for a new round of heartbeats (dissertation §6.4), so
-          // a deposed leader serves stale reads.
+          // A read must wait for a new heartbeat round (dissertation §6.4). Here a deposed leader
+          // serves stale reads.
           new Flaw(
               "RD04",
               "A late answer to an earlier heartbeat confirms a leader's newest read.",
@@ -54,8 +54,8 @@ final class ReadFlaws {
             }
           },
 
-          // Breaks the rule that a majority must confirm a leader before it serves reads (§8), so a
-          // deposed leader serves stale reads.
+          // A full majority must confirm a leader before it serves reads (§8). Here a deposed
+          // leader serves stale reads.
           new Flaw(
               "RD06",
               "One server less than a majority is enough to confirm a leader before it serves"
@@ -70,8 +70,8 @@ final class ReadFlaws {
             }
           },
 
-          // Breaks the rule that a read waits until the state machine has applied the read index
-          // (dissertation §6.4), so reads can be stale.
+          // A read must wait until its read index is applied (dissertation §6.4). Here reads can be
+          // stale.
           new Flaw(
               "RD07",
               "A read does not wait until the state machine has applied the read index.",
@@ -85,8 +85,8 @@ final class ReadFlaws {
             }
           },
 
-          // Breaks the rule that lease = election timeout / (1 + clock drift) (dissertation
-          // §6.4.1), so a leader with a slow clock serves stale reads.
+          // A lease lasts election timeout / (1 + drift) (dissertation §6.4.1). Here a leader with
+          // a slow clock serves stale reads.
           new Flaw(
               "RD08",
               "A leader's lease lasts for a whole election timeout, without a margin for clock"
@@ -102,8 +102,8 @@ final class ReadFlaws {
             }
           },
 
-          // Breaks the rule that a leadership transfer ends the lease (dissertation §6.4.1), so the
-          // old leader serves stale reads.
+          // A leadership transfer must end the lease (dissertation §6.4.1). Here the old leader
+          // serves stale reads.
           new Flaw(
               "RD10",
               "A leader keeps its lease after it has asked another server to take over.",
@@ -117,8 +117,8 @@ final class ReadFlaws {
             }
           },
 
-          // Breaks the rule that timers and leases use a monotonic clock: when the wall clock
-          // jumps, a deposed leader serves stale reads.
+          // Timers and leases need a monotonic clock. Here a wall-clock jump lets a deposed leader
+          // serve stale reads.
           new Flaw(
               "RD11",
               "Election timers and leases run on the wall clock, which can be set.",
@@ -133,8 +133,8 @@ final class ReadFlaws {
             }
           },
 
-          // Breaks the rule that a follower asks the leader for a read index before it answers
-          // (dissertation §6.4), so reads can be stale.
+          // A follower must get a read index from the leader (dissertation §6.4). Here reads can be
+          // stale.
           new Flaw(
               "RD12",
               "A follower answers reads from its own state without asking the leader.",

@@ -8,8 +8,8 @@ import minos.raft.Role;
 final class ReplicationFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that matchIndex counts only replicated entries (figure 2), so the
-          // leader commits entries that no follower has.
+          // matchIndex must count only replicated entries (figure 2). Here the leader commits
+          // entries that no follower has.
           new Flaw(
               "RP01",
               "A leader counts an entry as replicated as soon as it has sent it.",
@@ -25,8 +25,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that a follower checks prevLogTerm before appending (§5.3), so logs can
-          // have gaps and diverge.
+          // A follower must check prevLogTerm before appending (§5.3). Here logs can have gaps and
+          // diverge.
           new Flaw(
               "RP02",
               "A follower appends entries without checking the entry before them.",
@@ -41,8 +41,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that a follower deletes only conflicting entries (figure 2): an old
-          // request removes later entries, even acknowledged ones.
+          // A follower may delete only conflicting entries (figure 2). Here a stale request removes
+          // later entries, even acknowledged ones.
           new Flaw(
               "RP03",
               "A follower truncates its log after every append, even an old or repeated one.",
@@ -57,8 +57,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that a follower compares prevLogTerm with its entry at prevLogIndex
-          // (§5.3): it compares with its last entry, so logs can differ.
+          // prevLogTerm must match the entry at prevLogIndex (§5.3). Here the last entry is checked
+          // instead, so logs can diverge.
           new Flaw(
               "RP04",
               "A follower compares the term of the leader's previous entry with that of its own"
@@ -74,8 +74,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that a follower commits no further than the last new entry (figure 2),
-          // so it commits entries that its leader does not have.
+          // A follower must not commit past the last new entry (figure 2). Here it commits entries
+          // that its leader lacks.
           new Flaw(
               "RP05",
               "A follower commits the end of its own log, which its leader does not have.",
@@ -92,8 +92,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that the commit index never decreases (figure 2), so a follower forgets
-          // that entries are committed.
+          // The commit index must never decrease (figure 2). Here a follower forgets that entries
+          // are committed.
           new Flaw(
               "RP06",
               "A follower's commit index decreases if a new leader's is lower.",
@@ -108,8 +108,7 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that matchIndex never decreases (figure 2), so a late acknowledgement
-          // delays commits.
+          // matchIndex must never decrease (figure 2). Here a late acknowledgement delays commits.
           new Flaw(
               "RP08",
               "A late acknowledgement makes matchIndex decrease.",
@@ -124,8 +123,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that a leader does not resend entries that a follower has acknowledged
-          // (figure 2), so late rejections cause needless traffic.
+          // Acknowledged entries need no resending (figure 2). Here late rejections cause needless
+          // traffic.
           new Flaw(
               "RP09",
               "A late rejection makes the leader resend entries that the follower has"
@@ -141,8 +140,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that matchIndex increases only on success (figure 2), so the leader
-          // commits entries that followers rejected.
+          // matchIndex may increase only on success (figure 2). Here the leader commits entries
+          // that followers rejected.
           new Flaw(
               "RP11",
               "A leader counts a rejection as an acknowledgement.",
@@ -157,8 +156,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that a leader sends each follower the entry at its nextIndex (§5.3), so
-          // followers never get very large entries.
+          // A leader must send the entry at nextIndex (§5.3). Here followers never get very large
+          // entries.
           new Flaw(
               "RP12",
               "A leader skips an entry that alone is too large for a batch.",
@@ -173,8 +172,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that a leader retries AppendEntries until it succeeds (§5.3), so a
-          // follower never gets entries that the network lost.
+          // A leader must retry AppendEntries until it succeeds (§5.3). Here lost entries never
+          // reach the follower.
           new Flaw(
               "RP13",
               "A leader sends every entry only once; what the network loses stays lost.",
@@ -188,8 +187,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that a follower gets a snapshot whenever its next entry was compacted
-          // (§7), so the follower lags until the next write.
+          // A follower must get a snapshot if its next entry was compacted (§7). Here it lags until
+          // the next write.
           new Flaw(
               "RP15",
               "A leader sends a lagging follower no snapshot while its own log is empty.",
@@ -203,8 +202,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that requests with a smaller term are rejected (§5.1), so a deposed
-          // leader overwrites entries of its successor.
+          // Requests with a stale term must be rejected (§5.1). Here a deposed leader overwrites
+          // its successor's entries.
           new Flaw(
               "RP16",
               "A follower accepts appends of a deposed leader.",
@@ -219,8 +218,8 @@ final class ReplicationFlaws {
             }
           },
 
-          // Breaks the rule that conflicting entries are deleted (figure 2), so they return from
-          // the disk at the next restart.
+          // Conflicting entries must be deleted (figure 2). Here they reappear from disk after a
+          // restart.
           new Flaw(
               "RP17",
               "Conflicting entries are deleted in memory, but not on disk.",

@@ -8,8 +8,8 @@ import minos.raft.Membership;
 final class SnapshotFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that a snapshot holds the whole state (§7): it lacks the client
-          // sessions, so retries are executed again after a restart.
+          // A snapshot must hold the whole state (§7). Here it lacks sessions, so retries execute
+          // again after a restart.
           new Flaw(
               "SN01",
               "A snapshot does not contain the client sessions, so retries are not recognized.",
@@ -24,8 +24,8 @@ final class SnapshotFlaws {
             }
           },
 
-          // Breaks the rule that a snapshot records the term of its last entry (§7): it records the
-          // current term, so the logs no longer match.
+          // A snapshot must record its last entry's term (§7). Here it records the current term, so
+          // logs no longer match.
           new Flaw(
               "SN02",
               "A snapshot records the current term as the term of its last entry.",
@@ -40,8 +40,8 @@ final class SnapshotFlaws {
             }
           },
 
-          // Breaks the rule that the log after an installed snapshot is kept only if it matches the
-          // snapshot's last entry (figure 13), so conflicting entries survive.
+          // InstallSnapshot must discard a log that conflicts with the snapshot (figure 13). Here
+          // conflicting entries survive.
           new Flaw(
               "SN05",
               "After installing a snapshot, a server keeps the rest of its log even if it"
@@ -56,8 +56,8 @@ final class SnapshotFlaws {
             }
           },
 
-          // Breaks the rule that a server loads the configuration of an installed snapshot (figure
-          // 13), so it keeps a stale membership.
+          // A server must load an installed snapshot's configuration (figure 13). Here it keeps a
+          // stale membership.
           new Flaw(
               "SN07",
               "After installing a snapshot, a server continues to use its old membership.",
@@ -72,8 +72,8 @@ final class SnapshotFlaws {
             }
           },
 
-          // Breaks the rule that the log is removed only once a snapshot is on stable storage (§7),
-          // so a crash in between loses committed entries.
+          // A snapshot must be durable before the log is compacted (§7). Here a crash in between
+          // loses committed entries.
           new Flaw(
               "SN09",
               "A server removes its log as soon as it begins a snapshot.",
@@ -88,8 +88,8 @@ final class SnapshotFlaws {
             }
           },
 
-          // Breaks the rule that lastApplied never decreases (figure 2): after a restart, entries
-          // that the snapshot contains are applied twice.
+          // lastApplied must never decrease (figure 2). Here a restart reapplies entries that the
+          // snapshot contains.
           new Flaw(
               "SN10",
               "A restarted server applies its log to a snapshot that already contains it.",
@@ -104,8 +104,8 @@ final class SnapshotFlaws {
             }
           },
 
-          // Breaks the rule that requests without an answer are sent again (§5.1), so one lost
-          // chunk keeps a follower from ever getting the snapshot.
+          // Unanswered requests must be resent (§5.1). Here one lost chunk stalls the snapshot
+          // transfer forever.
           new Flaw(
               "SN11",
               "A leader sends each chunk of a snapshot only once.",

@@ -8,8 +8,7 @@ import minos.raft.Payload;
 final class StateMachineFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that all servers execute the same commands with the same result (§2),
-          // so their states differ.
+          // Commands must give the same result on all servers (§2). Here their states diverge.
           new Flaw(
               "SM01",
               "Servers execute the same command differently, depending on their names.",
@@ -31,8 +30,8 @@ final class StateMachineFlaws {
             }
           },
 
-          // Breaks the rule that all servers apply the same commands in the same order (§5.4.3): a
-          // server skips a committed command that it cannot decode, so its state diverges.
+          // All servers must apply the same commands in order (§5.4.3). Here a server skips an
+          // undecodable command and diverges.
           new Flaw(
               "SM02",
               "A server skips a committed command that it cannot decode.",

@@ -6,8 +6,8 @@ import java.util.List;
 final class StorageFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that a follower writes entries to disk before it acknowledges them
-          // (figure 2), so a power failure can remove committed entries.
+          // Entries must be durable before they are acknowledged (figure 2). Here a power failure
+          // can lose committed entries.
           new Flaw(
               "ST01",
               "A follower acknowledges entries that are not on its disk yet.",
@@ -22,8 +22,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that state is on stable storage before a reply (figure 2): nothing is
-          // fsynced, so a power failure loses votes and committed entries.
+          // State must be durable before a reply (figure 2). Here nothing is fsynced, so a power
+          // failure loses votes and committed entries.
           new Flaw(
               "ST02",
               "Writes count as durable without an fsync.",
@@ -38,8 +38,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that a vote is on stable storage before it is sent (figure 2): a server
-          // sends a vote that it failed to write, and can vote again after a restart.
+          // A vote must be durable before it is sent (figure 2). Here a failed write is ignored, so
+          // a restart allows a second vote.
           new Flaw(
               "ST03",
               "A server sends its vote although it could not write it to disk.",
@@ -53,8 +53,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that data is on stable storage only after a successful fsync (figure
-          // 2), so acknowledged entries can be lost.
+          // Data is durable only after a successful fsync (figure 2). Here acknowledged entries can
+          // be lost.
           new Flaw(
               "ST04",
               "A failed fsync counts as successful.",
@@ -69,8 +69,7 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that a record is valid only if its checksum matches, so a torn write
-          // becomes a log entry.
+          // A record's checksum must match. Here a torn write becomes a log entry.
           new Flaw(
               "ST05",
               "A partly written record counts as an entry.",
@@ -85,8 +84,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that a server may truncate only torn writes at the end of its log, so
-          // the acknowledged entries after a damaged record are lost.
+          // Recovery may truncate only a torn tail. Here acknowledged entries after a damaged
+          // record are lost.
           new Flaw(
               "ST06",
               "A damaged record in the middle of the log is taken for its end.",
@@ -102,8 +101,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that the rest of a torn write is removed before the next write, so the
-          // log cannot be read after another crash.
+          // A torn write must be erased before the next write. Here its leftovers make the log
+          // unreadable after another crash.
           new Flaw(
               "ST07",
               "The rest of a torn write stays in the log after the next write.",
@@ -117,8 +116,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that a new file is durable only after an fsync of its directory (figure
-          // 2), so a power failure can lose a whole log segment.
+          // A new file is durable only after a directory fsync (figure 2). Here a power failure can
+          // lose a whole log segment.
           new Flaw(
               "ST09",
               "A new log file is used before an fsync of its directory.",
@@ -132,8 +131,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks the rule that a server accepts only what it can write to stable storage (figure
-          // 2), so a leader with a full disk blocks all clients.
+          // A server may accept only what it can persist (figure 2). Here a leader with a full disk
+          // blocks all clients.
           new Flaw(
               "ST10",
               "A leader accepts writes although its disk is full, and blocks.",
@@ -147,8 +146,8 @@ final class StorageFlaws {
             }
           },
 
-          // Breaks Raft's assumption that servers keep their persistent state: a server with a
-          // wiped disk keeps its identity, so committed entries can be lost.
+          // Raft assumes that persistent state survives. Here a wiped server keeps its identity, so
+          // committed entries can be lost.
           new Flaw(
               "ST12",
               "A server whose disk was wiped counts as the old one.",

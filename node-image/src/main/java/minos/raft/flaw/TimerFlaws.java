@@ -6,8 +6,8 @@ import java.util.List;
 final class TimerFlaws {
   static final List<Flaw> ALL =
       List.of(
-          // Breaks the rule that only a granted vote restarts the election timeout (figure 2), so a
-          // candidate that cannot win prevents others from campaigning.
+          // Denying a vote must not reset the election timer (figure 2). Here a hopeless candidate
+          // keeps others from campaigning.
           new Flaw(
               "TM01",
               "A voter restarts its election timeout for every candidate, even if it denies its"
@@ -22,8 +22,8 @@ final class TimerFlaws {
             }
           },
 
-          // Breaks the rule that a server campaigns only if its leader was silent (figure 2), so a
-          // paused server disturbs a working leader when it resumes.
+          // A server may campaign only if its leader was silent (figure 2). Here a resumed server
+          // disrupts a healthy leader.
           new Flaw(
               "TM02",
               "A server that was paused starts an election before it reads its leader's waiting"
@@ -38,8 +38,8 @@ final class TimerFlaws {
             }
           },
 
-          // Breaks the rule that a leader sends messages while its disk is still writing
-          // (dissertation §10.2.1), so a slow disk ends its leadership.
+          // A leader must keep sending while its disk writes (dissertation §10.2.1). Here a slow
+          // disk costs it the leadership.
           new Flaw(
               "TM03",
               "A leader sends no messages while its disk is busy.",

@@ -74,13 +74,13 @@ class SocketClientTest {
 
   @Test
   void keeps_one_connection_for_all_its_calls() throws Exception {
-    client.call(new ClientCall.Ask(new StateQuery.Get("x"), false), outcomes::add);
+    client.call(new ClientCall.Read(new StateQuery.Get("x"), false), outcomes::add);
     try (Socket socket = server.accept()) {
       FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       Frame hello = stream.read(Frame.MAX_HELLO_BYTES);
       answer(stream, new Reply.Value(Optional.of("a")));
       CallOutcome first = outcome();
-      client.call(new ClientCall.Ask(new StateQuery.Get("x"), false), outcomes::add);
+      client.call(new ClientCall.Read(new StateQuery.Get("x"), false), outcomes::add);
       answer(stream, new Reply.Value(Optional.of("b")));
       CallOutcome second = outcome();
 
@@ -147,7 +147,7 @@ class SocketClientTest {
 
   @Test
   void calls_back_once_even_if_the_answer_comes_after_it_was_closed() throws Exception {
-    client.call(new ClientCall.Ask(new StateQuery.Get("x"), false), outcomes::add);
+    client.call(new ClientCall.Read(new StateQuery.Get("x"), false), outcomes::add);
     try (Socket socket = server.accept()) {
       FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
@@ -165,8 +165,8 @@ class SocketClientTest {
 
   @Test
   void has_many_calls_under_way_on_one_connection() throws Exception {
-    client.call(new ClientCall.Ask(new StateQuery.Get("x"), false), outcomes::add);
-    client.call(new ClientCall.Ask(new StateQuery.Get("y"), false), outcomes::add);
+    client.call(new ClientCall.Read(new StateQuery.Get("x"), false), outcomes::add);
+    client.call(new ClientCall.Read(new StateQuery.Get("y"), false), outcomes::add);
     try (Socket socket = server.accept()) {
       FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
@@ -184,8 +184,9 @@ class SocketClientTest {
   void takes_the_next_call_from_within_the_callback() throws Exception {
     CompletableFuture<CallOutcome> second = new CompletableFuture<>();
     client.call(
-        new ClientCall.Ask(new StateQuery.Get("x"), false),
-        first -> client.call(new ClientCall.Ask(new StateQuery.Get("y"), false), second::complete));
+        new ClientCall.Read(new StateQuery.Get("x"), false),
+        first ->
+            client.call(new ClientCall.Read(new StateQuery.Get("y"), false), second::complete));
     try (Socket socket = server.accept()) {
       FrameStream stream = new FrameStream(socket, socket, 64 << 10, new TrafficCounters());
       assertInstanceOf(Frame.Hello.class, stream.read(Frame.MAX_HELLO_BYTES));
@@ -200,7 +201,7 @@ class SocketClientTest {
   /** A client looks at its clock whenever it is called. */
   private void passLimit() {
     skippedNanos.set(LIMIT.toNanos());
-    client.call(new ClientCall.Ask(new StateQuery.Get("x"), false), later -> {});
+    client.call(new ClientCall.Read(new StateQuery.Get("x"), false), later -> {});
   }
 
   private CallOutcome outcome() throws InterruptedException {

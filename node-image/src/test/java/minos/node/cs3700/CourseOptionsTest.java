@@ -23,7 +23,7 @@ class CourseOptionsTest {
 
     assertEquals(8000, options.port());
     assertEquals("0002", options.id());
-    assertEquals(List.of("0001", "0003"), options.others());
+    assertEquals(List.of("0001", "0003"), options.peerIds());
     assertEquals(Optional.of("RD01"), options.server().flaw());
     assertEquals(Duration.ofMillis(500), options.server().timeouts().electionMin());
     assertEquals(Duration.ofMillis(150), options.server().timeouts().heartbeat());

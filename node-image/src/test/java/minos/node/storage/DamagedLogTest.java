@@ -76,9 +76,9 @@ class DamagedLogTest {
       MemoryDisk disk = oneSegment();
       disk.open(name).truncate(end);
 
-      assertTrue(found(disk).damagedIn() > 0, "cut at " + end);
+      assertTrue(found(disk).damagedInTerm() > 0, "cut at " + end);
       int noticed = notices.size();
-      assertTrue(found(disk).damagedIn() > 0, "cut at " + end);
+      assertTrue(found(disk).damagedInTerm() > 0, "cut at " + end);
       assertEquals(noticed, notices.size(), "put aside once only, cut at " + end);
     }
   }
@@ -92,7 +92,7 @@ class DamagedLogTest {
         MemoryDisk disk = killed();
         disk.open(name).truncate(end);
 
-        assertTrue(found(disk).damagedIn() > 0, name + " cut at " + end);
+        assertTrue(found(disk).damagedInTerm() > 0, name + " cut at " + end);
       }
     }
   }
@@ -132,7 +132,7 @@ class DamagedLogTest {
         RecoveredState found = found(disk);
         int missing = LOG.size() - found.log().size();
         assertEquals(LOG.subList(0, found.log().size()), found.log(), name + " byte " + at);
-        assertTrue(missing <= 1 || found.damagedIn() > 0, name + " byte " + at);
+        assertTrue(missing <= 1 || found.damagedInTerm() > 0, name + " byte " + at);
       }
     }
   }
@@ -149,12 +149,12 @@ class DamagedLogTest {
     }
     int kept = found.log().size();
     assertEquals(LOG.subList(0, kept), found.log(), where);
-    if (found.damagedIn() == 0) {
+    if (found.damagedInTerm() == 0) {
       assertEquals(new RecoveredState(VOTE, LOG), found, where);
       return 0;
     }
-    assertEquals(3, found.damagedIn(), where);
-    assertEquals(new TermAndVote(4, Optional.empty()), found.ballot(), where);
+    assertEquals(3, found.damagedInTerm(), where);
+    assertEquals(new TermAndVote(4, Optional.empty()), found.termAndVote(), where);
     assertTrue(notices.getLast().contains("renamed to damaged-in-term-3-*"), where);
     goesOn(disk, kept, where);
     return 1;
@@ -171,7 +171,7 @@ class DamagedLogTest {
     RecoveredState again = found(disk);
     assertEquals(kept + 1, again.log().size(), where);
     assertEquals(next, again.log().getLast(), where);
-    assertEquals(3, again.damagedIn(), where);
+    assertEquals(3, again.damagedInTerm(), where);
   }
 
   @Test
@@ -243,8 +243,8 @@ class DamagedLogTest {
 
       RecoveredState found = found(disk);
 
-      assertTrue(found.damagedIn() >= 3, "after " + goodBefore);
-      assertTrue(found.ballot().term() > found.damagedIn());
+      assertTrue(found.damagedInTerm() >= 3, "after " + goodBefore);
+      assertTrue(found.termAndVote().term() > found.damagedInTerm());
       assertEquals(LOG.subList(0, found.log().size()), found.log());
     }
   }

@@ -116,7 +116,7 @@ class DurableLogTest {
     RecoveredState found = again.takeRecovered();
 
     assertEquals(List.of(entry(1, 1, "kept")), found.log());
-    assertEquals(0, found.damagedIn());
+    assertEquals(0, found.damagedInTerm());
     assertEquals(
         List.of(
             SECOND
@@ -209,7 +209,7 @@ class DurableLogTest {
     assertEquals(id(1, 2), again.base());
     RecoveredState found = again.takeRecovered();
     assertEquals(List.of(large(3), large(4)), found.log());
-    assertEquals(0, found.damagedIn());
+    assertEquals(0, found.damagedInTerm());
     commit(again, write(Optional.empty(), 0, entry(1, 5, "e")));
     assertEquals(3, open(disk).takeRecovered().log().size());
   }
@@ -255,7 +255,7 @@ class DurableLogTest {
         assertEquals(id(7, 100), again.base(), "seed " + seed);
         assertEquals(List.of(), found.log(), "seed " + seed);
       }
-      assertEquals(0, found.damagedIn(), "seed " + seed);
+      assertEquals(0, found.damagedInTerm(), "seed " + seed);
     }
     assertTrue(kept > 20, "only " + kept + " were interrupted");
   }
@@ -328,7 +328,7 @@ class DurableLogTest {
         ? write
         : new Effect.Write(
             write.number(),
-            ballot(state.ballot().term() + 1, "n3"),
+            ballot(state.termAndVote().term() + 1, "n3"),
             write.truncateFrom(),
             write.append());
   }
@@ -336,7 +336,7 @@ class DurableLogTest {
   private Effect.Write randomEntries(RecoveredState state, Random random) {
     long last = state.log().size();
     long lastTerm = state.log().isEmpty() ? 0 : state.log().getLast().term();
-    long term = Math.max(lastTerm, state.ballot().term()) + random.nextInt(2);
+    long term = Math.max(lastTerm, state.termAndVote().term()) + random.nextInt(2);
     long cut = last > 0 && random.nextInt(4) == 0 ? 1 + random.nextLong(last) : 0;
     long next = cut > 0 ? cut : last + 1;
     List<Entry> entries = new ArrayList<>();
@@ -350,7 +350,7 @@ class DurableLogTest {
     List<Entry> entries = new ArrayList<>(state.log());
     write.truncateFrom().ifPresent(from -> entries.subList((int) from - 1, entries.size()).clear());
     entries.addAll(write.append());
-    return new RecoveredState(write.ballot().orElse(state.ballot()), entries);
+    return new RecoveredState(write.termAndVote().orElse(state.termAndVote()), entries);
   }
 
   private DurableLog open(Disk disk) throws IOException {

@@ -94,10 +94,10 @@ class StorageRecoveryTest {
     MemoryDisk disk = damaged(false, 500);
 
     try (ServerStorage memory = open(disk, true)) {
-      assertEquals(VOTE, memory.durable().ballot());
-      assertEquals(0, memory.durable().damagedIn());
-      assertEquals(Optional.empty(), memory.durable().snapshot());
-      assertEquals(6, memory.durable().log().size());
+      assertEquals(VOTE, memory.recovered().termAndVote());
+      assertEquals(0, memory.recovered().damagedInTerm());
+      assertEquals(Optional.empty(), memory.recovered().snapshot());
+      assertEquals(6, memory.recovered().log().size());
     }
 
     assertEquals(
@@ -116,7 +116,7 @@ class StorageRecoveryTest {
     try (ServerStorage memory = open(disk, true)) {
       assertEquals(
           new RecoveredState(new TermAndVote(4, Optional.empty()), Optional.empty(), List.of(), 3),
-          memory.durable());
+          memory.recovered());
     }
 
     assertTrue(notices.getFirst().contains("does not vote or lead"), notices::toString);
@@ -126,8 +126,8 @@ class StorageRecoveryTest {
         () -> "the snapshot, and segments of the log: " + disk.names());
     notices.clear();
     try (ServerStorage again = open(disk, true)) {
-      assertEquals(3, again.durable().damagedIn());
-      assertEquals(4, again.durable().ballot().term());
+      assertEquals(3, again.recovered().damagedInTerm());
+      assertEquals(4, again.recovered().termAndVote().term());
     }
     assertEquals(List.of(), notices);
   }
@@ -139,8 +139,8 @@ class StorageRecoveryTest {
     disk.delete(SnapshotStore.FILE);
 
     try (ServerStorage memory = open(disk, true)) {
-      assertEquals(3, memory.durable().damagedIn());
-      assertEquals(List.of(), memory.durable().log());
+      assertEquals(3, memory.recovered().damagedInTerm());
+      assertEquals(List.of(), memory.recovered().log());
     }
   }
 
@@ -149,8 +149,8 @@ class StorageRecoveryTest {
   void may_have_lost_something_where_its_header_is_damaged_though_the_log_begins_with_entry_1()
       throws IOException {
     try (ServerStorage memory = open(damaged(false, 14), true)) {
-      assertEquals(3, memory.durable().damagedIn());
-      assertEquals(6, memory.durable().log().size());
+      assertEquals(3, memory.recovered().damagedInTerm());
+      assertEquals(6, memory.recovered().log().size());
     }
   }
 
@@ -168,8 +168,8 @@ class StorageRecoveryTest {
   void alone_starts_from_a_log_that_begins_with_entry_1() throws IOException {
     for (long at : List.of(14L, 500L)) {
       try (ServerStorage memory = open(damaged(false, at), false)) {
-        assertEquals(0, memory.durable().damagedIn());
-        assertEquals(6, memory.durable().log().size());
+        assertEquals(0, memory.recovered().damagedInTerm());
+        assertEquals(6, memory.recovered().log().size());
       }
     }
   }
@@ -195,9 +195,9 @@ class StorageRecoveryTest {
       below.crash(new SplittableRandom(seed));
 
       try (ServerStorage memory = open(below, true)) {
-        assertTrue(memory.durable().damagedIn() >= 3, "seed " + seed);
-        assertEquals(List.of(), memory.durable().log(), "seed " + seed);
-        assertEquals(Optional.empty(), memory.durable().ballot().votedFor(), "seed " + seed);
+        assertTrue(memory.recovered().damagedInTerm() >= 3, "seed " + seed);
+        assertEquals(List.of(), memory.recovered().log(), "seed " + seed);
+        assertEquals(Optional.empty(), memory.recovered().termAndVote().votedFor(), "seed " + seed);
       }
     }
     assertTrue(interrupted > 50, interrupted + " were interrupted");

@@ -20,7 +20,7 @@ final class DiskReplacement {
    */
   static boolean isSafe(
       RandomClusterServer server, List<RandomClusterServer> all, SafetyChecker oracle) {
-    Optional<Membership> committed = oracle.membershipChecker().committed();
+    Optional<Membership> committed = oracle.membershipChecker().committedMembership();
     Optional<EntryId> at = oracle.membershipChecker().committedEntry();
     if (!server.isUp() || committed.isEmpty() || at.isEmpty()) {
       return false;
@@ -43,7 +43,7 @@ final class DiskReplacement {
    * empty disk, or they could form a new cluster.
    */
   static boolean mayStartAsFirst(RandomClusterServer server, List<RandomClusterServer> all) {
-    Membership first = server.config().initial();
+    Membership first = server.config().initialMembership();
     return first.voters().size() > 1
         && all.stream()
             .filter(other -> other != server && first.voters().contains(other.id))
@@ -52,7 +52,7 @@ final class DiskReplacement {
 
   /** Whether the server has no log and is no member. */
   private static boolean isNew(RandomClusterServer server) {
-    return !server.disk().coversIndex(1) && server.config().initial().members().isEmpty();
+    return !server.disk().coversIndex(1) && server.config().initialMembership().members().isEmpty();
   }
 
   /**

@@ -105,7 +105,7 @@ final class RandomClient implements ServerCaller {
         switch (random.nextInt(onlyReads ? 2 : 9)) {
           case 0, 1 ->
               new ClientCore.Event.Call(
-                  call, new ClientCall.Ask(new StateQuery.Get(key), number % 2 == 1));
+                  call, new ClientCall.Read(new StateQuery.Get(key), number % 2 == 1));
           case 2, 3 -> change(call, new Change.Put(key, value()));
           case 4 -> change(call, new Change.CompareAndSet(key, value(), value()));
           case 5 -> change(call, new StoredQueue.Create("q"));

@@ -243,7 +243,7 @@ public final class RandomCluster implements RandomClusterServer.SimulatedIo {
     oracle.onMessage(from, to, message);
     watch.leaderChecker().onSent(from, message);
     if (message instanceof Message.ReadIndexReply reply && reply.granted()) {
-      watch.leaderChecker().onReadIndexGiven(from, to, reply.id());
+      watch.leaderChecker().onReadIndexSent(from, to, reply.id());
     }
     long incarnation = from.incarnation().number();
     network.travel(() -> {

@@ -43,7 +43,7 @@ final class RandomClusterDisk implements PersistentState {
   OptionalLong flushOne() {
     return switch (pending.removeFirst()) {
       case Effect.Write write -> {
-        write.ballot().ifPresent(next -> ballot = next);
+        write.termAndVote().ifPresent(next -> ballot = next);
         write.truncateFrom().ifPresent(this::truncateFrom);
         log.addAll(write.append());
         yield OptionalLong.of(write.number());

@@ -91,7 +91,7 @@ final class RandomClusterServer implements ObservedServer {
     this.watch = watch;
     this.surroundings = surroundings;
     this.machine = new StateMachine(rules);
-    this.membership = config.initial();
+    this.membership = config.initialMembership();
     this.snapshots = new RandomClusterSnapshots(this, rules);
     this.clientele = new UnansweredRequests(this, rules, oracle, watch, surroundings);
     this.chance = new SplittableRandom(config.seed());
@@ -113,7 +113,7 @@ final class RandomClusterServer implements ObservedServer {
     return new RaftConfig(
         id,
         config.incarnation(),
-        config.initial(),
+        config.initialMembership(),
         config.timeouts(),
         config.batching(),
         config.seed() + life,
@@ -149,7 +149,7 @@ final class RandomClusterServer implements ObservedServer {
 
   @Override
   public Membership initialMembership() {
-    return config.initial();
+    return config.initialMembership();
   }
 
   @Override
@@ -303,7 +303,7 @@ final class RandomClusterServer implements ObservedServer {
         submit(compact);
       }
       case Effect.ResetLog reset -> {
-        oracle.onReset(id, reset.at());
+        oracle.onReset(id, reset.newBase());
         submit(reset);
       }
       case Effect.TakeSnapshot(SnapshotMetadata mark) -> {
@@ -317,7 +317,7 @@ final class RandomClusterServer implements ObservedServer {
         snapshots.abandon();
         machine = snapshots.load();
         applied = mark.index();
-        oracle.commitChecker().onInstalled(id, mark, machine.digest());
+        oracle.commitChecker().onSnapshotInstalled(id, mark, machine.digest());
         clientele.serveReads(applied);
       }
       case Effect.Apply apply -> apply(apply);
@@ -332,7 +332,7 @@ final class RandomClusterServer implements ObservedServer {
       case Effect.Confirm confirm -> clientele.confirmed(confirm);
       case Effect.Decline decline -> clientele.declined(decline);
       case Effect.MembershipChanged changed -> membership = changed.membership();
-      case Effect.Transition transition -> {
+      case Effect.RoleChanged transition -> {
         if (transition.role() == Role.LEADER) {
           oracle.onLeader(incarnation(), transition.term());
         }

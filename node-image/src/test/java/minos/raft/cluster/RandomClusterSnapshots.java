@@ -59,7 +59,7 @@ final class RandomClusterSnapshots {
     if (copy.filter(current -> current == begun).isEmpty()) {
       return;
     }
-    Optional<byte[]> piece = begun.nextPiece(SLICE_BYTES);
+    Optional<byte[]> piece = begun.nextChunk(SLICE_BYTES);
     if (piece.isPresent()) {
       taken.writeBytes(piece.get());
       server.later(() -> slice(mark, begun));
@@ -83,14 +83,15 @@ final class RandomClusterSnapshots {
     return server
         .disk()
         .snapshot()
-        .filter(known -> known.mark().equals(wanted.mark()))
+        .filter(known -> known.mark().equals(wanted.metadata()))
         .map(known -> {
           int from = (int) Math.min(wanted.offset(), known.bytes().length);
           int to = Math.min(from + wanted.maxBytes(), known.bytes().length);
           Payload bytes = new Payload(Arrays.copyOfRange(known.bytes(), from, to));
           SnapshotChunk chunk =
               SnapshotChunk.of(wanted.offset(), bytes, to == known.bytes().length);
-          return new Message.InstallRequest(wanted.term(), wanted.mark(), chunk, wanted.round());
+          return new Message.InstallRequest(
+              wanted.term(), wanted.metadata(), chunk, wanted.round());
         });
   }
 
@@ -109,13 +110,13 @@ final class RandomClusterSnapshots {
       collected.writeBytes(chunk.bytes().bytes());
     }
     if (collected.size() != chunk.end() || !chunk.last()) {
-      server.step(new Event.ChunkStored(effect.mark().last(), collected.size()));
+      server.step(new Event.ChunkStored(effect.metadata().last(), collected.size()));
       return;
     }
     byte[] whole = collected.toByteArray();
     flush(
-        new RandomClusterDisk.Snapshot(effect.mark(), whole),
-        new Event.SnapshotReceived(effect.mark(), whole.length));
+        new RandomClusterDisk.Snapshot(effect.metadata(), whole),
+        new Event.SnapshotReceived(effect.metadata(), whole.length));
   }
 
   /** The state of the newest snapshot; an empty one without a snapshot. */

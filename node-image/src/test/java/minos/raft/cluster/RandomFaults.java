@@ -71,7 +71,7 @@ final class RandomFaults {
       wipes++;
       boolean asFirst =
           DiskReplacement.mayStartAsFirst(server, cluster.servers()) && random.nextBoolean();
-      Membership initial = asFirst ? server.config().initial() : Membership.EMPTY;
+      Membership initial = asFirst ? server.config().initialMembership() : Membership.EMPTY;
       server.wipe(cluster.config(server.id, initial));
     }
   }

@@ -159,10 +159,10 @@ final class UnansweredRequests {
     Iterator<Waiting> waiting = reads.iterator();
     while (waiting.hasNext()) {
       Waiting next = waiting.next();
-      if (next.read().atIndex() <= applied) {
+      if (next.read().readIndex() <= applied) {
         waiting.remove();
         Asked asked = next.asked();
-        oracle.commitChecker().onRead(server.id, asked.floor(), next.read().atIndex(), applied);
+        oracle.commitChecker().onRead(server.id, asked.floor(), next.read().readIndex(), applied);
         respond(
             asked,
             asked.request()

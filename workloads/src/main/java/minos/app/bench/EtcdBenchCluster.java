@@ -25,7 +25,7 @@ final class EtcdBenchCluster extends BenchCluster {
     this.client = new H2loadClient(folder);
 
     for (int i = 0; i < 2 * SERVER_COUNT; i++) {
-      ports.add(FreePorts.find());
+      ports.add(FreePorts.allocate());
     }
   }
 

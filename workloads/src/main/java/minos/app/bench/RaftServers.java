@@ -38,8 +38,8 @@ final class RaftServers extends BenchCluster {
     for (int i = 0; i < SERVER_COUNT; i++) {
       NodeId server = new NodeId("n" + (i + 1));
       addresses.put(
-          server, new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.find()));
-      adminAddresses.put(server, LOCALHOST + ":" + FreePorts.find());
+          server, new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.allocate()));
+      adminAddresses.put(server, LOCALHOST + ":" + FreePorts.allocate());
     }
   }
 

@@ -102,7 +102,8 @@ final class ShrinkBenchCommand implements Callable<Integer> {
     InstalledExtensions.requireFlaws(flaws, system);
     List<String> selectedFlaws = flaws.isEmpty() ? detectableFlaws(system) : flaws;
     console.say(
-        TABLE.line("flaw", "on", "operations", "faults", "nodes", "clients", "ends at", "took"));
+        TABLE.formatRow(
+            "flaw", "on", "operations", "faults", "nodes", "clients", "ends at", "took"));
     for (String flaw : selectedFlaws) {
       shrink(flaw, system);
     }
@@ -158,7 +159,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
       }
     }
     int runs = FAULT_SETS.size() * supportedWorkloads.size() * seeds;
-    console.say(TABLE.line(flaw, "none of " + runs + " runs failed"));
+    console.say(TABLE.formatRow(flaw, "none of " + runs + " runs failed"));
   }
 
   private void shrink(String flaw, String runLabel, FailureReproducer.Reproduction reproduction) {
@@ -177,7 +178,7 @@ final class ShrinkBenchCommand implements Callable<Integer> {
             .run();
     shrunkRuns.add(minimal);
     console.say(
-        TABLE.line(
+        TABLE.formatRow(
             flaw,
             runLabel,
             original.operationCount() + " to " + minimal.operationCount(),

@@ -164,7 +164,7 @@ public final class CourseCommand implements Callable<Integer> {
         !program.isBlank(),
         "--program is empty; give the command of a replica, such as ./3700kvstore");
     return ArgumentChecks.parseOrReject(
-        "--program " + program + ": ", () -> CommandSplitter.of(program));
+        "--program " + program + ": ", () -> CommandSplitter.split(program));
   }
 
   private List<PlannedTest> planTests(List<CourseTestConfiguration> configs) {

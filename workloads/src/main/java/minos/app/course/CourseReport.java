@@ -84,7 +84,7 @@ final class CourseReport {
   }
 
   private void printRow(List<Object> cells) {
-    console.say(TABLE.line(cells.toArray()));
+    console.say(TABLE.formatRow(cells.toArray()));
   }
 
   /**

@@ -31,7 +31,7 @@ record KvRequest(ClientCall call, boolean mayTakeEffect, Function<Reply, Answer>
   static <R extends Reply> KvRequest query(
       StateQuery query, Class<R> replyType, Function<R, Answer> interpreter) {
     return new KvRequest(
-        new ClientCall.Ask(query, false), false, withTypeCheck(replyType, interpreter));
+        new ClientCall.Read(query, false), false, withTypeCheck(replyType, interpreter));
   }
 
   /** Creates a request that changes state. */

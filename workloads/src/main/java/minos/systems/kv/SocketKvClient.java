@@ -19,7 +19,7 @@ public record SocketKvClient(SocketClient client, boolean readsAnywhere, Time ti
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     if (invocation.extra().get(CONTINUE_AT) instanceof String node) {
-      client.readFrom(new NodeId(node));
+      client.setReadServer(new NodeId(node));
     }
     send(KvOperationTranslator.of(invocation), done);
   }

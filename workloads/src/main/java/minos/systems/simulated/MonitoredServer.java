@@ -149,7 +149,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     openRequests = 0;
     diskSpace = DiskSpace.ENOUGH;
     membership = startedReplica.status().membership();
-    startedWithDamage = changedWhileDown || recovered.damagedIn() != 0;
+    startedWithDamage = changedWhileDown || recovered.damagedInTerm() != 0;
     changedWhileDown = false;
     monitor.check(() -> {
       safety().membershipChecker().assertAllDurable();
@@ -159,7 +159,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
       }
       disk.onRecovered(recovered, startedWithDamage);
       PropertyViolationError.throwUnless(
-          filesEverChanged || recovered.damagedIn() == 0,
+          filesEverChanged || recovered.damagedInTerm() == 0,
           "Only files that a fault changed are damaged",
           id,
           incarnationNumber);
@@ -190,7 +190,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
       safety().onMessage(this, to, message);
       liveness().leaderChecker().onSent(this, message);
       if (message instanceof Message.ReadIndexReply reply && reply.granted()) {
-        liveness().leaderChecker().onReadIndexGiven(this, to, reply.id());
+        liveness().leaderChecker().onReadIndexSent(this, to, reply.id());
       }
     });
   }
@@ -231,14 +231,14 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
                 new PendingRead(monotonicNanos(), safety().commitChecker().acknowledgedIndex()));
         case Event.TransferRequested transfer ->
             liveness().leaderChecker().onTransferRequested(this);
-        case Event.SnapshotTaken taken -> disk.onSnapshotDurable(taken.mark());
-        case Event.SnapshotReceived received -> disk.onSnapshotDurable(received.mark());
+        case Event.SnapshotTaken taken -> disk.onSnapshotDurable(taken.metadata());
+        case Event.SnapshotReceived received -> disk.onSnapshotDurable(received.metadata());
         case Event.SpaceChanged changed -> diskSpace = changed.space();
         case Event.Tick other -> {}
         case Event.Received other -> {}
         case Event.Persisted other -> {}
         case Event.Proposed other -> {}
-        case Event.SnapshotGivenUp other -> {}
+        case Event.SnapshotFailed other -> {}
         case Event.ChunksLost other -> {}
         case Event.ChunkStored other -> {}
         case Event.MembershipProposed other -> {}
@@ -300,7 +300,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
         disk.submit(compact);
       }
       case Effect.ResetLog reset -> {
-        safety().onReset(id, reset.at());
+        safety().onReset(id, reset.newBase());
         disk.submit(reset);
       }
       case Effect.TakeSnapshot(SnapshotMetadata snapshot) ->
@@ -313,11 +313,11 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
           liveness().leaderChecker().onReadServed(this, pendingRead.startNanos());
           safety()
               .commitChecker()
-              .onRead(id, pendingRead.minIndex(), read.atIndex(), read.atIndex());
+              .onRead(id, pendingRead.minIndex(), read.readIndex(), read.readIndex());
         }
       }
       case Effect.MembershipChanged changed -> membership = changed.membership();
-      case Effect.Transition transition -> {
+      case Effect.RoleChanged transition -> {
         if (transition.role() == Role.LEADER) {
           safety().onLeader(incarnation, transition.term());
         }
@@ -367,7 +367,7 @@ final class MonitoredServer implements ObservedServer, ReplicaListener {
     Optional<SnapshotMetadata> snapshot = loadingSnapshot;
     loadingSnapshot = Optional.empty();
     monitor.check(() ->
-        snapshot.ifPresent(
-            metadata -> safety().commitChecker().onInstalled(id, metadata, replica().digest())));
+        snapshot.ifPresent(metadata ->
+            safety().commitChecker().onSnapshotInstalled(id, metadata, replica().digest())));
   }
 }

@@ -56,7 +56,7 @@ final class SimulatedKvClient implements SimClient {
   @Override
   public void invoke(Op invocation, Consumer<Completion> done) {
     if (invocation.extra().get(CONTINUE_AT) instanceof String node) {
-      step(new ClientCore.Event.ReadFrom(new NodeId(node)));
+      step(new ClientCore.Event.SetReadServer(new NodeId(node)));
     }
     startCall(KvOperationTranslator.of(invocation), done);
   }

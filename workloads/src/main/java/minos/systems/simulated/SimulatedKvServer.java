@@ -98,12 +98,12 @@ public final class SimulatedKvServer implements SimProgram {
     RaftConfig config = tuning.config(self, servers, incarnation, host.random().nextLong());
     this.replica =
         new Replica(
-            new RaftCore(config, storage.durable(), rules, lastTickNanos),
+            new RaftCore(config, storage.recovered(), rules, lastTickNanos),
             machine,
             new SimulatedIo());
     this.alarm = new SimAlarm(host, () -> host.nanos() + nanosToDeadline(), this::onAlarm);
     serverMonitor.ifPresent(
-        server -> server.onStart(incarnation, storage.durable(), replica, host::nanos));
+        server -> server.onStart(incarnation, storage.recovered(), replica, host::nanos));
     finishStep();
     if (tuning.slowToApply()) {
       host.after(host.random().nextLong(APPLY_PAUSE_NANOS), this::toggleBusy);
@@ -282,7 +282,7 @@ public final class SimulatedKvServer implements SimProgram {
     }
 
     @Override
-    public void roleChanged(Effect.Transition change) {
+    public void roleChanged(Effect.RoleChanged change) {
       eventRecorder.roleChanged(change);
     }
   }

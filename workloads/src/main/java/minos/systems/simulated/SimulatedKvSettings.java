@@ -89,7 +89,7 @@ public record SimulatedKvSettings(
         4 << 10,
         batchBytes,
         new CompactionSettings(
-            1 << 10, Math.min(256, compaction.tailBytes()), compaction.chunkBytes()),
+            1 << 10, Math.min(256, compaction.retainedBytes()), compaction.chunkBytes()),
         expirySpeedup,
         slowToApply,
         serverTimeout);

@@ -182,7 +182,7 @@ class InitCommandTest {
       throws Exception {
     String unused = InstalledInterpreter.needed("python3");
     write("kv.py", SERVER);
-    int first = FreePorts.find();
+    int first = FreePorts.allocate();
     int second = IntStream.range(0, 4).map(any -> freePort()).max().orElseThrow();
     write(
         "start.sh",
@@ -247,7 +247,7 @@ class InitCommandTest {
   }
 
   private static int freePort() {
-    return assertDoesNotThrow(FreePorts::find);
+    return assertDoesNotThrow(FreePorts::allocate);
   }
 
   @Test

@@ -84,7 +84,7 @@ class Cs3700Test {
     Seen seen = run("nameless", "none");
 
     assertEquals(Validity.VALID, seen.history().validity(), seen.history()::toString);
-    assertEquals(Validity.VALID, RunTrustCheck.of(seen.result()).validity(), seen::toString);
+    assertEquals(Validity.VALID, RunTrustCheck.check(seen.result()).validity(), seen::toString);
     assertTrue(seen.remarks().getFirst().contains("'src' is not the id"), seen::toString);
   }
 
@@ -101,7 +101,7 @@ class Cs3700Test {
     assertTrue(
         result.servers().exitMessages().stream().anyMatch(it -> it.startsWith(says)),
         result::toString);
-    assertEquals(Validity.UNKNOWN, RunTrustCheck.of(result).validity());
+    assertEquals(Validity.UNKNOWN, RunTrustCheck.check(result).validity());
   }
 
   @Test

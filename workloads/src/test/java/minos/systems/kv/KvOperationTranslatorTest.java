@@ -47,7 +47,7 @@ class KvOperationTranslatorTest {
 
   @Test
   void asks_for_what_the_operation_says() {
-    assertEquals(new ClientCall.Ask(new StateQuery.Get("x"), false), READ.call(false));
+    assertEquals(new ClientCall.Read(new StateQuery.Get("x"), false), READ.call(false));
     assertEquals(new ClientCall.Change(new Change.Put("x", "3")), WRITE.call(false));
     assertEquals(new ClientCall.Change(new Change.CompareAndSet("x", "3", "4")), CAS.call(false));
     assertEquals(
@@ -79,7 +79,7 @@ class KvOperationTranslatorTest {
   @Test
   void keeps_objects_apart_by_their_keys_and_has_one_for_operations_without() {
     assertEquals(
-        new ClientCall.Ask(new StateQuery.Get("7"), false),
+        new ClientCall.Read(new StateQuery.Get("7"), false),
         KvOperationTranslator.of(op("read", 7L, null)).call(false));
     assertEquals(
         KvOperationTranslator.of(op("read", null, null)).call(false),
@@ -265,7 +265,7 @@ class KvOperationTranslatorTest {
   }
 
   private static ClientCall ask(StateQuery query) {
-    return new ClientCall.Ask(query, false);
+    return new ClientCall.Read(query, false);
   }
 
   private static ClientCall change(Change change) {

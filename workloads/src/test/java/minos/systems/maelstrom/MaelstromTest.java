@@ -68,7 +68,7 @@ class MaelstromTest {
 
     assertEquals(List.of(), run.result().servers().exitMessages());
     assertEquals(Validity.VALID, run.verdict().validity(), run.verdict()::toString);
-    assertEquals(Validity.VALID, RunTrustCheck.of(run.result()).validity());
+    assertEquals(Validity.VALID, RunTrustCheck.check(run.result()).validity());
   }
 
   @Test
@@ -152,7 +152,7 @@ class MaelstromTest {
         result.servers().exitMessages().stream()
             .anyMatch(it -> Pattern.compile(says).matcher(it).lookingAt()),
         result::toString);
-    assertEquals(Validity.UNKNOWN, RunTrustCheck.of(result).validity());
+    assertEquals(Validity.UNKNOWN, RunTrustCheck.check(result).validity());
   }
 
   /** It has to go on for 3 s, which a busy machine may interrupt. */

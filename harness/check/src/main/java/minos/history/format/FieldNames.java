@@ -11,13 +11,12 @@ import minos.history.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names that the program recording a history (the recorder) uses for fields, op types and
- * operations.
+ * Maps a recorder's names for fields, op types and operations to the standard names. A recorder is
+ * a program that writes a history.
  *
- * @param customNames the recorder's name for each renamed {@link #EVENT_FIELDS field}, type or
- *     operation, keyed by standard name
- * @param isForCustomModel whether a user-defined model is used, so arguments and results must not
- *     be converted
+ * @param customNames standard name to recorded name, such as {@code process} to {@code client}
+ * @param isForCustomModel whether the model is user-defined; arguments and results are then not
+ *     converted
  */
 public record FieldNames(Map<String, String> customNames, boolean isForCustomModel) {
   /** The standard names and aliases only. */
@@ -26,7 +25,7 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
   /** The standard fields of an event. */
   static final List<String> EVENT_FIELDS = CsvSyntax.COLUMNS;
 
-  /** The field for a result that is stored apart from the argument. */
+  /** The name of the result field, if the result is not in {@code value}. */
   public static final String RESULT = "result";
 
   /** The fields that occur only if one record holds both invocation and completion. */
@@ -159,7 +158,7 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
    * Resolves custom names and aliases.
    *
    * @param fields all names in one event, or in the header of a table
-   * @return the standard name by recorded name, for known fields
+   * @return a map from recorded name to standard name, for known fields
    * @throws IllegalArgumentException if two names are aliases of one field
    */
   public Map<String, String> resolveFields(Iterable<String> fields) {
@@ -195,9 +194,9 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
     return fieldByName;
   }
 
-  /** The operation type that a word stands for. */
-  public Optional<Op.Type> parseType(@Nullable Object word) {
-    if (!(word instanceof String text)) {
+  /** Parses an op type, such as {@code ok} or {@code timeout}. */
+  public Optional<Op.Type> parseType(@Nullable Object typeName) {
+    if (!(typeName instanceof String text)) {
       return Optional.empty();
     }
     Op.Type standard = customNames.isEmpty() ? TYPE_BY_NAME.get(text) : null;
@@ -218,20 +217,20 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
    * Maps a custom operation name to its standard name. Returns other non-blank strings unchanged,
    * and empty for anything else.
    */
-  public Optional<String> operationName(@Nullable Object word) {
-    String text = String.valueOf(word);
+  public Optional<String> operationName(@Nullable Object recordedName) {
+    String text = String.valueOf(recordedName);
     for (String standard : customNames.isEmpty() ? List.<String>of() : OPERATIONS) {
       if (text.equals(customNames.get(standard))) {
         return Optional.of(standard);
       }
     }
-    if (!(word instanceof String) || text.isBlank()) {
+    if (!(recordedName instanceof String) || text.isBlank()) {
       return Optional.empty();
     }
     return Optional.of(text);
   }
 
-  /** Whether each record is a whole operation, with the times of its call and its return. */
+  /** Whether the fields include call and return times, so each record is a whole operation. */
   public boolean hasCallTimes(Collection<String> fields) {
     return customNames.containsKey("call")
         || fields.stream()
@@ -244,7 +243,7 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
    * Returns {@code call}, {@code return} or {@code result} if the field maps to one of them;
    * otherwise its name in lower case.
    */
-  public String operationFieldOf(String name) {
+  public String normalizeFieldName(String name) {
     for (String field : OPERATION_FIELDS) {
       if (name.equals(customNames.get(field))) {
         return field;
@@ -257,8 +256,7 @@ public record FieldNames(Map<String, String> customNames, boolean isForCustomMod
   }
 
   /**
-   * Whether processes may be strings instead of numbers: only if the user has mapped the field
-   * {@code process}.
+   * Whether process ids may be strings. True only if the user has mapped the {@code process} field.
    */
   public boolean allowsProcessNames() {
     return customNames.containsKey("process");

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 public enum HistoryFormat {
   /** The format of Minos: one JSON object per line. */
   JSON_LINES("jsonl", "JSON lines", "json"),
-  /** Maps of Jepsen and Knossos, in a vector or one after another. */
+  /** Jepsen's and Knossos's EDN maps, in a vector or at the top level. */
   EDN("edn", "EDN", "edn"),
   /** Jepsen's log, which porcupine's tests also use. */
   JEPSEN_LOG("log", "Jepsen's log", "log"),
@@ -20,12 +20,12 @@ public enum HistoryFormat {
 
   private final String label;
   private final String title;
-  private final String otherExtension;
+  private final String altExtension;
 
-  HistoryFormat(String label, String title, String otherExtension) {
+  HistoryFormat(String label, String title, String altExtension) {
     this.label = label;
     this.title = title;
-    this.otherExtension = otherExtension;
+    this.altExtension = altExtension;
   }
 
   /** The command-line name and usual file extension. */
@@ -50,7 +50,7 @@ public enum HistoryFormat {
         ? Optional.empty()
         : Arrays.stream(values())
             .filter(
-                format -> format.label.equals(extension) || format.otherExtension.equals(extension))
+                format -> format.label.equals(extension) || format.altExtension.equals(extension))
             .findFirst();
   }
 

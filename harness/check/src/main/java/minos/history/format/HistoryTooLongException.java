@@ -4,16 +4,16 @@ import java.io.IOException;
 
 /** Thrown if a history does not fit in memory; the message says what to do. */
 public final class HistoryTooLongException extends IOException {
-  private static final int GIGABYTE_BITS = 30;
+  private static final int GIGABYTE_SHIFT = 30;
 
   public HistoryTooLongException(String name, OutOfMemoryError cause) {
     super(message(name, "", Runtime.getRuntime().maxMemory() * 2), cause);
   }
 
   /**
-   * Creates the exception before memory has run out.
+   * Creates the exception from an estimate, before memory runs out.
    *
-   * @param neededBytes estimated memory for the history, in bytes
+   * @param neededBytes the estimated heap size of the history
    */
   public HistoryTooLongException(String name, long neededBytes) {
     super(
@@ -26,6 +26,6 @@ public final class HistoryTooLongException extends IOException {
             name,
             Runtime.getRuntime().maxMemory() >> 20,
             estimate,
-            Math.max(1, (advisedHeapBytes >> GIGABYTE_BITS) + 1));
+            Math.max(1, (advisedHeapBytes >> GIGABYTE_SHIFT) + 1));
   }
 }

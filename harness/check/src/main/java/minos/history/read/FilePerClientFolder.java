@@ -51,7 +51,7 @@ public final class FilePerClientFolder {
     for (Path log : logs) {
       try (InputStream in = Files.newInputStream(log)) {
         byte[] head = in.readNBytes(PEEK_BYTES);
-        if (head.length > 0 && !CobraLogReader.isFormat(head)) {
+        if (head.length > 0 && !CobraLogReader.matchesFormat(head)) {
           return false;
         }
         hasContent |= head.length > 0;
@@ -60,7 +60,7 @@ public final class FilePerClientFolder {
     return hasContent;
   }
 
-  /** An error message if the file holds only one of a history's clients. */
+  /** Returns an error message if the file is just one client's part of a history. */
   public static Optional<String> partialFileError(Path file) throws IOException {
     return historyFolderOf(file)
         .map(historyFolder ->
@@ -74,15 +74,15 @@ public final class FilePerClientFolder {
     if (folder == null) {
       return Optional.empty();
     }
-    Path outer = folder.getParent();
+    Path grandparent = folder.getParent();
     boolean isReport =
         path.endsWith(REPORT_FILE)
-            && outer != null
+            && grandparent != null
             && folder.getFileName().toString().matches(CLIENT_REGEX);
     if (!isReport && !path.toString().endsWith(LOG_SUFFIX)) {
       return Optional.empty();
     }
-    Path historyFolder = isReport ? Objects.requireNonNull(outer) : folder;
+    Path historyFolder = isReport ? Objects.requireNonNull(grandparent) : folder;
     List<Path> clientFiles = clientFiles(historyFolder);
     return clientFiles.size() > 1 && clientFiles.contains(path)
         ? Optional.of(historyFolder)

@@ -15,16 +15,13 @@ import minos.history.format.FieldNames;
 import minos.history.read.event.HistoryAssembler;
 import minos.history.read.event.InvalidInputHandler;
 
-/**
- * Runs the steps that need the whole history, after its last event is read; the same for every
- * format.
- */
+/** Applies the format-independent conversions that need the whole history. */
 public final class HistoryPostProcessor {
   /**
-   * Operations for which false may mean "refused". If no call of the operation ever returns true,
+   * Operations for which false means "refused", provided that some call returns true. Otherwise
    * false may be just a default value.
    */
-  private static final Set<String> REFUSABLE = Set.of("acquire", "release", "enqueue", "push");
+  private static final Set<String> REFUSABLE_OPS = Set.of("acquire", "release", "enqueue", "push");
 
   private HistoryPostProcessor() {}
 
@@ -38,7 +35,7 @@ public final class HistoryPostProcessor {
       InvalidInputHandler problems,
       FieldNames names,
       List<String> notes) {
-    Columns recorded = asRecorded(assembler, problems);
+    Columns recorded = finishUnconverted(assembler, problems);
     MisplacedValues.repair(assembler.builder()).ifPresent(problems::warn);
     if (!assembler.hasKeys() && IndependentTuples.split(assembler.builder())) {
       notes.add("values [key value] were split: one object for each key");
@@ -50,25 +47,25 @@ public final class HistoryPostProcessor {
   }
 
   /**
-   * Changes the type of refused operations (ok with the result false) to fail. Some recorders write
-   * {@code ok} for every response, with the response as the value.
+   * Changes ok to fail for refused operations, such as a cas that returned false. Some recorders
+   * write {@code ok} for every response.
    */
   public static void markRefusedAsFailed(ColumnsBuilder builder, Consumer<String> warnings) {
-    Columns view = builder.columns();
-    int falseId = view.values().find(false);
+    Columns columns = builder.columns();
+    int falseId = columns.values().find(false);
     Map<String, Integer> counts = new TreeMap<>();
-    int trueId = view.values().find(true);
+    int trueId = columns.values().find(true);
     Set<String> namesReturningTrue =
-        IntStream.range(0, falseId == Values.NONE ? 0 : view.size())
-            .filter(operation -> view.isOk(operation) && view.result(operation) == trueId)
-            .mapToObj(operation -> view.fAt(view.f(operation)))
-            .filter(REFUSABLE::contains)
+        IntStream.range(0, falseId == Values.NONE ? 0 : columns.size())
+            .filter(operation -> columns.isOk(operation) && columns.result(operation) == trueId)
+            .mapToObj(operation -> columns.fAt(columns.f(operation)))
+            .filter(REFUSABLE_OPS::contains)
             .collect(Collectors.toSet());
-    for (int operation = 0; falseId != Values.NONE && operation < view.size(); operation++) {
-      String f = view.fAt(view.f(operation));
-      if (view.isOk(operation)
-          && view.result(operation) == falseId
-          && view.argument(operation) != falseId
+    for (int operation = 0; falseId != Values.NONE && operation < columns.size(); operation++) {
+      String f = columns.fAt(columns.f(operation));
+      if (columns.isOk(operation)
+          && columns.result(operation) == falseId
+          && columns.argument(operation) != falseId
           && (f.equals("cas") || namesReturningTrue.contains(f))) {
         builder.markFailed(operation);
         counts.merge(f, 1, Integer::sum);
@@ -81,17 +78,17 @@ public final class HistoryPostProcessor {
   }
 
   /** Completes a history whose values need no conversion. */
-  static Columns asRecorded(HistoryAssembler assembler, InvalidInputHandler problems) {
+  static Columns finishUnconverted(HistoryAssembler assembler, InvalidInputHandler problems) {
     if (assembler.addEarlyCompletions()) {
       problems.warn(
           "no operation has an invocation, so all operations count as concurrent; record "
               + "invocations, too, for a stricter check");
     }
-    if (assembler.numbering().backwardsMillis() > 0) {
+    if (assembler.numbering().maxBackwardsMillis() > 0) {
       problems.warn(
           ("times go back by up to %,d ms; Minos uses the order of the events and ignores their "
                   + "times")
-              .formatted(assembler.numbering().backwardsMillis()));
+              .formatted(assembler.numbering().maxBackwardsMillis()));
     }
     return assembler.builder().columns();
   }

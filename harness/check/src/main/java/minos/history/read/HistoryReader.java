@@ -38,7 +38,7 @@ import minos.history.read.session.SessionTextReader;
  */
 public final class HistoryReader {
   private static final int PEEK_BYTES = 1 << 16;
-  private static final int HEAD_BYTES = 100;
+  private static final int HTML_PEEK_BYTES = 100;
 
   private HistoryReader() {}
 
@@ -59,7 +59,7 @@ public final class HistoryReader {
       throws IOException, MalformedHistoryException {
     InvalidInputHandler problems = new InvalidInputHandler(name, false);
     HistoryAssembler assembler = JsonLinesReader.load(in, problems, FieldNames.DEFAULT);
-    History history = HistoryPostProcessor.asRecorded(assembler, problems).history();
+    History history = HistoryPostProcessor.finishUnconverted(assembler, problems).history();
     return new ReadResult(history, problems.warnings());
   }
 
@@ -147,10 +147,10 @@ public final class HistoryReader {
           "Minos cannot read Jepsen's binary format; check the history.edn, history.txt or"
               + " jepsen.log beside it, or their folder");
     }
-    if (DbcopBinaryReader.isFormat(raw)) {
+    if (DbcopBinaryReader.matchesFormat(raw)) {
       return postProcess(DbcopBinaryReader.load(text, problems), problems, names, List.of());
     }
-    if (CobraLogReader.isFormat(raw)) {
+    if (CobraLogReader.matchesFormat(raw)) {
       return postProcess(CobraLogReader.load(text, problems), problems, names, List.of());
     }
     BufferedInputStream in =
@@ -166,10 +166,10 @@ public final class HistoryReader {
           names,
           notes);
     }
-    if (SessionTextReader.isFormat(head)) {
+    if (SessionTextReader.matchesFormat(head)) {
       return postProcess(SessionTextReader.load(in, problems), problems, names, notes);
     }
-    if (new String(head, 0, Math.min(head.length, HEAD_BYTES), StandardCharsets.ISO_8859_1)
+    if (new String(head, 0, Math.min(head.length, HTML_PEEK_BYTES), StandardCharsets.ISO_8859_1)
         .stripLeading()
         .matches("(?is)<(!doctype )?html.*")) {
       return postProcess(
@@ -196,7 +196,7 @@ public final class HistoryReader {
         HistoryPostProcessor.process(assembler, problems, names, notes),
         problems.warnings(),
         problems.skippedCount(),
-        problems.omissions(),
+        problems.missingEvents(),
         List.copyOf(notes));
   }
 
@@ -234,7 +234,7 @@ public final class HistoryReader {
         : HistoryFormat.EDN;
   }
 
-  /** Whether an object begins as in JSON: with a quoted name, not a keyword. */
+  /** Whether the text after an opening brace looks like JSON rather than EDN. */
   private static boolean isJsonObject(byte[] head, int from) {
     int at = from;
     while (at < head.length && head[at] <= ' ' && head[at] >= 0) {
@@ -244,8 +244,8 @@ public final class HistoryReader {
   }
 
   /**
-   * Whether the file is an array of JSON objects, or of arrays of them. An empty array is also
-   * valid EDN.
+   * Whether the file starts with an array of JSON objects, possibly nested once. An empty array is
+   * treated as EDN.
    */
   private static boolean isJsonArray(byte[] head, int from) {
     int at = from;

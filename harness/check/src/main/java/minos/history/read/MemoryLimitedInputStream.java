@@ -15,7 +15,7 @@ final class MemoryLimitedInputStream extends FilterInputStream {
   /** Fractions of the file at which total memory use is extrapolated. */
   private static final double[] SAMPLE_POINTS = {0.03, 0.1, 0.3};
 
-  /** A history needs at most this many bytes of memory for each uncompressed byte of its file. */
+  /** Upper bound on heap bytes per uncompressed file byte. */
   private static final int HEAP_RATIO_MAX = 3;
 
   private static final int GZIP_RATIO_MAX = 15;
@@ -35,8 +35,8 @@ final class MemoryLimitedInputStream extends FilterInputStream {
 
   /** Wraps the stream, unless the file is small enough to always fit. */
   static InputStream of(InputStream in, String name, long fileBytes) {
-    int growth = HEAP_RATIO_MAX * (name.endsWith(".gz") ? GZIP_RATIO_MAX : 1);
-    return fileBytes < maxHeapBytes() / growth
+    int heapRatio = HEAP_RATIO_MAX * (name.endsWith(".gz") ? GZIP_RATIO_MAX : 1);
+    return fileBytes < maxHeapBytes() / heapRatio
         ? in
         : new MemoryLimitedInputStream(in, name, fileBytes);
   }

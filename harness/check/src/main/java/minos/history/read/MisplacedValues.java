@@ -12,35 +12,37 @@ import minos.history.ColumnsBuilder;
 import minos.history.Values;
 
 /**
- * Repairs a history in which no write has an argument, by finding the values in an extra field or
- * in the completions. Does so only if the source is unambiguous.
+ * Repairs a history whose writes all lack an argument. Copies the values from an extra field or
+ * from the completions, if the source is unambiguous.
  */
 final class MisplacedValues {
   private static final Set<String> WRITES =
       Set.of("write", "put", "append", "add", "enqueue", "push");
 
   private final ColumnsBuilder builder;
-  private final Columns view;
+  private final Columns columns;
   private final int[] writes;
 
   private MisplacedValues(ColumnsBuilder builder) {
     this.builder = builder;
-    view = builder.columns();
+    columns = builder.columns();
     writes =
-        IntStream.range(0, view.size()).filter(operation -> isWrite(view, operation)).toArray();
+        IntStream.range(0, columns.size())
+            .filter(operation -> isWrite(columns, operation))
+            .toArray();
   }
 
-  private static boolean isWrite(Columns view, int operation) {
-    return WRITES.contains(view.fAt(view.f(operation)));
+  private static boolean isWrite(Columns columns, int operation) {
+    return WRITES.contains(columns.fAt(columns.f(operation)));
   }
 
   /** Moves the values; returns a warning that names their source, or empty if none moved. */
   static Optional<String> repair(ColumnsBuilder builder) {
-    Columns view = builder.columns();
+    Columns columns = builder.columns();
     boolean hasValue =
-        IntStream.range(0, view.size())
-            .anyMatch(
-                operation -> view.argument(operation) != Values.NIL && isWrite(view, operation));
+        IntStream.range(0, columns.size())
+            .anyMatch(operation ->
+                columns.argument(operation) != Values.NIL && isWrite(columns, operation));
     if (hasValue) {
       return Optional.empty();
     }
@@ -51,28 +53,31 @@ final class MisplacedValues {
   }
 
   /**
-   * Takes the values from the only extra field that is set on all write invocations and no read
-   * invocations.
+   * Finds an extra field that all writes have and all reads lack. If there is exactly one, uses it
+   * as the value.
    */
   private Optional<String> moveFromField() {
-    Set<String> names = new TreeSet<>(nonNullFields(view.invoked(writes[0])));
-    for (int operation = 0; operation < view.size() && !names.isEmpty(); operation++) {
-      if (isWrite(view, operation)) {
-        names.retainAll(nonNullFields(view.invoked(operation)));
-      } else if (Set.of("read", "get", "dequeue", "pop").contains(view.fAt(view.f(operation)))) {
-        names.removeAll(nonNullFields(view.invoked(operation)));
+    Set<String> names = new TreeSet<>(nonNullFields(columns.invoked(writes[0])));
+    for (int operation = 0; operation < columns.size() && !names.isEmpty(); operation++) {
+      if (isWrite(columns, operation)) {
+        names.retainAll(nonNullFields(columns.invoked(operation)));
+      } else if (Set.of("read", "get", "dequeue", "pop")
+          .contains(columns.fAt(columns.f(operation)))) {
+        names.removeAll(nonNullFields(columns.invoked(operation)));
       }
     }
     if (names.size() != 1) {
       return Optional.empty();
     }
     String name = names.iterator().next();
-    for (int event = 0; event < view.events(); event++) {
-      int operation = view.event(event) >> 1;
+    for (int event = 0; event < columns.events(); event++) {
+      int operation = columns.event(event) >> 1;
       int value =
-          event == view.invoked(operation) ? view.argument(operation) : view.result(operation);
+          event == columns.invoked(operation)
+              ? columns.argument(operation)
+              : columns.result(operation);
       if (value == Values.NIL) {
-        builder.setValue(event, view.values().of(view.furtherFields(event).get(name)));
+        builder.setValue(event, columns.values().of(columns.furtherFields(event).get(name)));
       }
     }
     return Optional.of(
@@ -82,23 +87,23 @@ final class MisplacedValues {
 
   /** The names of an event's non-null extra fields. */
   private Set<String> nonNullFields(int event) {
-    Map<String, Object> fields = view.furtherFields(event);
+    Map<String, Object> fields = columns.furtherFields(event);
     return fields.keySet().stream()
         .filter(name -> fields.get(name) != null)
         .collect(Collectors.toSet());
   }
 
   private Optional<String> moveFromCompletions() {
-    int[] notFailed = Arrays.stream(writes).filter(write -> !view.isFailed(write)).toArray();
+    int[] notFailed = Arrays.stream(writes).filter(write -> !columns.isFailed(write)).toArray();
     // If all writes have the same result, it is an acknowledgement, such as "OK".
-    boolean areValues =
-        Arrays.stream(notFailed).allMatch(write -> view.result(write) != Values.NIL)
-            && Arrays.stream(notFailed).map(view::result).distinct().count() > 1;
-    if (!areValues) {
+    boolean resultsAreValues =
+        Arrays.stream(notFailed).allMatch(write -> columns.result(write) != Values.NIL)
+            && Arrays.stream(notFailed).map(columns::result).distinct().count() > 1;
+    if (!resultsAreValues) {
       return Optional.empty();
     }
     Arrays.stream(writes)
-        .forEach(write -> builder.setValue(view.invoked(write), view.result(write)));
+        .forEach(write -> builder.setValue(columns.invoked(write), columns.result(write)));
     return Optional.of(
         "write invocations have no value; Minos used the values of their completions");
   }

@@ -12,14 +12,14 @@ final class NewlineConverter extends FilterInputStream {
 
   /** Whether the first bytes of a file contain a CR but no LF. */
   static boolean hasOnlyCarriageReturns(byte[] head) {
-    boolean hasReturns = false;
+    boolean hasCr = false;
     for (byte c : head) {
       if (c == '\n') {
         return false;
       }
-      hasReturns |= c == '\r';
+      hasCr |= c == '\r';
     }
-    return hasReturns;
+    return hasCr;
   }
 
   @Override

@@ -20,7 +20,7 @@ import minos.history.read.json.JsonOpParser;
 import minos.history.read.text.LineReader;
 
 /**
- * Reads a history in JSON lines while it is being written, one op at a time, without storing it.
+ * Streams ops from a JSON lines history that is still being written. Does not store the history.
  */
 public final class OpStream {
   private final BufferedInputStream in;

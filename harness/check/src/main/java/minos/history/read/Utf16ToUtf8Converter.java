@@ -25,7 +25,7 @@ final class Utf16ToUtf8Converter extends InputStream {
     this.reader = reader;
   }
 
-  /** Removes the byte-order mark, if there is one. */
+  /** Removes any byte-order mark, and converts UTF-16 input to UTF-8. */
   static BufferedInputStream stripBom(BufferedInputStream in) throws IOException {
     in.mark(3);
     byte[] head = in.readNBytes(3);

@@ -1,8 +1,8 @@
 /**
- * Reads recorded histories: decompresses a file, detects its format, and passes it to the parser in
- * {@code json}, {@code edn}, {@code jepsen}, {@code csv} or {@code session}. The parsers read bytes
- * through {@code text}, and feed {@code event} or {@code operation}. Read {@link
- * minos.history.read.HistoryReader} first.
+ * Reads recorded histories: decompresses a file, detects its format, and calls its parser. The
+ * parsers are in the subpackages {@code json}, {@code edn}, {@code jepsen}, {@code csv} and {@code
+ * session}. They use {@code text} to read bytes, and {@code event} or {@code operation} to build
+ * the history. Read {@link minos.history.read.HistoryReader} first.
  */
 @NullMarked
 package minos.history.read;

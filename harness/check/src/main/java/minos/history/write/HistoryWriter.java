@@ -15,7 +15,7 @@ public final class HistoryWriter implements AutoCloseable {
   private final Path file;
   private final OutputStream out;
   private final JsonLines printer = new JsonLines();
-  private boolean broken;
+  private boolean writeFailed;
 
   /** Creates the file if it does not exist; otherwise appends to it. */
   public HistoryWriter(Path file) throws IOException {
@@ -28,16 +28,16 @@ public final class HistoryWriter implements AutoCloseable {
   /**
    * Appends an op as one line.
    *
-   * @throws IOException if the line was not written completely; then nothing more can be appended,
-   *     since only the last line may be truncated
+   * @throws IOException if the write fails. All later appends then fail too, so that only the last
+   *     line can be truncated
    */
   public void append(Op op) throws IOException {
-    if (broken) {
+    if (writeFailed) {
       throw new IOException(file + ": an earlier line was not written completely");
     }
-    broken = true;
+    writeFailed = true;
     printer.print(op, out);
-    broken = false;
+    writeFailed = false;
   }
 
   @Override

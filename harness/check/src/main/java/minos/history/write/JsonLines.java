@@ -63,7 +63,7 @@ public final class JsonLines {
     }
   }
 
-  /** Writes one line including its newline in a single call, so that it is not interrupted. */
+  /** Writes the line and its newline in a single call, to avoid partial lines. */
   void print(Op op, OutputStream out) throws IOException {
     buffer.reset();
     json.writeStartObject();

@@ -25,7 +25,7 @@ public final class AggregateCheckInference {
   private static final Set<String> READS = Set.of("r", "read");
   private static final int STEP_LENGTH = 3;
 
-  /** How many results to look at; they all have one shape. */
+  /** The number of results to sample; an operation's results all have the same shape. */
   private static final int SAMPLE_SIZE = 500;
 
   private final Columns columns;
@@ -82,7 +82,7 @@ public final class AggregateCheckInference {
   private @Nullable String inferCheck() {
     if (matchesOperations("transfer", "read")
         || (matchesOperations("read")
-            && allResultsMatch("read", AggregateCheckInference::isBalances))) {
+            && allResultsMatch("read", AggregateCheckInference::isBalanceMap))) {
       return "bank" + test.bankOptions();
     } else if (matchesOperations("drain", "enqueue", "dequeue")) {
       return "total-queue";
@@ -117,15 +117,12 @@ public final class AggregateCheckInference {
     return isKafka || (matchesOperations("txn", "poll", "crash") && hasSends()) ? "kafka" : null;
   }
 
-  /**
-   * Whether the history's operation names include {@code names[0]} and are a subset of {@code
-   * names}.
-   */
+  /** Whether the history uses the first operation, and no operations besides the given ones. */
   private boolean matchesOperations(String... names) {
     return opNames.contains(names[0]) && List.of(names).containsAll(opNames);
   }
 
-  private static boolean isBalances(@Nullable Object read) {
+  private static boolean isBalanceMap(@Nullable Object read) {
     return read instanceof Map<?, ?> accounts
         && accounts.size() > 1
         && accounts.values().stream().allMatch(Number.class::isInstance);
@@ -161,8 +158,8 @@ public final class AggregateCheckInference {
   }
 
   /**
-   * The operations of a set or counter do not reveal its guarantees, so the check comes from the
-   * Jepsen run.
+   * Picks a set or counter check. The operations do not show which guarantee applies, so this
+   * consults the Jepsen run.
    */
   private @Nullable String inferAddCheck() {
     if (allResultsMatch(
@@ -192,10 +189,7 @@ public final class AggregateCheckInference {
         : allResultsMatch("read", Collection.class::isInstance) ? "set-full" : null;
   }
 
-  /**
-   * Infers the check for workloads whose writes have one value each, and whose reads return many
-   * values.
-   */
+  /** Infers the check for workloads that write scalars and read lists. */
   private @Nullable String inferListReadCheck() {
     if (!allResultsMatch("read", List.class::isInstance)
         || !allResultsMatch("write", value -> !(value instanceof List))) {
@@ -205,29 +199,31 @@ public final class AggregateCheckInference {
       return "sequential";
     }
     List<List<?>> reads = sampleResults("read").stream().<List<?>>map(List.class::cast).toList();
-    boolean hasRows =
+    boolean readsTableRows =
         reads.stream().map(List::size).distinct().count() == 1
             && reads.stream().anyMatch(rows -> new HashSet<>(rows).size() < rows.size());
-    if (hasRows) {
+    if (readsTableRows) {
       return "dirty-read";
     }
     Set<@Nullable Object> written = new HashSet<>(sampleResults("write"));
-    boolean hasSets = reads.stream().flatMap(List::stream).anyMatch(written::contains);
+    boolean readsWrittenValues = reads.stream().flatMap(List::stream).anyMatch(written::contains);
     // Reading a failed write is a violation in all of these workloads.
-    return !hasSets ? null : hasFailedWrite() ? "causal-reverse:strict" : "causal-reverse";
+    return !readsWrittenValues
+        ? null
+        : hasFailedWrite() ? "causal-reverse:strict" : "causal-reverse";
   }
 
   /** Whether each transaction writes 1 to a unique key, or reads several keys. */
   private static boolean isLongFork(Columns columns) {
     Set<Object> written = new HashSet<>();
-    boolean readsSeveral = false;
+    boolean hasMultiKeyRead = false;
     for (int operation = 0; operation < columns.size(); operation++) {
       Object argument = columns.values().get(columns.argument(operation));
       if (!(argument instanceof List<?> steps) || steps.isEmpty()) {
         return false;
       }
       if (steps.stream().allMatch(AggregateCheckInference::isRead)) {
-        readsSeveral |= steps.size() > 1;
+        hasMultiKeyRead |= steps.size() > 1;
       } else if (steps.size() > 1
           || !(steps.getFirst() instanceof List<?> write)
           || write.size() != STEP_LENGTH
@@ -236,7 +232,7 @@ public final class AggregateCheckInference {
         return false;
       }
     }
-    return readsSeveral && !written.isEmpty();
+    return hasMultiKeyRead && !written.isEmpty();
   }
 
   private static boolean isRead(Object step) {

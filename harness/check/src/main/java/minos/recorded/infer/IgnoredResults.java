@@ -27,15 +27,15 @@ import minos.model.VersionedRegister;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a result that a built-in model or check would accept regardless of its value. Each method
- * returns a message fragment, such as {@code ignores what put returns, such as 20 at index 3}.
+ * Finds operation results that a built-in model or check never verifies. Each method returns a
+ * message fragment: {@code ignores what put returns, such as 20 at index 3}.
  */
 public record IgnoredResults(Columns columns) {
   /** The initial value of each row in Jepsen's workload {@code dirty-read}. */
   private static final String INITIAL_ROW = "-1";
 
   /** A result that the named model ignores; empty for a custom model. */
-  public Optional<String> byModel(String name) {
+  public Optional<String> findForModel(String name) {
     return switch (Models.named(name).orElse(null)) {
       case null -> Optional.empty();
       case MultiRegister model -> Optional.empty();
@@ -54,8 +54,11 @@ public record IgnoredResults(Columns columns) {
     };
   }
 
-  /** A result that the aggregate check (name and options) ignores, even with {@code :strict}. */
-  public Optional<String> byCheck(String name) {
+  /**
+   * A result that the named aggregate check ignores, even with {@code :strict}. The name includes
+   * options.
+   */
+  public Optional<String> findForCheck(String name) {
     return findUnusedUpdateResult(call -> name.equals("monotonic"))
         .or(() -> name.matches("dirty-read|sequential") ? findUnwrittenValue() : Optional.empty())
         .or(() ->
@@ -122,14 +125,14 @@ public record IgnoredResults(Columns columns) {
   }
 
   /**
-   * Finds a read of a value that no operation had as an argument. A subkey such as 4_1 matches the
-   * argument 4.
+   * Finds a read of a value that was never written. A subkey such as 4_1 counts as written if 4
+   * was.
    */
   private Optional<String> findUnwrittenValue() {
-    Set<String> known = new HashSet<>(Set.of(INITIAL_ROW));
+    Set<String> writtenValues = new HashSet<>(Set.of(INITIAL_ROW));
     IntStream.range(0, columns.size())
         .forEach(operation ->
-            flatten(columns.values().get(columns.argument(operation))).forEach(known::add));
+            flatten(columns.values().get(columns.argument(operation))).forEach(writtenValues::add));
     return describeFirst(
         IntStream.range(0, columns.size())
             .boxed()
@@ -138,8 +141,8 @@ public record IgnoredResults(Columns columns) {
             .filter(read ->
                 flatten(columns.values().get(columns.result(read)))
                     .anyMatch(value ->
-                        !known.contains(value)
-                            && !known.contains(value.replaceFirst("_\\d+$", "")))));
+                        !writtenValues.contains(value)
+                            && !writtenValues.contains(value.replaceFirst("_\\d+$", "")))));
   }
 
   private static Stream<String> flatten(@Nullable Object value) {

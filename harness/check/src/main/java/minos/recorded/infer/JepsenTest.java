@@ -53,7 +53,7 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
     }
   }
 
-  /** Whether this is a run of one of these workloads of Maelstrom. */
+  /** Whether the run used one of these Maelstrom workloads. */
   boolean isWorkload(String... names) {
     return List.of(names).contains(setting("(?:-w|--workload) ([\\w-]+)").orElse(name));
   }
@@ -81,7 +81,7 @@ public record JepsenTest(String name, String settings, Optional<JepsenResults> r
         .findFirst();
   }
 
-  /** The options of the check {@code bank}, each after a colon. */
+  /** The option suffix for the {@code bank} check, such as {@code :100:negative-balances}. */
   String bankOptions() {
     return setting(":total-amount (\\d{1,18})\\b").map(total -> ":" + total).orElse("")
         + (settings.contains(":negative-balances? true") ? ":negative-balances" : "");

@@ -61,13 +61,13 @@ public final class ModelInference {
    */
   public static List<Model<?>> of(Columns columns) {
     ModelInference inference = new ModelInference(columns);
-    inference.dropUnlikely();
+    inference.dropUnlikelyModels();
     return List.copyOf(inference.candidates);
   }
 
   /**
-   * Returns the isolation level to check; empty if the history has no transactions. Also empty for
-   * register transactions at strict serializability, which a model checks instead.
+   * Returns the isolation level to check; empty if the history has no transactions. Also empty if
+   * {@link MultiRegister} can check them (strict serializability, reads and writes only).
    */
   public static Optional<Isolation> isolation(Columns columns, JepsenTest test) {
     if (!columns.hasRealTime()) {
@@ -78,9 +78,9 @@ public final class ModelInference {
       return Optional.empty();
     }
     Isolation level = test.isolation().orElse(Isolation.STRICT_SERIALIZABLE);
-    boolean hasModel =
+    boolean fitsMultiRegister =
         level.equals(Isolation.STRICT_SERIALIZABLE) && supportsAll(new MultiRegister(), calls);
-    return hasModel ? Optional.empty() : Optional.of(level);
+    return fitsMultiRegister ? Optional.empty() : Optional.of(level);
   }
 
   /**
@@ -92,15 +92,15 @@ public final class ModelInference {
     return model.equals(KEY_VALUE) && EmptyInitialValueDetector.startsWithEmptyString(columns);
   }
 
-  private void dropUnlikely() {
+  private void dropUnlikelyModels() {
     boolean allTransactions = calls.stream().allMatch(ModelInference::isTransaction);
     candidates.removeIf(model -> model instanceof MultiRegister != allTransactions);
     boolean versioned =
         hasCandidate(VersionedRegister.class)
             && calls.stream().allMatch(ModelInference::hasNullVersion);
     candidates.removeIf(model -> model instanceof VersionedRegister != versioned);
-    boolean putsVersions = hasCandidate(VersionedKeyValue.class) && anyCall(Call::known);
-    candidates.removeIf(model -> model instanceof VersionedKeyValue != putsVersions);
+    boolean hasVersionedPuts = hasCandidate(VersionedKeyValue.class) && anyCall(Call::known);
+    candidates.removeIf(model -> model instanceof VersionedKeyValue != hasVersionedPuts);
     if (findCollectionRead().isPresent()) {
       candidates.removeIf(model -> model instanceof OneValue || model instanceof OldValueStore);
     }
@@ -138,7 +138,7 @@ public final class ModelInference {
     }
   }
 
-  /** Keeps a model whose updates return old values only if the results look like old values. */
+  /** Keeps {@link OldValueStore} only if the update results look like old values. */
   private void filterByUpdateResults() {
     for (Model<?> model : List.copyOf(candidates)) {
       if (model instanceof OldValueStore store) {
@@ -158,16 +158,14 @@ public final class ModelInference {
     }
   }
 
-  /**
-   * Keeps {@link AddAndGetCounter} only if additions return more than an echo of their argument.
-   */
+  /** Keeps {@link AddAndGetCounter} only if adds do not just echo their argument. */
   private void filterByAddResults() {
     List<Call> additions = calls.stream().filter(call -> !call.f().equals("read")).toList();
     if (!hasCandidate(AddAndGetCounter.class)
         || UpdateResults.of(columns, UpdateResults.UPDATES).informativeUpdates().isEmpty()) {
       candidates.removeIf(model -> model instanceof AddAndGetCounter);
     } else if (additions.stream().allMatch(call -> call.known() && call.argument() == null)) {
-      // Get-and-add results would start at 0, and an acknowledgement would be constant.
+      // Results rising from 1 mean add-and-get: get-and-add starts at 0, and acks are constant.
       LongSummaryStatistics counts =
           additions.stream()
               .mapToLong(call -> call.result() instanceof Long count ? count : 0)
@@ -258,7 +256,7 @@ public final class ModelInference {
     return calls.stream().anyMatch(condition);
   }
 
-  /** Whether the argument is {@code [null, value]}: only the store knows the next version. */
+  /** Whether the argument is {@code [null, value]}, which leaves the version to the store. */
   private static boolean hasNullVersion(Call call) {
     return call.argument() instanceof List<?> pair && pair.size() == 2 && pair.getFirst() == null;
   }

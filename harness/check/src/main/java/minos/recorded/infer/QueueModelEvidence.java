@@ -5,29 +5,29 @@ import minos.history.Columns;
 import minos.history.DenseNumbering;
 
 /**
- * Evidence whether a queue is FIFO or a priority queue: the dequeue order of elements that were
- * certainly in the queue together. Only elements that were enqueued once count.
+ * Guesses whether a queue is FIFO or a priority queue. Compares consecutive dequeues whose elements
+ * were definitely in the queue together. Ignores elements that were enqueued more than once.
  *
- * @param fifoViolations how often a newer element was dequeued just before an older one
- * @param priorityViolations how often a larger number was dequeued just before a smaller one
- * @param ordersCoincide whether numbers were enqueued sequentially and never decreased, so that the
- *     oldest element is always the smallest
+ * @param fifoViolations how often the newer element came out first
+ * @param priorityViolations how often the larger number came out first
+ * @param ordersCoincide whether FIFO and priority order are the same, because enqueues were
+ *     sequential and non-decreasing
  */
 record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean ordersCoincide) {
-  /** This many violations rule out an order; fewer may just be a bug in the queue. */
+  /** The violations needed to rule out FIFO or priority order; fewer may just be a queue bug. */
   private static final int VIOLATIONS_MIN = 20;
 
-  /** The minimum ratio between the two orders' violation counts. */
+  /** The rejected order must have at least this many times the other order's violations. */
   private static final int RATIO_MIN = 10;
 
   private static final int NONE = -1;
 
-  /** Whether the oldest element comes out first, and the smallest often does not. */
+  /** Whether dequeues mostly follow FIFO order and often violate priority order. */
   boolean isFifo() {
     return priorityViolations >= VIOLATIONS_MIN && fifoViolations <= priorityViolations / RATIO_MIN;
   }
 
-  /** Whether the smallest element comes out first, and the oldest often does not. */
+  /** Whether dequeues mostly follow priority order and often violate FIFO order. */
   boolean isPriority() {
     return fifoViolations >= VIOLATIONS_MIN && priorityViolations <= fifoViolations / RATIO_MIN;
   }
@@ -46,13 +46,14 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
         previousDequeue[operation] = lastDequeue[key];
       } else if (enqueueOf[operation] != NONE) {
         lastDequeue[key] = operation;
-        int first = previousDequeue[operation];
+        int earlierDequeue = previousDequeue[operation];
         // Count the pair only if both elements were certainly queued at the first dequeue.
-        if (first != NONE && endsBefore(columns, enqueueOf[operation], columns.invoked(first))) {
-          int firstInvoked = columns.invoked(enqueueOf[first]);
-          fifoViolations += endsBefore(columns, enqueueOf[operation], firstInvoked) ? 1 : 0;
+        if (earlierDequeue != NONE
+            && endsBefore(columns, enqueueOf[operation], columns.invoked(earlierDequeue))) {
+          int earlierEnqueueStart = columns.invoked(enqueueOf[earlierDequeue]);
+          fifoViolations += endsBefore(columns, enqueueOf[operation], earlierEnqueueStart) ? 1 : 0;
           priorityViolations +=
-              isSmaller(columns, columns.result(operation), columns.result(first)) ? 1 : 0;
+              isSmaller(columns, columns.result(operation), columns.result(earlierDequeue)) ? 1 : 0;
         }
       }
     }
@@ -63,9 +64,9 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
   private static boolean enqueuesNeverDecrease(Columns columns) {
     int[] lastEnqueue = new int[columns.keys()];
     Arrays.fill(lastEnqueue, NONE);
-    int dequeue = dequeueNameIndex(columns);
+    int dequeueId = dequeueNameIndex(columns);
     for (int operation = 0; operation < columns.size(); operation++) {
-      if (columns.f(operation) != dequeue && !columns.isFailed(operation)) {
+      if (columns.f(operation) != dequeueId && !columns.isFailed(operation)) {
         int last = lastEnqueue[columns.key(operation)];
         lastEnqueue[columns.key(operation)] = operation;
         if (last != NONE
@@ -78,39 +79,34 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
     return true;
   }
 
-  /**
-   * The index of the operation name {@code dequeue} in the columns, or the number of names if it is
-   * missing.
-   */
+  /** The id of the operation name {@code dequeue}; an unused id if there is none. */
   private static int dequeueNameIndex(Columns columns) {
-    int dequeue = 0;
-    while (dequeue < columns.fs() && !columns.fAt(dequeue).equals("dequeue")) {
-      dequeue++;
+    int dequeueId = 0;
+    while (dequeueId < columns.fs() && !columns.fAt(dequeueId).equals("dequeue")) {
+      dequeueId++;
     }
-    return dequeue;
+    return dequeueId;
   }
 
-  /**
-   * Maps each completed dequeue to the only operation that enqueued its element, if there is one.
-   */
+  /** Maps each successful dequeue to its element's enqueue; NONE unless there is exactly one. */
   private static int[] matchEnqueues(Columns columns) {
-    int dequeue = dequeueNameIndex(columns);
+    int dequeueId = dequeueNameIndex(columns);
     DenseNumbering elements = new DenseNumbering();
-    int[] enqueuedBy = new int[columns.size()];
+    int[] enqueueByElement = new int[columns.size()];
     for (int operation = 0; operation < columns.size(); operation++) {
-      if (columns.f(operation) != dequeue && !columns.isFailed(operation)) {
+      if (columns.f(operation) != dequeueId && !columns.isFailed(operation)) {
         int knownCount = elements.size();
         int element = elements.intern(elementKey(columns, operation, columns.argument(operation)));
-        enqueuedBy[element] = element < knownCount ? NONE : operation;
+        enqueueByElement[element] = element < knownCount ? NONE : operation;
       }
     }
     int enqueuedCount = elements.size();
     int[] enqueueOf = new int[columns.size()];
     Arrays.fill(enqueueOf, NONE);
     for (int operation = 0; operation < columns.size(); operation++) {
-      if (columns.f(operation) == dequeue && columns.isOk(operation)) {
+      if (columns.f(operation) == dequeueId && columns.isOk(operation)) {
         int element = elements.intern(elementKey(columns, operation, columns.result(operation)));
-        enqueueOf[operation] = element < enqueuedCount ? enqueuedBy[element] : NONE;
+        enqueueOf[operation] = element < enqueuedCount ? enqueueByElement[element] : NONE;
       }
     }
     return enqueueOf;

@@ -20,7 +20,7 @@ import minos.history.format.FieldNames;
 import minos.model.Models;
 import minos.model.OneValue;
 
-/** Finds the data in a history that its check does not use, so that nothing is ignored silently. */
+/** Finds history data that the checker does not use, so that nothing is silently ignored. */
 public final class UnusedInput {
   /** The extra fields that checks use, or that are irrelevant to consistency. */
   private static final Set<String> KNOWN_FIELDS =

@@ -12,15 +12,15 @@ import minos.history.Values;
 
 /**
  * Classifies the results of a history's updates. Most models ignore these results, which is safe
- * only if they echo the argument or just acknowledge it.
+ * only for echoed arguments and acks.
  *
- * @param informativeUpdates the updates that returned anything else
- * @param areOldValues whether every result could be the value that its update replaced
- * @param hasEmptyResult whether some update returned nothing, as the first update of a key would
+ * @param informativeUpdates the updates whose result is neither an echo nor an ack
+ * @param areOldValues whether every result could be the replaced value
+ * @param hasEmptyResult whether some update returned nil or "", like the old value of a new key
  */
 record UpdateResults(
     List<Integer> informativeUpdates, boolean areOldValues, boolean hasEmptyResult) {
-  /** The operations of built-in models and checks whose result may be a mere acknowledgement. */
+  /** The built-in operations that may return just an acknowledgement. */
   static final List<String> UPDATES =
       List.of(
           ("write put append delete cas add remove inc increment decrement enqueue push acquire"
@@ -33,7 +33,7 @@ record UpdateResults(
   /** The results of the operations with these names. */
   static UpdateResults of(Columns columns, List<String> names) {
     boolean[] isSelected = nameMask(columns, names);
-    int[] nonEchoes =
+    int[] nonEchoUpdates =
         Indices.where(
             columns.size(),
             operation ->
@@ -42,7 +42,7 @@ record UpdateResults(
                     && columns.result(operation) != columns.argument(operation));
     Values values = columns.values();
     BitSet written = new BitSet();
-    for (int operation = 0; operation < columns.size() && nonEchoes.length > 0; operation++) {
+    for (int operation = 0; operation < columns.size() && nonEchoUpdates.length > 0; operation++) {
       written.set(columns.argument(operation));
       written.set(Math.max(Values.NIL, values.second(columns.argument(operation))));
     }
@@ -51,7 +51,7 @@ record UpdateResults(
         operation ->
             columns.result(operation) == Values.NIL || columns.result(operation) == emptyId;
     List<Integer> informativeUpdates =
-        Arrays.stream(nonEchoes)
+        Arrays.stream(nonEchoUpdates)
             .filter(isEmptyResult.negate())
             .filter(operation -> !isAcknowledgement(columns, operation, written))
             .boxed()
@@ -64,18 +64,18 @@ record UpdateResults(
                 columns.size(),
                 operation -> isSelected[columns.f(operation)] && columns.isOk(operation))
             .length;
-    boolean areOld =
-        2L * nonEchoes.length > successCount
+    boolean areOldValues =
+        2L * nonEchoUpdates.length > successCount
             && informativeUpdates.stream()
                 .allMatch(operation ->
                     names.contains("append")
                         ? returnsOldString(columns, operation)
                         : written.get(columns.result(operation)));
     return new UpdateResults(
-        informativeUpdates, areOld, Arrays.stream(nonEchoes).anyMatch(isEmptyResult));
+        informativeUpdates, areOldValues, Arrays.stream(nonEchoUpdates).anyMatch(isEmptyResult));
   }
 
-  /** Returns, for each operation name in the columns, whether it is among the given names. */
+  /** Returns a mask, indexed by operation name id, that selects the given names. */
   static boolean[] nameMask(Columns columns, List<String> names) {
     boolean[] mask = new boolean[columns.fs()];
     for (int f = 0; f < mask.length; f++) {
@@ -85,8 +85,9 @@ record UpdateResults(
   }
 
   /**
-   * Whether the result merely acknowledges the update. Exceptions: 0 may be an old count or a
-   * refused cas, and a value written elsewhere may be the old value.
+   * Whether the result is just an ack, such as "ok". False for 0 from a cas or counter: it may be a
+   * refusal or an old count. Also false if a put returns a written value, which may be the old
+   * value.
    */
   private static boolean isAcknowledgement(Columns columns, int update, BitSet written) {
     String f = columns.fAt(columns.f(update));

@@ -4,7 +4,7 @@ import java.util.stream.Stream;
 
 /** Chooses labels that fit into the bars of a chart and are still meaningful. */
 public final class BarLabel {
-  /** With fewer characters, only {@code rea…} or {@code cas …} would remain. */
+  /** Shorter labels, such as {@code rea…} or {@code cas …}, are useless. */
   private static final int TRUNCATED_CHARS_MIN = 12;
 
   private BarLabel() {}

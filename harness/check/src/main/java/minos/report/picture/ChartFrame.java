@@ -20,9 +20,8 @@ public final class ChartFrame {
   private ChartFrame() {}
 
   /**
-   * Lays out faults as thin strips, and returns the row of each. Strips keep many overlapping
-   * faults from merging into one grey block. Empty if at most two overlap; full-height bands are
-   * used then.
+   * Assigns each fault a row of thin strips, so that overlapping faults do not merge into one grey
+   * block. Returns an empty list if at most two faults overlap; they get full-height bands.
    */
   public static List<Integer> stripRows(List<? extends Band> faults) {
     List<Long> rowEnds = new ArrayList<>();
@@ -58,7 +57,7 @@ public final class ChartFrame {
     boolean proven();
   }
 
-  /** Draws fault bands, with labels at the top as far as they fit. */
+  /** Draws fault bands, with a label at the top where one fits. */
   public static void drawBands(
       MarkupWriter markup, TimeAxis axis, List<? extends Band> faults, double top, double bottom) {
     double lastLabelEnd = LEFT;
@@ -88,7 +87,7 @@ public final class ChartFrame {
     }
   }
 
-  /** Draws ticks in seconds, and a mark where a period is left out. */
+  /** Draws ticks in seconds, and marks axis breaks. */
   public static void drawAxis(MarkupWriter markup, TimeAxis axis, double top, double bottom) {
     markup.open("g", "class", "axis");
     for (long tick : axis.ticks()) {
@@ -96,20 +95,20 @@ public final class ChartFrame {
       markup.emptyTag("line", "x1", x, "x2", x, "y1", top, "y2", bottom);
       markup.textTag("text", axis.label(tick), "x", x, "y", bottom + 14, "text-anchor", "middle");
     }
-    for (TimeAxis.Piece piece : axis.pieces()) {
-      if (piece.isCut()) {
-        String gap = axis.label(piece.to() - piece.from());
-        double middle = (piece.left() + piece.right()) / 2;
+    for (TimeAxis.Segment segment : axis.segments()) {
+      if (segment.isCut()) {
+        String gap = axis.label(segment.to() - segment.from());
+        double middle = (segment.left() + segment.right()) / 2;
         markup.emptyTag(
             "rect",
             "class",
             "cut",
             "x",
-            piece.left(),
+            segment.left(),
             "y",
             top,
             "width",
-            piece.right() - piece.left(),
+            segment.right() - segment.left(),
             "height",
             bottom - top);
         markup.textTag("text", "… " + gap, "x", middle, "y", top + 10, "text-anchor", "middle");

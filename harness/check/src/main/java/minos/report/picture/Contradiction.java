@@ -17,32 +17,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * The smallest non-linearizable part of a history.
  *
- * @param key the object, or null if there is only one
- * @param core the operations, ordered by start time
+ * @param key the object's key; null if there is only one object
+ * @param operations the contradicting operations, ordered by start time
  * @param illegalIndex index of the operation that cannot be linearized
  * @param anomaly name of the anomaly: {@code stale read}
  * @param sentence describes the anomaly in this history
- * @param keyedSentence the description with the key, if any: {@code stale read on key 3: ...}
+ * @param sentenceWithKey the description with the key, if any: {@code stale read on key 3: ...}
  */
 public record Contradiction(
     @Nullable Object key,
-    List<OperationSpan> core,
+    List<OperationSpan> operations,
     long illegalIndex,
     String anomaly,
     String sentence,
-    Reason keyedSentence,
+    Reason sentenceWithKey,
     Details details) {
 
   /**
-   * The details that are computed only if a report shows them.
+   * Lazily computed details for reports.
    *
-   * @param explanation one sentence for each step of the argument
-   * @param order the longest legal order: indices of its operations, with the state after each
+   * @param explanation one sentence per step of the proof
+   * @param order the longest legal order, as a map from operation index to resulting state
    */
   public record Details(
       Supplier<List<String>> explanation, Supplier<SequencedMap<Long, String>> order) {}
 
-  /** The contradiction with the fewest operations, in a verdict or its parts. */
+  /** The smallest contradiction in a verdict or its sub-verdicts. */
   public static Optional<Contradiction> of(Verdict verdict) {
     return Verdicts.counterexamples(verdict)
         .min(Comparator.comparingInt(counterexample -> counterexample.core().size()))
@@ -56,12 +56,12 @@ public record Contradiction(
 
   /** The time at which the first operation began, in nanoseconds since the run began. */
   public long startNanos() {
-    return core.stream().mapToLong(OperationSpan::from).min().orElse(0);
+    return operations.stream().mapToLong(OperationSpan::from).min().orElse(0);
   }
 
   /** The time at which all operations had returned, in nanoseconds since the run began. */
   public long endNanos() {
-    return core.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(0);
+    return operations.stream().mapToLong(OperationSpan::lastKnownTime).max().orElse(0);
   }
 
   /**
@@ -70,16 +70,19 @@ public record Contradiction(
    * @param maxOperations the maximum number of operations
    */
   public List<OperationSpan> excerpt(int maxOperations) {
-    if (core.size() <= maxOperations) {
-      return core;
+    if (operations.size() <= maxOperations) {
+      return operations;
     }
-    int at = 0;
-    while (at < core.size() - 1 && core.get(at).index() != illegalIndex) {
-      at++;
+    int illegalPosition = 0;
+    while (illegalPosition < operations.size() - 1
+        && operations.get(illegalPosition).index() != illegalIndex) {
+      illegalPosition++;
     }
-    // Earlier operations explain more than later ones.
-    int to = Math.min(core.size(), Math.max(maxOperations, at + 1 + maxOperations / 4));
-    return core.subList(to - maxOperations, to);
+    // Show mostly the operations before the illegal one, since they explain more.
+    int to =
+        Math.min(
+            operations.size(), Math.max(maxOperations, illegalPosition + 1 + maxOperations / 4));
+    return operations.subList(to - maxOperations, to);
   }
 
   private static Contradiction of(Counterexample counterexample) {

@@ -16,16 +16,17 @@ import minos.report.html.markup.StyleSheet;
 import minos.report.picture.TimeAxis.Interval;
 
 /**
- * Draws the operations on one object over time, one lane per process, with faults behind them.
+ * Draws the operations on one object over time, one lane per process, with faults in the
+ * background.
  *
  * @param spans operations on this object, ordered by start time
- * @param core indices of the operations in the contradiction
- * @param order the longest legal order: the resulting state by operation index
+ * @param contradictionIndices indices of the operations in the contradiction
+ * @param order the longest legal order, as a map from operation index to resulting state
  * @param illegalIndex index of the operation that cannot be linearized
  */
 public record ContradictionChart(
     List<OperationSpan> spans,
-    Set<Long> core,
+    Set<Long> contradictionIndices,
     SequencedMap<Long, String> order,
     long illegalIndex,
     List<? extends ChartFrame.Band> faults) {
@@ -45,16 +46,17 @@ public record ContradictionChart(
       return;
     }
     TimeAxis axis = axis();
-    List<OperationSpan> drawn = spansToDraw(axis);
-    Map<Integer, Integer> lanes = lanes(drawn);
+    List<OperationSpan> visibleSpans = spansToDraw(axis);
+    Map<Integer, Integer> lanes = assignLanes(visibleSpans);
     markup.open("div", "class", "scroll");
     Svg.open(
         markup,
         height(lanes),
         "Operations by process over time; the table above has the same data");
-    lanes(markup, axis, drawn, lanes);
+    drawLanes(markup, axis, visibleSpans, lanes);
     markup.close().close();
-    long shownCount = drawn.stream().filter(span -> lanes.containsKey(span.process())).count();
+    long shownCount =
+        visibleSpans.stream().filter(span -> lanes.containsKey(span.process())).count();
     markup.textTag("p", caption(axis, shownCount), "class", "note");
   }
 
@@ -70,11 +72,10 @@ public record ContradictionChart(
         .standaloneSvg();
   }
 
-  /** Draws a standalone SVG file. */
   private String standaloneSvg() {
     TimeAxis axis = axis();
-    List<OperationSpan> drawn = spansToDraw(axis);
-    Map<Integer, Integer> lanes = lanes(drawn);
+    List<OperationSpan> visibleSpans = spansToDraw(axis);
+    Map<Integer, Integer> lanes = assignLanes(visibleSpans);
     int width = (int) ChartFrame.WIDTH;
     int height = (int) height(lanes);
     MarkupWriter markup = new MarkupWriter();
@@ -89,9 +90,9 @@ public record ContradictionChart(
         "viewBox",
         "0 0 " + width + " " + height);
     markup.style(StyleSheet.CHART_CSS);
-    FillPatterns.define(markup);
+    FillPatterns.writeDefs(markup);
     markup.emptyTag("rect", "width", width, "height", height, "style", "fill:var(--paper)");
-    lanes(markup, axis, drawn, lanes);
+    drawLanes(markup, axis, visibleSpans, lanes);
     return markup.close().toMarkup();
   }
 
@@ -103,8 +104,11 @@ public record ContradictionChart(
     return TOP + lanes.size() * LANE_HEIGHT;
   }
 
-  private void lanes(
-      MarkupWriter markup, TimeAxis axis, List<OperationSpan> drawn, Map<Integer, Integer> lanes) {
+  private void drawLanes(
+      MarkupWriter markup,
+      TimeAxis axis,
+      List<OperationSpan> visibleSpans,
+      Map<Integer, Integer> lanes) {
     double bottom = bottom(lanes);
     ChartFrame.drawBands(markup, axis, faults, TOP - 14, bottom);
     ChartFrame.drawAxis(markup, axis, TOP, bottom);
@@ -112,19 +116,19 @@ public record ContradictionChart(
     lanes.forEach((process, lane) -> {
       markup.textTag("text", "process " + process, "class", "lane", "x", 4, "y", centerY(lane) + 4);
       List<OperationSpan> laneSpans =
-          drawn.stream().filter(span -> span.process() == process).toList();
+          visibleSpans.stream().filter(span -> span.process() == process).toList();
       // The illegal operation gets its label first.
       laneSpans.stream()
           .sorted(Comparator.comparing(span -> span.index() != illegalIndex))
           .forEach(span -> drawBar(markup, axis, span, lane, laneSpans, labels));
     });
-    LinearizationPath.draw(markup, steps(axis, drawn, lanes));
+    LinearizationPath.draw(markup, steps(axis, visibleSpans, lanes));
   }
 
   private List<LinearizationPath.Step> steps(
-      TimeAxis axis, List<OperationSpan> drawn, Map<Integer, Integer> lanes) {
+      TimeAxis axis, List<OperationSpan> visibleSpans, Map<Integer, Integer> lanes) {
     Map<Long, OperationSpan> byIndex = new HashMap<>();
-    drawn.forEach(span -> byIndex.put(span.index(), span));
+    visibleSpans.forEach(span -> byIndex.put(span.index(), span));
     List<LinearizationPath.Step> steps = new ArrayList<>();
     order.forEach((index, state) -> {
       OperationSpan span = byIndex.get(index);
@@ -147,38 +151,43 @@ public record ContradictionChart(
     return TimeAxis.around(intervals);
   }
 
-  /** The operations to draw: all of the contradiction, and others up to a limit. */
+  /** Returns the contradiction's operations, plus a limited number of others for context. */
   private List<OperationSpan> spansToDraw(TimeAxis axis) {
-    List<OperationSpan> drawn = new ArrayList<>();
+    List<OperationSpan> visibleSpans = new ArrayList<>();
     int contextCount = 0;
     for (OperationSpan span : spans) {
       if (isInContradiction(span)) {
-        drawn.add(span);
+        visibleSpans.add(span);
       } else if (isVisible(axis, span) && contextCount < CONTEXT_OPERATIONS_MAX) {
-        drawn.add(span);
+        visibleSpans.add(span);
         contextCount++;
       }
     }
-    return drawn;
+    return visibleSpans;
   }
 
   /**
-   * Whether an operation overlaps the axis; an unknown outcome counts only until the client stopped
-   * waiting.
+   * Whether an operation is in the visible time range. An indeterminate operation ends when its
+   * client gave up.
    */
   private static boolean isVisible(TimeAxis axis, OperationSpan span) {
     return axis.shows(span.from(), span.lastKnownTime());
   }
 
   private boolean isInContradiction(OperationSpan span) {
-    return core.contains(span.index());
+    return contradictionIndices.contains(span.index());
   }
 
-  /** Lanes for the processes of the contradiction, and for others up to a limit. */
-  private Map<Integer, Integer> lanes(List<OperationSpan> drawn) {
+  /**
+   * Maps processes to lanes. The contradiction's processes always get a lane; others only up to a
+   * limit.
+   */
+  private Map<Integer, Integer> assignLanes(List<OperationSpan> visibleSpans) {
     Set<Integer> processes = new LinkedHashSet<>();
-    drawn.stream().filter(this::isInContradiction).forEach(span -> processes.add(span.process()));
-    drawn.forEach(span -> {
+    visibleSpans.stream()
+        .filter(this::isInContradiction)
+        .forEach(span -> processes.add(span.process()));
+    visibleSpans.forEach(span -> {
       if (processes.size() < LANES_MAX) {
         processes.add(span.process());
       }
@@ -209,7 +218,7 @@ public record ContradictionChart(
     String label = label(span);
     if (label.length() * CHARACTER_WIDTH < width) {
       markup.textTag("text", label, "x", left + 4, "y", centerY(lane) + 4);
-    } else if (core.contains(span.index())) {
+    } else if (contradictionIndices.contains(span.index())) {
       String topLabel = BarLabel.ofOperation(label, TOP_LABEL_CHARS_MAX);
       double labelWidth = topLabel.length() * CHARACTER_WIDTH;
       double x = Math.min(left, axis.right() - labelWidth);
@@ -238,7 +247,7 @@ public record ContradictionChart(
     if (span.index() == illegalIndex) {
       return "op " + outcome + " refused";
     }
-    return core.contains(span.index()) ? "op " + outcome : "op " + outcome + " dim";
+    return contradictionIndices.contains(span.index()) ? "op " + outcome : "op " + outcome + " dim";
   }
 
   public static String label(OperationSpan span) {
@@ -257,8 +266,10 @@ public record ContradictionChart(
             span.callText(),
             span.resultText(),
             span.node().isEmpty() ? "" : ", answered by " + span.node(),
-            OperationSpan.seconds(span.from()),
-            span.latency() < 0 ? "" : " to " + OperationSpan.seconds(span.from() + span.latency()));
+            OperationSpan.formatSeconds(span.from()),
+            span.latency() < 0
+                ? ""
+                : " to " + OperationSpan.formatSeconds(span.from() + span.latency()));
   }
 
   private String caption(TimeAxis axis, long shownCount) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import minos.report.html.markup.MarkupWriter;
 
-/** Draws the longest legal order: a numbered point on each operation, where it takes effect. */
+/** Draws the longest legal order as numbered linearization points. */
 final class LinearizationPath {
   private static final double RADIUS = 7;
 
@@ -43,17 +43,17 @@ final class LinearizationPath {
   /** Puts each point in the middle of its operation, or as near to it as the order allows. */
   private static double[] points(List<Step> steps) {
     double[] points = new double[steps.size()];
-    double latest = Double.MAX_VALUE;
+    double maxX = Double.MAX_VALUE;
     for (int i = points.length - 1; i >= 0; i--) {
-      latest = Math.min(latest, steps.get(i).to());
-      points[i] = latest;
+      maxX = Math.min(maxX, steps.get(i).to());
+      points[i] = maxX;
     }
-    double earliest = 0;
+    double minX = 0;
     for (int i = 0; i < points.length; i++) {
       Step step = steps.get(i);
-      earliest = Math.max(earliest, step.from());
-      points[i] = Math.max(earliest, Math.min(points[i], (step.from() + step.to()) / 2));
-      earliest = points[i];
+      minX = Math.max(minX, step.from());
+      points[i] = Math.max(minX, Math.min(points[i], (step.from() + step.to()) / 2));
+      minX = points[i];
     }
     return points;
   }

@@ -79,7 +79,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
   /** The invocation as text: {@code write 3}, {@code read}, {@code cas [1, 2]}. */
   public String callText() {
     Object argument = invocation.value();
-    return argument == null ? invocation.f() : invocation.f() + " " + text(argument);
+    return argument == null ? invocation.f() : invocation.f() + " " + formatValue(argument);
   }
 
   /** The completion as text: {@code ok 3}, {@code fail}, {@code info: timeout}. */
@@ -90,7 +90,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
     Object error = completion.extra().get("error");
     String cause = error == null ? "" : ": " + truncate(error);
     return switch (completion.type()) {
-      case OK -> isInformative(completion.value()) ? "ok " + text(completion.value()) : "ok";
+      case OK -> isInformative(completion.value()) ? "ok " + formatValue(completion.value()) : "ok";
       case FAIL -> "fail" + cause;
       case INFO, INVOKE -> "info" + cause;
     };
@@ -106,7 +106,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
    * The operation's requests, redirects and raw responses; empty if its client does not record
    * them.
    */
-  public List<String> exchange() {
+  public List<String> requestLog() {
     return completion != null && completion.extra().get(Op.EXCHANGE) instanceof List<?> entries
         ? entries.stream().map(String::valueOf).toList()
         : List.of();
@@ -114,11 +114,11 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
 
   /** The table row label: {@code 14.200 s, process 6: read}. */
   public String heading() {
-    return seconds(from()) + ", process " + process() + ": " + callText();
+    return formatSeconds(from()) + ", process " + process() + ": " + callText();
   }
 
   /** Formats a time as reports do: {@code 14.213 s}. */
-  public static String seconds(long nanos) {
+  public static String formatSeconds(long nanos) {
     return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 
@@ -127,7 +127,7 @@ public record OperationSpan(Op invocation, @Nullable Op completion) {
         || Set.of("read", "get", "dequeue").contains(invocation.f());
   }
 
-  private static String text(@Nullable Object value) {
+  private static String formatValue(@Nullable Object value) {
     return truncate(OperationFormatter.value(value));
   }
 

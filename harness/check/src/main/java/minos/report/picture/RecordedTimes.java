@@ -4,11 +4,11 @@ import minos.history.Columns;
 import minos.history.Op;
 
 /**
- * Converts the times of a recorded history for reports. Wall-clock times are long and say little
- * about a run, so they are shown relative to the first event.
+ * Converts a recorded history's times for display. Epoch timestamps are hard to read, so they
+ * become relative to the first event.
  *
  * @param originNanos the recorded time that is shown as 0
- * @param eventSpacingNanos nanoseconds between two events if the history has no times to show;
+ * @param eventSpacingNanos the artificial gap between events in a history without usable times;
  *     otherwise 0
  */
 public record RecordedTimes(long originNanos, long eventSpacingNanos) {
@@ -24,11 +24,11 @@ public record RecordedTimes(long originNanos, long eventSpacingNanos) {
 
   /** Returns the conversion for charts, which spaces events evenly if the history has no times. */
   public static RecordedTimes forCharts(Columns history) {
-    return isTimed(history) ? of(history) : new RecordedTimes(0, RESOLUTION_NANOS);
+    return hasUsableTimes(history) ? of(history) : new RecordedTimes(0, RESOLUTION_NANOS);
   }
 
-  /** Whether reports can tell the events apart by their times. */
-  public static boolean isTimed(Columns history) {
+  /** Whether the history is empty or spans at least 1 ms, the resolution of reports. */
+  public static boolean hasUsableTimes(Columns history) {
     return history.events() == 0
         || history.time(history.events() - 1) - history.time(0) >= RESOLUTION_NANOS;
   }
@@ -36,11 +36,11 @@ public record RecordedTimes(long originNanos, long eventSpacingNanos) {
   public Contradiction of(Contradiction recorded) {
     return new Contradiction(
         recorded.key(),
-        recorded.core().stream().map(this::of).toList(),
+        recorded.operations().stream().map(this::of).toList(),
         recorded.illegalIndex(),
         recorded.anomaly(),
         recorded.sentence(),
-        recorded.keyedSentence(),
+        recorded.sentenceWithKey(),
         recorded.details());
   }
 

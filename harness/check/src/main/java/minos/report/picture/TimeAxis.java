@@ -6,43 +6,41 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Maps times of a run to positions on a chart. Long periods of no interest can be cut out; each cut
- * has a small fixed width.
+ * Maps run times to x coordinates. Long gaps can be cut out and drawn as fixed-width axis breaks.
  *
- * @param pieces ordered by time, without gaps
+ * @param segments contiguous, in time order
  */
-public record TimeAxis(List<Piece> pieces) {
+public record TimeAxis(List<Segment> segments) {
   private static final double CUT_WIDTH = 44;
 
   /** Gaps above this fraction of the total time are cut out. */
-  private static final double CUT_SHARE_MIN = 0.2;
+  private static final double CUT_FRACTION_MIN = 0.2;
 
-  /** A period of the run, and the part of the chart where it is drawn. */
-  public record Piece(long from, long to, double left, double right, boolean isCut) {}
+  /** A time range and its x range in the chart. */
+  public record Segment(long from, long to, double left, double right, boolean isCut) {}
 
   /** A period in nanoseconds. */
   public record Interval(long from, long to) {}
 
   public static TimeAxis uncut(long from, long to) {
     return new TimeAxis(
-        List.of(new Piece(from, Math.max(to, from + 1), ChartFrame.LEFT, ChartFrame.RIGHT, false)));
+        List.of(
+            new Segment(from, Math.max(to, from + 1), ChartFrame.LEFT, ChartFrame.RIGHT, false)));
   }
 
-  /**
-   * Creates an axis that shows these intervals and some time around them, and leaves out long
-   * periods between them.
-   */
+  /** Creates an axis that shows these intervals with a margin, and cuts out long gaps. */
   static TimeAxis around(List<Interval> intervals) {
     long start = intervals.stream().mapToLong(Interval::from).min().orElse(0);
     long end = Math.max(start + 1, intervals.stream().mapToLong(Interval::to).max().orElse(1));
-    long gapMin = (long) ((end - start) * CUT_SHARE_MIN);
+    long gapMin = (long) ((end - start) * CUT_FRACTION_MIN);
     List<Interval> shown = merged(intervals, gapMin);
-    long shownNanos = shown.stream().mapToLong(each -> each.to() - each.from()).sum();
+    long shownNanos = shown.stream().mapToLong(interval -> interval.to() - interval.from()).sum();
     long margin =
         Math.max(shownNanos / (6L * shown.size()), Math.max(1, Math.min(gapMin / 4, 5_000_000)));
     List<Interval> padded =
         shown.stream()
-            .map(each -> new Interval(Math.max(0, each.from() - margin), each.to() + margin))
+            .map(interval ->
+                new Interval(Math.max(0, interval.from() - margin), interval.to() + margin))
             .toList();
     return layOut(padded);
   }
@@ -64,59 +62,61 @@ public record TimeAxis(List<Piece> pieces) {
 
   private static TimeAxis layOut(List<Interval> shown) {
     double shownNanos =
-        Math.max(1, shown.stream().mapToLong(each -> each.to() - each.from()).sum());
+        Math.max(1, shown.stream().mapToLong(interval -> interval.to() - interval.from()).sum());
     double pixelsPerNano =
         (ChartFrame.RIGHT - ChartFrame.LEFT - CUT_WIDTH * (shown.size() - 1)) / shownNanos;
-    List<Piece> pieces = new ArrayList<>();
+    List<Segment> segments = new ArrayList<>();
     double x = ChartFrame.LEFT;
-    for (Interval each : shown) {
-      if (!pieces.isEmpty()) {
-        pieces.add(new Piece(pieces.getLast().to(), each.from(), x, x + CUT_WIDTH, true));
+    for (Interval interval : shown) {
+      if (!segments.isEmpty()) {
+        segments.add(new Segment(segments.getLast().to(), interval.from(), x, x + CUT_WIDTH, true));
         x += CUT_WIDTH;
       }
-      double width = (each.to() - each.from()) * pixelsPerNano;
-      pieces.add(new Piece(each.from(), each.to(), x, x + width, false));
+      double width = (interval.to() - interval.from()) * pixelsPerNano;
+      segments.add(new Segment(interval.from(), interval.to(), x, x + width, false));
       x += width;
     }
-    return new TimeAxis(pieces);
+    return new TimeAxis(segments);
   }
 
   public long from() {
-    return pieces.getFirst().from();
+    return segments.getFirst().from();
   }
 
   public long to() {
-    return pieces.getLast().to();
+    return segments.getLast().to();
   }
 
   public double right() {
-    return pieces.getLast().right();
+    return segments.getLast().right();
   }
 
   /** Whether any part of this period is drawn. */
   public boolean shows(long start, long end) {
-    return pieces.stream()
-        .anyMatch(piece -> !piece.isCut() && start <= piece.to() && end >= piece.from());
+    return segments.stream()
+        .anyMatch(segment -> !segment.isCut() && start <= segment.to() && end >= segment.from());
   }
 
-  /** The position of a time; times outside the axis get the position of its nearest end. */
+  /** The x coordinate of a time, clamped to the axis. */
   public double x(long time) {
-    for (Piece piece : pieces) {
-      if (time <= piece.to()) {
-        double share = (double) (time - piece.from()) / Math.max(1, piece.to() - piece.from());
-        return piece.left() + Math.clamp(share, 0, 1) * (piece.right() - piece.left());
+    for (Segment segment : segments) {
+      if (time <= segment.to()) {
+        double fraction =
+            (double) (time - segment.from()) / Math.max(1, segment.to() - segment.from());
+        return segment.left() + Math.clamp(fraction, 0, 1) * (segment.right() - segment.left());
       }
     }
     return right();
   }
 
-  /** The round times to label, about one per 110 pixels. */
+  /** The tick times: round values, about one per 110 pixels. */
   public List<Long> ticks() {
     List<Long> ticks = new ArrayList<>();
-    for (Piece piece : pieces) {
-      if (!piece.isCut()) {
-        long step = tickStep(piece.to() - piece.from(), (piece.right() - piece.left()) / 110);
-        for (long at = (piece.from() + step - 1) / step * step; at <= piece.to(); at += step) {
+    for (Segment segment : segments) {
+      if (!segment.isCut()) {
+        long step =
+            tickStep(segment.to() - segment.from(), (segment.right() - segment.left()) / 110);
+        for (long at = (segment.from() + step - 1) / step * step; at <= segment.to(); at += step) {
           ticks.add(at);
         }
       }

@@ -31,8 +31,8 @@ public final class Knossos implements AutoCloseable {
   /**
    * Creates a checker without starting its JVM.
    *
-   * @param classPath where Knossos and Clojure are, as for {@code java -cp}
-   * @param heapBytes maximum heap size of that JVM
+   * @param classPath the class path of Knossos and Clojure
+   * @param heapBytes the JVM's maximum heap size
    */
   public Knossos(String classPath, long heapBytes) {
     this(classPath, heapBytes, GRACE_MILLIS);
@@ -67,7 +67,7 @@ public final class Knossos implements AutoCloseable {
     }
     long startNanos = budget.nanoClock().getAsLong();
     Columns.ByKey byKey = columns.byKey();
-    List<Verdict> parts = new ArrayList<>();
+    List<Verdict> keyVerdicts = new ArrayList<>();
     for (int keyIndex = 0; keyIndex < columns.keys(); keyIndex++) {
       int[] events =
           Arrays.copyOfRange(
@@ -76,9 +76,9 @@ public final class Knossos implements AutoCloseable {
       String name = key == null ? NAME : NAME + " key " + key;
       long spentMillis = (budget.nanoClock().getAsLong() - startNanos) / 1_000_000;
       long remainingMillis = budget.time().toMillis() - spentMillis;
-      parts.add(checkObject(name, columns, events, model, remainingMillis));
+      keyVerdicts.add(checkObject(name, columns, events, model, remainingMillis));
     }
-    return Verdict.of(NAME, parts);
+    return Verdict.of(NAME, keyVerdicts);
   }
 
   private Verdict checkObject(

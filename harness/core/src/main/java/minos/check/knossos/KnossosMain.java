@@ -31,13 +31,13 @@ final class KnossosMain {
    * The maximum number of model states that Knossos memoizes; more would take longer than the
    * search.
    */
-  private static final long STATES_MAX = 128;
+  private static final long MEMO_STATES_MAX = 128;
 
   private KnossosMain() {}
 
   public static void main(String[] arguments) throws InterruptedException {
     PrintStream answers = System.out;
-    // Knossos logs; only answers belong on standard output.
+    // Redirect Knossos's logging, since stdout carries the answers.
     System.setOut(System.err);
     try {
       require("clojure.edn");
@@ -65,10 +65,7 @@ final class KnossosMain {
     return cause == null ? error : rootCause(cause);
   }
 
-  /**
-   * Queues the requests, and halts this JVM at the end of standard input, which means that Minos
-   * has exited.
-   */
+  /** Queues requests from stdin. Halts this JVM on EOF, which means that Minos has exited. */
   private static void readRequests(BlockingQueue<String> requests) {
     try {
       new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
@@ -80,13 +77,13 @@ final class KnossosMain {
   }
 
   /**
-   * Disables work that can take longer than the search itself: for an invalid history, Knossos
-   * looks for all paths that explain the violation.
+   * Stops Knossos from listing every path to a violation, which can take longer than the search
+   * itself.
    */
   private static void disableSlowAnalysis() {
     Object noPaths = Clojure.var("clojure.core", "constantly").invoke(Clojure.read("#{}"));
     ((Var) Clojure.var("knossos.analysis", "final-paths-for-config")).bindRoot(noPaths);
-    ((Var) Clojure.var("knossos.model.memo", "max-state-space")).bindRoot(STATES_MAX);
+    ((Var) Clojure.var("knossos.model.memo", "max-state-space")).bindRoot(MEMO_STATES_MAX);
   }
 
   private static void require(String namespace) {

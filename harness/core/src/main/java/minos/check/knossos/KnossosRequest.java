@@ -54,7 +54,7 @@ final class KnossosRequest {
     try {
       return new KnossosRequest(columns, modelSpec, false).translate(events, timeLimitMillis);
     } catch (UnsupportedByKnossosException e) {
-      if (Models.named(modelSpec.model()).isEmpty()) {
+      if (Models.named(modelSpec.modelName()).isEmpty()) {
         throw e;
       }
       return new KnossosRequest(columns, modelSpec, true).translate(events, timeLimitMillis);
@@ -76,13 +76,13 @@ final class KnossosRequest {
   private String minosModel() {
     return ":minos [%s %s %s]"
         .formatted(
-            EdnText.value(modelSpec.model()),
+            EdnText.value(modelSpec.modelName()),
             EdnText.value(modelSpec.initial()),
             modelSpec.nilReads());
   }
 
   private String knossosModel() throws UnsupportedByKnossosException {
-    return switch (modelSpec.model()) {
+    return switch (modelSpec.modelName()) {
       case "register" -> "[register " + toEdn(modelSpec.initial()) + "]";
       case "cas-register", "key-value" -> "[cas-register " + toEdn(modelSpec.initial()) + "]";
       case "mutex" -> "[mutex]";
@@ -99,7 +99,7 @@ final class KnossosRequest {
       }
       default ->
           throw new UnsupportedByKnossosException(
-              "Knossos has no model like " + modelSpec.model() + ".");
+              "Knossos has no model like " + modelSpec.modelName() + ".");
     };
   }
 
@@ -118,7 +118,6 @@ final class KnossosRequest {
             .formatted(operation.process(), type, translated.f(), translated.value()));
   }
 
-  /** An operation for Knossos. */
   private record KnossosOperation(String f, String value) {}
 
   private static boolean isRead(Operation operation) {
@@ -134,16 +133,17 @@ final class KnossosRequest {
           hasResult ? Arrays.asList(argument, call.result()) : Collections.singletonList(argument);
       return new KnossosOperation(operation.f(), EdnText.value(knownValues));
     }
-    return switch (modelSpec.model()) {
+    return switch (modelSpec.modelName()) {
       case "register", "cas-register", "key-value" -> registerOperation(call);
       case "mutex" -> new KnossosOperation(operation.f(), UNKNOWN_VALUE);
       case "grow-only-set" -> setOperation(call);
       case "fifo-queue" -> queueOperation(call, operation.isOk());
       case "multi-register" ->
-          new KnossosOperation("txn", transaction(hasResult ? call.result() : argument, hasResult));
+          new KnossosOperation(
+              "txn", translateTxn(hasResult ? call.result() : argument, hasResult));
       default ->
           throw new UnsupportedByKnossosException(
-              "Knossos has no model like " + modelSpec.model() + ".");
+              "Knossos has no model like " + modelSpec.modelName() + ".");
     };
   }
 
@@ -203,7 +203,7 @@ final class KnossosRequest {
     return new KnossosOperation("dequeue", EdnText.value(call.result()));
   }
 
-  private String transaction(@Nullable Object value, boolean hasResult)
+  private String translateTxn(@Nullable Object value, boolean hasResult)
       throws UnsupportedByKnossosException {
     List<String> steps = new ArrayList<>();
     for (Object step : value instanceof List<?> list ? list : List.of(String.valueOf(value))) {

@@ -24,7 +24,6 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
       this.description = description;
     }
 
-    /** The description for reports. */
     public String description() {
       return description;
     }
@@ -52,9 +51,9 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
   }
 
   /**
-   * Combines the two verdicts; the result is valid only if both are. A violation found by Minos
-   * always counts, since the report has its proof. A violation found only by Knossos counts if the
-   * Minos verdict is unknown; if Minos says valid, the result is unknown.
+   * Combines the verdicts; the result is valid only if both are. A violation found by Minos always
+   * wins, since it has a proof. If only Knossos finds a violation: Minos unknown gives invalid, and
+   * Minos valid gives unknown.
    */
   public Verdict combined() {
     List<Verdict> both = List.of(minos, knossos);
@@ -65,13 +64,13 @@ public record SecondOpinion(Verdict minos, Verdict knossos) {
           new Verdict(
               minos.validity() == Validity.INVALID ? Validity.INVALID : Validity.UNKNOWN,
               minos.checker(),
-              Reasons.concat(List.of(disagreement()), minos.reasons()),
+              Reasons.concat(List.of(disagreementText()), minos.reasons()),
               both);
     };
   }
 
   /** Describes both verdicts in one sentence. */
-  public String disagreement() {
+  public String disagreementText() {
     return "Minos and Knossos disagree, so one of them is wrong: Minos finds the history %s, Knossos %s."
         .formatted(describe(minos), describe(knossos));
   }

@@ -1,7 +1,7 @@
 /**
- * Runs Knossos for a second opinion, if the user has it: in its own JVM with its own heap and time
- * limit. The only package that uses Clojure. Read {@link minos.check.knossos.Knossos} first, then
- * {@link minos.check.knossos.KnossosMain}, which runs in the other JVM.
+ * Runs Knossos, if installed, for a second opinion. Knossos gets its own JVM, heap and time limit.
+ * Only this package uses Clojure. Read {@link minos.check.knossos.Knossos} first, then {@link
+ * minos.check.knossos.KnossosMain}, which runs in the other JVM.
  */
 @NullMarked
 package minos.check.knossos;

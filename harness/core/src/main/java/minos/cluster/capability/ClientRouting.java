@@ -6,7 +6,7 @@ import minos.cluster.StoreProfile;
 
 /** How a run can route a system's clients, and what it can learn about the servers. */
 public interface ClientRouting {
-  /** The parts of the store description that runs and checks read. */
+  /** The store description's settings for runs and checks. */
   default StoreProfile profile() {
     return StoreProfile.NONE;
   }

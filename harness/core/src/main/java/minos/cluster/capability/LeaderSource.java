@@ -8,9 +8,7 @@ public interface LeaderSource {
   /** The default of {@link #takeover}, for systems that elect a leader in less than a second. */
   Duration USUAL_TAKEOVER = Duration.ofSeconds(3);
 
-  /**
-   * Whether the nodes report the leader only when queried; the run then records {@link #primaries}.
-   */
+  /** Whether the leader must be polled; if so, the run records {@link #primaries}. */
   default boolean answersWhoLeads() {
     return false;
   }
@@ -28,7 +26,7 @@ public interface LeaderSource {
 
   /**
    * The nodes that claim to be leader within a role; {@link #primaries()} covers the {@linkplain
-   * minos.cluster.Roles#main main} role.
+   * minos.cluster.Roles#mainRole main} role.
    */
   default List<String> primaries(String role) {
     return primaries();

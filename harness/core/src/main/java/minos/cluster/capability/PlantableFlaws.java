@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** The known bugs that can be planted in a system. */
 public interface PlantableFlaws {
-  /** Marks a flaw that only a purpose-written test reveals, never a run. */
+  /** Marks a flaw that needs a dedicated test; no run reveals it. */
   String SCENE = "scene";
 
   /** Marks a flaw that is visible to clients. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import minos.cluster.ServerExit;
 
-/** Reports what has happened to servers without an injected fault. */
+/** Reports server failures that no injected fault caused. */
 public interface ServerHealth {
   /**
    * Processes that exited without an injected fault: a line each, with the node and its last
@@ -18,8 +18,8 @@ public interface ServerHealth {
   }
 
   /**
-   * Whether every node has exited without an injected fault, and none will be restarted: then no
-   * client ever gets an answer. Called every second, so it must be quick.
+   * Whether all nodes have exited permanently without an injected fault. Called every second, so it
+   * must be quick.
    */
   default boolean isExtinct() {
     return false;
@@ -40,7 +40,7 @@ public interface ServerHealth {
 
   /** The {@link #deaths} with all known details; may take seconds. */
   default List<ServerExit> exits() {
-    return deaths().stream().map(ServerExit::fromSentence).toList();
+    return deaths().stream().map(ServerExit::fromMessage).toList();
   }
 
   /**

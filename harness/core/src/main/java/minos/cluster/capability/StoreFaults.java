@@ -9,8 +9,8 @@ import minos.cluster.NodeVersions;
 /** Faults that need store-specific support beyond nodes and network. */
 public interface StoreFaults {
   /**
-   * Required capabilities found missing only after the servers started, with reasons; adds to
-   * {@link minos.cluster.SystemUnderTest#lacks}.
+   * Missing capabilities discovered after startup, with reasons. Supplements {@link
+   * minos.cluster.SystemUnderTest#lacks}.
    */
   default Map<Capability, String> lacks() {
     return Map.of();

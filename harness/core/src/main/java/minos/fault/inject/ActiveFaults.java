@@ -15,11 +15,10 @@ import minos.fault.Fault.Family;
 import minos.fault.FaultType;
 
 /**
- * The faults that are active now; they determine the state of nodes and network when another fault
- * begins or ends.
+ * The currently active faults. Injecting or healing another fault must preserve their effects.
  *
- * @param leaders the nodes that claim to be leader, the newest first; empty unless the new fault
- *     needs them
+ * @param leaders the nodes that claim to be leader, newest first; empty unless the new fault needs
+ *     them
  */
 record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
 
@@ -55,7 +54,7 @@ record ActiveFaults(List<Fault.Resolved> all, List<String> leaders) {
     return nodes(fault -> fault.family() == Family.DISK && fault.type().losesData());
   }
 
-  /** The nodes that an armed fault has killed, or may kill at any moment. */
+  /** The targets of armed faults (waiting for a system call), which may die at any moment. */
   Set<String> armedNodes() {
     return nodes(Fault::isArmed);
   }

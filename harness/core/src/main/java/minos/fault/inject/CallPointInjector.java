@@ -24,7 +24,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
   /**
    * Creates the injector of one cluster.
    *
-   * @param linkLock held while a network fault is changed and verified, which a kill would disrupt
+   * @param linkLock keeps kills from disrupting a network change and its verification
    * @param hasDamagedData tests whether a node has corrupt data, and so may exit at any time
    */
   CallPointInjector(Object linkLock, Predicate<String> hasDamagedData) {
@@ -32,7 +32,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     this.hasDamagedData = hasDamagedData;
   }
 
-  /** Sets whether an armed fault stops waiting for its call. Thread-safe. */
+  /** If true, an armed fault stops waiting for its call. Thread-safe. */
   void setDisarmed(boolean disarmed) {
     isDisarmed = disarmed;
   }
@@ -43,19 +43,19 @@ final class CallPointInjector implements SingleNodeFaultInjector {
       throw change.unsupportedError();
     }
     SystemCalls calls = calls(node);
-    Optional<SystemCalls.Hit> awaited =
+    Optional<SystemCalls.Hit> maybeHit =
         calls.awaitCall(
             callPoint, () -> isDisarmed && callPoint.timing() == CallPoint.Timing.ARMED);
-    if (awaited.isEmpty()
+    if (maybeHit.isEmpty()
         && callPoint.timing() == CallPoint.Timing.AFTER_RESTART
         && node.state().isGone()) {
-      // The initial crash was injected and probably caused this exit, so record the fault.
+      // The node died during this fault's restart, probably because of it, so record the fault.
       String why =
           node.name() + " exited in the restart that precedes the call: " + callPoint.label();
       return new Injected(change, List.of(why), FaultExposure.ineffective(why));
     }
     SystemCalls.Hit hit =
-        awaited.orElseThrow(() ->
+        maybeHit.orElseThrow(() ->
             new FaultNotApplicableException(
                 node.name() + " " + whyMissed(callPoint, calls.seenKinds())));
     if (callPoint.action() == CallPoint.Action.FAIL) {
@@ -76,11 +76,11 @@ final class CallPointInjector implements SingleNodeFaultInjector {
     Optional<DiskUse> diskUse =
         callPoint.action() == CallPoint.Action.POWER_LOSS ? node.diskUse() : Optional.empty();
     diskUse.ifPresent(it -> evidence.add(it.describe(node.name())));
-    boolean hasSparedData = diskUse.flatMap(DiskUse::blindness).isPresent();
+    boolean hasUntrackedData = diskUse.flatMap(DiskUse::blindness).isPresent();
     return new Injected(
         new NodeChange.AtCall(hit.point()),
         evidence,
-        hasSparedData ? FaultExposure.ineffective(evidence.getLast()) : FaultExposure.FULL);
+        hasUntrackedData ? FaultExposure.ineffective(evidence.getLast()) : FaultExposure.FULL);
   }
 
   private static String whyMissed(CallPoint callPoint, List<String> seenKinds) {
@@ -97,8 +97,7 @@ final class CallPointInjector implements SingleNodeFaultInjector {
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {
     calls(node).release();
     if (nodesWithError.remove(node.name())) {
-      // A server may rightly exit or refuse all writes after an error, until an operator restarts
-      // it.
+      // After an I/O error, a correct server may exit or refuse writes until it is restarted.
       node.kill();
       node.mayEnd(hasDamagedData.test(node.name()));
     }

@@ -66,8 +66,7 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
 
   private Optional<String> tryArm(Node node, CrashPoint point) {
     try {
-      // The node may be the leader that was killed for the previous target, and has only just
-      // restarted.
+      // The node may still be starting, if it was the leader killed to force an election.
       boolean isArmed =
           NodeReadinessWait.awaitSaboteur(cluster, node)
               .crashAt(point)
@@ -135,8 +134,8 @@ final class CrashPointInjector implements SingleNodeFaultInjector {
   }
 
   /**
-   * Restarts the node without the crash point, and any leaders killed to force an election. Skips
-   * nodes with another active crash or wipe.
+   * Restarts the node without its crash point, and restarts any killed leaders. Skips nodes with
+   * another active crash or wipe.
    */
   @Override
   public List<String> heal(Node node, Set<String> stillFaulty) throws FaultNotInjected {

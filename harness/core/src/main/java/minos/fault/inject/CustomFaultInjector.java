@@ -22,7 +22,7 @@ final class CustomFaultInjector implements TargetedFaultInjector {
 
   private final Cluster cluster;
 
-  /** The fault of each node that is not yet healed. */
+  /** The unhealed fault, by node. */
   private final Map<String, String> faultByNode = new ConcurrentHashMap<>();
 
   /** The nodes whose healing is delayed because another fault keeps them down. */
@@ -83,7 +83,7 @@ final class CustomFaultInjector implements TargetedFaultInjector {
         if (!healed) {
           pendingHeals.add(node.name());
         }
-        outcome = outcome.and(lastAttempt[0]);
+        outcome = outcome.merge(lastAttempt[0]);
       }
     }
     return outcome;

@@ -37,8 +37,8 @@ record DamagedFile(
   private static final int SECTOR_BYTES = 512;
 
   /**
-   * Chooses a file, and either a bit to flip or a truncation of up to half its written bytes; empty
-   * if no file has enough data.
+   * Picks a file and its damage: a bit flip, or truncating up to half its written bytes. Empty if
+   * no file has enough data.
    */
   static Optional<NodeChange> choose(StoredFiles files, FileCorruption corruption, Seed seed)
       throws FaultNotInjected {
@@ -178,8 +178,8 @@ record DamagedFile(
   }
 
   /**
-   * Restores the original bytes. Returns false instead if the server has changed the file, since
-   * the old bytes would then be new damage.
+   * Restores the original bytes. If the server has since changed the file, returns false without
+   * writing, to avoid new damage.
    */
   boolean restore(StoredFiles files) throws FaultNotInjected {
     boolean isUntouched = isUntouched(files);

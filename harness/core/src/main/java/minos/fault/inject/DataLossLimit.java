@@ -28,19 +28,20 @@ final class DataLossLimit {
   }
 
   /**
-   * Returns the requested nodes that fit within the limit, and counts them. If none fits, returns a
-   * node that is already counted.
+   * Reserves and returns the requested nodes that fit the limit. If none fits, returns a previously
+   * reserved node.
    */
-  List<String> allowLoss(List<String> requested) {
+  List<String> reserveLoss(List<String> requested) {
     List<String> allowed = withinLimit(requested);
     nodesWithLoss.addAll(allowed);
     return allowed;
   }
 
   /**
-   * Returns the requested nodes that may be removed; they count until {@link #markAllRejoined()}.
+   * Reserves and returns the requested nodes that may be removed; {@link #markAllRejoined()}
+   * releases them.
    */
-  List<String> allowRemoval(List<String> requested) {
+  List<String> reserveRemoval(List<String> requested) {
     List<String> allowed = nodesWithLoss.isEmpty() ? requested : withinLimit(requested);
     removedNodes.addAll(allowed);
     return allowed;
@@ -51,19 +52,19 @@ final class DataLossLimit {
   }
 
   private List<String> withinLimit(List<String> requested) {
-    Set<String> countedNodes = new TreeSet<>(nodesWithLoss);
-    countedNodes.addAll(removedNodes);
+    Set<String> reservedNodes = new TreeSet<>(nodesWithLoss);
+    reservedNodes.addAll(removedNodes);
     List<String> chosen = new ArrayList<>();
     for (String node : requested) {
       List<String> peers = roles.get().roleOf(node).nodes();
-      if (countedNodes.contains(node)
-          || peers.stream().filter(countedNodes::contains).count() < (peers.size() - 1) / 2) {
-        countedNodes.add(node);
+      if (reservedNodes.contains(node)
+          || peers.stream().filter(reservedNodes::contains).count() < (peers.size() - 1) / 2) {
+        reservedNodes.add(node);
         chosen.add(node);
       }
     }
     return chosen.isEmpty()
-        ? countedNodes.stream()
+        ? reservedNodes.stream()
             .filter(roles.get().roleOf(requested.getFirst()).nodes()::contains)
             .limit(1)
             .toList()

@@ -44,8 +44,8 @@ final class DiskFaultInjector implements SingleNodeFaultInjector {
     Report ignored =
         switch (change) {
           case NodeChange.SlowFsyncs(long millis) -> saboteur.slowForces(millis);
-          case NodeChange.Plain.FULL -> saboteur.fillDisk();
-          case NodeChange.Plain.FAIL -> saboteur.failForce();
+          case NodeChange.SimpleChange.FULL -> saboteur.fillDisk();
+          case NodeChange.SimpleChange.FAIL -> saboteur.failForce();
           default -> throw change.unsupportedError();
         };
     boolean tookEffect = cluster.await(EFFECT_TIMEOUT, () -> hasEffect(node, before));

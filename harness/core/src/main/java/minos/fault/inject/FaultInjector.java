@@ -40,7 +40,7 @@ final class FaultInjector {
   private final MultiNodeFaultInjector resources;
   private final MembershipChangeInjector members;
   private final UpgradeInjector upgrades;
-  private final CustomFaultInjector custom;
+  private final CustomFaultInjector customFaults;
   private final GracefulStopInjector stops;
   private final CallPointInjector callPoints;
   private final Object linkLock = new Object();
@@ -48,7 +48,7 @@ final class FaultInjector {
   FaultInjector(Cluster cluster) {
     this.cluster = cluster;
     rolesAtStart = cluster.roles();
-    DataLossLimit limit = new DataLossLimit(cluster::roles);
+    DataLossLimit lossLimit = new DataLossLimit(cluster::roles);
     MembershipChangeRequester requester = new MembershipChangeRequester(cluster);
     partitions = new PartitionInjector(cluster);
     packets = new PacketFaultInjector(cluster);
@@ -56,21 +56,24 @@ final class FaultInjector {
     stops = new GracefulStopInjector(kills);
     pauses = new ProcessFaultInjector(cluster, State.PAUSED, Node::resume);
     permanentKills = new ProcessFaultInjector(cluster, State.LOST, node -> {});
-    clocks = new MultiNodeFaultInjector(cluster, new ClockFaultInjector(), limit);
+    clocks = new MultiNodeFaultInjector(cluster, new ClockFaultInjector(), lossLimit);
     FileCorruptor corruptor = new FileCorruptor(cluster);
-    disks = new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster, corruptor), limit);
+    disks =
+        new MultiNodeFaultInjector(cluster, new DiskFaultInjector(cluster, corruptor), lossLimit);
     callPoints = new CallPointInjector(linkLock, corruptor::hasDamagedData);
     // A cluster crashes either at system calls or at protocol points, never both.
     boolean supervisesSystemCalls =
         cluster.nodes().stream().anyMatch(node -> node.systemCalls().isPresent());
     crashes =
         new MultiNodeFaultInjector(
-            cluster, supervisesSystemCalls ? callPoints : new CrashPointInjector(cluster), limit);
-    wipes = new MultiNodeFaultInjector(cluster, new WipeInjector(requester), limit);
-    resources = new MultiNodeFaultInjector(cluster, new ResourceLimitInjector(), limit);
-    members = new MembershipChangeInjector(cluster, requester, limit);
+            cluster,
+            supervisesSystemCalls ? callPoints : new CrashPointInjector(cluster),
+            lossLimit);
+    wipes = new MultiNodeFaultInjector(cluster, new WipeInjector(requester), lossLimit);
+    resources = new MultiNodeFaultInjector(cluster, new ResourceLimitInjector(), lossLimit);
+    members = new MembershipChangeInjector(cluster, requester, lossLimit);
     upgrades = new UpgradeInjector(cluster);
-    custom = new CustomFaultInjector(cluster);
+    customFaults = new CustomFaultInjector(cluster);
   }
 
   /**
@@ -80,9 +83,9 @@ final class FaultInjector {
    */
   FaultOutcome inject(Fault fault, ActiveFaults active, Seed seed) {
     // Spares that joined later were not prepared for clock and disk faults.
-    boolean hitsSpares =
+    boolean includesSpares =
         !fault.requiredCapability().needsHelp() || fault.family().has(FamilyTrait.ADDS_UP);
-    Roles roles = hitsSpares ? cluster.roles() : rolesAtStart;
+    Roles roles = includesSpares ? cluster.roles() : rolesAtStart;
     TargetChooser chooser = new TargetChooser(cluster, roles, active.leaders(), fault.role());
     return withLinkLock(fault.family(), () -> inject(fault, chooser, active, seed));
   }
@@ -90,9 +93,9 @@ final class FaultInjector {
   private FaultOutcome inject(Fault fault, TargetChooser chooser, ActiveFaults active, Seed seed) {
     return switch (fault) {
       case Fault.Partition(FaultType type, PartitionShape shape) ->
-          partitions.drop(chooser.choose(shape, seed).in(type.dropMode()), active);
+          partitions.applyGrudge(chooser.choose(shape, seed).in(type.dropMode()), active);
       case Fault.BetweenRoles(FaultType type, RolePair pair) ->
-          partitions.drop(pair.grudge(cluster.roles()).in(type.dropMode()), active);
+          partitions.applyGrudge(pair.grudge(cluster.roles()).in(type.dropMode()), active);
       case Fault.InRole confined -> inject(confined.inner(), chooser, active, seed);
       case Fault.OnNodes(FaultType type, TargetNodes targets) ->
           inject(type, targets, chooser, active, seed);
@@ -119,7 +122,7 @@ final class FaultInjector {
     }
   }
 
-  /** Prevents an armed fault from killing its node while links change. */
+  /** Keeps a pending system call fault from killing its node while links change. */
   private FaultOutcome withLinkLock(Family family, Supplier<FaultOutcome> change) {
     if (!family.has(FamilyTrait.OF_LINKS)) {
       return change.get();
@@ -154,7 +157,7 @@ final class FaultInjector {
       case MEMBERS -> members;
       case RESOURCES -> resources;
       case UPGRADE -> upgrades;
-      case CUSTOM -> custom;
+      case CUSTOM -> customFaults;
     };
   }
 
@@ -166,7 +169,7 @@ final class FaultInjector {
    */
   FaultOutcome heal(Family family, ActiveFaults active, Predicate<String> hasNewerFault) {
     return withLinkLock(family, () -> healFamily(family, active, hasNewerFault))
-        .and(custom.healDelayed(active));
+        .merge(customFaults.healDelayed(active));
   }
 
   private FaultOutcome healFamily(
@@ -195,7 +198,7 @@ final class FaultInjector {
                   List.of(BuiltInFaultType.MEMBERS_REMOVE, BuiltInFaultType.MEMBERS_DEMOTE)));
       case RESOURCES -> resources.heal(stillFaulty, wiped);
       case UPGRADE -> upgrades.heal(active);
-      case CUSTOM -> custom.heal(active);
+      case CUSTOM -> customFaults.heal(active);
     };
   }
 
@@ -203,7 +206,7 @@ final class FaultInjector {
   private FaultOutcome readmit(Set<String> stillFaulty, Set<String> wiped) {
     FaultOutcome healed = wipes.heal(stillFaulty, Set.of());
     for (MultiNodeFaultInjector each : List.of(clocks, disks, crashes, resources)) {
-      healed = healed.and(each.healDelayed(wiped));
+      healed = healed.merge(each.healDelayed(wiped));
     }
     return healed;
   }

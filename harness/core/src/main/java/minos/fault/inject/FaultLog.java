@@ -52,7 +52,7 @@ final class FaultLog {
   }
 
   /** Adds a fault that is about to be injected: from now on it may be active. */
-  int begin(Fault fault, long nanos, Optional<FaultTrigger> trigger) {
+  int beginInjection(Fault fault, long nanos, Optional<FaultTrigger> trigger) {
     FaultRecord requested =
         new FaultRecord(
             fault,
@@ -81,7 +81,7 @@ final class FaultLog {
         outcome.isSuccess()
             && entry.opsOkBefore > 0 // the store has served clients
             && outcome.value() != null
-            && !outcome.value().equals(FaultValue.Nodes.EMPTY) // hit no node
+            && !outcome.value().equals(FaultValue.Nodes.EMPTY) // the fault hit a node
             && entry.fault.leavesMajority(outcome.value(), roles);
     entry.record =
         new FaultRecord(
@@ -103,12 +103,12 @@ final class FaultLog {
   /**
    * Starts healing one fault or a whole family, and retries earlier failed heals.
    *
-   * @param number as in {@link minos.fault.schedule.FaultAction.Heal}; empty for all
+   * @param faultNumber as in {@link minos.fault.schedule.FaultAction.Heal}; empty for all
    * @throws IllegalArgumentException if there was no such fault
    */
-  Healing beginHealing(Fault.Family family, OptionalLong number) {
-    if (number.isPresent()) {
-      entry(family, number.getAsLong()).healRequested = true;
+  Healing beginHealing(Fault.Family family, OptionalLong faultNumber) {
+    if (faultNumber.isPresent()) {
+      entry(family, faultNumber.getAsLong()).healRequested = true;
     } else {
       unhealed(family).forEach(entry -> entry.healRequested = true);
     }
@@ -123,22 +123,22 @@ final class FaultLog {
   }
 
   /** The faults that {@link #beginHealing} would heal. */
-  List<Fault> faultsToHeal(Fault.Family family, OptionalLong number) {
+  List<Fault> faultsToHeal(Fault.Family family, OptionalLong faultNumber) {
     return unhealed(family).stream()
         .filter(entry -> !entry.isHealing)
         .filter(entry ->
             entry.healRequested
-                || number.isEmpty()
-                || entries.indexOf(entry) == number.getAsLong() - 1)
+                || faultNumber.isEmpty()
+                || entries.indexOf(entry) == faultNumber.getAsLong() - 1)
         .map(entry -> entry.fault)
         .toList();
   }
 
   /**
-   * Returns a thread-safe predicate: whether a fault begun after this call has hit a node. Healing
-   * an older fault must skip such nodes.
+   * Returns a thread-safe predicate that matches nodes hit by faults started after this call.
+   * Healing an older fault must skip these nodes.
    */
-  Predicate<String> hasNewerFault() {
+  Predicate<String> newerFaultFilter() {
     int next = entries.size();
     return node -> lastFaultByNode.getOrDefault(node, -1) >= next;
   }
@@ -146,17 +146,17 @@ final class FaultLog {
   /**
    * Whether another family's fault affected these nodes during or shortly before the given fault.
    */
-  boolean wasDisturbed(int index, Set<String> nodes, long lookbackNanos) {
+  boolean hadOtherFault(int index, Set<String> nodes, long lookbackNanos) {
     Entry entry = entries.get(index);
     long since = entry.record.requestedNanos() - lookbackNanos;
     return entries.stream()
         .filter(other -> other.fault.family() != entry.fault.family())
         .filter(other ->
             Objects.requireNonNullElse(other.record.healedNanos(), Long.MAX_VALUE) >= since)
-        // Include planned targets: a crash at a system call can break a command before it is
+        // Include planned targets: a system call crash can fail a command before the crash is
         // recorded.
         .flatMap(other -> Stream.of(other.record.nodes(), FaultFootprint.nodes(other.fault)))
-        .anyMatch(hit -> !Collections.disjoint(hit, nodes));
+        .anyMatch(faultNodes -> !Collections.disjoint(faultNodes, nodes));
   }
 
   private static boolean isProcessFault(Fault fault) {
@@ -168,14 +168,14 @@ final class FaultLog {
     entries.forEach(entry -> entry.isHealing = false);
   }
 
-  private Entry entry(Fault.Family family, long number) {
-    if (number < 1
-        || number > entries.size()
-        || entries.get((int) number - 1).fault.family() != family) {
+  private Entry entry(Fault.Family family, long faultNumber) {
+    if (faultNumber < 1
+        || faultNumber > entries.size()
+        || entries.get((int) faultNumber - 1).fault.family() != family) {
       throw new IllegalArgumentException(
-          "no " + family.label() + " fault has the number " + number);
+          "no " + family.label() + " fault has the number " + faultNumber);
     }
-    return entries.get((int) number - 1);
+    return entries.get((int) faultNumber - 1);
   }
 
   /** The active faults, except the fault that has just begun. */
@@ -234,13 +234,13 @@ final class FaultLog {
         previous.fault(),
         previous.value(),
         previous.requestedNanos(),
-        outcome.disprovesFault() ? previous.injection().withdrawn() : previous.injection(),
+        outcome.disprovesFault() ? previous.injection().asUnproven() : previous.injection(),
         new FaultRecord.Proof(outcome.isSuccess() ? progress.nanos() : null, outcome.evidence()),
         Stream.concat(previous.errors().stream(), outcome.errors().stream()).distinct().toList(),
         new FaultRecord.Service(
-            previous.appliedNanos() == null ? 0 : progress.startedOps() - entry.opsCompletedBefore,
-            previous.appliedNanos() == null ? 0 : progress.okOps() - entry.opsOkBefore,
-            previous.service().leavesMajority()),
+            previous.injectedNanos() == null ? 0 : progress.startedOps() - entry.opsCompletedBefore,
+            previous.injectedNanos() == null ? 0 : progress.okOps() - entry.opsOkBefore,
+            previous.availability().leavesMajority()),
         previous.exposure());
   }
 

@@ -3,8 +3,8 @@ package minos.fault.inject;
 import minos.cluster.FaultNotInjected;
 
 /**
- * Thrown if a fault has nothing to act on, such as no snapshot to corrupt, and will not take effect
- * later. It counts as not begun, and casts no doubt on the other faults of the run.
+ * Thrown if a fault has nothing to act on, such as no snapshot to corrupt. The fault counts as
+ * never started, and cannot take effect later. The run's other faults remain valid.
  */
 final class FaultNotApplicableException extends FaultNotInjected {
   FaultNotApplicableException(String why) {

@@ -54,14 +54,14 @@ record FaultOutcome(
   }
 
   /**
-   * Changes the matching nodes in cluster order; continues after a failure, so that the other
-   * nodes' states are known.
+   * Changes the matching nodes in cluster order. Continues after a failure, so that every node is
+   * reported.
    */
   static FaultOutcome attemptOnNodes(
       Cluster cluster, Predicate<String> filter, Change<Node> change) {
     FaultOutcome combined = succeeded(List.of());
     for (Node node : cluster.nodes()) {
-      combined = filter.test(node.name()) ? combined.and(attempt(null, node, change)) : combined;
+      combined = filter.test(node.name()) ? combined.merge(attempt(null, node, change)) : combined;
     }
     return combined;
   }
@@ -124,7 +124,7 @@ record FaultOutcome(
   }
 
   /** Adds the evidence and the errors of another outcome. */
-  FaultOutcome and(FaultOutcome other) {
+  FaultOutcome merge(FaultOutcome other) {
     return new FaultOutcome(
         value,
         Stream.concat(evidence.stream(), other.evidence.stream()).toList(),

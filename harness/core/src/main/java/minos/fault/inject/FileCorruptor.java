@@ -26,10 +26,7 @@ import minos.generate.Seed;
  * the file is restored when the fault is healed.
  */
 final class FileCorruptor {
-  /**
-   * The time limit for a node to write the file to corrupt; a store writes its first snapshot only
-   * after a while.
-   */
+  /** How long to wait for the target file to exist; a store's first snapshot takes a while. */
   private static final Duration FILE_TIMEOUT = Duration.ofSeconds(10);
 
   /** How long to wait for a server to reject its files, if it cannot be queried. */
@@ -150,7 +147,7 @@ final class FileCorruptor {
   }
 
   /**
-   * Returns whether the node exits because of the damaged file. Injection skips this wait, so the
+   * Returns whether the node exits because of the damaged file. Only healing waits for this, so the
    * next fault can hit before the node catches up.
    */
   private boolean awaitRejection(Node node) {

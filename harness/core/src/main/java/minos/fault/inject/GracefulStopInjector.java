@@ -15,8 +15,8 @@ import minos.fault.FaultValue;
 final class GracefulStopInjector implements TargetedFaultInjector {
   private final ProcessFaultInjector processes;
 
-  /** After one failed stop, later stops use SIGKILL at once. */
-  private Optional<String> failure = Optional.empty();
+  /** The first failed stop; after it, all stops use SIGKILL. */
+  private Optional<String> stopFailure = Optional.empty();
 
   GracefulStopInjector(ProcessFaultInjector processes) {
     this.processes = processes;
@@ -29,19 +29,19 @@ final class GracefulStopInjector implements TargetedFaultInjector {
             .map(Node::name)
             .filter(value.nodes()::contains)
             .toList();
-    FaultOutcome stopped = new FaultOutcome(new FaultValue.Nodes(nodes), List.of(), List.of());
+    FaultOutcome outcome = new FaultOutcome(new FaultValue.Nodes(nodes), List.of(), List.of());
     for (String node : nodes) {
-      if (failure.isEmpty()) {
-        stopped =
-            stopped.and(
+      if (stopFailure.isEmpty()) {
+        outcome =
+            outcome.merge(
                 processes.injectResolved(type, new FaultValue.Nodes(List.of(node)), active));
-        failure = stopped.errors().stream().findFirst();
+        stopFailure = outcome.errors().stream().findFirst();
       }
     }
-    if (failure.isEmpty()) {
-      return stopped;
+    if (stopFailure.isEmpty()) {
+      return outcome;
     }
-    String why = "Minos sent SIGKILL, since a stop has failed: " + failure.orElseThrow();
+    String why = "Minos sent SIGKILL, since a stop has failed: " + stopFailure.orElseThrow();
     return processes
         .injectResolved(BuiltInFaultType.KILL, value, active)
         .withNotes(List.of(why))

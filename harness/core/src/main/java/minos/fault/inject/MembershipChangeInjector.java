@@ -14,7 +14,7 @@ import minos.cluster.Node;
 import minos.fault.FaultType;
 import minos.fault.FaultValue;
 import minos.fault.NodeChange;
-import minos.fault.NodeChange.Plain;
+import minos.fault.NodeChange.SimpleChange;
 import minos.generate.Seed;
 
 /** Changes cluster membership through concurrent admin requests. */
@@ -22,28 +22,28 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
 
   private final Cluster cluster;
   private final MembershipChangeRequester requester;
-  private final DataLossLimit limit;
+  private final DataLossLimit lossLimit;
   private boolean needsHealing;
 
   MembershipChangeInjector(
-      Cluster cluster, MembershipChangeRequester requester, DataLossLimit limit) {
+      Cluster cluster, MembershipChangeRequester requester, DataLossLimit lossLimit) {
     this.cluster = cluster;
     this.requester = requester;
-    this.limit = limit;
+    this.lossLimit = lossLimit;
   }
 
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed)
       throws FaultNotInjected {
     NodeChange change = type.drawChange(seed);
-    if (change == Plain.JOIN) {
+    if (change == SimpleChange.JOIN) {
       return requester.members().spares().stream()
           .findFirst()
           .map(spare -> requestChanges(Map.of(spare, change)))
           .orElseGet(() -> FaultOutcome.notApplicable("all spare nodes have joined"));
     }
     Map<String, NodeChange> changes = new TreeMap<>();
-    (change == Plain.TRANSFER ? nodes : limit.allowRemoval(nodes))
+    (change == SimpleChange.TRANSFER ? nodes : lossLimit.reserveRemoval(nodes))
         .forEach(node -> changes.put(node, change));
     return requestChanges(changes);
   }
@@ -71,7 +71,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
     } catch (FaultNotInjected e) {
       // A store may refuse a transfer, for example to a partitioned node; the membership is then
       // unchanged.
-      return changes.containsValue(Plain.TRANSFER)
+      return changes.containsValue(SimpleChange.TRANSFER)
           ? FaultOutcome.notApplicable(String.valueOf(e.getMessage()))
           : FaultOutcome.failed(new FaultValue.Changes(changes), e);
     }
@@ -92,17 +92,17 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
 
   private static List<String> demoted(Map<String, NodeChange> changes) {
     return changes.keySet().stream()
-        .filter(node -> Plain.DEMOTE.equals(changes.get(node)))
+        .filter(node -> SimpleChange.DEMOTE.equals(changes.get(node)))
         .toList();
   }
 
   private static Stream<Wish> requestsForNode(String node, NodeChange change) {
     return switch (change) {
-      case Plain.DEMOTE -> Stream.empty(); // removed together
-      case Plain.REMOVE -> Stream.of(new Wish.Remove(List.of(node)));
-      case Plain.REPLACE -> Stream.of(new Wish.Remove(List.of(node)), new Wish.Add(node));
-      case Plain.JOIN -> Stream.of(new Wish.Add(node));
-      case Plain.TRANSFER -> Stream.of(new Wish.Transfer(node));
+      case SimpleChange.DEMOTE -> Stream.empty(); // removed together
+      case SimpleChange.REMOVE -> Stream.of(new Wish.Remove(List.of(node)));
+      case SimpleChange.REPLACE -> Stream.of(new Wish.Remove(List.of(node)), new Wish.Add(node));
+      case SimpleChange.JOIN -> Stream.of(new Wish.Add(node));
+      case SimpleChange.TRANSFER -> Stream.of(new Wish.Transfer(node));
       default -> throw change.unsupportedError();
     };
   }
@@ -132,7 +132,7 @@ final class MembershipChangeInjector implements TargetedFaultInjector {
         new Wish.Add(expected.getFirst()), voters -> List.copyOf(voters).equals(expected));
     needsHealing = !stillRemoved.isEmpty();
     if (stillRemoved.isEmpty()) {
-      limit.markAllRejoined();
+      lossLimit.markAllRejoined();
     }
     return List.of(evidence);
   }

@@ -23,22 +23,23 @@ import minos.generate.Seed;
 final class MultiNodeFaultInjector implements TargetedFaultInjector {
   private final Cluster cluster;
   private final SingleNodeFaultInjector injector;
-  private final DataLossLimit limit;
-  private final Set<String> affected = new TreeSet<>();
+  private final DataLossLimit lossLimit;
+  private final Set<String> faultyNodes = new TreeSet<>();
 
   /** The wiped nodes that are healed only after they have been readmitted. */
   private final Set<String> pendingHeals = new TreeSet<>();
 
-  MultiNodeFaultInjector(Cluster cluster, SingleNodeFaultInjector injector, DataLossLimit limit) {
+  MultiNodeFaultInjector(
+      Cluster cluster, SingleNodeFaultInjector injector, DataLossLimit lossLimit) {
     this.cluster = cluster;
     this.injector = injector;
-    this.limit = limit;
+    this.lossLimit = lossLimit;
   }
 
   @Override
   public FaultOutcome inject(FaultType type, List<String> nodes, ActiveFaults active, Seed seed) {
     Map<String, NodeChange> changes = new LinkedHashMap<>();
-    for (String node : type.losesData() ? limit.allowLoss(nodes) : nodes) {
+    for (String node : type.losesData() ? lossLimit.reserveLoss(nodes) : nodes) {
       changes.put(node, type.drawChange(seed.child("how").child(node)));
     }
     return inject(changes);
@@ -58,7 +59,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
     for (Node node : cluster.nodes()) {
       NodeChange change = changes.get(node.name());
       if (change != null) {
-        affected.add(node.name());
+        faultyNodes.add(node.name());
         pendingHeals.remove(node.name()); // healed together with this fault
         try {
           SingleNodeFaultInjector.Injected injected = injector.inject(node, change);
@@ -88,7 +89,7 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
    * @param wiped nodes that must not be started yet; they are healed by {@link #healDelayed}
    */
   FaultOutcome heal(Set<String> stillFaulty, Set<String> wiped) {
-    Set<String> nodesToHeal = new TreeSet<>(affected);
+    Set<String> nodesToHeal = new TreeSet<>(faultyNodes);
     nodesToHeal.removeAll(stillFaulty);
     List<String> evidence = new ArrayList<>();
     for (String node : wiped) {
@@ -97,9 +98,9 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
         evidence.add(node + ": healed later, because it has lost its disk and stays down");
       }
     }
-    Set<String> untouched = new TreeSet<>(stillFaulty);
-    untouched.addAll(wiped);
-    return FaultOutcome.succeeded(evidence).and(healEach(nodesToHeal, untouched));
+    Set<String> skippedNodes = new TreeSet<>(stillFaulty);
+    skippedNodes.addAll(wiped);
+    return FaultOutcome.succeeded(evidence).merge(healEach(nodesToHeal, skippedNodes));
   }
 
   /**
@@ -113,13 +114,13 @@ final class MultiNodeFaultInjector implements TargetedFaultInjector {
     return healEach(nodesToHeal, wiped);
   }
 
-  private FaultOutcome healEach(Set<String> nodes, Set<String> untouched) {
+  private FaultOutcome healEach(Set<String> nodes, Set<String> skippedNodes) {
     return FaultOutcome.attemptOnNodes(
         cluster,
         nodes::contains,
         node -> {
-          List<String> evidence = injector.heal(node, untouched);
-          affected.remove(node.name());
+          List<String> evidence = injector.heal(node, skippedNodes);
+          faultyNodes.remove(node.name());
           pendingHeals.remove(node.name());
           return evidence;
         });

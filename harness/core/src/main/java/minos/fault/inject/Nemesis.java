@@ -30,8 +30,8 @@ import minos.time.Time;
  */
 public final class Nemesis {
   /**
-   * Data-losing faults are skipped until a client request succeeds: to bootstrap, a store may need
-   * every node to confirm that it lost no data.
+   * Skip data-loss faults until a request succeeds. A bootstrapping store may need every node to
+   * confirm that its data is intact.
    */
   private static final FaultOutcome TOO_EARLY =
       FaultOutcome.notApplicable("no client request has succeeded yet");
@@ -94,10 +94,7 @@ public final class Nemesis {
     }
   }
 
-  /**
-   * The number of nodes that an action may change one after the other; 1 if it changes all nodes at
-   * once.
-   */
+  /** How many steps an action may take: one per node for a rolling action, otherwise 1. */
   public int sequentialSteps(FaultAction action) {
     return action.family().has(FamilyTrait.NODE_BY_NODE) ? cluster.roles().nodeCount() : 1;
   }
@@ -173,7 +170,7 @@ public final class Nemesis {
       injector.setDisarmed(false);
     }
     journal.recordInjection(fault, progress.nanos());
-    int index = log.begin(fault, progress.nanos(), trigger);
+    int index = log.beginInjection(fault, progress.nanos(), trigger);
     Seed faultSeed = seed;
     seed = seed.next().child(fault.label());
     runWhenDue(
@@ -182,10 +179,7 @@ public final class Nemesis {
         () -> injectAsync(fault, index, faultSeed, done));
   }
 
-  /**
-   * Runs the task now, unless the fault loses data; then waits for the first successful request or
-   * the deadline.
-   */
+  /** Runs the task. A data-loss fault first waits for a successful request, up to the deadline. */
   private void runWhenDue(Fault fault, long deadlineNanos, Runnable task) {
     if (isTooEarly(fault) && progress.nanos() < deadlineNanos) {
       Time.Timer ignored =
@@ -205,7 +199,7 @@ public final class Nemesis {
     time.offload(
         () -> tooEarly ? TOO_EARLY : rejectIfEmpty(inject(fault, active, faultSeed)),
         attempt -> {
-          FaultOutcome outcome = excuseIfDisturbed(fault, index, outcome(attempt));
+          FaultOutcome outcome = excuseIfOverlapped(fault, index, outcome(attempt));
           log.recordInjection(index, outcome, progress, cluster.roles());
           done.accept(outcome.asCompletion());
         });
@@ -214,12 +208,12 @@ public final class Nemesis {
   /**
    * The command of a custom fault may legitimately fail on a server that is down or catching up.
    */
-  private FaultOutcome excuseIfDisturbed(Fault fault, int index, FaultOutcome outcome) {
+  private FaultOutcome excuseIfOverlapped(Fault fault, int index, FaultOutcome outcome) {
     FaultValue faultValue = outcome.value();
     if (fault.family() != Family.CUSTOM
         || outcome.isSuccess()
         || faultValue == null
-        || !log.wasDisturbed(index, faultValue.nodes(), cluster.takeover().toNanos())) {
+        || !log.hadOtherFault(index, faultValue.nodes(), cluster.takeover().toNanos())) {
       return outcome;
     }
     String why = "it failed during or just after another fault: " + outcome.errors().getFirst();
@@ -228,8 +222,7 @@ public final class Nemesis {
   }
 
   /**
-   * Rejects a fault that hit no node, even with evidence: links cut by other partitions would
-   * "prove" an empty partition.
+   * Rejects a fault that hit no node. Its evidence may come from links that other partitions cut.
    */
   private static FaultOutcome rejectIfEmpty(FaultOutcome outcome) {
     FaultValue faultValue = outcome.value();
@@ -253,21 +246,21 @@ public final class Nemesis {
       return outcome;
     }
     if (leaders.isEmpty()) {
-      return outcome.with(FaultExposure.missingLeader("no leader was known"));
+      return outcome.with(FaultExposure.leaderMissed("no leader was known"));
     }
     boolean missedLeader =
         fault.target() == AutomaticTargetNodes.LEADER
             && !faultValue.nodes().contains(leaders.getFirst());
     return missedLeader
         ? outcome.with(
-            FaultExposure.missingLeader("the leader " + leaders.getFirst() + " could not be hit"))
+            FaultExposure.leaderMissed("the leader " + leaders.getFirst() + " could not be hit"))
         : outcome;
   }
 
   private void startHealing(Family family, OptionalLong number, Consumer<Completion> done) {
     FaultLog.Healing healing = log.beginHealing(family, number);
     ActiveFaults active = log.activeExcept(healing);
-    Predicate<String> hasNewerFault = log.hasNewerFault();
+    Predicate<String> hasNewerFault = log.newerFaultFilter();
     time.offload(
         () -> injector.heal(family, active, hasNewerFault),
         attempt -> {

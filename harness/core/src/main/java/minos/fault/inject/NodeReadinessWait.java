@@ -14,7 +14,7 @@ final class NodeReadinessWait {
   private NodeReadinessWait() {}
 
   /**
-   * Waits until the node responds, and returns its saboteur.
+   * Waits until the node responds, and returns its in-process fault injector.
    *
    * @throws FaultNotInjected if the node does not respond
    */

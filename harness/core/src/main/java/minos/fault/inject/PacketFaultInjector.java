@@ -30,10 +30,7 @@ record PacketFaultInjector(Cluster cluster) implements TargetedFaultInjector {
         it -> cluster.network().disturb(it).observations());
   }
 
-  /**
-   * The network holds a single disturbance; healing replaces it with the merge of the faults that
-   * stay active.
-   */
+  /** The network has only one packet fault setting, so healing reapplies the remaining faults. */
   FaultOutcome heal(ActiveFaults active) {
     Optional<Disturbance> remaining = active.mergedDisturbance();
     return FaultOutcome.attempt(

@@ -28,18 +28,15 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
     } else {
       nodes.forEach(node -> drops.put(node, Set.of(Grudge.CLIENTS)));
     }
-    return drop(new Grudge(drops), active);
+    return applyGrudge(new Grudge(drops), active);
   }
 
   @Override
   public FaultOutcome injectResolved(FaultType type, FaultValue value, ActiveFaults active) {
-    return drop(value.grudge().in(type.dropMode()), active);
+    return applyGrudge(value.grudge().in(type.dropMode()), active);
   }
 
-  /**
-   * The network holds a single grudge; healing replaces it with the merge of the partitions that
-   * stay active.
-   */
+  /** The network has only one grudge, so healing reapplies the remaining partitions. */
   FaultOutcome heal(ActiveFaults active) {
     Optional<Grudge> remaining = active.mergedGrudge();
     return FaultOutcome.attempt(
@@ -50,7 +47,7 @@ record PartitionInjector(Cluster cluster) implements TargetedFaultInjector {
                 .observations());
   }
 
-  FaultOutcome drop(Grudge grudge, ActiveFaults active) {
+  FaultOutcome applyGrudge(Grudge grudge, ActiveFaults active) {
     Grudge combined = active.mergedGrudge().map(grudge::and).orElse(grudge);
     return FaultOutcome.attempt(new FaultValue.CutLinks(grudge), combined, this::dropAndProve);
   }

@@ -54,16 +54,16 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
         losesPower && value.nodes().size() > 1
             ? preparePowerLoss(value.nodes())
             : FaultOutcome.succeeded(List.of());
-    List<String> changed = new ArrayList<>();
+    List<String> changedNodes = new ArrayList<>();
     FaultOutcome outcome =
         FaultOutcome.attemptOnNodes(
                 cluster,
                 value.nodes()::contains,
-                node -> changeState(node, type.action(), faultState, changed))
-            .and(prepared)
-            .with(new FaultValue.Nodes(changed));
+                node -> changeState(node, type.action(), faultState, changedNodes))
+            .merge(prepared)
+            .with(new FaultValue.Nodes(changedNodes));
 
-    return losesPower && outcome.isSuccess() ? withLostBytes(outcome, changed) : outcome;
+    return losesPower && outcome.isSuccess() ? withLostBytes(outcome, changedNodes) : outcome;
   }
 
   /**
@@ -85,30 +85,28 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
           return List.of();
         };
     FaultOutcome prepared = FaultOutcome.attemptOnNodes(cluster, names::contains, prepare);
-    return prepared.and(FaultOutcome.attemptOnNodes(cluster, paused::contains, resume));
+    return prepared.merge(FaultOutcome.attemptOnNodes(cluster, paused::contains, resume));
   }
 
   /**
-   * @param changed receives the node if it has reached the wanted state
+   * @param changedNodes receives the node if it has reached the wanted state
    */
   private static List<String> changeState(
-      Node node, NodeAction action, State expected, List<String> changed) throws FaultNotInjected {
+      Node node, NodeAction action, State expected, List<String> changedNodes)
+      throws FaultNotInjected {
     action.applyTo(node);
     State state = node.state();
     if (state != expected) {
       throw new FaultNotInjected(node.name() + " is " + state + ", not " + expected);
     }
-    changed.add(node.name());
+    changedNodes.add(node.name());
     return List.of(node.name() + ": " + state);
   }
 
-  /**
-   * Counts the lost bytes only after all nodes are down, so that they lose power at almost the same
-   * time.
-   */
+  /** Counts lost bytes once all nodes are down, so that counting does not delay the kills. */
   private FaultOutcome withLostBytes(FaultOutcome outcome, List<String> names) {
     List<String> evidence = new ArrayList<>();
-    List<String> sparedDataNotes = new ArrayList<>();
+    List<String> untrackedNotes = new ArrayList<>();
     boolean hasHitData = false;
     for (Node node : cluster.nodes()) {
       try {
@@ -116,19 +114,19 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
         diskUse.ifPresent(it -> evidence.add(it.describe(node.name())));
         diskUse
             .filter(it -> it.blindness().isPresent())
-            .ifPresent(it -> sparedDataNotes.add(it.describe(node.name())));
+            .ifPresent(it -> untrackedNotes.add(it.describe(node.name())));
         hasHitData |= diskUse.filter(DiskUse::isExposed).isPresent();
       } catch (FaultNotInjected e) {
-        return outcome.and(FaultOutcome.failed(e));
+        return outcome.merge(FaultOutcome.failed(e));
       }
     }
-    FaultOutcome counted = outcome.and(FaultOutcome.succeeded(evidence));
-    if (!sparedDataNotes.isEmpty()) {
-      return counted.with(FaultExposure.ineffective(sparedDataNotes.getFirst()));
+    FaultOutcome withLosses = outcome.merge(FaultOutcome.succeeded(evidence));
+    if (!untrackedNotes.isEmpty()) {
+      return withLosses.with(FaultExposure.ineffective(untrackedNotes.getFirst()));
     }
     return hasHitData || evidence.isEmpty()
-        ? counted
-        : counted.with(FaultExposure.ineffective(evidence.getFirst()));
+        ? withLosses
+        : withLosses.with(FaultExposure.ineffective(evidence.getFirst()));
   }
 
   /**
@@ -138,7 +136,7 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
    * @param paused nodes that another fault keeps paused
    */
   FaultOutcome heal(Predicate<String> stillFaulty, Set<String> paused) {
-    List<String> changed = new ArrayList<>();
+    List<String> changedNodes = new ArrayList<>();
     FaultOutcome.Change<Node> healing =
         node -> {
           boolean keepsFault = stillFaulty.test(node.name());
@@ -147,11 +145,11 @@ record ProcessFaultInjector(Cluster cluster, State faultState, NodeAction undo)
             return List.of(node.name() + ": " + state);
           }
           return paused.contains(node.name())
-              ? changeState(node, this::undoAndPause, State.PAUSED, changed)
-              : changeState(node, undo, State.RUNNING, changed);
+              ? changeState(node, this::undoAndPause, State.PAUSED, changedNodes)
+              : changeState(node, undo, State.RUNNING, changedNodes);
         };
     return FaultOutcome.attemptOnNodes(cluster, any -> true, healing)
-        .with(new FaultValue.Nodes(changed));
+        .with(new FaultValue.Nodes(changedNodes));
   }
 
   private void undoAndPause(Node node) throws FaultNotInjected {

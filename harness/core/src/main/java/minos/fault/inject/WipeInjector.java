@@ -25,7 +25,7 @@ record WipeInjector(MembershipChangeRequester requester) implements SingleNodeFa
     if (files == 0) {
       throw new FaultNotApplicableException(node.name() + " has no files to wipe");
     }
-    if (change == NodeChange.Plain.WIPE_AND_RESTART) {
+    if (change == NodeChange.SimpleChange.WIPE_AND_RESTART) {
       node.start();
     }
     return new Injected(

@@ -55,7 +55,7 @@ final class DenseFaults {
   }
 
   /**
-   * Avoids outages that the store detects only by timeout: drops pauses, and makes partitions reset
+   * Avoids faults that the store detects only by timeout: no pauses, and partitions reset
    * connections. Does nothing while a pause or partition is untested.
    */
   void avoidSilentOutages() {

@@ -16,21 +16,20 @@ import minos.fault.schedule.RoundStep.Purpose;
 import minos.generate.Seed;
 
 /**
- * Draws the steps of one round. Most rounds are a random walk of a few moves. Each move isolates
- * some nodes, may restart others, and only then heals the previous move, so that the store never
- * has time to repair itself.
+ * Draws the steps of one round, usually a few random moves. A move isolates some nodes, may restart
+ * others, and then heals the previous move. So the store never has time to repair itself.
  *
- * <p>For example: isolate leader A; as soon as new leader B has acknowledged a write, isolate B,
- * restart C, and reconnect A. Now only the restarted C can supply the write, and A has entries that
- * it must discard.
+ * <p>Example: isolate leader A. Once new leader B has acknowledged a write, isolate B, restart C,
+ * and reconnect A. Now only the restarted C can supply the write, and A has entries that it must
+ * discard.
  */
 final class DenseRound {
   private static final int MOVES_MIN = 2;
-  private static final long BEFORE_BLACKOUT_NANOS = 500_000_000;
+  private static final long POWER_LOSS_DELAY_NANOS = 500_000_000;
 
-  private static final int LOW_PERCENT = 12;
+  private static final int RARE_PERCENT = 12;
 
-  private static final int HIGH_PERCENT = 65;
+  private static final int RESTART_REMAINING_PERCENT = 65;
   private static final int OTHER_ROLE_PERCENT = 35;
 
   /** The nodes that a move isolates. */
@@ -56,7 +55,7 @@ final class DenseRound {
 
   private static final List<Family> BACKGROUND_FAMILIES =
       Stream.of(BuiltInFaultType.values())
-          .filter(usedAs(DenseUse.BACKGROUND))
+          .filter(hasDenseUse(DenseUse.BACKGROUND))
           .map(FaultType::family)
           .distinct()
           .toList();
@@ -73,7 +72,7 @@ final class DenseRound {
   private final List<RoundStep> roundHeals = new ArrayList<>();
 
   /**
-   * @param targets also supplies the view, which shows the events that the store emits
+   * @param targets also supplies the store's events
    */
   DenseRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps, Seed seed) {
     this.faults = faults;
@@ -84,19 +83,19 @@ final class DenseRound {
   }
 
   boolean canIsolate() {
-    return faults.has(usedAs(DenseUse.SEPARATE));
+    return faults.has(hasDenseUse(DenseUse.SEPARATE));
   }
 
-  /** Isolates the leader for longer than the takeover time, so that leases and sessions expire. */
+  /** Isolates the leader beyond the failover time, so that leases and sessions expire. */
   List<RoundStep> longIsolation() {
     FaultType type =
         faults
             .draw(FaultType::isNodePartition)
-            .or(() -> faults.draw(usedAs(DenseUse.SEPARATE)))
+            .or(() -> faults.draw(hasDenseUse(DenseUse.SEPARATE)))
             .orElseThrow();
     moveHeals.add(steps.inject(type, DenseTargets::leader));
     steps.awaitElection();
-    steps.add(new RoundStep.Pause(0.25, view.takeoverNanos() * 11 / 10));
+    steps.add(new RoundStep.Pause(0.25, view.failoverNanos() * 11 / 10));
     return finish();
   }
 
@@ -104,29 +103,30 @@ final class DenseRound {
    * Cuts the power of all nodes right after acknowledged writes, so that no replica can restore
    * them.
    */
-  List<RoundStep> blackout(FaultType type) {
-    steps.add(new RoundStep.Sleep(BEFORE_BLACKOUT_NANOS));
+  List<RoundStep> totalPowerLoss(FaultType type) {
+    steps.add(new RoundStep.Sleep(POWER_LOSS_DELAY_NANOS));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
-    roundHeals.add(steps.inject(type, DenseTargets::allNodes));
+    roundHeals.add(steps.inject(type, DenseTargets::onAllNodes));
     return finish();
   }
 
   List<RoundStep> singleFault() {
     roundHeals.add(
-        steps.inject(faults.draw(usedAs(DenseUse.ALONE)).orElseThrow(), DenseTargets::anyTarget));
+        steps.inject(
+            faults.draw(hasDenseUse(DenseUse.ALONE)).orElseThrow(), DenseTargets::onAnyTarget));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
-    steps.add(new RoundStep.Work(2));
+    steps.add(new RoundStep.RunLoad(2));
     return finish();
   }
 
   List<RoundStep> randomWalk() {
     BACKGROUND_FAMILIES.forEach(family ->
-        addBackground(family, family == Family.PACKETS ? style.packetPercent() : LOW_PERCENT));
+        addBackground(family, family == Family.PACKETS ? style.packetPercent() : RARE_PERCENT));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     int moves = MOVES_MIN + steps.nextSeed().below(style.movesMax() - MOVES_MIN + 1);
     for (int move = 0; move < moves; move++) {
-      if (canFreeze() && steps.chance(style.freezePercent())) {
-        freezeLeader();
+      if (canPauseAndIsolate() && steps.percentChance(style.pauseIsolatePercent())) {
+        pauseAndIsolateLeader();
       } else if (!addMove(drawTarget())) {
         break;
       }
@@ -136,17 +136,18 @@ final class DenseRound {
 
   private MoveTarget drawTarget() {
     if (targets.roles().faultTargets().size() > 1
-        && steps.chance(Math.max(OTHER_ROLE_PERCENT, targets.otherRolesPercent()))) {
+        && steps.percentChance(Math.max(OTHER_ROLE_PERCENT, targets.otherRolesPercent()))) {
       return MoveTarget.OTHER_ROLE;
     }
-    return steps.chance(style.leaderPercent())
+    return steps.percentChance(style.leaderPercent())
         ? MoveTarget.LEADER
         : steps.nextSeed().pick(OTHER_TARGETS);
   }
 
   private void addBackground(Family family, int percent) {
-    Predicate<FaultType> filter = usedAs(DenseUse.BACKGROUND).and(type -> type.family() == family);
-    if (!faults.hasUntested(filter) && canIsolate() && !steps.chance(percent)) {
+    Predicate<FaultType> filter =
+        hasDenseUse(DenseUse.BACKGROUND).and(type -> type.family() == family);
+    if (!faults.hasUntested(filter) && canIsolate() && !steps.percentChance(percent)) {
       return;
     }
     faults
@@ -163,7 +164,7 @@ final class DenseRound {
                                   .withView(latestView, faultSeed)
                                   .delayPackets(type, electionNanos),
                           true))
-                  : steps.inject(type, DenseTargets::anyTarget));
+                  : steps.inject(type, DenseTargets::onAnyTarget));
         });
   }
 
@@ -176,30 +177,34 @@ final class DenseRound {
     moveHeals.clear();
     boolean losesLeader = isolate(target);
     boolean damagesFile =
-        faults.has(usedAs(DenseUse.DAMAGE))
+        faults.has(hasDenseUse(DenseUse.DAMAGE))
             && (!canIsolate()
                 || (losesLeader
                     && !earlierHeals.isEmpty()
-                    && (faults.hasUntested(usedAs(DenseUse.DAMAGE))
-                        || steps.chance(style.restartPercent() / 2))));
+                    && (faults.hasUntested(hasDenseUse(DenseUse.DAMAGE))
+                        || steps.percentChance(style.restartPercent() / 2))));
     if (damagesFile) {
       roundHeals.addFirst(
           steps.inject(
-              faults.draw(usedAs(DenseUse.DAMAGE)).orElseThrow(), DenseTargets::remainingNodes));
-    } else if (target == MoveTarget.NOBODY || steps.chance(style.restartPercent())) {
-      restart(steps.chance(HIGH_PERCENT) ? DenseTargets::remainingNodes : DenseTargets::anyTarget);
+              faults.draw(hasDenseUse(DenseUse.DAMAGE)).orElseThrow(),
+              DenseTargets::onConnectedNodes));
+    } else if (target == MoveTarget.NOBODY || steps.percentChance(style.restartPercent())) {
+      restart(
+          steps.percentChance(RESTART_REMAINING_PERCENT)
+              ? DenseTargets::onConnectedNodes
+              : DenseTargets::onAnyTarget);
     }
     steps.addAll(earlierHeals);
     if (damagesFile) {
       steps.awaitElection();
-      steps.addWorkTime(1);
+      steps.addLoadTime(1);
     } else {
       awaitNextMove(losesLeader);
     }
     return !damagesFile;
   }
 
-  private boolean canFreeze() {
+  private boolean canPauseAndIsolate() {
     return faults.has(FaultType::isNodePartition) && faults.has(DenseRound::isPause);
   }
 
@@ -207,7 +212,7 @@ final class DenseRound {
    * Pauses and partitions the leader, and resumes it after a new leader is elected. Without the
    * partition, it would hear from the new leader and step down before serving a stale read.
    */
-  private void freezeLeader() {
+  private void pauseAndIsolateLeader() {
     RoundStep resume =
         steps.inject(faults.draw(DenseRound::isPause).orElseThrow(), DenseTargets::leader);
     RoundStep heal =
@@ -218,9 +223,9 @@ final class DenseRound {
     moveHeals.add(heal);
     steps.awaitElection();
     steps.await(Kind.WRITE, Purpose.TRIGGER);
-    steps.add(new RoundStep.Work(0.1)); // let clients send reads to the old leader
+    steps.add(new RoundStep.RunLoad(0.1)); // let clients send reads to the old leader
     steps.add(resume);
-    steps.add(new RoundStep.Work(0.25));
+    steps.add(new RoundStep.RunLoad(0.25));
   }
 
   /** Returns whether the remaining nodes must elect a leader. */
@@ -232,10 +237,10 @@ final class DenseRound {
                 it,
                 switch (target) {
                   case LEADER -> DenseTargets::leader;
-                  case DEAF_LEADER -> DenseTargets::oneWayLeader;
+                  case DEAF_LEADER -> DenseTargets::cutLeaderInbound;
                   case FOLLOWERS -> DenseTargets::followers;
-                  case OTHER_ROLE -> DenseTargets::otherRole;
-                  case ANY, NOBODY -> DenseTargets::anyTarget;
+                  case OTHER_ROLE -> DenseTargets::onOtherRole;
+                  case ANY, NOBODY -> DenseTargets::onAnyTarget;
                 })));
     if (target == MoveTarget.OTHER_ROLE) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
@@ -246,44 +251,44 @@ final class DenseRound {
 
   private Optional<FaultType> drawIsolationType() {
     boolean isPartition =
-        !faults.hasUntested(usedAs(DenseUse.SEPARATE).and(type -> !type.isNodePartition()))
-            && steps.chance(style.partitionPercent());
+        !faults.hasUntested(hasDenseUse(DenseUse.SEPARATE).and(type -> !type.isNodePartition()))
+            && steps.percentChance(style.partitionPercent());
     return faults
-        .draw(usedAs(DenseUse.SEPARATE).and(type -> type.isNodePartition() == isPartition))
-        .or(() -> faults.draw(usedAs(DenseUse.SEPARATE)));
+        .draw(hasDenseUse(DenseUse.SEPARATE).and(type -> type.isNodePartition() == isPartition))
+        .or(() -> faults.draw(hasDenseUse(DenseUse.SEPARATE)));
   }
 
   /** Kills and immediately restarts nodes, if a kill fault is selected. */
   private void restart(BiFunction<DenseTargets, FaultType, Fault> target) {
     Optional<FaultType> type =
-        faults.draw(usedAs(DenseUse.SEPARATE).and(it -> it.family() == Family.KILL));
+        faults.draw(hasDenseUse(DenseUse.SEPARATE).and(it -> it.family() == Family.KILL));
     type.ifPresent(it -> steps.add(steps.inject(it, target)));
   }
 
   private void awaitNextMove(boolean losesLeader) {
     if (losesLeader
         && view.events().containsKey(Kind.VOTE)
-        && steps.chance(style.restartPercent() / 2)) {
+        && steps.percentChance(style.restartPercent() / 2)) {
       restartAfter(Kind.VOTE);
     }
     if (losesLeader) {
       steps.awaitElection();
     }
-    if (view.events().containsKey(Kind.LOG_LINE) && steps.chance(style.restartPercent())) {
+    if (view.events().containsKey(Kind.LOG_LINE) && steps.percentChance(style.restartPercent())) {
       restartAfter(Kind.LOG_LINE);
     }
     // Without this wait, the next move directly follows the election or heal.
-    if (losesLeader ? steps.nextSeed().flip() : !steps.chance(LOW_PERCENT)) {
+    if (losesLeader ? steps.nextSeed().flip() : !steps.percentChance(RARE_PERCENT)) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
     }
-    if (steps.chance(style.quietPercent())) {
-      steps.addWorkTime(losesLeader ? 1 : 3);
+    if (steps.percentChance(style.quietPercent())) {
+      steps.addLoadTime(losesLeader ? 1 : 3);
     }
   }
 
   private void restartAfter(Kind event) {
     steps.await(event, Purpose.TRIGGER);
-    restart((chooser, type) -> chooser.eventNode(event, type));
+    restart((chooser, type) -> chooser.onEventNode(event, type));
   }
 
   private List<RoundStep> finish() {
@@ -292,7 +297,7 @@ final class DenseRound {
     return steps.finish();
   }
 
-  static Predicate<FaultType> usedAs(DenseUse use) {
+  static Predicate<FaultType> hasDenseUse(DenseUse use) {
     return type -> type.denseUse() == use;
   }
 

@@ -16,15 +16,15 @@ import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
- * Chooses the kind of the next dense round. Steps have no fixed times: they wait for store events,
- * or for a multiple of the election time. So a faster store gets more faults.
+ * Chooses the next round of the dense schedule. Steps wait for store events or multiples of the
+ * election time, so a faster store gets more faults.
  *
- * @param selected all faults that may be drawn
- * @param triesByType for each fault type, the number of rounds that used it
+ * @param selectedFaults all faults that may be drawn
+ * @param triesByType the number of rounds that used each fault type
  * @param lag how long followers were isolated in the latest catch-up round
  */
 record DenseRounds(
-    List<Fault> selected,
+    List<Fault> selectedFaults,
     Roles roles,
     Seed seed,
     Map<FaultType, Integer> triesByType,
@@ -32,17 +32,17 @@ record DenseRounds(
     Optional<FollowerLag> lag)
     implements Rounds {
   /** Long rounds take about 1/N of the run time. */
-  private static final int LONG_ONE_IN = 8;
+  private static final int LONG_ROUND_ONE_IN = 8;
 
-  private static final int SOLO_ONE_IN = 6;
+  private static final int SOLO_ROUND_ONE_IN = 6;
 
-  /** For a slow store, one in N rounds may use outages that it detects only by timeout. */
-  private static final int SILENT_ONE_IN = 3;
+  /** With a slow store, only 1 in N rounds may use faults that take a timeout to detect. */
+  private static final int SILENT_FAULT_ONE_IN = 3;
 
   /** A fault kind still untested after this many rounds is no longer preferred. */
   private static final int TRIES_MAX = 5;
 
-  /** The maximum attempts at a run's start to test durability by cutting all nodes' power. */
+  /** How many times a run tries the initial durability test (a power loss on all nodes). */
   private static final int BLACKOUTS_MAX = 2;
 
   /** After this time, untested faults that are required for a pass take priority. */
@@ -74,22 +74,21 @@ record DenseRounds(
   }
 
   /**
-   * How long followers are isolated. The lag that forces a snapshot is unknown, so the time grows
-   * each round until a snapshot is installed.
+   * How long followers are isolated. The time grows each round until catching up needs a snapshot.
    *
-   * @param roundNanos when its round began
+   * @param roundStartNanos when its round began
    */
-  record FollowerLag(int level, long roundNanos) {
-    private static final List<Duration> LENGTHS =
+  record FollowerLag(int level, long roundStartNanos) {
+    private static final List<Duration> DURATIONS =
         List.of(Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(8));
 
     FollowerLag next(StoreView view, long nanos) {
-      boolean wasEnough = view.hasSeen(StoreEvent.Kind.SNAPSHOT_INSTALL, roundNanos);
-      return new FollowerLag(wasEnough ? level : level + 1, nanos);
+      boolean causedSnapshot = view.hasSeen(StoreEvent.Kind.SNAPSHOT_INSTALL, roundStartNanos);
+      return new FollowerLag(causedSnapshot ? level : level + 1, nanos);
     }
 
     long nanos() {
-      return LENGTHS.get(level % LENGTHS.size()).toNanos();
+      return DURATIONS.get(level % DURATIONS.size()).toNanos();
     }
   }
 
@@ -125,7 +124,7 @@ record DenseRounds(
   }
 
   /** Why these faults cannot be combined in rounds, in one line; empty if they can. */
-  static Optional<String> conflict(List<NamedFaults> kinds) {
+  static Optional<String> findConflict(List<NamedFaults> kinds) {
     return kinds.stream()
         .filter(kind -> kind.specifiesTarget() || kind.name().contains("@"))
         .findFirst()
@@ -137,7 +136,7 @@ record DenseRounds(
   /** The selected fault types that are still untested. */
   private List<FaultType> untestedTypes(StoreView view) {
     return types(
-        view.tested().untestedKinds().stream()
+        view.coverage().untestedKinds().stream()
             .filter(kind ->
                 types(List.of(kind)).stream()
                         .mapToInt(type -> triesByType.getOrDefault(type, 0))
@@ -167,17 +166,17 @@ record DenseRounds(
     List<FaultType> untested = overdue.isEmpty() ? untestedTypes(view) : overdue;
     List<FaultType> types = typesToDraw(view);
     DenseFaults faults = new DenseFaults(types, untested, seed.child("types"));
-    if (view.isSlow() && !oneIn(SILENT_ONE_IN, "silent")) {
+    if (view.isSlow() && !oneIn(SILENT_FAULT_ONE_IN, "silent")) {
       faults.avoidSilentOutages();
     }
-    DenseTargets targets = new DenseTargets(roles, selected, view, seed);
+    DenseTargets targets = new DenseTargets(roles, selectedFaults, view, seed);
     RoundBuilder steps = new RoundBuilder(targets, counts.faults(), seed);
     DenseRound round = new DenseRound(faults, targets, steps, seed);
     Optional<FaultType> powerLoss = types.stream().filter(FaultType::losesPower).findFirst();
     if (powerLoss.isPresent()
-        && !view.tested().durability()
+        && !view.coverage().durabilityTested()
         && counts.blackouts() < BLACKOUTS_MAX) {
-      return new DrawnRound(round.blackout(powerLoss.get()), afterBlackout());
+      return new DrawnRound(round.totalPowerLoss(powerLoss.get()), afterBlackout());
     }
     // Custom faults are short, and must be tested alone before other rounds use them.
     boolean customUntested =
@@ -201,7 +200,7 @@ record DenseRounds(
                     .allMatch(
                         type -> soloTypes.contains(type) || type.denseUse() == DenseUse.AT_CALL)
                 || seed.child("alone")
-                        .below(Collections.disjoint(soloTypes, untested) ? SOLO_ONE_IN : 2)
+                        .below(Collections.disjoint(soloTypes, untested) ? SOLO_ROUND_ONE_IN : 2)
                     == 0);
     return new DrawnRound(
         isLong ? round.longIsolation() : isSolo ? round.singleFault() : round.randomWalk(),
@@ -209,10 +208,12 @@ record DenseRounds(
   }
 
   private List<FaultType> typesToDraw(StoreView view) {
-    List<FaultType> all = selected.stream().map(Fault::type).distinct().toList();
-    List<FaultType> kept =
-        all.stream().filter(type -> !view.tested().avoidedTypes().contains(type)).toList();
-    return kept.stream().anyMatch(DenseRound.usedAs(DenseUse.SEPARATE)) ? kept : all;
+    List<FaultType> all = selectedFaults.stream().map(Fault::type).distinct().toList();
+    List<FaultType> allowedTypes =
+        all.stream().filter(type -> !view.coverage().avoidedTypes().contains(type)).toList();
+    return allowedTypes.stream().anyMatch(DenseRound.hasDenseUse(DenseUse.SEPARATE))
+        ? allowedTypes
+        : all;
   }
 
   private boolean isLongRoundDue(StoreView view, long nanos) {
@@ -221,13 +222,16 @@ record DenseRounds(
       return !view.isSlow() || !untestedTypes(view).isEmpty() || oneIn(4, "long");
     }
     return untestedTypes(view).isEmpty()
-        && counts.longRounds() * view.takeoverNanos() * LONG_ONE_IN <= nanos;
+        && counts.longRounds() * view.failoverNanos() * LONG_ROUND_ONE_IN <= nanos;
   }
 
-  /** The untested types whose family is required and still entirely untested. */
+  /** The types of required families in which nothing is tested yet. */
   private List<FaultType> requiredTypes(List<FaultType> untested) {
     List<Fault.Family> tested =
-        selected.stream().filter(it -> !untested.contains(it.type())).map(Fault::family).toList();
+        selectedFaults.stream()
+            .filter(it -> !untested.contains(it.type()))
+            .map(Fault::family)
+            .toList();
     return untested.stream()
         .filter(type -> type.family().has(FamilyTrait.REQUIRED) && !tested.contains(type.family()))
         .toList();
@@ -244,7 +248,7 @@ record DenseRounds(
   private DrawnRound drawSuccession(
       SuccessionRound round, RoundBuilder steps, StoreView view, long nanos) {
     SuccessionPlan plan =
-        SuccessionPlan.draw(view.tested().situations(), view.hasBallast(), seed.child("plan"));
+        SuccessionPlan.draw(view.coverage().situations(), view.hasBallast(), seed.child("plan"));
     FollowerLag nextLag =
         lag.map(last -> last.next(view, nanos))
             .orElseGet(() -> new FollowerLag(seed.child("absence").below(2), nanos));
@@ -265,19 +269,19 @@ record DenseRounds(
     }
     if (hasBallast && round.canInterrupt() && oneIn(2, "action")) {
       return Optional.of(
-          new DrawnRound(round.interruptedAction(), afterRound(steps, RoundKind.OTHER, lag)));
+          new DrawnRound(round.drawInterruptedFault(), afterRound(steps, RoundKind.OTHER, lag)));
     }
-    boolean hasOthers =
-        selected.stream().anyMatch(fault -> fault.type().denseUse() != DenseUse.AT_CALL);
+    boolean hasNonCallFaults =
+        selectedFaults.stream().anyMatch(fault -> fault.type().denseUse() != DenseUse.AT_CALL);
     // Most bugs of a single server are in its file handling.
-    boolean othersUntested =
+    boolean nonCallUntested =
         untestedTypes(view).stream().anyMatch(type -> type.denseUse() != DenseUse.AT_CALL);
-    boolean onlyCallsUntested = !othersUntested && !untestedTypes(view).isEmpty();
+    boolean onlyCallsUntested = !nonCallUntested && !untestedTypes(view).isEmpty();
     boolean isDue =
         roles.nodeCount() == 1
-            ? oneIn(4, "calls") == othersUntested
+            ? oneIn(4, "calls") == nonCallUntested
             : onlyCallsUntested || oneIn(hasBallast ? 2 : 8, "calls");
-    return round.hasCallFaults() && (isDue || !hasOthers)
+    return round.hasCallFaults() && (isDue || !hasNonCallFaults)
         ? Optional.of(
             new DrawnRound(
                 round.drawCallFaults(succession), afterRound(steps, RoundKind.OTHER, lag)))
@@ -289,14 +293,14 @@ record DenseRounds(
   }
 
   private DenseRounds afterBlackout() {
-    return new DenseRounds(selected, roles, seed, triesByType, counts.plusBlackout(), lag);
+    return new DenseRounds(selectedFaults, roles, seed, triesByType, counts.plusBlackout(), lag);
   }
 
   private DenseRounds afterRound(RoundBuilder round, RoundKind kind, Optional<FollowerLag> newLag) {
     Map<FaultType, Integer> tried = new HashMap<>(triesByType);
     round.injectedTypes().stream().distinct().forEach(type -> tried.merge(type, 1, Integer::sum));
     return new DenseRounds(
-        selected,
+        selectedFaults,
         roles,
         seed.next(),
         tried,

@@ -4,14 +4,14 @@ import java.util.List;
 import minos.generate.Seed;
 
 /**
- * The mix of moves in a {@link DenseRound}, in percent. Deep bugs need the same kind of move
- * several times in a row, which independent draws would rarely give.
+ * The mix of moves in a {@link DenseRound}, in percent. Deep bugs need streaks of the same move,
+ * which uniform choice rarely produces.
  *
  * @param leaderPercent moves that isolate the leader
  * @param partitionPercent moves that use a partition instead of a kill or pause
  * @param restartPercent moves that also restart other nodes
  * @param quietPercent moves followed by a quiet period
- * @param freezePercent moves that both pause and partition the leader
+ * @param pauseIsolatePercent moves that both pause and partition the leader
  * @param packetPercent the chance of a packet fault in the round
  */
 record DenseStyle(
@@ -19,7 +19,7 @@ record DenseStyle(
     int partitionPercent,
     int restartPercent,
     int quietPercent,
-    int freezePercent,
+    int pauseIsolatePercent,
     int packetPercent,
     int movesMax) {
   /**

@@ -28,21 +28,21 @@ import minos.generate.Seed;
  * Chooses a fault's nodes in a {@link DenseRound}, by their state when the fault begins. "Leader"
  * and "followers" refer to the main role.
  *
- * @param selected all faults that may be drawn
+ * @param selectedFaults all faults that may be drawn
  */
-record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed) {
+record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, Seed seed) {
   private static final long DELAY_MAX_NANOS = 100_000_000;
 
   DenseTargets withView(StoreView newView, Seed newSeed) {
-    return new DenseTargets(roles, selected, newView, newSeed);
+    return new DenseTargets(roles, selectedFaults, newView, newSeed);
   }
 
   private List<String> nodes() {
-    return roles.main().nodes();
+    return roles.mainRole().nodes();
   }
 
   private Fault inMainRole(Fault fault) {
-    return roles.areNamed() ? new Fault.InRole(fault, roles.main().name()) : fault;
+    return roles.areNamed() ? new Fault.InRole(fault, roles.mainRole().name()) : fault;
   }
 
   /** The leader or, if the store reports none, the node that last acknowledged a write. */
@@ -84,7 +84,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
 
   /** Cuts off the nodes that were paused last; the leader if no pause has taken effect. */
   Fault isolatePaused(FaultType type) {
-    return view.active().reversed().stream()
+    return view.activeFaults().reversed().stream()
         .filter(fault -> fault.fault().family() == Fault.Family.PAUSE)
         .findFirst()
         .map(pause -> pause.nodes().stream().sorted().toList())
@@ -104,29 +104,26 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
         : Fault.onNodes(type, side);
   }
 
-  /** Hits all nodes, of all roles that faults may hit. */
-  Fault allNodes(FaultType type) {
+  /** Hits all nodes of all targetable roles. */
+  Fault onAllNodes(FaultType type) {
     return roles.faultTargets().size() > 1
         ? Fault.onNodes(type, roles.nodes(NodeRole::isFaultTarget))
         : inMainRole(new Fault.OnNodes(type, AutomaticTargetNodes.ALL));
   }
 
-  /** Isolates these nodes. */
   Fault isolate(FaultType type, List<String> side) {
     return type.isNodePartition()
         ? partitionOff(type, new ExplicitTargetNodes(side), side)
         : Fault.onNodes(type, side);
   }
 
-  /**
-   * Lets the leader's messages pass but not the replies, so that it does not know what its
-   * followers have stored.
-   */
-  Fault oneWayLeader(FaultType type) {
+  /** Drops messages to the leader only, so it never learns what its followers have stored. */
+  Fault cutLeaderInbound(FaultType type) {
     if (!type.isNodePartition()) {
       return leader(type);
     }
-    List<String> others = roles.nodes(role -> role.isFaultTarget() && !role.equals(roles.main()));
+    List<String> others =
+        roles.nodes(role -> role.isFaultTarget() && !role.equals(roles.mainRole()));
     if (!others.isEmpty() && (followers().isEmpty() || seed.child("others").flip())) {
       // The leader still reaches its followers, but not the roles that may replace it.
       return partition(
@@ -141,35 +138,38 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
   /** Whether the type is selected for the main role. */
   boolean hitsMainRole(FaultType type) {
     return !roles.areNamed()
-        || drawMatching(type, fault -> fault.role().equals(Optional.of(roles.main().name())))
+        || drawMatching(type, fault -> fault.role().equals(Optional.of(roles.mainRole().name())))
             .isPresent();
   }
 
   /** Any of the usual targets of the type. */
-  Fault anyTarget(FaultType type) {
+  Fault onAnyTarget(FaultType type) {
     return drawMatching(type, fault -> true).orElseThrow();
   }
 
   /** Any target outside the main role, falling back to the main role. */
-  Fault otherRole(FaultType type) {
-    return drawMatching(type, fault -> !fault.role().equals(Optional.of(roles.main().name())))
-        .orElseGet(() -> anyTarget(type));
+  Fault onOtherRole(FaultType type) {
+    return drawMatching(type, fault -> !fault.role().equals(Optional.of(roles.mainRole().name())))
+        .orElseGet(() -> onAnyTarget(type));
   }
 
-  private Optional<Fault> drawMatching(FaultType type, Predicate<Fault> wanted) {
+  private Optional<Fault> drawMatching(FaultType type, Predicate<Fault> filter) {
     return Optional.of(
-            selected.stream().filter(fault -> fault.type().equals(type)).filter(wanted).toList())
+            selectedFaults.stream()
+                .filter(fault -> fault.type().equals(type))
+                .filter(filter)
+                .toList())
         .filter(faults -> !faults.isEmpty())
         .map(faults -> new NamedFaults(type.label(), faults).draw(seed));
   }
 
   /**
-   * Hits the nodes that are not isolated. When one isolation replaces another, only these nodes are
-   * in both majorities and can pass on acknowledged writes.
+   * Hits the nodes that are not isolated. They are the overlap of the old and new majorities, so
+   * only they can pass on acknowledged writes.
    */
-  Fault remainingNodes(FaultType type) {
+  Fault onConnectedNodes(FaultType type) {
     if (!hitsMainRole(type)) {
-      return anyTarget(type);
+      return onAnyTarget(type);
     }
     Set<String> isolated = view.isolatedNodes();
     List<String> remaining =
@@ -182,7 +182,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
         : Fault.onNodes(type, remaining);
   }
 
-  Fault eventNode(StoreEvent.Kind event, FaultType type) {
+  Fault onEventNode(StoreEvent.Kind event, FaultType type) {
     return Fault.onNodes(
         type, List.of(view.nodeOf(event).filter(nodes()::contains).orElseGet(this::leader)));
   }
@@ -221,6 +221,7 @@ record DenseTargets(Roles roles, List<Fault> selected, StoreView view, Seed seed
    * router.
    */
   int otherRolesPercent() {
-    return 100 - 100 * roles.main().nodes().size() / roles.nodes(NodeRole::isFaultTarget).size();
+    return 100
+        - 100 * roles.mainRole().nodes().size() / roles.nodes(NodeRole::isFaultTarget).size();
   }
 }

@@ -13,11 +13,8 @@ import java.util.stream.Stream;
  * @param samples the latest measurements, in nanoseconds
  */
 record ElectionTime(OptionalLong fixedNanos, List<Long> samples) {
-  /**
-   * The lower bound. It also paces stores without elections, whose clients hardly notice a lost
-   * node.
-   */
-  private static final long NANOS_MIN = 100_000_000;
+  /** The lower bound; also sets the pace for stores without elections. */
+  private static final long ELECTION_NANOS_MIN = 100_000_000;
 
   private static final int SAMPLES_MAX = 7;
 
@@ -26,15 +23,15 @@ record ElectionTime(OptionalLong fixedNanos, List<Long> samples) {
   }
 
   /**
-   * The 33rd percentile of the samples, since other faults delay many elections. Without samples, a
-   * third of the takeover time.
+   * The 33rd percentile, since other faults inflate many samples. Without samples, a third of the
+   * failover limit.
    */
-  long nanos(long takeoverNanos) {
+  long nanos(long failoverNanos) {
     long estimate =
         samples.isEmpty()
-            ? takeoverNanos / 3
+            ? failoverNanos / 3
             : samples.stream().sorted().toList().get((samples.size() - 1) / 3);
-    return fixedNanos.orElse(Math.max(NANOS_MIN, Math.min(estimate, takeoverNanos)));
+    return fixedNanos.orElse(Math.max(ELECTION_NANOS_MIN, Math.min(estimate, failoverNanos)));
   }
 
   ElectionTime withSample(long sample) {

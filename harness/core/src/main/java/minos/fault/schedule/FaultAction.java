@@ -40,10 +40,10 @@ public sealed interface FaultAction {
   /**
    * Heals faults of one family.
    *
-   * @param number the single fault to heal, counted from 1 in injection order; empty for the whole
-   *     family
+   * @param faultNumber the single fault to heal, counted from 1 in injection order; empty for the
+   *     whole family
    */
-  record Heal(Family family, OptionalLong number) implements FaultAction {
+  record Heal(Family family, OptionalLong faultNumber) implements FaultAction {
     /** Creates an action that heals all faults of a family. */
     public Heal(Family family) {
       this(family, OptionalLong.empty());
@@ -55,7 +55,7 @@ public sealed interface FaultAction {
           family.healOperation(),
           null,
           null,
-          number.isPresent() ? Map.of("fault", number.getAsLong()) : Map.of());
+          faultNumber.isPresent() ? Map.of("fault", faultNumber.getAsLong()) : Map.of());
     }
   }
 }

@@ -28,9 +28,9 @@ public record FaultFootprint(Set<String> resources) {
   private static final FaultFootprint EVERYTHING = new FaultFootprint(Set.of());
 
   /**
-   * The footprint of injecting a fault. No node may go down while a partition is being verified.
-   * Membership changes may overlap node and link faults: only a failure mid-change can make old and
-   * new members disagree.
+   * The footprint of injecting a fault. Kills and pauses include the links, since verifying a
+   * partition needs its nodes up. Membership changes may overlap with node and link faults, to test
+   * failures mid-change.
    */
   public static FaultFootprint ofInjection(Fault fault) {
     Family family = fault.family();
@@ -41,7 +41,7 @@ public record FaultFootprint(Set<String> resources) {
       return new FaultFootprint(Set.of(MEMBERS));
     }
     if (fault.type().denseUse() == DenseUse.AT_CALL) {
-      return of(nodes(fault), !fault.isArmed()).and(CALLS);
+      return of(nodes(fault), !fault.isArmed()).withResource(CALLS);
     }
     if (family == Family.CUSTOM && !nodes(fault).isEmpty()) {
       return new FaultFootprint(Set.of(CUSTOM_FAULTS)); // so that a kill can interrupt a compaction
@@ -50,17 +50,17 @@ public record FaultFootprint(Set<String> resources) {
   }
 
   /**
-   * The nodes and links that are affected by healing faults. A server may take long to start, so
-   * other changes do not wait for it.
+   * The footprint of healing faults. Restarts exclude the links, so a slow start does not block
+   * other changes.
    *
-   * @param ended the healed faults, all of that family
+   * @param faults the faults to heal, all from that family
    */
-  public static FaultFootprint ofHealing(Family family, Collection<Fault> ended) {
+  public static FaultFootprint ofHealing(Family family, Collection<Fault> faults) {
     if (family.has(FamilyTrait.OF_LINKS)) {
       return new FaultFootprint(Set.of(LINKS));
     }
     return family.has(FamilyTrait.OF_PROCESSES)
-        ? of(allNodes(ended), !family.has(FamilyTrait.TAKES_NODES_DOWN))
+        ? of(allNodes(faults), !family.has(FamilyTrait.TAKES_NODES_DOWN))
         : EVERYTHING;
   }
 
@@ -72,7 +72,7 @@ public record FaultFootprint(Set<String> resources) {
         : nodes.stream().flatMap(Set::stream).collect(Collectors.toSet());
   }
 
-  private FaultFootprint and(String resource) {
+  private FaultFootprint withResource(String resource) {
     return resources.isEmpty()
         ? this
         : new FaultFootprint(
@@ -96,7 +96,7 @@ public record FaultFootprint(Set<String> resources) {
     return new FaultFootprint(resources);
   }
 
-  /** The nodes that a fault hits, as far as is known before it begins; none for faults of links. */
+  /** The target nodes known in advance; empty for link faults. */
   public static Set<String> nodes(Fault fault) {
     return fault.family().has(FamilyTrait.OF_LINKS) ? Set.of() : fault.namedNodes();
   }

@@ -19,8 +19,8 @@ public interface FaultSchedule {
   Next next(long nanos);
 
   /**
-   * Whether a selected fault is still to be injected. Faults can take longer than planned, for
-   * example on a busy machine; the run is then extended for a while.
+   * Whether a selected fault has not been injected yet, for example because the machine is busy.
+   * The run is then extended for a while.
    */
   default boolean hasPendingFaults() {
     return false;
@@ -42,18 +42,18 @@ public interface FaultSchedule {
      * Begins an action now.
      *
      * @param awaited whether the next action waits for its completion
-     * @param deferrable whether it may be deferred until clients have observed earlier faults;
-     *     false mid-round, where timing matters
-     * @param rest the remaining schedule
+     * @param deferrable whether it may wait until clients have observed earlier faults. False
+     *     within a round, where timing matters
+     * @param remaining the schedule after this action
      */
-    record Begin(FaultAction action, boolean awaited, boolean deferrable, FaultSchedule rest)
+    record Begin(FaultAction action, boolean awaited, boolean deferrable, FaultSchedule remaining)
         implements Next {}
 
-    /** Waits until a time, and then asks the schedule {@code rest}. */
-    record Wait(long untilNanos, FaultSchedule rest) implements Next {}
+    /** Waits until a time, then continues with the remaining schedule. */
+    record Wait(long untilNanos, FaultSchedule remaining) implements Next {}
 
-    /** Waits for an event, at most until a time, and then asks the schedule {@code rest}. */
-    record Await(StoreEvent.Kind event, long untilNanos, FaultSchedule rest) implements Next {}
+    /** Waits for an event or a deadline, then continues with the remaining schedule. */
+    record Await(StoreEvent.Kind event, long untilNanos, FaultSchedule remaining) implements Next {}
 
     /** Ends the schedule. */
     record Done() implements Next {}
@@ -62,8 +62,8 @@ public interface FaultSchedule {
   /**
    * An action and its time.
    *
-   * @param awaited whether the next step waits until this one has completed; otherwise both run at
-   *     the same time, unless their footprints overlap
+   * @param awaited whether the next step waits for completion. If false, it waits only if it
+   *     affects the same nodes or links
    */
   record Step(long nanos, FaultAction action, boolean awaited) {
     static Step inject(long nanos, Fault fault) {

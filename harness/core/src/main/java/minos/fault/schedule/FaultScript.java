@@ -27,13 +27,13 @@ import minos.fault.target.ExplicitTargetNodes;
  */
 public record FaultScript(String source, List<Entry> entries, boolean repeats) {
   /** The source name of a shrunk script, which has no file. */
-  public static final String SHRUNK = "shrunk";
+  public static final String SHRUNK_SOURCE = "shrunk";
 
   private static final String LEADER = "leader";
 
   /**
-   * How far past the load a recorded fault may end without extending the replay. Runs heal their
-   * last faults late, after all operations finish.
+   * A recorded fault may end this long after the load without extending the replay. Runs heal their
+   * last faults only after all operations finish.
    */
   private static final Duration HEALING_GRACE = Duration.ofSeconds(10);
 
@@ -96,34 +96,33 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     }
 
     /** A copy with other names for its nodes; empty if none of its nodes has a new name. */
-    public Optional<Entry> renamed(Function<String, Optional<String>> newName) {
-      Entry copy = withLeader(leader.flatMap(newName));
+    public Optional<Entry> renameNodes(Function<String, Optional<String>> nameMapper) {
+      Entry copy = withLeader(leader.flatMap(nameMapper));
       if (!(fault instanceof Fault.Resolved(Fault original, FaultValue oldValue))) {
         return Optional.of(copy);
       }
-      FaultValue value = oldValue.renamed(newName);
-      List<String> listed =
+      FaultValue value = oldValue.renameNodes(nameMapper);
+      List<String> targetNodes =
           original.target() instanceof ExplicitTargetNodes(List<String> nodes)
                   && original.role().isEmpty()
-              ? nodes.stream().flatMap(node -> newName.apply(node).stream()).sorted().toList()
+              ? nodes.stream().flatMap(node -> nameMapper.apply(node).stream()).sorted().toList()
               : List.of();
-      Fault labelled =
-          listed.isEmpty()
+      Fault relabeled =
+          targetNodes.isEmpty()
               ? original
-              : Fault.fromRecordedLabel(original.type().label() + "-" + String.join("+", listed))
+              : Fault.fromRecordedLabel(
+                      original.type().label() + "-" + String.join("+", targetNodes))
                   .filter(it -> it.type().equals(original.type()))
                   .orElse(original);
       return value.nodes().isEmpty()
           ? Optional.empty()
-          : Optional.of(copy.with(new Fault.Resolved(labelled, value)));
+          : Optional.of(copy.with(new Fault.Resolved(relabeled, value)));
     }
 
-    /** A copy with other times. */
     public Entry withTimes(long from, OptionalLong to) {
       return new Entry(fault, from, to, trigger, leader);
     }
 
-    /** A copy whose times are changed by a function. */
     public Entry mapTimes(LongUnaryOperator time) {
       return withTimes(time.applyAsLong(startNanos), endNanos.stream().map(time).findFirst());
     }
@@ -144,7 +143,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     public static Optional<Entry> of(FaultRecord fault) {
       FaultValue value = fault.value();
       Long healed = fault.healedNanos();
-      return fault.appliedNanos() == null || value == null || fault.hitNoNode()
+      return fault.injectedNanos() == null || value == null || fault.hitNoNode()
           ? Optional.empty()
           : Optional.of(
               new Entry(
@@ -159,7 +158,7 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
       return String.format(Locale.ROOT, "%s at %.1f s", fault.label(), startNanos / 1e9);
     }
 
-    /** Whether the fault, which has begun, is still active at this time. */
+    /** Whether the fault has not ended by this time. */
     boolean isActiveAt(long nanos) {
       return endNanos.orElse(Long.MAX_VALUE) > nanos;
     }
@@ -193,13 +192,13 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
    * Describes two overlapping faults that cannot be active at the same time, in one line; empty if
    * there are none.
    */
-  public Optional<String> conflict() {
+  public Optional<String> findConflict() {
     return FaultScriptConflicts.findFirst(inOrder());
   }
 
   /**
-   * A copy without the faults that conflict with earlier faults. A recorded run has conflicts if a
-   * server could not restart: its kill was never healed, and a later fault hit the same nodes.
+   * A copy without faults that conflict with earlier faults. Example: n1 failed to restart in the
+   * recorded run, so its kill never healed, and a later fault also hit n1.
    */
   public FaultScript withoutConflicts() {
     List<Entry> kept = new ArrayList<>();

@@ -20,12 +20,14 @@ public record FaultTiming(SchedulePattern pattern, Optional<Duration> interval) 
   /** Creates the schedule of a run. */
   public FaultSchedule schedule(List<NamedFaults> kinds, Roles roles, Duration time, Seed seed) {
     // A round of several faults takes about twice as long as one fault.
-    int turns =
+    int faultSlots =
         pattern == SchedulePattern.KNOWN_SEQUENCES || pattern == SchedulePattern.STAGGERED
             ? 2 * kinds.size()
             : kinds.size();
     Pace pace =
-        interval.map(each -> Pace.every(each, time)).orElseGet(() -> Pace.within(time, turns));
+        interval
+            .map(each -> Pace.ofInterval(each, time))
+            .orElseGet(() -> Pace.fitToRun(time, faultSlots));
     return pattern.schedule(kinds, roles, pace, interval, seed);
   }
 

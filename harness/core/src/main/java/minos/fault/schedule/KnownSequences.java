@@ -11,11 +11,11 @@ import minos.fault.schedule.TimedRounds.Round;
 import minos.generate.Seed;
 
 /**
- * Fault sequences that triggered published bugs, and that random choice rarely produces. Each round
+ * Fault sequences that triggered published bugs; random choice rarely produces them. Each round
  * runs the next sequence.
  *
  * @param sequences not empty
- * @param roundsNeeded the rounds needed to inject each of their selected faults once
+ * @param roundsNeeded the rounds needed to cover every selected fault that they contain
  */
 public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pace) {
   private static final String PARTITION = BuiltInFaultType.PARTITION.label();
@@ -52,7 +52,7 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
   private record Sequence(List<String> faults, RoundSource source) {}
 
   private interface RoundSource {
-    Round round(List<String> nodes, Pace pace, Seed seed);
+    Round drawRound(List<String> nodes, Pace pace, Seed seed);
   }
 
   /** Each fault begins while the earlier ones are still active. */
@@ -60,7 +60,8 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
     List<NamedFaults> kinds =
         Stream.of(faults).map(name -> new NamedFaults(name, List.of(fault(name)))).toList();
     return new Sequence(
-        List.of(faults), (nodes, pace, seed) -> SchedulePattern.overlapping(kinds, pace, seed));
+        List.of(faults),
+        (nodes, pace, seed) -> SchedulePattern.overlappingRound(kinds, pace, seed));
   }
 
   private static Sequence majorityShift(String switchFault) {
@@ -91,7 +92,7 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
     List<Sequence> others = new ArrayList<>();
     List<NamedFaults> uncovered = new ArrayList<>(coveredKinds(selected, nodes));
     for (Sequence sequence : seed.shuffle(possibleSequences(selected, nodes))) {
-      (uncovered.removeIf(kind -> hasAnyOf(sequence, kind)) ? covering : others).add(sequence);
+      (uncovered.removeIf(kind -> usesKind(sequence, kind)) ? covering : others).add(sequence);
     }
     return new KnownSequences(
         Stream.concat(covering.stream(), others.stream()).toList(), covering.size(), pace);
@@ -101,12 +102,12 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
   static List<NamedFaults> coveredKinds(List<NamedFaults> selected, int nodes) {
     List<Sequence> possible = possibleSequences(selected, nodes);
     return selected.stream()
-        .filter(kind -> possible.stream().anyMatch(sequence -> hasAnyOf(sequence, kind)))
+        .filter(kind -> possible.stream().anyMatch(sequence -> usesKind(sequence, kind)))
         .toList();
   }
 
   /** A one-line error if no sequence can be built from the selected faults. */
-  static Optional<String> conflict(List<NamedFaults> selected, int nodes) {
+  static Optional<String> findConflict(List<NamedFaults> selected, int nodes) {
     if (selected.isEmpty() || !coveredKinds(selected, nodes).isEmpty()) {
       return Optional.empty();
     }
@@ -116,7 +117,7 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
             : "the known sequences of these faults need at least " + NODES_MIN + " nodes");
   }
 
-  private static boolean hasAnyOf(Sequence sequence, NamedFaults kind) {
+  private static boolean usesKind(Sequence sequence, NamedFaults kind) {
     return sequence.faults().stream().anyMatch(name -> selects(kind, name));
   }
 
@@ -145,7 +146,7 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
     return kind.name().equals(name) || selectsGroup;
   }
 
-  Round round(int number, List<String> nodes, Seed seed) {
-    return sequences.get(number % sequences.size()).source().round(nodes, pace, seed);
+  Round drawRound(int number, List<String> nodes, Seed seed) {
+    return sequences.get(number % sequences.size()).source().drawRound(nodes, pace, seed);
   }
 }

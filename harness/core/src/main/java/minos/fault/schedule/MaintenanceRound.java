@@ -13,8 +13,8 @@ import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
 
 /**
- * Draws a round that targets a store's file handling: its actions (custom faults such as a
- * compaction), and individual system calls.
+ * Draws a round that targets a store's file handling, with system call faults and custom faults
+ * such as a compaction.
  */
 final class MaintenanceRound {
   private static final int EVEN_ODDS = 50;
@@ -22,7 +22,7 @@ final class MaintenanceRound {
   /** A single server needs no elections, so more faults fit in a round. */
   private static final int SINGLE_NODE_FAULTS = 16;
 
-  private static final int FAULT_COUNT = 3;
+  private static final int FAULTS_PER_ROUND = 3;
 
   private final DenseFaults faults;
   private final DenseTargets targets;
@@ -30,31 +30,31 @@ final class MaintenanceRound {
 
   private final Predicate<FaultType> isKill;
   private final Predicate<FaultType> isCallFault;
-  private final Predicate<FaultType> isAction;
+  private final Predicate<FaultType> isCustomFault;
 
   MaintenanceRound(DenseFaults faults, DenseTargets targets, RoundBuilder steps) {
     this.faults = faults;
     this.targets = targets;
     this.steps = steps;
     this.isKill =
-        DenseRound.usedAs(DenseUse.SEPARATE)
+        DenseRound.hasDenseUse(DenseUse.SEPARATE)
             .and(type -> type.family() == Family.KILL)
             .and(targets::hitsMainRole);
-    this.isCallFault = DenseRound.usedAs(DenseUse.AT_CALL).and(targets::hitsMainRole);
-    // An action must first have run alone, to show that its command works.
-    this.isAction =
+    this.isCallFault = DenseRound.hasDenseUse(DenseUse.AT_CALL).and(targets::hitsMainRole);
+    // A custom fault must first run alone, to show that its command works.
+    this.isCustomFault =
         type ->
             type.family() == Family.CUSTOM
                 && !faults.hasUntested(type::equals)
                 && targets.hitsMainRole(type);
   }
 
-  boolean hasAction() {
-    return faults.has(isAction);
+  boolean hasCustomFault() {
+    return faults.has(isCustomFault);
   }
 
   boolean canInterrupt() {
-    return hasAction() && faults.has(isKill.or(isCallFault));
+    return hasCustomFault() && faults.has(isKill.or(isCallFault));
   }
 
   boolean hasCallFaults() {
@@ -63,21 +63,20 @@ final class MaintenanceRound {
 
   /** Injects several system call faults into one node, and may then make it leader. */
   List<RoundStep> drawCallFaults(SuccessionRound succession) {
-    if (targets.otherRolesPercent() > 0 && steps.chance(targets.otherRolesPercent())) {
+    if (targets.otherRolesPercent() > 0 && steps.percentChance(targets.otherRolesPercent())) {
       return drawCallFaultsInOtherRoles();
     }
     boolean isSingleServer =
         targets.roles().faultTargets().size() == 1 && targets.followers().isEmpty();
     List<String> followers = targets.followers();
-    boolean hitsLeader = followers.isEmpty() || steps.chance(EVEN_ODDS);
+    boolean hitsLeader = followers.isEmpty() || steps.percentChance(EVEN_ODDS);
     String node = hitsLeader ? targets.leader() : followers.getFirst();
-    for (int left = isSingleServer ? SINGLE_NODE_FAULTS : FAULT_COUNT; left > 0; left--) {
-      // Mix in plain faults: a power loss also discards overwrites, and a kill leaves unsynced
-      // data.
-      boolean isPlain = followers.isEmpty() && faults.has(isKill) && steps.chance(25);
-      injectAndHeal(isPlain ? isKill : isCallFault, node);
+    for (int left = isSingleServer ? SINGLE_NODE_FAULTS : FAULTS_PER_ROUND; left > 0; left--) {
+      // Mix in ordinary crashes. A power loss also discards overwrites; a kill keeps unsynced data.
+      boolean usesKill = followers.isEmpty() && faults.has(isKill) && steps.percentChance(25);
+      injectAndHeal(usesKill ? isKill : isCallFault, node);
       steps.await(Kind.WRITE, Purpose.RECOVERY);
-      steps.sleepBriefly(300);
+      steps.sleepUpTo(300);
     }
     if (!hitsLeader && succession.isPossible()) {
       succession.promoteFirstFollower();
@@ -86,19 +85,17 @@ final class MaintenanceRound {
   }
 
   private List<RoundStep> drawCallFaultsInOtherRoles() {
-    for (int left = FAULT_COUNT; left > 0; left--) {
+    for (int left = FAULTS_PER_ROUND; left > 0; left--) {
       RoundStep heal =
-          steps.inject(faults.draw(isCallFault).orElseThrow(), DenseTargets::otherRole);
-      steps.sleepBriefly(500);
+          steps.inject(faults.draw(isCallFault).orElseThrow(), DenseTargets::onOtherRole);
+      steps.sleepUpTo(500);
       steps.add(heal);
       steps.await(Kind.WRITE, Purpose.RECOVERY);
     }
     return steps.finish();
   }
 
-  /**
-   * Injects a fault into a node and heals it; a node whose thread is held may be cut off meanwhile.
-   */
+  /** Injects and heals a fault on one node. A stalled node may also be partitioned. */
   private void injectAndHeal(Predicate<FaultType> filter, String node) {
     FaultType type = faults.draw(filter).orElseThrow();
     RoundStep heal = steps.inject(type, (chooser, any) -> Fault.onNodes(type, List.of(node)));
@@ -106,9 +103,11 @@ final class MaintenanceRound {
       Optional<RoundStep> reconnect =
           faults
               .draw(FaultType::isNodePartition)
-              .filter(any -> steps.chance(EVEN_ODDS))
-              .map(cut -> steps.inject(cut, (chooser, any) -> chooser.isolate(cut, List.of(node))));
-      steps.sleepBriefly(3_000);
+              .filter(any -> steps.percentChance(EVEN_ODDS))
+              .map(partition ->
+                  steps.inject(
+                      partition, (chooser, any) -> chooser.isolate(partition, List.of(node))));
+      steps.sleepUpTo(3_000);
       steps.add(heal);
       reconnect.ifPresent(steps::add);
     } else {
@@ -116,33 +115,34 @@ final class MaintenanceRound {
     }
   }
 
-  /** Runs an action at any node, and kills that node during it or just after it. */
-  List<RoundStep> interruptedAction() {
+  /** Runs a custom fault on a random node, and crashes the node during or just after it. */
+  List<RoundStep> drawInterruptedFault() {
     List<String> nodes = new ArrayList<>(targets.followers());
     nodes.add(targets.leader());
-    addAction(steps.nextSeed().pick(nodes), true);
+    addCustomFault(steps.nextSeed().pick(nodes), true);
     return steps.finish();
   }
 
-  /** Adds an action at a node, and optionally a crash during it or just after it. */
-  void addAction(String node, boolean isInterrupted) {
-    FaultType action = faults.draw(isAction).orElseThrow();
-    RoundStep endAction =
+  /** Adds a custom fault, and optionally a crash during or just after it. */
+  void addCustomFault(String node, boolean isInterrupted) {
+    FaultType customFault = faults.draw(isCustomFault).orElseThrow();
+    RoundStep customHeal =
         steps.inject(
-            action,
+            customFault,
             new RoundStep.Inject(
-                (view, electionNanos) -> Fault.onNodes(action, List.of(node)), !isInterrupted));
+                (view, electionNanos) -> Fault.onNodes(customFault, List.of(node)),
+                !isInterrupted));
     if (!isInterrupted) {
-      steps.add(endAction);
+      steps.add(customHeal);
       return;
     }
-    boolean isAtCall = hasCallFaults() && (!faults.has(isKill) || steps.chance(75));
-    steps.sleepBriefly(isAtCall ? 50 : 300);
+    boolean isAtCall = hasCallFaults() && (!faults.has(isKill) || steps.percentChance(75));
+    steps.sleepUpTo(isAtCall ? 50 : 300);
     RoundStep restart =
         steps.inject(
             faults.draw(isAtCall ? isCallFault : isKill).orElseThrow(),
             (view, type) -> Fault.onNodes(type, List.of(node)));
-    steps.add(endAction);
+    steps.add(customHeal);
     steps.add(restart);
   }
 }

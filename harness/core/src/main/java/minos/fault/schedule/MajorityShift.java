@@ -13,9 +13,9 @@ import minos.fault.target.ExplicitTargetNodes;
 import minos.generate.Seed;
 
 /**
- * Partitions off a minority, then switches to a second majority that overlaps the first as little
- * as possible. Only the common nodes know what the first majority acknowledged, so another fault
- * hits them at the switch.
+ * Partitions off one minority, then another, so that the two majorities barely overlap. In the
+ * second majority, only the shared nodes hold the first majority's writes. Another fault hits these
+ * nodes at the switch.
  *
  * @param background a fault that spans both partitions
  * @param switchFault the fault at the switch
@@ -25,27 +25,27 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     List<String> order = seed.child("order").shuffle(nodes);
     int majority = nodes.size() / 2 + 1;
     int minority = nodes.size() - majority;
-    List<String> common = order.subList(minority, majority);
-    Fault commonFault = retarget(common, switchFault);
+    List<String> sharedNodes = order.subList(minority, majority);
+    Fault sharedFault = retarget(sharedNodes, switchFault);
     long startAt =
         background.isEmpty()
             ? 0
             : seed.child("begin").between(pace.durationMin() / 8, pace.durationMin() / 2);
     long switchAt = startAt + seed.child("first").between(pace.durationMin(), pace.durationMax());
     long end = switchAt + seed.child("second").between(pace.durationMin(), pace.durationMax());
-    long hitAt = switchAt + seed.child("hit").between(0, SchedulePattern.TOGETHER_NANOS);
+    long hitAt = switchAt + seed.child("hit").between(0, SchedulePattern.SIMULTANEOUS_NANOS);
     List<Step> steps = new ArrayList<>();
-    background.ifPresent(fault -> steps.add(Step.inject(0, retarget(common, fault))));
-    steps.add(Step.inject(startAt, isolation(order.subList(majority, nodes.size()))));
+    background.ifPresent(fault -> steps.add(Step.inject(0, retarget(sharedNodes, fault))));
+    steps.add(Step.inject(startAt, partitionOff(order.subList(majority, nodes.size()))));
     steps.add(Step.heal(switchAt, Fault.Family.PARTITION));
-    steps.add(Step.inject(switchAt, isolation(order.subList(0, minority))));
-    steps.add(Step.inject(hitAt, commonFault));
+    steps.add(Step.inject(switchAt, partitionOff(order.subList(0, minority))));
+    steps.add(Step.inject(hitAt, sharedFault));
     steps.add(Step.heal(end, Fault.Family.PARTITION));
-    // Readmitting a node needs a majority that knows it, so heal after the partition.
+    // Readmitting a node needs a majority, so heal the partition first.
     boolean isRemoved =
-        commonFault.family() == Fault.Family.WIPE || commonFault.family() == Fault.Family.MEMBERS;
+        sharedFault.family() == Fault.Family.WIPE || sharedFault.family() == Fault.Family.MEMBERS;
     long duration = seed.child("lasts").between(0, (end - switchAt) / 4);
-    steps.add(Step.heal(isRemoved ? end : hitAt + duration, commonFault.family()));
+    steps.add(Step.heal(isRemoved ? end : hitAt + duration, sharedFault.family()));
     background.ifPresent(fault -> steps.add(Step.heal(end, fault.family())));
     steps.sort(Comparator.comparingLong(Step::nanos)); // stable: heals before isolating
     return new Round(steps, end + seed.child("quiet").between(pace.quietMin(), pace.quietMax()));
@@ -56,7 +56,7 @@ record MajorityShift(Optional<Fault> background, Fault switchFault) {
     return fault.target() == AutomaticTargetNodes.ONE ? Fault.onNodes(fault.type(), nodes) : fault;
   }
 
-  static Fault isolation(List<String> nodes) {
+  static Fault partitionOff(List<String> nodes) {
     return new Fault.Partition(BuiltInFaultType.PARTITION, new ExplicitTargetNodes(nodes));
   }
 }

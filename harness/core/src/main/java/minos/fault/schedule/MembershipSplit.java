@@ -61,7 +61,7 @@ final class MembershipSplit {
                     Fault.onNodes(
                         BuiltInFaultType.MEMBERS_DEMOTE, order.subList(voterCount, nodes.size()))),
                 false),
-            Step.inject(splitAt, MajorityShift.isolation(order.subList(0, leaderSideSize))),
+            Step.inject(splitAt, MajorityShift.partitionOff(order.subList(0, leaderSideSize))),
             Step.heal(end, Fault.Family.PARTITION),
             Step.heal(end, Fault.Family.PACKETS),
             Step.heal(end, Fault.Family.MEMBERS));

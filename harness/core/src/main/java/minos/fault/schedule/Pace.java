@@ -6,7 +6,7 @@ import java.time.Duration;
  * How long faults and the pauses between them last, in nanoseconds.
  *
  * @param firstStart the first fault's start, since the run began
- * @param lastStart the latest start; the run would end before clients noticed a later fault
+ * @param lastStart the latest start that leaves clients time to notice the fault
  */
 public record Pace(
     long firstStart,
@@ -25,13 +25,13 @@ public record Pace(
       new Pace(2 * SECOND, Long.MAX_VALUE, 3 * SECOND, 6 * SECOND, 2 * SECOND, 4 * SECOND);
 
   /**
-   * When a new cluster usually has its first leader. An earlier fault might just keep the cluster
-   * unavailable until it is healed, which tests nothing.
+   * The usual time until a new cluster's first leader. An earlier fault may only delay startup,
+   * which tests nothing.
    */
   private static final long FIRST_LEADER_NANOS = SECOND / 2;
 
   /** The pace for one fault per interval on average; each lasts about half of the interval. */
-  public static Pace every(Duration interval, Duration time) {
+  public static Pace ofInterval(Duration interval, Duration time) {
     long half = interval.toNanos() / 2;
     long min = half * 4 / 5;
     long max = half * 6 / 5;
@@ -39,7 +39,7 @@ public record Pace(
   }
 
   /** The default pace, or a faster one if the run is too short for all selected faults. */
-  public static Pace within(Duration time, int kindCount) {
+  public static Pace fitToRun(Duration time, int kindCount) {
     long needed = DEFAULT.firstStart + kindCount * (DEFAULT.durationMax + DEFAULT.quietMax);
     double scale = Math.min(1.0, (double) time.toNanos() / needed);
     return new Pace(

@@ -69,7 +69,7 @@ final class RoundBuilder {
 
   /** Adds a fault at a system call of a node, and returns the step that heals it. */
   RoundStep injectAtCall(FaultType type, String node, CallPoint.Timing when) {
-    CallPoint point = ((NodeChange.AtCall) type.drawChange(nextSeed())).point().with(when);
+    CallPoint point = ((NodeChange.AtCall) type.drawChange(nextSeed())).point().withTiming(when);
     Fault fault =
         new Fault.Resolved(
             Fault.onNodes(type, List.of(node)),
@@ -89,16 +89,16 @@ final class RoundBuilder {
     await(targets.view().leader().isPresent() ? Kind.LEADER : Kind.WRITE, Purpose.ELECTION);
   }
 
-  void pause(double electionsMax) {
-    steps.add(new RoundStep.Pause(nextSeed().uniform() * electionsMax, 0));
+  void pause(double electionTimesMax) {
+    steps.add(new RoundStep.Pause(nextSeed().uniform() * electionTimesMax, 0));
   }
 
-  void addWorkTime(double electionsMax) {
-    steps.add(new RoundStep.Work(nextSeed().uniform() * electionsMax));
+  void addLoadTime(double electionTimesMax) {
+    steps.add(new RoundStep.RunLoad(nextSeed().uniform() * electionTimesMax));
   }
 
-  /** Log-uniform from 5 ms, since the time that the store needs is unknown. */
-  void sleepBriefly(int millisMax) {
+  /** Sleeps for a log-uniform time of at least 5 ms, since the store's speed is unknown. */
+  void sleepUpTo(int millisMax) {
     double millis = 5 * Math.pow(millisMax / 5.0, nextSeed().uniform());
     steps.add(new RoundStep.Sleep((long) (millis * 1e6)));
   }
@@ -106,11 +106,11 @@ final class RoundBuilder {
   /** Gives clients time to read back their writes once all faults are healed. */
   List<RoundStep> finish() {
     await(Kind.WRITE, Purpose.RECOVERY);
-    addWorkTime(1);
+    addLoadTime(1);
     return List.copyOf(steps);
   }
 
-  boolean chance(int percent) {
+  boolean percentChance(int percent) {
     return nextSeed().below(100) < percent;
   }
 

@@ -10,7 +10,7 @@ import minos.fault.FaultTrigger;
  * The progress of a {@link RoundSchedule} in its current round.
  *
  * @param steps the remaining steps
- * @param reachedNanos when the current step was reached; empty while the previous step runs
+ * @param stepStartNanos when the current step was reached; empty while the previous step runs
  * @param lastActionNanos when the latest injection or healing began
  * @param awaitsAction whether the schedule is waiting for that action
  * @param totalWaitNanos the total time spent waiting for actions
@@ -18,7 +18,7 @@ import minos.fault.FaultTrigger;
  */
 record RoundPosition(
     List<RoundStep> steps,
-    OptionalLong reachedNanos,
+    OptionalLong stepStartNanos,
     long lastActionNanos,
     boolean awaitsAction,
     long totalWaitNanos,
@@ -27,7 +27,7 @@ record RoundPosition(
     return new RoundPosition(steps, OptionalLong.empty(), 0, false, 0, Optional.empty());
   }
 
-  RoundPosition reachedAt(long nanos) {
+  RoundPosition startStepAt(long nanos) {
     long waited = awaitsAction ? nanos - lastActionNanos : 0;
     return new RoundPosition(
         steps, OptionalLong.of(nanos), lastActionNanos, false, totalWaitNanos + waited, trigger);

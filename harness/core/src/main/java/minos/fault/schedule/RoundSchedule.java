@@ -42,33 +42,35 @@ record RoundSchedule(
 
   @Override
   public Next next(long nanos) {
-    if (position.reachedNanos().isEmpty()) {
-      return withPosition(position.reachedAt(nanos)).next(nanos);
+    if (position.stepStartNanos().isEmpty()) {
+      return withPosition(position.startStepAt(nanos)).next(nanos);
     }
     if (position.steps().isEmpty()) {
       return rounds
           .draw(view, position, nanos)
           .map(round ->
-              new RoundSchedule(round.rest(), electionTime, position.withSteps(round.steps()), view)
+              new RoundSchedule(
+                      round.laterRounds(), electionTime, position.withSteps(round.steps()), view)
                   .next(nanos))
           .orElseGet(Next.Done::new);
     }
-    long reached = position.reachedNanos().getAsLong();
-    long electionNanos = electionTime.nanos(view.takeoverNanos());
-    StoreWaits waits = new StoreWaits(view, electionTime, reached);
+    long stepStart = position.stepStartNanos().getAsLong();
+    long electionNanos = electionTime.nanos(view.failoverNanos());
+    StoreWaits waits = new StoreWaits(view, electionTime, stepStart);
     return switch (position.steps().getFirst()) {
       case RoundStep.Await await -> await(await, waits, nanos);
       case RoundStep.AwaitArmedFault() ->
           waitUntil(Math.min(waits.armedFaultDeadline(), nanos + POLL_NANOS), nanos);
-      case RoundStep.Pause(double elections, long age) ->
+      case RoundStep.Pause(double elections, long minFaultAge) ->
           waitUntil(
               Math.max(
-                  reached + (long) (elections * electionNanos), position.lastActionNanos() + age),
+                  stepStart + (long) (elections * electionNanos),
+                  position.lastActionNanos() + minFaultAge),
               nanos);
-      case RoundStep.Work(double elections) ->
-          waitUntil(reached + (long) (elections * waits.workNanos()), nanos);
-      case RoundStep.Sleep(long length) -> waitUntil(reached + length, nanos);
-      case RoundStep.Until(long time) -> waitUntil(time + position.totalWaitNanos(), nanos);
+      case RoundStep.RunLoad(double elections) ->
+          waitUntil(stepStart + (long) (elections * waits.loadUnitNanos()), nanos);
+      case RoundStep.Sleep(long length) -> waitUntil(stepStart + length, nanos);
+      case RoundStep.WaitUntil(long time) -> waitUntil(time + position.totalWaitNanos(), nanos);
       case RoundStep.Inject(var fault, boolean awaited) ->
           begin(
               new RoundStep.Perform(
@@ -88,7 +90,8 @@ record RoundSchedule(
 
   private Next await(RoundStep.Await await, StoreWaits waits, long nanos) {
     boolean isWrite = await.event() == StoreEvent.Kind.WRITE;
-    // Count events since the last action began, but writes only since this step began.
+    // Writes count from the start of this step; other events count from the start of the last
+    // action.
     long from = isWrite ? waits.startNanos() : position.lastActionNanos();
     boolean occurred =
         (isWrite && await.purpose() != RoundStep.Purpose.TRIGGER)

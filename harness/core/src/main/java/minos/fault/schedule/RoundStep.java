@@ -14,27 +14,26 @@ sealed interface RoundStep {
     TRIGGER,
     /** Like TRIGGER, but after isolating the leader, so the wait measures an election. */
     ELECTION,
-    /** The store has a majority, while other nodes are still isolated. */
+    /** Progress by the majority while other nodes are isolated. */
     MAJORITY,
-    /** All nodes are back, and the store gets time to recover. */
+    /** The store's recovery once all nodes are back. */
     RECOVERY
   }
 
   record Await(StoreEvent.Kind event, Purpose purpose) implements RoundStep {}
 
   /**
-   * Waits until the armed fault has fired, or the targeted election or catch-up is probably over.
+   * Waits until the pending system call fault fires, or the election or catch-up is probably over.
    */
   record AwaitArmedFault() implements RoundStep {}
 
   /**
-   * Waits for {@code elections} times the election duration, and until the latest fault is {@code
-   * ageNanos} old.
+   * Waits for a multiple of the election time, and until the latest fault reaches a minimum age.
    */
-  record Pause(double elections, long ageNanos) implements RoundStep {}
+  record Pause(double electionTimes, long minFaultAgeNanos) implements RoundStep {}
 
   /** Lets the load run. Like {@link Pause}, but slow elections do not lengthen it. */
-  record Work(double elections) implements RoundStep {}
+  record RunLoad(double electionTimes) implements RoundStep {}
 
   record Sleep(long nanos) implements RoundStep {}
 
@@ -42,15 +41,16 @@ sealed interface RoundStep {
    * Waits until a time in the run. Time spent in actions is excluded, so the gaps between steps are
    * preserved.
    */
-  record Until(long nanos) implements RoundStep {}
+  record WaitUntil(long nanos) implements RoundStep {}
 
   /**
    * Injects a fault whose nodes are chosen when the step is reached.
    *
-   * @param fault built from the view and the election time in nanoseconds
+   * @param faultFactory built from the view and the election time in nanoseconds
    * @param awaited whether the next step waits until the fault takes effect
    */
-  record Inject(BiFunction<StoreView, Long, Fault> fault, boolean awaited) implements RoundStep {}
+  record Inject(BiFunction<StoreView, Long, Fault> faultFactory, boolean awaited)
+      implements RoundStep {}
 
   /** Performs an action that is known in advance; see {@link FaultSchedule.Next.Begin}. */
   record Perform(FaultAction action, boolean awaited, boolean deferrable) implements RoundStep {}

@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 interface Rounds {
   /** The steps of one round, and the source of the later rounds. */
-  record DrawnRound(List<RoundStep> steps, Rounds rest) {}
+  record DrawnRound(List<RoundStep> steps, Rounds laterRounds) {}
 
   /**
    * Draws the next round; empty if the schedule has ended.

@@ -53,10 +53,10 @@ public enum SchedulePattern {
           + " raft-kv");
 
   private static final int CRASH_LOOP_KILLS = 4;
-  private static final int STAGGERED_MAX = 3;
+  private static final int STAGGERED_FAULTS_MAX = 3;
 
   /** "Simultaneous" faults begin within this time, before the store notices the first. */
-  static final long TOGETHER_NANOS = 100_000_000;
+  static final long SIMULTANEOUS_NANOS = 100_000_000;
 
   private final String summary;
 
@@ -75,7 +75,7 @@ public enum SchedulePattern {
   }
 
   /** The faults that the pattern chooses itself; empty if the user selects them. */
-  public List<String> faults() {
+  public List<String> fixedFaults() {
     return switch (this) {
       case TURNS, ROTATION, IN_ORDER, BURSTS, STAGGERED, KNOWN_SEQUENCES, DENSE, POWER_LOSS_FIRST ->
           List.of();
@@ -100,12 +100,12 @@ public enum SchedulePattern {
    *
    * @param nodes the cluster size
    */
-  public Optional<String> conflict(List<NamedFaults> kinds, int nodes) {
+  public Optional<String> findConflict(List<NamedFaults> kinds, int nodes) {
     if (this == KNOWN_SEQUENCES) {
-      return KnownSequences.conflict(kinds, nodes);
+      return KnownSequences.findConflict(kinds, nodes);
     }
     if (this == DENSE) {
-      return DenseRounds.conflict(kinds);
+      return DenseRounds.findConflict(kinds);
     }
     Map<Fault.Family, NamedFaults> families = new EnumMap<>(Fault.Family.class);
     for (NamedFaults kind : kinds) {
@@ -122,20 +122,20 @@ public enum SchedulePattern {
   /**
    * The schedule of a run; empty if no fault is selected.
    *
-   * @param kinds the user's selection, or {@link #faults()}
+   * @param kinds the user's selection, or {@link #fixedFaults()}
    */
   FaultSchedule schedule(
       List<NamedFaults> kinds, Roles roles, Pace pace, Optional<Duration> interval, Seed seed) {
     if (kinds.isEmpty()) {
       return FaultSchedule.NONE;
     }
-    List<String> nodes = roles.main().nodes();
+    List<String> nodes = roles.mainRole().nodes();
     List<String> allNodes = roles.nodes(NodeRole::isFaultTarget);
     return switch (this) {
       case TURNS -> TurnRounds.schedule(kinds, pace, seed);
       case POWER_LOSS_FIRST -> TurnRounds.withPowerLossFirst(kinds, pace, seed);
       case ROTATION -> {
-        List<List<NamedFaults>> families = families(kinds);
+        List<List<NamedFaults>> families = groupByFamily(kinds);
         List<List<NamedFaults>> kindsByRound = distribute(families);
         yield TimedRounds.schedule(
             (n, subSeed) ->
@@ -149,15 +149,15 @@ public enum SchedulePattern {
       case BURSTS -> TimedRounds.schedule((n, subSeed) -> burst(kinds, pace, subSeed), pace, seed);
       case STAGGERED ->
           TimedRounds.schedule(
-              (n, subSeed) -> staggered(n, kinds, pace, subSeed), pace, seed, kinds.size());
+              (n, subSeed) -> staggeredRound(n, kinds, pace, subSeed), pace, seed, kinds.size());
       case KNOWN_SEQUENCES -> {
         KnownSequences known =
             KnownSequences.of(kinds, nodes.size(), pace, seed.child("sequences"));
         yield TimedRounds.schedule(
-            (n, subSeed) -> known.round(n, nodes, subSeed), pace, seed, known.roundsNeeded());
+            (n, subSeed) -> known.drawRound(n, nodes, subSeed), pace, seed, known.roundsNeeded());
       }
       case IN_ORDER, PAUSE_THEN_KILL, PARTITION_THEN_KILL, PARTITION_THEN_MEMBERS ->
-          TimedRounds.schedule((n, subSeed) -> overlapping(kinds, pace, subSeed), pace, seed);
+          TimedRounds.schedule((n, subSeed) -> overlappingRound(kinds, pace, subSeed), pace, seed);
       case ROLLING_RESTART ->
           TimedRounds.schedule((n, subSeed) -> restartRound(allNodes, pace), pace, seed);
       case STAGGERED_KILLS ->
@@ -169,7 +169,7 @@ public enum SchedulePattern {
     };
   }
 
-  private static List<List<NamedFaults>> families(List<NamedFaults> kinds) {
+  private static List<List<NamedFaults>> groupByFamily(List<NamedFaults> kinds) {
     return List.copyOf(
         kinds.stream()
             .collect(Collectors.groupingBy(NamedFaults::family, TreeMap::new, Collectors.toList()))
@@ -201,18 +201,18 @@ public enum SchedulePattern {
     chosen.sort(
         Comparator.comparing((NamedFaults kind) -> kind.family() == Fault.Family.KILL)
             .thenComparing(kind -> !needsServingNode(kind.family())));
-    return overlapping(chosen, pace, seed);
+    return overlappingRound(chosen, pace, seed);
   }
 
   /** Draws a round from a random selection of families, with the next kind of fault from each. */
   private static Round randomRound(
-      int number, List<List<NamedFaults>> families, Pace pace, Seed seed) {
+      int roundIndex, List<List<NamedFaults>> families, Pace pace, Seed seed) {
     List<NamedFaults> all =
-        families.stream().map(family -> family.get(number % family.size())).toList();
+        families.stream().map(family -> family.get(roundIndex % family.size())).toList();
     int size = 1 + seed.child("size").below(all.size());
     List<NamedFaults> chosen = new ArrayList<>(seed.shuffle(all).subList(0, size));
     chosen.sort(Comparator.comparing((NamedFaults kind) -> kind.family() == Fault.Family.KILL));
-    return overlapping(chosen, pace, seed);
+    return overlappingRound(chosen, pace, seed);
   }
 
   private static boolean needsServingNode(Fault.Family family) {
@@ -220,7 +220,7 @@ public enum SchedulePattern {
   }
 
   /** Starts the faults in sequence, so that all overlap for a while; their families must differ. */
-  static Round overlapping(List<NamedFaults> kinds, Pace pace, Seed seed) {
+  static Round overlappingRound(List<NamedFaults> kinds, Pace pace, Seed seed) {
     long duration = seed.child("lasts").between(pace.durationMin(), pace.durationMax());
     long gap = duration / (2L * kinds.size());
     List<Step> steps = new ArrayList<>();
@@ -253,11 +253,12 @@ public enum SchedulePattern {
    * Draws a round with the next fault kind and up to two others. Their families differ, since a
    * heal ends a whole family.
    */
-  private static Round staggered(int number, List<NamedFaults> kinds, Pace pace, Seed seed) {
-    int size = 1 + seed.child("size").below(STAGGERED_MAX);
+  private static Round staggeredRound(
+      int roundIndex, List<NamedFaults> kinds, Pace pace, Seed seed) {
+    int size = 1 + seed.child("size").below(STAGGERED_FAULTS_MAX);
     Set<Fault.Family> families = EnumSet.noneOf(Fault.Family.class);
     List<NamedFaults> chosen =
-        Stream.concat(Stream.of(kinds.get(number % kinds.size())), seed.shuffle(kinds).stream())
+        Stream.concat(Stream.of(kinds.get(roundIndex % kinds.size())), seed.shuffle(kinds).stream())
             .filter(kind -> families.add(kind.family()))
             .limit(size)
             .toList();
@@ -271,7 +272,7 @@ public enum SchedulePattern {
           steps.isEmpty()
               ? 0
               : switch (subSeed.child("when").below(4)) {
-                case 0 -> subSeed.child("begin").between(0, TOGETHER_NANOS);
+                case 0 -> subSeed.child("begin").between(0, SIMULTANEOUS_NANOS);
                 case 1 -> subSeed.child("begin").between(0, duration);
                 default -> end;
               };

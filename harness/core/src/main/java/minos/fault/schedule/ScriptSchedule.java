@@ -39,7 +39,7 @@ record ScriptSchedule(
           new Step(
               entry.startNanos(), entry, new FaultAction.Inject(entry.fault(), entry.trigger())));
       if (entry.endNanos().isPresent()) {
-        steps.add(new Step(entry.endNanos().getAsLong(), entry, healing(entries, number)));
+        steps.add(new Step(entry.endNanos().getAsLong(), entry, healAction(entries, number)));
       }
     }
     steps.sort(Comparator.comparingLong(Step::nanos)); // stable: injects before healing
@@ -49,17 +49,17 @@ record ScriptSchedule(
     return script.repeats() ? new RecoveryWait(first, OptionalLong.empty()) : first;
   }
 
-  /** Heals the whole family, or just this fault if another of its family stays active. */
-  private static FaultAction healing(List<FaultScript.Entry> entries, int number) {
+  /** Heals the whole family, unless another fault in it must stay active. */
+  private static FaultAction healAction(List<FaultScript.Entry> entries, int number) {
     Fault.Family family = entries.get(number).fault().family();
     long end = entries.get(number).endNanos().orElseThrow();
-    boolean isAlone =
+    boolean isLastInFamily =
         IntStream.range(0, entries.size())
             .filter(other -> other < number || entries.get(other).startNanos() < end)
             .mapToObj(entries::get)
             .noneMatch(other -> other.fault().family() == family && other.isActiveAt(end));
     return new FaultAction.Heal(
-        family, isAlone ? OptionalLong.empty() : OptionalLong.of(number + 1L));
+        family, isLastInFamily ? OptionalLong.empty() : OptionalLong.of(number + 1L));
   }
 
   @Override
@@ -113,23 +113,28 @@ record ScriptSchedule(
           shift,
           mapping);
     }
-    NodeMapping mapped =
+    NodeMapping newMapping =
         step.entry()
             .leader()
             .flatMap(scripted ->
-                view.leader().map(leader -> mapping.withLeader(scripted, leader, view.active())))
+                view.leader()
+                    .map(leader -> mapping.withLeader(scripted, leader, view.activeFaults())))
             .orElse(mapping);
     FaultScript.Entry entry =
-        step.entry().renamed(name -> Optional.of(mapped.resolve(name))).orElse(step.entry());
+        step.entry()
+            .renameNodes(name -> Optional.of(newMapping.resolve(name)))
+            .orElse(step.entry());
     return begin(
         new FaultAction.Inject(
-            mapped.equals(NodeMapping.IDENTITY) ? step.entry().fault() : entry.fault(), trigger),
+            newMapping.equals(NodeMapping.IDENTITY) ? step.entry().fault() : entry.fault(),
+            trigger),
         shift,
-        mapped);
+        newMapping);
   }
 
-  private Next begin(FaultAction action, long shift, NodeMapping mapped) {
-    ScriptSchedule rest = new ScriptSchedule(script, steps, stepsStarted + 1, shift, mapped, view);
+  private Next begin(FaultAction action, long shift, NodeMapping newMapping) {
+    ScriptSchedule rest =
+        new ScriptSchedule(script, steps, stepsStarted + 1, shift, newMapping, view);
     boolean endsRound = script.repeats() && rest.stepsStarted % steps.size() == 0;
     return new Next.Begin(
         action, endsRound, false, endsRound ? new RecoveryWait(rest, OptionalLong.empty()) : rest);
@@ -159,7 +164,7 @@ record ScriptSchedule(
     @Override
     public Next next(long nanos) {
       long from = since.orElse(nanos);
-      long deadline = from + round.view.takeoverNanos() + EVENT_GRACE_NANOS;
+      long deadline = from + round.view.failoverNanos() + EVENT_GRACE_NANOS;
       if (!round.view.hasWriteSince(from) && nanos < deadline) {
         return new Next.Await(
             StoreEvent.Kind.WRITE, deadline, new RecoveryWait(round, OptionalLong.of(from)));

@@ -87,7 +87,7 @@ public final class ScriptText {
     };
   }
 
-  /** Starts with the node that lost the most links, which readers regard as the isolated node. */
+  /** Starts with the most isolated node. */
   private static String describeLinks(Grudge grudge, Optional<String> leader) {
     Map<Set<String>, Set<String>> byDropped = new LinkedHashMap<>();
     new TreeMap<>(grudge.drops())

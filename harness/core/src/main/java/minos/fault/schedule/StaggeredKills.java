@@ -18,21 +18,21 @@ final class StaggeredKills {
   private StaggeredKills() {}
 
   /**
-   * @param number the round, from 0; faults of earlier rounds count towards {@link
-   *     FaultAction.Heal#number}
+   * @param number the round index, from 0; needed since {@link FaultAction.Heal#faultNumber} counts
+   *     across rounds
    */
   static Round round(int number, List<String> nodes, Pace pace, Seed seed) {
     List<String> victims = seed.child("victims").shuffle(nodes).subList(0, nodes.size() / 2 + 1);
-    long firstNumber = (long) number * victims.size() + 1;
+    long firstFaultNumber = (long) number * victims.size() + 1;
     List<Step> steps =
         seed.child("together").flip()
-            ? overlappingKills(victims, firstNumber, pace, seed)
-            : sequentialKills(victims, firstNumber, pace, seed);
+            ? overlappingKills(victims, firstFaultNumber, pace, seed)
+            : sequentialKills(victims, firstFaultNumber, pace, seed);
     return Round.withPause(steps, pace, seed);
   }
 
   private static List<Step> overlappingKills(
-      List<String> victims, long firstNumber, Pace pace, Seed seed) {
+      List<String> victims, long firstFaultNumber, Pace pace, Seed seed) {
     long gap = pace.durationMin() / (2L * victims.size());
     List<Step> steps = new ArrayList<>();
     Seed stepSeed = seed.child("steps");
@@ -40,7 +40,7 @@ final class StaggeredKills {
       steps.add(Step.inject(i * gap + stepSeed.between(0, gap / 2), kill(victims.get(i))));
       long restart =
           pace.durationMin() / 2 + stepSeed.child("restart").between(0, pace.durationMin() / 2);
-      steps.add(restart(restart, firstNumber + i));
+      steps.add(restart(restart, firstFaultNumber + i));
       stepSeed = stepSeed.next();
     }
 
@@ -48,12 +48,12 @@ final class StaggeredKills {
   }
 
   private static List<Step> sequentialKills(
-      List<String> victims, long firstNumber, Pace pace, Seed seed) {
+      List<String> victims, long firstFaultNumber, Pace pace, Seed seed) {
     long duration = seed.child("lasts").between(pace.durationMin() / 4, pace.durationMin() / 2);
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < victims.size(); i++) {
       steps.add(Step.inject(i * duration, kill(victims.get(i))));
-      steps.add(restart((i + 1) * duration, firstNumber + i));
+      steps.add(restart((i + 1) * duration, firstFaultNumber + i));
     }
     return steps;
   }

@@ -18,38 +18,44 @@ import minos.fault.Situation;
  *
  * @param leader the current or last leader; empty if none was ever reported
  * @param events the latest event of each kind
- * @param active the unhealed faults
- * @param takeoverNanos see {@link minos.cluster.capability.LeaderSource#takeover()}
+ * @param activeFaults the unhealed faults
+ * @param failoverNanos see {@link minos.cluster.capability.LeaderSource#takeover()}
  */
 public record StoreView(
     Roles roles,
     Optional<String> leader,
     Map<StoreEvent.Kind, SeenEvent> events,
-    List<FaultRecord> active,
-    long takeoverNanos,
-    Tested tested) {
+    List<FaultRecord> activeFaults,
+    long failoverNanos,
+    TestCoverage coverage) {
   /** The failover time at which a store counts as slow: only a few rounds fit in a run. */
-  public static final long SLOW_TAKEOVER_NANOS = 5_000_000_000L;
+  public static final long SLOW_FAILOVER_NANOS = 5_000_000_000L;
 
   static final StoreView EMPTY =
       new StoreView(
-          Roles.singleRole(List.of()), Optional.empty(), Map.of(), List.of(), 0, Tested.EMPTY);
+          Roles.singleRole(List.of()),
+          Optional.empty(),
+          Map.of(),
+          List.of(),
+          0,
+          TestCoverage.EMPTY);
 
   /**
    * What this run and the other runs of its suite have tested so far.
    *
    * @param untestedKinds the selected kinds without an effective, observed fault yet
-   * @param durability whether this run has cut all nodes' power right after an acknowledged write
+   * @param durabilityTested whether this run has cut all nodes' power right after an acknowledged
+   *     write
    * @param situations how often each situation was reached, including earlier nightly runs
    * @param avoidedTypes the fault types to skip, since earlier runs with them failed
    */
-  public record Tested(
+  public record TestCoverage(
       List<NamedFaults> untestedKinds,
-      boolean durability,
+      boolean durabilityTested,
       Map<Situation, Integer> situations,
       Set<FaultType> avoidedTypes) {
 
-    static final Tested EMPTY = new Tested(List.of(), false, Map.of(), Set.of());
+    static final TestCoverage EMPTY = new TestCoverage(List.of(), false, Map.of(), Set.of());
   }
 
   /**
@@ -79,7 +85,7 @@ public record StoreView(
 
   /** The nodes that active faults isolate. */
   Set<String> isolatedNodes() {
-    return active.stream()
+    return activeFaults.stream()
         .flatMap(fault -> fault.unavailableNodes(roles.nodes(NodeRole::isFaultTarget)).stream())
         .collect(Collectors.toSet());
   }
@@ -99,6 +105,6 @@ public record StoreView(
   }
 
   boolean isSlow() {
-    return takeoverNanos >= SLOW_TAKEOVER_NANOS;
+    return failoverNanos >= SLOW_FAILOVER_NANOS;
   }
 }

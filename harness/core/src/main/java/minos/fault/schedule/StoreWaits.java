@@ -12,25 +12,25 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
   /** Give up on an event after this many election durations. */
   private static final int ELECTIONS_TO_WAIT = 4;
 
-  /** A new cluster may need much longer for its first write than for a takeover. */
+  /** A new cluster's first write may take much longer than a failover. */
   private static final long STARTUP_NANOS = 20_000_000_000L;
 
-  /** No event occurs while the only server is down. */
+  /** Short, since no event can occur while the only server is down. */
   private static final long SINGLE_SERVER_NANOS = 200_000_000;
 
-  private static final long WORK_NANOS_MAX = 400_000_000;
+  private static final long LOAD_UNIT_NANOS_MAX = 400_000_000;
 
-  /** The unit of {@link RoundStep.Work}. */
-  long workNanos() {
-    return electionTime.fixedNanos().orElse(Math.min(electionNanos(), WORK_NANOS_MAX));
+  /** The unit of {@link RoundStep.RunLoad}. */
+  long loadUnitNanos() {
+    return electionTime.fixedNanos().orElse(Math.min(electionNanos(), LOAD_UNIT_NANOS_MAX));
   }
 
   long deadline(RoundStep.Await await) {
     return startNanos
         + switch (await.purpose()) {
-          case START -> Math.max(2 * view.takeoverNanos(), STARTUP_NANOS);
-          case MAJORITY -> view.takeoverNanos();
-          case RECOVERY -> 2 * view.takeoverNanos();
+          case START -> Math.max(2 * view.failoverNanos(), STARTUP_NANOS);
+          case MAJORITY -> view.failoverNanos();
+          case RECOVERY -> 2 * view.failoverNanos();
           case TRIGGER, ELECTION -> eventTimeout(await.event());
         };
   }
@@ -40,30 +40,31 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
       return SINGLE_SERVER_NANOS;
     }
     // A store that still acknowledges writes has a leader, and needs no election.
-    boolean isLikely =
+    boolean isEventLikely =
         view.hasMajority() && (event == StoreEvent.Kind.WRITE || !view.hasWriteSince(startNanos));
     return Math.min(
-        ELECTIONS_TO_WAIT * (isLikely ? electionNanos() : workNanos()),
-        view.takeoverNanos() * 3 / 2);
+        ELECTIONS_TO_WAIT * (isEventLikely ? electionNanos() : loadUnitNanos()),
+        view.failoverNanos() * 3 / 2);
   }
 
   /** See {@link RoundStep.AwaitArmedFault}. */
   long armedFaultDeadline() {
     boolean isArmed =
-        view.active().stream().anyMatch(fault -> fault.fault().isArmed() && fault.value() == null);
+        view.activeFaults().stream()
+            .anyMatch(fault -> fault.fault().isArmed() && fault.value() == null);
     if (!isArmed) {
       return startNanos;
     }
     // A slow store may take as long to reconnect to a node as to elect a leader.
     long catchUpNanos =
-        view.isSlow() ? Math.max(2 * workNanos(), electionNanos()) : 2 * workNanos();
+        view.isSlow() ? Math.max(2 * loadUnitNanos(), electionNanos()) : 2 * loadUnitNanos();
     return startNanos
         + (view.hasWriteSince(startNanos) ? catchUpNanos : eventTimeout(StoreEvent.Kind.WRITE));
   }
 
   /**
-   * A single server that recovered slowly gets as much uptime as the recovery took. Otherwise it
-   * would mostly be down, with few writes to lose.
+   * After a slow recovery, a single server stays up for equally long. Otherwise it would mostly be
+   * down, with few writes to lose.
    */
   boolean isSlowRecovery(RoundStep.Await await, long nanos) {
     return await.purpose() == RoundStep.Purpose.RECOVERY
@@ -72,6 +73,6 @@ record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
   }
 
   private long electionNanos() {
-    return electionTime.nanos(view.takeoverNanos());
+    return electionTime.nanos(view.failoverNanos());
   }
 }

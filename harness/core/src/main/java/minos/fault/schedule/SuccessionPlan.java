@@ -8,21 +8,20 @@ import minos.fault.Situation;
 import minos.generate.Seed;
 
 /**
- * The choices of one {@link SuccessionRound}.
+ * The parameters of one {@link SuccessionRound}.
  *
  * @param successorLag how far the successor (the next leader) falls behind
  * @param voterLag how far the nodes that elect it fall behind
- * @param votersLeaveFirst whether the voters leave before the successor returns, so that its
- *     catch-up restores the majority
- * @param extraFaults the extra fault at each moment, if any
- * @param crashesInRecovery whether the successor is restarted after its catch-up, and crashed
- *     during recovery
+ * @param votersLeaveFirst whether the voters leave before the successor returns; there is then no
+ *     majority until it catches up
+ * @param extraFaults the extra fault at each rejoin, if any
+ * @param crashesInRecovery whether to restart the caught-up successor and crash it during recovery
  */
 record SuccessionPlan(
     Lag successorLag,
     Lag voterLag,
     boolean votersLeaveFirst,
-    Map<Moment, ExtraFault> extraFaults,
+    Map<RejoinPoint, ExtraFault> extraFaults,
     boolean crashesInRecovery) {
   /** Whether a node needs log entries or a snapshot to catch up. */
   enum Lag {
@@ -30,8 +29,8 @@ record SuccessionPlan(
     SNAPSHOT
   }
 
-  /** The moments at which nodes rejoin. */
-  enum Moment {
+  /** When nodes rejoin during the round. */
+  enum RejoinPoint {
     /** The successor catches up. */
     CATCH_UP,
     /** The voters elect the successor, and catch up from it. */
@@ -71,17 +70,17 @@ record SuccessionPlan(
   private static final int EXTRA_FAULT_PERCENT = 70;
 
   /**
-   * Draws a plan. Only half of the plans aim for the rarest situation, since a store may never
-   * reach it.
+   * Draws a plan. Only half of the plans target the least-covered {@link Situation}, since it may
+   * be unreachable.
    *
-   * @param hasBallast whether the load is enough to make a node need a snapshot
+   * @param hasBallast whether there is enough background load to force snapshots
    */
   static SuccessionPlan draw(Map<Situation, Integer> timesReached, boolean hasBallast, Seed seed) {
-    Map<Moment, ExtraFault> extraFaults = new EnumMap<>(Moment.class);
-    for (Moment moment : Moment.values()) {
-      Seed momentSeed = seed.child(moment.name());
-      if (momentSeed.below(100) < EXTRA_FAULT_PERCENT) {
-        extraFaults.put(moment, momentSeed.child("strike").pick(EXTRA_FAULTS));
+    Map<RejoinPoint, ExtraFault> extraFaults = new EnumMap<>(RejoinPoint.class);
+    for (RejoinPoint point : RejoinPoint.values()) {
+      Seed pointSeed = seed.child(point.name());
+      if (pointSeed.below(100) < EXTRA_FAULT_PERCENT) {
+        extraFaults.put(point, pointSeed.child("strike").pick(EXTRA_FAULTS));
       }
     }
     boolean successorNeedsSnapshot = seed.child("successor").flip();
@@ -90,9 +89,9 @@ record SuccessionPlan(
       switch (rarest(timesReached, hasBallast, seed)) {
         case LED_AFTER_DIFF -> successorNeedsSnapshot = false;
         case LED_AFTER_SNAPSHOT -> successorNeedsSnapshot = true;
-        case SERVED_LAGGING_NODE -> extraFaults.remove(Moment.ELECTION);
-        case STRUCK_IN_CATCH_UP -> extraFaults.put(Moment.CATCH_UP, ExtraFault.AT_CALL);
-        case STRUCK_IN_ELECTION -> extraFaults.put(Moment.ELECTION, ExtraFault.AT_CALL);
+        case SERVED_LAGGING_NODE -> extraFaults.remove(RejoinPoint.ELECTION);
+        case STRUCK_IN_CATCH_UP -> extraFaults.put(RejoinPoint.CATCH_UP, ExtraFault.AT_CALL);
+        case STRUCK_IN_ELECTION -> extraFaults.put(RejoinPoint.ELECTION, ExtraFault.AT_CALL);
         case STRUCK_IN_RECOVERY -> crashesInRecovery = true;
       }
     }

@@ -15,7 +15,7 @@ import minos.fault.FaultType;
 import minos.fault.schedule.RoundStep.Purpose;
 import minos.fault.schedule.SuccessionPlan.ExtraFault;
 import minos.fault.schedule.SuccessionPlan.Lag;
-import minos.fault.schedule.SuccessionPlan.Moment;
+import minos.fault.schedule.SuccessionPlan.RejoinPoint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,7 @@ final class SuccessionRound {
   private static final int DAMAGE_PERCENT = 20;
 
   /**
-   * For a slow store, the chance of hitting the node's next catch-up too, which needs no new
+   * The chance of also hitting the node's next catch-up. Used for slow stores, since it saves an
    * election.
    */
   private static final int REARM_PERCENT = 60;
@@ -69,7 +69,7 @@ final class SuccessionRound {
     this.steps = steps;
     this.maintenance = new MaintenanceRound(faults, targets, steps);
     this.followers = targets.followers();
-    this.isolatesNodes = DenseRound.usedAs(DenseUse.SEPARATE).and(targets::hitsMainRole);
+    this.isolatesNodes = DenseRound.hasDenseUse(DenseUse.SEPARATE).and(targets::hitsMainRole);
     // A paused node does not lag: missed messages wait in its sockets.
     this.causesLag = isolatesNodes.and(type -> type.family() != Family.PAUSE);
     this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
@@ -79,7 +79,7 @@ final class SuccessionRound {
                     || (hasSnapshots()
                         && BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type)))
                 && targets.hitsMainRole(type);
-    this.isCallFault = DenseRound.usedAs(DenseUse.AT_CALL).and(targets::hitsMainRole);
+    this.isCallFault = DenseRound.hasDenseUse(DenseUse.AT_CALL).and(targets::hitsMainRole);
   }
 
   /** A majority must remain without the lagging followers. */
@@ -107,13 +107,13 @@ final class SuccessionRound {
     rejoin(
         List.of(successorHeal),
         successor(),
-        plan.extraFaults().get(Moment.CATCH_UP),
+        plan.extraFaults().get(RejoinPoint.CATCH_UP),
         !plan.votersLeaveFirst());
     if (plan.crashesInRecovery()) {
       crashInRecovery();
     }
     if (!plan.votersLeaveFirst()) {
-      steps.addWorkTime(1);
+      steps.addLoadTime(1);
       voterHeals.add(isolate(lastVoter));
     }
     buildUpLag(plan.voterLag(), snapshotLagNanos);
@@ -128,7 +128,7 @@ final class SuccessionRound {
     replaceLeader(List.of(voterHeal), Map.of());
   }
 
-  private void replaceLeader(List<RoundStep> voterHeals, Map<Moment, ExtraFault> extraFaults) {
+  private void replaceLeader(List<RoundStep> voterHeals, Map<RejoinPoint, ExtraFault> extraFaults) {
     List<String> leaving =
         new ArrayList<>(followers.subList(1 + targets.minoritySize(), 2 * targets.minoritySize()));
     leaving.add(targets.leader());
@@ -137,21 +137,19 @@ final class SuccessionRound {
       steps.await(Kind.SNAPSHOT, Purpose.TRIGGER);
     }
     RoundStep leaderHeal = isolate(leaving, isolatesNodes);
-    if (faults.has(damagesData) && steps.chance(DAMAGE_PERCENT)) {
+    if (faults.has(damagesData) && steps.percentChance(DAMAGE_PERCENT)) {
       electWithDamagedData(voterHeals);
       steps.add(leaderHeal);
       return;
     }
     String victim = steps.nextSeed().flip() ? successor() : steps.nextSeed().pick(voters());
-    rejoin(voterHeals, victim, extraFaults.get(Moment.ELECTION), false);
+    rejoin(voterHeals, victim, extraFaults.get(RejoinPoint.ELECTION), false);
     steps.await(Kind.WRITE, Purpose.MAJORITY);
-    steps.addWorkTime(1);
-    rejoin(List.of(leaderHeal), targets.leader(), extraFaults.get(Moment.LEADER_RETURN), true);
+    steps.addLoadTime(1);
+    rejoin(List.of(leaderHeal), targets.leader(), extraFaults.get(RejoinPoint.LEADER_RETURN), true);
   }
 
-  /**
-   * The node may rightly refuse to start, so nothing else is injected until its file is restored.
-   */
+  /** A correct node may refuse to start, so inject nothing more until its file is restored. */
   private void electWithDamagedData(List<RoundStep> voterHeals) {
     RoundStep restore =
         steps.inject(
@@ -159,19 +157,19 @@ final class SuccessionRound {
             (chooser, type) -> Fault.onNodes(type, List.of(successor())));
     steps.addAll(voterHeals);
     steps.awaitElection();
-    steps.addWorkTime(1);
+    steps.addLoadTime(1);
     steps.add(restore);
   }
 
   private void buildUpLag(Lag lag, long snapshotLagNanos) {
     steps.await(Kind.WRITE, Purpose.MAJORITY);
     if (lag == Lag.DIFF) {
-      steps.sleepBriefly(300);
+      steps.sleepUpTo(300);
       return;
     }
     steps.add(new RoundStep.Sleep(snapshotLagNanos));
-    if (maintenance.hasAction() && steps.nextSeed().flip()) {
-      maintenance.addAction(targets.leader(), false); // a compaction may force a snapshot
+    if (maintenance.hasCustomFault() && steps.nextSeed().flip()) {
+      maintenance.addCustomFault(targets.leader(), false); // a compaction may force a snapshot
     }
   }
 
@@ -187,9 +185,11 @@ final class SuccessionRound {
       @Nullable ExtraFault extraFault,
       boolean hasMajorityWithoutNode) {
     if (extraFault == ExtraFault.AT_CALL && faults.has(isCallFault)) {
-      RoundStep restart = rejoinArmed(heals, node);
-      while (hasMajorityWithoutNode && targets.view().isSlow() && steps.chance(REARM_PERCENT)) {
-        restart = rejoinArmed(List.of(restart), node);
+      RoundStep restart = rejoinWithCallFault(heals, node);
+      while (hasMajorityWithoutNode
+          && targets.view().isSlow()
+          && steps.percentChance(REARM_PERCENT)) {
+        restart = rejoinWithCallFault(List.of(restart), node);
       }
       steps.add(restart);
       return;
@@ -197,26 +197,26 @@ final class SuccessionRound {
     steps.addAll(heals);
     if (extraFault == ExtraFault.RESTART_MAJORITY && faults.has(isKill)) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
-      steps.add(steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::remainingNodes));
-    } else if (extraFault == ExtraFault.ACTION && maintenance.hasAction()) {
-      steps.sleepBriefly(500);
-      maintenance.addAction(node, maintenance.canInterrupt() && steps.nextSeed().flip());
+      steps.add(steps.inject(faults.draw(isKill).orElseThrow(), DenseTargets::onConnectedNodes));
+    } else if (extraFault == ExtraFault.ACTION && maintenance.hasCustomFault()) {
+      steps.sleepUpTo(500);
+      maintenance.addCustomFault(node, maintenance.canInterrupt() && steps.nextSeed().flip());
     } else if (extraFault != null) {
-      steps.sleepBriefly(1_000);
+      steps.sleepUpTo(1_000);
       RoundStep heal =
           extraFault == ExtraFault.INTERRUPT_LEADER
               ? steps.inject(faults.draw(causesLag).orElseThrow(), DenseTargets::leader)
               : isolate(List.of(node));
-      steps.sleepBriefly(500);
+      steps.sleepUpTo(500);
       steps.add(heal);
     }
   }
 
   /**
-   * Only a running node can be armed, so the order is: restart or resume, arm, heal partitions.
-   * Returns the step that heals the armed fault.
+   * Restarts or resumes nodes, arms a system call fault, and then heals partitions; arming needs a
+   * running node. Returns the step that heals the armed fault.
    */
-  private RoundStep rejoinArmed(List<RoundStep> heals, String node) {
+  private RoundStep rejoinWithCallFault(List<RoundStep> heals, String node) {
     heals.stream()
         .filter(heal -> !RoundBuilder.healsFamily(heal, Family.PARTITION))
         .forEach(steps::add);
@@ -230,7 +230,7 @@ final class SuccessionRound {
     if (type == BuiltInFaultType.ERROR_AT_CALL && targets.view().isSlow()) {
       steps.add(new RoundStep.Sleep(RETRY_NANOS));
     }
-    steps.addWorkTime(1);
+    steps.addLoadTime(1);
     return restart;
   }
 

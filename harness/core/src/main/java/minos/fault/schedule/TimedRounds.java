@@ -12,7 +12,7 @@ import minos.generate.Seed;
  *
  * @param roundsNeeded the number of rounds after which each selected fault has been injected
  * @param nextRound the number of the next round, from 0
- * @param startNanos when the next round begins, as in {@link RoundStep.Until}
+ * @param startNanos when the next round begins, as in {@link RoundStep.WaitUntil}
  */
 record TimedRounds(
     RoundSource source, Pace pace, Seed seed, int roundsNeeded, int nextRound, long startNanos)
@@ -60,7 +60,7 @@ record TimedRounds(
     List<RoundStep> steps = new ArrayList<>();
     for (Step step : round.steps()) {
       boolean isFirst = steps.isEmpty();
-      steps.add(new RoundStep.Until(startNanos + step.nanos()));
+      steps.add(new RoundStep.WaitUntil(startNanos + step.nanos()));
       steps.add(new RoundStep.Perform(step.action(), step.awaited(), isFirst));
     }
     return Optional.of(

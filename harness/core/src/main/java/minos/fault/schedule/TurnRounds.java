@@ -9,13 +9,12 @@ import minos.fault.NamedFaults;
 import minos.generate.Seed;
 
 /**
- * Rounds of a pause and one fault. Each cycle injects every selected fault once, in random order,
- * so that none is starved.
+ * Rounds that each have a pause and one fault. A cycle injects every selected fault once, in random
+ * order.
  *
  * @param cycle the faults left in the current cycle
- * @param isFirstCycle if true, all faults are injected, with shorter pauses if earlier faults
- *     overran
- * @param startNanos when the next fault begins; empty to draw the pause before it
+ * @param isFirstCycle the first cycle always completes, shortening its pauses if needed
+ * @param startNanos when the next fault begins; empty for a random pause
  */
 record TurnRounds(
     List<NamedFaults> kinds,
@@ -26,10 +25,10 @@ record TurnRounds(
     OptionalLong startNanos)
     implements Rounds {
   /**
-   * A power loss counts as tested only within 1 s of a write. The first fault also waits for the
-   * first write, so this start time qualifies even under light load.
+   * A power loss counts as tested only within 1 s of a write. The first fault waits for the first
+   * write, so starting this early meets that limit.
    */
-  private static final long EARLY_NANOS = 900_000_000;
+  private static final long EARLY_START_NANOS = 900_000_000;
 
   static FaultSchedule schedule(List<NamedFaults> kinds, Pace pace, Seed seed) {
     List<NamedFaults> cycle = seed.child("first round").shuffle(kinds);
@@ -55,7 +54,7 @@ record TurnRounds(
             seed,
             cycle,
             true,
-            OptionalLong.of(Math.min(pace.firstStart(), EARLY_NANOS))));
+            OptionalLong.of(Math.min(pace.firstStart(), EARLY_START_NANOS))));
   }
 
   @Override

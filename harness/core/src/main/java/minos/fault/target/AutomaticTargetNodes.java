@@ -5,19 +5,16 @@ import java.util.List;
 import java.util.Locale;
 import minos.generate.Seed;
 
-/** Nodes chosen by their number or role when the fault begins. */
+/** Nodes chosen by count or leadership when the fault begins. */
 public enum AutomaticTargetNodes implements TargetNodes {
   ONE(1, "one node"),
-  /** The largest minority. */
   MINORITY(1, "the largest minority"),
-  /** The smallest majority. */
   MAJORITY(1, "the smallest majority"),
   /** The leader when the fault begins. */
   LEADER(3, "the current leader"),
   ALL(1, "every node"),
   /** A node that is not the leader when the fault begins. */
   FOLLOWER(0, "a node that is not the leader"),
-  /** Fewer than a third of the nodes. */
   MINORITY_THIRD(0, "fewer than a third of the nodes"),
   /** A random number of random nodes, at least one. */
   RANDOM(0, "a random number of nodes"),

@@ -7,10 +7,10 @@ import minos.cluster.Grudge;
 import minos.generate.Seed;
 
 /**
- * Target nodes that the user listed by name, or that a schedule chose. As the shape of a partition,
- * they are separated from all others.
+ * Target nodes listed by name, by the user or a schedule. A partition separates them from all other
+ * nodes.
  *
- * @param nodes at least one, each once
+ * @param nodes not empty, without duplicates
  */
 public record ExplicitTargetNodes(List<String> nodes) implements TargetNodes, PartitionShape {
   private static final Pattern LABEL_PATTERN =

@@ -119,9 +119,8 @@ public enum NamedPartitionShape implements PartitionShape {
   }
 
   /**
-   * Repeatedly links two of the least-connected nodes, until each node reaches a majority.
-   * Symmetric; unlike in {@link #RING}, two nodes may reach the same majority, and some may reach
-   * more nodes than needed.
+   * Links the two least-connected nodes until each node reaches a majority. Links are two-way.
+   * Unlike {@link #RING}, majorities may be identical or larger than needed.
    */
   private static Grudge randomMajorities(List<String> nodes, Seed seed) {
     Set<List<String>> links = new HashSet<>();
@@ -155,21 +154,21 @@ public enum NamedPartitionShape implements PartitionShape {
   }
 
   /**
-   * Each node on a ring reaches its nearest neighbours, as many on the left as on the right.
+   * Each node on a ring reaches only its nearest neighbors.
    *
-   * @param reach how many on each side
+   * @param radius neighbors per side
    */
-  private static Grudge ring(List<String> ring, int reach) {
+  private static Grudge ring(List<String> ring, int radius) {
     return grudgeWhere(
         ring,
         (node, other) -> {
           int distance = Math.abs(ring.indexOf(node) - ring.indexOf(other));
-          return Math.min(distance, ring.size() - distance) > reach;
+          return Math.min(distance, ring.size() - distance) > radius;
         });
   }
 
   /**
-   * @param drops whether a node drops the packets of another one
+   * @param drops whether the first node drops packets from the second
    */
   private static Grudge grudgeWhere(List<String> nodes, BiPredicate<String, String> drops) {
     Map<String, Set<String>> all = new TreeMap<>();

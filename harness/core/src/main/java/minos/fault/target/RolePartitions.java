@@ -14,10 +14,7 @@ import minos.cluster.Roles;
 public final class RolePartitions {
   private RolePartitions() {}
 
-  /**
-   * Whether a shape falls back to isolating a single node when a role has too few nodes, such as
-   * one primary.
-   */
+  /** Whether this shape can isolate a single node of a role that is too small to split. */
   public static boolean isolatesOne(PartitionShape shape) {
     return shape == NamedPartitionShape.ONE || shape == NamedPartitionShape.LEADER;
   }
@@ -29,9 +26,9 @@ public final class RolePartitions {
 
   /**
    * Puts all other roles on the side of the best-connected node. Example: a leader cut off from its
-   * followers also loses the coordinators.
+   * followers is also cut off from the coordinators.
    *
-   * @param roleGrudge the partition among the nodes of the role
+   * @param roleGrudge the partition within the role
    */
   public static Grudge extendToCluster(Grudge roleGrudge, List<String> nodes, Roles roles) {
     List<String> others =

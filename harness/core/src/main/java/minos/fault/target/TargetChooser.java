@@ -13,9 +13,9 @@ import minos.cluster.Roles;
 import minos.generate.Seed;
 
 /**
- * Chooses the nodes that a fault hits among the nodes in the required state.
+ * Chooses a fault's targets from the nodes in the required state.
  *
- * @param role the role to which the fault is confined; empty for all roles that faults hit
+ * @param role the role to choose from; empty for all targetable roles
  */
 public record TargetChooser(
     Cluster cluster, Roles roles, List<String> leaders, Optional<String> role) {

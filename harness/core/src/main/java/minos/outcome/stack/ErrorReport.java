@@ -65,7 +65,7 @@ public record ErrorReport(Signature signature, String text) {
    * @param coreStack the stack of the crashed thread, from gdb; may be empty
    */
   public static ErrorReport ofCrash(String status, String output, String coreStack) {
-    Optional<CrashReasonFinder.Crash> crash = CrashReasonFinder.finalCrash(output);
+    Optional<CrashReasonFinder.Crash> crash = CrashReasonFinder.crashAtEnd(output);
     if (crash.isPresent() && SANITIZER_START.matcher(crash.get().report()).find()) {
       return ofSanitizer(crash.get().report());
     }

@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import minos.text.Sha256;
 
 /**
- * Identifies a finding across seeds, nodes, changed line numbers and Minos versions.
+ * Identifies a finding regardless of seed, node, line numbers and Minos version.
  *
  * @param reason the message without numbers, addresses and folders
- * @param frames names of functions
+ * @param frames function names
  */
 public record Signature(String reason, List<String> frames) {
   private static final Pattern FOLDERS = Pattern.compile("(?<![\\w.])\\.{0,2}/[\\w.@+/-]*/");

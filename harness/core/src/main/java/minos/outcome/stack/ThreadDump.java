@@ -37,9 +37,9 @@ public final class ThreadDump {
   }
 
   /**
-   * Identifies a hang by its rarest blocked stacks. Deadlocked threads each block at a different
-   * place, while the requests queued behind them share one stack. If no thread waits for a lock,
-   * the signature omits the stacks, since an idle server's stacks vary at random.
+   * Identifies a hang by its rarest blocked stacks. Deadlocked threads have unique stacks, while
+   * the requests queued behind them share one. If no thread is blocked, the signature has no
+   * frames, since idle stacks vary.
    *
    * @param dumps thread dumps by node
    */

@@ -17,7 +17,7 @@ public final class ClockOffsetCorrection {
   /** The longest gap between clock measurements: nominally a second, but slow nodes answer late. */
   private static final long MEASUREMENT_GAP_MAX_NANOS = 2_000_000_000L;
 
-  /** Answers of a busy node may be this late, which looks like an offset. */
+  /** A busy node's reply delay can look like an offset of up to this size. */
   private static final long TOLERANCE_NANOS = 100 * NANOS_PER_MILLI;
 
   /** Offsets beyond the tolerance in nanoseconds, by node and time of the run. */
@@ -48,15 +48,15 @@ public final class ClockOffsetCorrection {
   }
 
   /**
-   * Converts a time on a node's clock to the time of the run. The clock may have shown that time
-   * twice; the order of the log lines resolves the ambiguity.
+   * Converts a node's clock reading to run time. After a backward jump a reading can occur twice;
+   * line order decides.
    *
-   * @param nodeNanos the clock's reading, in nanoseconds since the start of the run
-   * @param earliest the time of the previous line
+   * @param nodeNanos the clock's reading, in nanoseconds since the run began
+   * @param previousNanos the time of the previous line
    */
-  long toRunTime(String node, long nodeNanos, long earliest) {
+  long toRunTime(String node, long nodeNanos, long previousNanos) {
     // No streams, since this runs for each line of a log.
-    long lowerBound = earliest - TOLERANCE_NANOS;
+    long lowerBound = previousNanos - TOLERANCE_NANOS;
     long best =
         nodeNanos >= lowerBound && wasAccurate(node, nodeNanos) ? nodeNanos : Long.MAX_VALUE;
     for (Map.Entry<Long, Long> measured : offsetsOf(node).entrySet()) {
@@ -66,6 +66,6 @@ public final class ClockOffsetCorrection {
         best = Math.min(best, nanos);
       }
     }
-    return best == Long.MAX_VALUE ? Math.max(nodeNanos, earliest) : best;
+    return best == Long.MAX_VALUE ? Math.max(nodeNanos, previousNanos) : best;
   }
 }

@@ -43,8 +43,8 @@ public final class LeadershipReader {
               + "|\\bno longer (?:the |a )?leader\\b|\\blost (?:the )?leadership\\b");
 
   /**
-   * A fast prefilter that accepts every line that the slow patterns {@link #BECAME_LEADER} or
-   * {@link #STEPPED_DOWN} would match.
+   * A fast prefilter for the slow patterns {@link #BECAME_LEADER} and {@link #STEPPED_DOWN}; has no
+   * false negatives.
    */
   private static final Predicate<String> PREFILTER =
       new KeywordFilter("leader", "election", "follower", "candidate", "down")
@@ -79,7 +79,7 @@ public final class LeadershipReader {
    * The events of a run that begin or end a leadership, as in {@code events.jsonl}; empty if no
    * source reports them.
    */
-  public static List<Traced> of(RunFolder folder, RunInfo info, History history)
+  public static List<Traced> read(RunFolder folder, RunInfo info, History history)
       throws FileAccessException {
     NodeLogs logs = NodeLogs.of(folder, info, history);
     List<Traced> events = logs.events(line -> EVENT.matcher(line).find(), event -> true);
@@ -129,7 +129,7 @@ public final class LeadershipReader {
     return events;
   }
 
-  /** Whether a line reports its own node's role change, that is, names no other node. */
+  /** Whether a line reports a role change and names no other node. */
   private static boolean isOwnRoleChange(NodeLogs.Line line, List<String> nodes) {
     String text = line.text();
     return (BECAME_LEADER.matcher(text).find() || STEPPED_DOWN.matcher(text).find())

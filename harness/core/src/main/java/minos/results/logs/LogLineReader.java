@@ -18,7 +18,7 @@ final class LogLineReader implements AutoCloseable {
   private final InputStream in;
   private byte[] buffer = new byte[BUFFER_BYTES];
 
-  /** The part of the buffer that was read from the file, and not yet returned. */
+  /** The unconsumed bytes are buffer[start, end). */
   private int start;
 
   private int end;

@@ -28,13 +28,13 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
           "\\d{4}([-/])\\d\\d\\1\\d\\d[T"
               + " ]\\d\\d:\\d\\d:\\d\\d(?:[.,](\\d{1,9}))?(?:Z|\\+00:?00)?\\s*");
 
-  private static final int FIRST_COLON = "2026-11-21T07".length();
+  private static final int FIRST_COLON_INDEX = "2026-11-21T07".length();
   private static final int START_COLUMN_MAX = 60;
   private static final int MILLI_DIGITS = 3;
   private static final int NANO_DIGITS = 9;
 
   /** Reads seconds since the run began, which simulated nodes write. */
-  static Optional<LogTimestamp> ofSimulation(String line) {
+  static Optional<LogTimestamp> parseSimulated(String line) {
     Matcher seconds = SECONDS.matcher(line);
     return seconds.find()
         ? Optional.of(
@@ -50,10 +50,10 @@ record LogTimestamp(long nanos, boolean hasMillis, String text) {
    *
    * @param runStart when the run began
    */
-  static Optional<LogTimestamp> of(String line, Instant runStart) {
+  static Optional<LogTimestamp> find(String line, Instant runStart) {
     // An unanchored regex search would dominate the time to read a long log.
-    for (int at = 0; at <= START_COLUMN_MAX && at + FIRST_COLON < line.length(); at++) {
-      if (line.charAt(at + FIRST_COLON) == ':') {
+    for (int at = 0; at <= START_COLUMN_MAX && at + FIRST_COLON_INDEX < line.length(); at++) {
+      if (line.charAt(at + FIRST_COLON_INDEX) == ':') {
         Matcher time = TIME_OF_DAY.matcher(line).region(at, line.length());
         if (time.lookingAt()) {
           return parse(line, time, runStart);

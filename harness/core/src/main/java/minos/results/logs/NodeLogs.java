@@ -25,9 +25,9 @@ import minos.results.RunFolder;
 import minos.results.RunInfo;
 
 /**
- * Reads the logs and events of a run's nodes. Times are relative to the run's start; if that is
- * unknown, nothing is returned. A line's time is its own timestamp if the node's clock was right.
- * The fallbacks are its arrival time, then the previous line's time.
+ * Reads the logs and events of a run's nodes. Times are relative to the run's start; without a
+ * start time, nothing is returned. A line uses its own timestamp if the node's clock was accurate.
+ * Otherwise it uses its arrival time, or the previous line's time.
  *
  * @param correction corrects for clock faults
  */
@@ -46,7 +46,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
   private static final long CLOCK_TOLERANCE_NANOS = 50_000_000;
 
   /** A sentinel time that precedes every line. */
-  private static final long LONG_AGO = Long.MIN_VALUE / 2;
+  private static final long EARLIEST_NANOS = Long.MIN_VALUE / 2;
 
   /**
    * A line of a node's log.
@@ -86,10 +86,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
     return read(selection, true);
   }
 
-  /**
-   * Passes the candidate lines to a receiver one by one, log after log, without keeping them in
-   * memory.
-   */
+  /** Streams the lines that pass the prefilter, one log at a time. */
   public void scan(Predicate<String> prefilter, Consumer<Line> receiver)
       throws FileAccessException {
     List<List<Line>> unused =
@@ -118,7 +115,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
         continue;
       }
       Instant runStart = runStartOn(node);
-      long lastNanos = LONG_AGO;
+      long lastNanos = EARLIEST_NANOS;
       try (LogLineReader in = new LogLineReader(file)) {
         for (String line = in.next(); line != null; line = in.next()) {
           Optional<JsonNode> event =
@@ -134,7 +131,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
           }
         }
       } catch (IOException e) {
-        throw FileAccessException.reading(file, e);
+        throw FileAccessException.readError(file, e);
       }
     }
     return events;
@@ -159,9 +156,11 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
       for (Path file : files(folder.nodesFolder().resolve(node))) {
         try {
           logs.add(
-              hasCandidate(file, selection) ? read(file, node, selection, isVerbatim) : List.of());
+              hasPrefilterMatch(file, selection)
+                  ? read(file, node, selection, isVerbatim)
+                  : List.of());
         } catch (IOException e) {
-          throw FileAccessException.reading(file, e);
+          throw FileAccessException.readError(file, e);
         }
       }
     }
@@ -177,7 +176,7 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
         .toList();
   }
 
-  private static boolean hasCandidate(Path file, Selection selection) throws IOException {
+  private static boolean hasPrefilterMatch(Path file, Selection selection) throws IOException {
     try (LogLineReader in = new LogLineReader(file)) {
       String line = in.next();
       while (line != null && !selection.prefilter().test(line)) {
@@ -193,8 +192,8 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
     Instant runStart = runStartOn(node);
     long localStartNanos =
         Duration.between(Instant.EPOCH, info.loadStartTime().orElseThrow()).toNanos();
-    LogArrivalTimes arrivals = LogArrivalTimes.of(file);
-    long lastNanos = LONG_AGO;
+    LogArrivalTimes arrivals = LogArrivalTimes.read(file);
+    long lastNanos = EARLIEST_NANOS;
     OptionalLong lastArrival = OptionalLong.empty();
     try (LogLineReader in = new LogLineReader(file)) {
       for (String line = in.next();
@@ -202,8 +201,8 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
           line = in.next()) {
         Optional<LogTimestamp> timestamp =
             info.test().isSimulated()
-                ? LogTimestamp.ofSimulation(line)
-                : LogTimestamp.of(line, runStart);
+                ? LogTimestamp.parseSimulated(line)
+                : LogTimestamp.find(line, runStart);
         OptionalLong micros = arrivals.microsAt(in.position());
         OptionalLong arrival =
             micros.isEmpty()

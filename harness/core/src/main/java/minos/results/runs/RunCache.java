@@ -56,7 +56,7 @@ final class RunCache {
       try (BufferedWriter out = Files.newBufferedWriter(temporary)) {
         out.write(HEADER);
         for (RunSummary summary : summaries) {
-          if (summary.isReadable()) { // another version may be able to read it
+          if (summary.isReadable()) { // do not cache errors: another version may read this run
             out.write('\n');
             out.write(line(summary));
           }
@@ -89,7 +89,7 @@ final class RunCache {
         values.next(),
         Long.parseLong(values.next()),
         values.next(),
-        new RunSummary.Tested(
+        new RunSummary.TestSetup(
             values.next(),
             values.next(),
             values.next(),
@@ -99,7 +99,7 @@ final class RunCache {
             Long.parseLong(values.next()),
             values.next()),
         new RunSummary.Outcome(values.next(), values.next(), values.next()),
-        new RunSummary.Figures(
+        new RunSummary.Metrics(
             Long.parseLong(values.next()),
             doubleOrNull(values.next()),
             longOrNull(values.next()),

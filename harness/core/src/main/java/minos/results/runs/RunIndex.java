@@ -51,7 +51,7 @@ public final class RunIndex {
     List<CandidateFolder> uncached = new ArrayList<>();
     for (CandidateFolder each : candidates) {
       RunSummary cached = cachedByPath.get(each.path());
-      if (cached != null && cached.modified() == each.modifiedMillis()) {
+      if (cached != null && cached.modifiedMillis() == each.modifiedMillis()) {
         current.put(each.path(), cached);
       } else {
         uncached.add(each);
@@ -73,10 +73,7 @@ public final class RunIndex {
         .toList();
   }
 
-  /**
-   * Finds run folders: folders with a timestamp name inside a test's folder, and direct children of
-   * the results folder that contain a run.json.
-   */
+  /** Finds run folders: {@code <test>/<timestamp>}, and any top-level folder with a run.json. */
   private List<CandidateFolder> scanFolders() throws FileAccessException {
     List<CandidateFolder> candidates = new ArrayList<>();
     try {
@@ -88,7 +85,7 @@ public final class RunIndex {
         }
       }
     } catch (IOException e) {
-      throw FileAccessException.reading(results, e);
+      throw FileAccessException.readError(results, e);
     }
     return candidates;
   }
@@ -97,7 +94,7 @@ public final class RunIndex {
     String parent = testFolder.getFileName() + "/";
     try (DirectoryStream<Path> runs = Files.newDirectoryStream(testFolder)) {
       for (Path run : runs) {
-        if (RunFolder.hasRunName(run)) {
+        if (RunFolder.hasTimestampName(run)) {
           add(parent, run, candidates);
         }
       }
@@ -127,7 +124,8 @@ public final class RunIndex {
     String runName = folder.getFileName().toString();
     return RunFolder.foldersIn(testFolder).reversed().stream()
         .filter(other ->
-            RunFolder.hasRunName(other) && other.getFileName().toString().compareTo(runName) < 0)
+            RunFolder.hasTimestampName(other)
+                && other.getFileName().toString().compareTo(runName) < 0)
         .limit(maxCount)
         .map(other -> RunSummaryReader.of(testFolder, other.getFileName().toString(), 0))
         .flatMap(Optional::stream)

@@ -34,9 +34,8 @@ public record RunPruner(Path results, Instant now) {
   /**
    * The limits of a results folder; {@link Long#MAX_VALUE} for no limit.
    *
-   * @param since day or time in ISO form and UTC; runs that began earlier are removed; empty for no
-   *     limit
-   * @param runs maximum number
+   * @param since ISO date or time in UTC; older runs are removed. Empty for no limit
+   * @param runs maximum number of runs
    * @param bytes maximum total size
    */
   public record Limits(String since, long runs, long bytes) {}
@@ -45,13 +44,12 @@ public record RunPruner(Path results, Instant now) {
   public record Removal(RunSummary run, long bytes) {}
 
   /**
-   * Chooses the runs to remove: the oldest valid ones first, then unfinished and unknown ones, and
-   * failed ones last.
+   * Chooses runs to remove, oldest first within each group: valid, unfinished, unknown, failed.
    *
    * @param candidates the runs that may be removed
    */
-  public List<Removal> choose(List<RunSummary> all, List<RunSummary> candidates, Limits limits)
-      throws FileAccessException {
+  public List<Removal> chooseRemovals(
+      List<RunSummary> all, List<RunSummary> candidates, Limits limits) throws FileAccessException {
     boolean countsBytes = limits.bytes() < Long.MAX_VALUE;
     long runCount = all.size();
     long totalBytes = 0;
@@ -79,7 +77,7 @@ public record RunPruner(Path results, Instant now) {
   /** Runs that are too old come first: they are removed anyway. */
   private List<RunSummary> inRemovalOrder(List<RunSummary> candidates, Limits limits) {
     return candidates.stream()
-        .filter(run -> RunFolder.hasRunName(results.resolve(run.path())))
+        .filter(run -> RunFolder.hasTimestampName(results.resolve(run.path())))
         .filter(run -> !mayBeActive(run))
         .sorted(
             Comparator.comparing((RunSummary run) -> !isTooOld(run, limits))
@@ -110,7 +108,7 @@ public record RunPruner(Path results, Instant now) {
       }
       return bytes;
     } catch (IOException e) {
-      throw FileAccessException.reading(folder, e);
+      throw FileAccessException.readError(folder, e);
     }
   }
 
@@ -121,7 +119,7 @@ public record RunPruner(Path results, Instant now) {
       try {
         Folders.delete(folder);
       } catch (IOException e) {
-        throw FileAccessException.writing(folder, e);
+        throw FileAccessException.writeError(folder, e);
       }
     }
     removals.stream()

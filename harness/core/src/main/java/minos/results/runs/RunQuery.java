@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param descending whether the largest values come first
  */
-public record RunQuery(List<String> terms, String sort, boolean descending) {
+public record RunQuery(List<String> terms, String sortField, boolean descending) {
   /** A field to sort by; runs without a value come last. */
   private record Sort<T extends Comparable<T>>(
       String name, Function<RunSummary, ? extends @Nullable T> value) {
@@ -28,41 +28,42 @@ public record RunQuery(List<String> terms, String sort, boolean descending) {
     }
   }
 
-  private static final Map<String, Integer> WORST_FIRST =
+  private static final Map<String, Integer> VERDICT_RANK =
       Map.of("invalid", 0, "unknown", 1, RunSummary.UNFINISHED, 2, "valid", 3);
 
   private static final List<Sort<?>> SORTS =
       List.of(
           new Sort<String>("started", RunSummary::started),
-          new Sort<Integer>("verdict", run -> WORST_FIRST.getOrDefault(run.outcome().verdict(), 1)),
-          new Sort<String>("test", run -> run.tested().name()),
-          new Sort<String>("in", run -> run.tested().world()),
-          new Sort<Long>("seed", run -> run.tested().seed()),
-          new Sort<String>("faults", run -> run.tested().faults()),
-          new Sort<String>("flaws", run -> run.tested().flaws()),
-          new Sort<Long>("ops", run -> run.figures().ops()),
-          new Sort<Double>("availability", run -> run.figures().availability()),
-          new Sort<Long>("p99", run -> run.figures().p99Nanos()),
-          new Sort<Long>("recovery", run -> run.figures().recoveryNanos()),
-          new Sort<Long>("seen", run -> run.figures().detectedNanos()),
-          new Sort<String>("rule", run -> run.outcome().rule()));
+          new Sort<Integer>(
+              "verdict", run -> VERDICT_RANK.getOrDefault(run.outcome().verdict(), 1)),
+          new Sort<String>("test", run -> run.setup().name()),
+          new Sort<String>("in", run -> run.setup().world()),
+          new Sort<Long>("seed", run -> run.setup().seed()),
+          new Sort<String>("faults", run -> run.setup().faults()),
+          new Sort<String>("flaws", run -> run.setup().flaws()),
+          new Sort<Long>("ops", run -> run.metrics().ops()),
+          new Sort<Double>("availability", run -> run.metrics().availability()),
+          new Sort<Long>("p99", run -> run.metrics().p99Nanos()),
+          new Sort<Long>("recovery", run -> run.metrics().recoveryNanos()),
+          new Sort<Long>("seen", run -> run.metrics().detectedNanos()),
+          new Sort<String>("rule", run -> run.outcome().anomaly()));
 
   private static final Map<String, Function<RunSummary, String>> SUBSTRING_FIELDS =
       Map.of(
-          "system", run -> run.tested().system(),
-          "workload", run -> run.tested().workload(),
-          "faults", run -> run.tested().faults(),
-          "flaw", run -> run.tested().flaws(),
-          "rule", run -> run.outcome().rule(),
-          "why", run -> run.outcome().why(),
-          "version", run -> run.tested().version(),
+          "system", run -> run.setup().system(),
+          "workload", run -> run.setup().workload(),
+          "faults", run -> run.setup().faults(),
+          "flaw", run -> run.setup().flaws(),
+          "rule", run -> run.outcome().anomaly(),
+          "why", run -> run.outcome().firstReason(),
+          "version", run -> run.setup().version(),
           "path", RunSummary::path);
 
   private static final Map<String, Function<RunSummary, String>> EXACT_FIELDS =
       Map.of(
           "verdict", run -> run.outcome().verdict(),
-          "in", run -> run.tested().world(),
-          "seed", run -> Long.toString(run.tested().seed()));
+          "in", run -> run.setup().world(),
+          "seed", run -> Long.toString(run.setup().seed()));
 
   private static final String SINCE = "since";
 
@@ -79,20 +80,21 @@ public record RunQuery(List<String> terms, String sort, boolean descending) {
         Stream.of(text.strip().split("\\s+", -1)).filter(term -> !term.isEmpty()).toList();
     terms.forEach(RunQuery::requireKnownField);
     String effectiveOrder = order.isEmpty() ? "-started" : order;
-    String sort = effectiveOrder.startsWith("-") ? effectiveOrder.substring(1) : effectiveOrder;
-    requireKnownSort(sort);
-    return new RunQuery(terms, sort, effectiveOrder.startsWith("-"));
+    String sortField =
+        effectiveOrder.startsWith("-") ? effectiveOrder.substring(1) : effectiveOrder;
+    requireKnownSort(sortField);
+    return new RunQuery(terms, sortField, effectiveOrder.startsWith("-"));
   }
 
   private static void requireKnownField(String term) {
     Predicate<RunSummary> unused = predicate(term);
   }
 
-  private static void requireKnownSort(String sort) {
+  private static void requireKnownSort(String sortField) {
     List<String> sorts = SORTS.stream().map(Sort::name).toList();
-    if (!sorts.contains(sort)) {
+    if (!sorts.contains(sortField)) {
       throw new IllegalArgumentException(
-          "cannot sort by '" + sort + "'; use one of " + String.join(", ", sorts));
+          "cannot sort by '" + sortField + "'; use one of " + String.join(", ", sorts));
     }
   }
 
@@ -103,7 +105,8 @@ public record RunQuery(List<String> terms, String sort, boolean descending) {
   public List<RunSummary> select(List<RunSummary> runs) {
     Predicate<RunSummary> matchesAll =
         terms.stream().map(RunQuery::predicate).reduce(run -> true, Predicate::and);
-    Sort<?> field = SORTS.stream().filter(it -> it.name().equals(sort)).findFirst().orElseThrow();
+    Sort<?> field =
+        SORTS.stream().filter(it -> it.name().equals(sortField)).findFirst().orElseThrow();
     return runs.stream().filter(matchesAll).sorted(field.comparator(descending)).toList();
   }
 
@@ -144,14 +147,14 @@ public record RunQuery(List<String> terms, String sort, boolean descending) {
     return String.join(
             " ",
             run.path(),
-            run.tested().system(),
-            run.tested().workload(),
-            run.tested().world(),
-            run.tested().faults(),
-            run.tested().flaws(),
+            run.setup().system(),
+            run.setup().workload(),
+            run.setup().world(),
+            run.setup().faults(),
+            run.setup().flaws(),
             run.outcome().verdict(),
-            run.outcome().rule(),
-            run.outcome().why())
+            run.outcome().anomaly(),
+            run.outcome().firstReason())
         .toLowerCase(Locale.ROOT);
   }
 }

@@ -10,11 +10,16 @@ import org.jspecify.annotations.Nullable;
  * The summary of a run. Values that older or aborted runs lack are empty or null.
  *
  * @param path the run's folder, relative to the results folder, with slashes
- * @param modified when a file was last added or removed, in milliseconds since 1970
+ * @param modifiedMillis when a file was last added or removed, in milliseconds since 1970
  * @param started the start time in ISO form, UTC
  */
 public record RunSummary(
-    String path, long modified, String started, Tested tested, Outcome outcome, Figures figures) {
+    String path,
+    long modifiedMillis,
+    String started,
+    TestSetup setup,
+    Outcome outcome,
+    Metrics metrics) {
   /** The placeholder verdict of an active or aborted run. */
   public static final String UNFINISHED = "unfinished";
 
@@ -29,7 +34,7 @@ public record RunSummary(
    * @param flaws comma-separated ids
    * @param version the Minos version
    */
-  public record Tested(
+  public record TestSetup(
       String system,
       String workload,
       String world,
@@ -49,14 +54,14 @@ public record RunSummary(
    *
    * @param verdict {@code valid}, {@code invalid}, {@code unknown}, {@link RunSummary#UNFINISHED}
    *     or {@link RunSummary#UNREADABLE}
-   * @param why the first reason, unless valid
-   * @param rule name of the anomaly, or of another failure of the store, such as {@code did not
+   * @param firstReason the first reason, unless valid
+   * @param anomaly name of the anomaly, or of another failure of the store, such as {@code did not
    *     recover}
    */
-  public record Outcome(String verdict, String why, String rule) {
+  public record Outcome(String verdict, String firstReason, String anomaly) {
     /** The shortest explanation of the verdict. */
-    public String reason() {
-      return rule.isEmpty() ? why : rule;
+    public String shortReason() {
+      return anomaly.isEmpty() ? firstReason : anomaly;
     }
   }
 
@@ -69,7 +74,7 @@ public record RunSummary(
    *     some fault
    * @param detectedNanos when the contradiction became detectable, since the run began
    */
-  public record Figures(
+  public record Metrics(
       long ops,
       @Nullable Double availability,
       @Nullable Long p99Nanos,
@@ -89,14 +94,14 @@ public record RunSummary(
         path,
         modified,
         startTimeOf(name),
-        new Tested(test, "", "", 0, "", "", 0, ""),
+        new TestSetup(test, "", "", 0, "", "", 0, ""),
         new Outcome(UNREADABLE, why, ""),
-        new Figures(0, null, null, null, null, 0));
+        new Metrics(0, null, null, null, null, 0));
   }
 
   /** When a run or a suite began, from the name of its folder: {@code 2026-12-22T00:18:33.916Z}. */
   public static String startTimeOf(String folder) {
-    return RunFolder.hasRunName(Path.of(folder))
+    return RunFolder.hasTimestampName(Path.of(folder))
         ? folder.replaceFirst("(....)(..)(..T..)(..)(..\\....)", "$1-$2-$3:$4:$5Z")
         : "";
   }
@@ -110,25 +115,25 @@ public record RunSummary(
   public Map<String, @Nullable Object> fields() {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put("path", path);
-    fields.put("modified", modified);
+    fields.put("modified", modifiedMillis);
     fields.put("started", started);
-    fields.put("system", tested.system());
-    fields.put("workload", tested.workload());
-    fields.put("world", tested.world());
-    fields.put("nodes", tested.nodes());
-    fields.put("faults", tested.faults());
-    fields.put("flaws", tested.flaws());
-    fields.put("seed", tested.seed());
-    fields.put("version", tested.version());
+    fields.put("system", setup.system());
+    fields.put("workload", setup.workload());
+    fields.put("world", setup.world());
+    fields.put("nodes", setup.nodes());
+    fields.put("faults", setup.faults());
+    fields.put("flaws", setup.flaws());
+    fields.put("seed", setup.seed());
+    fields.put("version", setup.version());
     fields.put("verdict", outcome.verdict());
-    fields.put("why", outcome.why());
-    fields.put("rule", outcome.rule());
-    fields.put("ops", figures.ops());
-    fields.put("availability", figures.availability());
-    fields.put("p99Nanos", figures.p99Nanos());
-    fields.put("recoveryNanos", figures.recoveryNanos());
-    fields.put("seenNanos", figures.detectedNanos());
-    fields.put("checkMillis", figures.checkMillis());
+    fields.put("why", outcome.firstReason());
+    fields.put("rule", outcome.anomaly());
+    fields.put("ops", metrics.ops());
+    fields.put("availability", metrics.availability());
+    fields.put("p99Nanos", metrics.p99Nanos());
+    fields.put("recoveryNanos", metrics.recoveryNanos());
+    fields.put("seenNanos", metrics.detectedNanos());
+    fields.put("checkMillis", metrics.checkMillis());
     return fields;
   }
 }

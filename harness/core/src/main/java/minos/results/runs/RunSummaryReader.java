@@ -26,7 +26,7 @@ final class RunSummaryReader {
    * @param path the run's folder, relative to the results folder
    * @return empty if the folder has no {@code run.json}
    */
-  static Optional<RunSummary> of(Path results, String path, long modified) {
+  static Optional<RunSummary> of(Path results, String path, long modifiedMillis) {
     Path folder = results.resolve(path);
     try {
       JsonNode run = read(StoredJsonFormat.RUN, folder);
@@ -35,9 +35,9 @@ final class RunSummaryReader {
       }
       JsonNode verdict = read(StoredJsonFormat.VERDICT, folder);
       return Optional.of(
-          summary(path, modified, run, verdict, read(StoredJsonFormat.FIGURES, folder)));
+          summary(path, modifiedMillis, run, verdict, read(StoredJsonFormat.FIGURES, folder)));
     } catch (UnreadableJsonException e) {
-      return Optional.of(RunSummary.unreadable(path, modified, errorMessage(e)));
+      return Optional.of(RunSummary.unreadable(path, modifiedMillis, errorMessage(e)));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -58,16 +58,16 @@ final class RunSummaryReader {
   }
 
   private static RunSummary summary(
-      String path, long modified, JsonNode run, JsonNode verdict, JsonNode figures) {
+      String path, long modifiedMillis, JsonNode run, JsonNode verdict, JsonNode figures) {
     JsonNode test = run.path("test");
     JsonNode contradiction = figures.path("contradiction");
     String why = verdict.path("reasons").path(0).asText();
     String failure = verdict.path(VerdictJson.FAILURE).asText().replace('-', ' ');
     return new RunSummary(
         path,
-        modified,
+        modifiedMillis,
         run.path("started").asText(),
-        new RunSummary.Tested(
+        new RunSummary.TestSetup(
             test.path("system").asText(),
             test.path("workload").asText(),
             test.path("in").asText(),
@@ -80,7 +80,7 @@ final class RunSummaryReader {
             verdict.isMissingNode() ? RunSummary.UNFINISHED : verdict.path("verdict").asText(),
             why.length() <= REASON_LENGTH_MAX ? why : why.substring(0, REASON_LENGTH_MAX) + "…",
             contradiction.path("rule").asText(failure)),
-        new RunSummary.Figures(
+        new RunSummary.Metrics(
             figures.path("ops").asLong(),
             figures.hasNonNull("availability") ? figures.path("availability").asDouble() : null,
             JsonTrees.longOrNull(figures, "p99Nanos"),

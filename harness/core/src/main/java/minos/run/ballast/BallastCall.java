@@ -10,9 +10,9 @@ import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A completed ballast operation, without its value.
+ * A completed ballast (background load) operation, without its value.
  *
- * @param startNanos the start time, in nanoseconds since the run began
+ * @param startNanos nanoseconds since the run began
  * @param exchange see {@link Op#EXCHANGE}
  */
 record BallastCall(

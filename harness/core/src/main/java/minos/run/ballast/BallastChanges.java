@@ -7,13 +7,13 @@ import minos.generate.Seed;
 import minos.run.BallastLimits;
 
 /**
- * Draws ballast writes and deletes. Even keys are written once, so that no later write hides their
- * loss; odd keys are overwritten and deleted, to give the store something to compact.
+ * Generates the writes and deletes of the background load. Even keys are written once, so no
+ * overwrite can hide a loss. Odd keys are overwritten and deleted, to trigger compaction.
  */
 final class BallastChanges {
   /**
-   * The key count grows as sqrt(changes), to 1,400 after 10,000 changes, since all keys must be
-   * read at the end.
+   * The key count grows as sqrt(changes): 1,400 keys after 10,000 changes. This keeps the final
+   * reads short.
    */
   private static final int KEY_GROWTH_SCALE = 100;
 
@@ -26,7 +26,7 @@ final class BallastChanges {
    */
   private static final int LARGE_KEYS = 6;
 
-  /** Keeps a long run from filling the disks. Large values already stop at half of this limit. */
+  /** Keeps a long run from filling the disks. Large values stop at half this limit. */
   private static final long TOTAL_BYTES_MAX = 256 << 20;
 
   /** The estimated storage for a change, apart from its value. */

@@ -10,15 +10,16 @@ import java.util.stream.Stream;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.run.Depth;
-import minos.run.ballast.WrongBallast.Rule;
+import minos.run.ballast.BallastViolation.Rule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the values that each ballast key may hold. A key has at most one pending change, and is
- * frozen after an unknown outcome. So it has at most two possible values. Pure.
+ * Tracks the possible values of each ballast (background load) key. A key has at most one pending
+ * change, and is never written again after an unknown outcome. So it has at most two possible
+ * values. Pure.
  */
 final class BallastLedger {
-  /** Far above workload keys, but within a run's key range in an attached store. */
+  /** Far above workload keys, but inside the key range that a run uses on an existing store. */
   static final long FIRST_KEY = 4_000_000;
 
   private static final BallastCall IN_FLIGHT =
@@ -50,16 +51,16 @@ final class BallastLedger {
       return call;
     }
 
-    void complete(BallastCall ended) {
-      call = ended;
-      if (ended.outcome() == Op.Type.OK) {
-        if (key.acknowledged != null && !key.hadWrongRead) {
+    void complete(BallastCall finishedCall) {
+      call = finishedCall;
+      if (finishedCall.outcome() == Op.Type.OK) {
+        if (key.lastAcked != null && !key.hadWrongRead) {
           // Saves memory: a long run overwrites a million values.
-          key.acknowledged.call = key.acknowledged.call.withoutExchange();
+          key.lastAcked.call = key.lastAcked.call.withoutExchange();
         }
-        key.acknowledged = this;
+        key.lastAcked = this;
       }
-      if (ended.outcome() != Op.Type.INFO) {
+      if (finishedCall.outcome() != Op.Type.INFO) {
         key.pending = null;
       }
     }
@@ -68,7 +69,7 @@ final class BallastLedger {
       return value.map(it -> it.matches(readValue)).orElse(readValue == null);
     }
 
-    private Depth.Answer toAnswer() {
+    private Depth.Answer toTimedOp() {
       return new Depth.Answer(
           call.endNanos(), request().f() + " of ballast at " + call.node() + ": ok");
     }
@@ -82,7 +83,7 @@ final class BallastLedger {
   /** A key, with its latest changes. */
   static final class Key {
     private final long number;
-    private @Nullable Change acknowledged;
+    private @Nullable Change lastAcked;
 
     /** The change that is in flight, or whose outcome is unknown. */
     private @Nullable Change pending;
@@ -95,7 +96,7 @@ final class BallastLedger {
     }
 
     boolean isAcknowledged() {
-      return acknowledged != null;
+      return lastAcked != null;
     }
 
     boolean mayChange() {
@@ -143,9 +144,9 @@ final class BallastLedger {
     return key.pending;
   }
 
-  /** Compares the result of a read with what the key may hold; empty if it is right. */
-  Optional<WrongBallast> check(Key key, @Nullable Object readValue, BallastCall read) {
-    Change lastAcknowledged = key.acknowledged;
+  /** Checks a read against the key's possible values; empty if it matches. */
+  Optional<BallastViolation> check(Key key, @Nullable Object readValue, BallastCall read) {
+    Change lastAcknowledged = key.lastAcked;
     if ((lastAcknowledged == null ? readValue == null : lastAcknowledged.matchesRead(readValue))
         || (key.pending != null && key.pending.matchesRead(readValue))) {
       return Optional.empty();
@@ -172,9 +173,9 @@ final class BallastLedger {
                 : lastAcknowledged.call.node()
                     + " had acknowledged "
                     + lastAcknowledged.describe());
-    List<Depth.Answer> answers = new ArrayList<>();
-    Optional.ofNullable(lastAcknowledged).ifPresent(it -> answers.add(it.toAnswer()));
-    answers.add(
+    List<Depth.Answer> timedOps = new ArrayList<>();
+    Optional.ofNullable(lastAcknowledged).ifPresent(it -> timedOps.add(it.toTimedOp()));
+    timedOps.add(
         new Depth.Answer(
             read.endNanos(),
             "read of ballast at " + read.node() + ": " + BallastValue.describe(readValue)));
@@ -185,14 +186,14 @@ final class BallastLedger {
             .sorted(Comparator.comparingLong(change -> change.call.startNanos()))
             .toList();
     return Optional.of(
-        new WrongBallast(
+        new BallastViolation(
             rule,
             key.number,
             changes,
             read,
             BallastValue.abbreviate(readValue),
             sentence,
-            answers));
+            timedOps));
   }
 
   private Optional<Change> sourceWrite(Key key, @Nullable Object readValue) {

@@ -39,11 +39,11 @@ public final class BallastLoad implements AutoCloseable {
 
   private final LoadContext context;
   private final BallastLedger ledger = new BallastLedger();
-  private final BallastChanges changes;
+  private final BallastChanges changeGenerator;
   private final Map<String, Reader> readers = new LinkedHashMap<>();
   private final List<SideClient> clients = new ArrayList<>();
   private final List<SideClient> writers = new ArrayList<>();
-  private final List<WrongBallast> violations = new ArrayList<>();
+  private final List<BallastViolation> violations = new ArrayList<>();
   private Runnable onFirstChange = () -> {};
   private Optional<BallastReadBack> readBack = Optional.empty();
   private Seed seed;
@@ -64,13 +64,14 @@ public final class BallastLoad implements AutoCloseable {
   public record LoadContext(
       RunPlan.BackgroundPlan plan,
       List<String> nodes,
-      SideClient.Source clients,
+      SideClient.Factory clients,
       Time time,
       LongSupplier clock) {}
 
   public BallastLoad(LoadContext context) {
     this.context = context;
-    this.changes = new BallastChanges(ledger, context.plan().ballast(), context.plan().seed());
+    this.changeGenerator =
+        new BallastChanges(ledger, context.plan().ballast(), context.plan().seed());
     this.seed = context.plan().seed().child("reads");
     this.writeNode = context.nodes().getFirst();
   }
@@ -91,8 +92,8 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   /**
-   * Replaces all writers. The old writers stop after their pending change, which may hang at a
-   * former leader.
+   * Replaces all writers, since they may be stuck at the old leader. Old writers exit after their
+   * pending change.
    */
   private void startWriters() {
     writers.clear();
@@ -127,11 +128,11 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   private void write(SideClient client) {
-    if (isStopped || !changes.hasMore() || !writers.contains(client)) {
+    if (isStopped || !changeGenerator.hasMore() || !writers.contains(client)) {
       client.close();
       return;
     }
-    BallastLedger.Change change = changes.next();
+    BallastLedger.Change change = changeGenerator.next();
     Invocation request = change.request();
     String node = writeNode;
     long startNanos = nanos();
@@ -145,7 +146,7 @@ public final class BallastLoad implements AutoCloseable {
           long pause = RETRY_NANOS;
           if (completion.type() == Op.Type.OK) {
             recordAcknowledged(request.value());
-            pause = pauseAfter(nanos() - startNanos);
+            pause = backoffNanos(nanos() - startNanos);
           } else if (node.equals(writeNode)) {
             List<String> nodes = context.nodes();
             writeNode = nodes.get((nodes.indexOf(node) + 1) % nodes.size());
@@ -163,10 +164,10 @@ public final class BallastLoad implements AutoCloseable {
   }
 
   /**
-   * A latency far above the best one indicates queueing, in the store or on the machine. Ballast
-   * then backs off, so that it starves neither the workload nor other runs.
+   * Backs off if latency is far above the minimum, which indicates queueing. This avoids starving
+   * the workload and other runs.
    */
-  private long pauseAfter(long latencyNanos) {
+  private long backoffNanos(long latencyNanos) {
     bestLatencyNanos = Math.min(bestLatencyNanos, latencyNanos);
     return Math.clamp(
         3 * (latencyNanos - 3 * bestLatencyNanos - LATENCY_SLACK_NANOS), 0, PAUSE_MAX_NANOS);
@@ -282,8 +283,8 @@ public final class BallastLoad implements AutoCloseable {
         largestBytes,
         ledger.keys().size(),
         readBack.map(BallastReadBack::readKeyCount).orElse(0),
-        readBack.map(BallastReadBack::completeNodes).orElse(List.of()),
-        violations.isEmpty() ? List.of() : violations.getFirst().answers());
+        readBack.map(BallastReadBack::fullyReadNodes).orElse(List.of()),
+        violations.isEmpty() ? List.of() : violations.getFirst().timedOps());
   }
 
   private long nanos() {

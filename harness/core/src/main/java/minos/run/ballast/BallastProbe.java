@@ -19,9 +19,9 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes which ballast a store accepts, before any fault: an integer, ever longer strings, a
- * delete. A rejected size is excluded. A size that comes back corrupted stays in, so that the run
- * writes it again and checks it.
+ * Probes which background writes a store accepts, before any fault: an integer, a delete, and
+ * strings of growing size. Rejected sizes are excluded. A size that comes back corrupted is kept,
+ * so the run can reproduce the corruption.
  */
 public final class BallastProbe {
   /** An upper bound on the probe's operations. */
@@ -50,16 +50,16 @@ public final class BallastProbe {
   /** Whether the store may have applied a write of the current size. */
   private boolean mayHaveStored;
 
-  /** A successful read in the latest step that did not return the acknowledged value. */
+  /** The latest step's wrong read, if any. */
   private Optional<Completion> wrongRead = Optional.empty();
 
   /**
    * The result of a probe.
    *
-   * @param mayHaveHarmed whether the store may have persisted a value that it cannot handle, such
-   *     as a string in a log of integers
+   * @param mayHaveBrokenStore whether the store may have persisted a value that it cannot handle,
+   *     such as a string in a log of integers
    */
-  public record Result(BallastLimits limits, boolean mayHaveHarmed) {}
+  public record Result(BallastLimits limits, boolean mayHaveBrokenStore) {}
 
   private BallastProbe(Cluster cluster, Time time, SideClient client, BooleanSupplier isStopped) {
     this.cluster = cluster;
@@ -69,13 +69,10 @@ public final class BallastProbe {
     this.isStopped = isStopped;
   }
 
-  /**
-   * Runs the event loop until the probe has found how much of the planned ballast the store
-   * accepts.
-   */
+  /** Runs the event loop until the probe has found the store's limits. */
   public static Result run(Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
     try (SideClient client =
-        new SideClient.Source(cluster, time, plan.timeouts().opTimeout()).open()) {
+        new SideClient.Factory(cluster, time, plan.timeouts().opTimeout()).open()) {
       return new BallastProbe(cluster, time, client, isStopped)
           .findLimits(plan.background().ballast());
     }
@@ -133,9 +130,9 @@ public final class BallastProbe {
   }
 
   /**
-   * Whether the first string came back truncated. Other wrong results, such as 0, only show that
-   * strings are unsupported. A cut at the dash does not count either: a {@code \w+} pattern in the
-   * description causes it.
+   * Whether the first string came back truncated. Other wrong results, such as 0, only mean that
+   * strings are unsupported. Ignores truncation at the dash, which a {@code \w+} pattern in the
+   * store description causes.
    */
   private boolean isTruncated(@Nullable Object readValue, int size) {
     String written = new BallastValue(key, 1, size).content().toString();

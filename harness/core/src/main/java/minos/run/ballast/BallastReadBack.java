@@ -17,7 +17,7 @@ import minos.run.NodeSwitches;
 import minos.run.readback.ReadBackLoop;
 import minos.run.readback.SideReaders;
 
-/** Reads every key of ballast at each node, after all faults are healed. Begins at once. */
+/** Reads every ballast (background load) key at each node after healing. Starts on construction. */
 final class BallastReadBack implements AutoCloseable {
 
   /** A node that refused the final reads is probably a follower that never serves reads. */
@@ -25,7 +25,7 @@ final class BallastReadBack implements AutoCloseable {
 
   private final BallastLoad.LoadContext context;
   private final BallastLedger ledger;
-  private final List<WrongBallast> violations;
+  private final List<BallastViolation> violations;
   private final long timeoutNanos;
   private final List<NodeReads> nodes = new ArrayList<>();
   private final Set<BallastLedger.Key> readKeys = new HashSet<>();
@@ -42,7 +42,7 @@ final class BallastReadBack implements AutoCloseable {
       BallastLedger ledger,
       Set<String> responsiveNodes,
       Duration timeout,
-      List<WrongBallast> violations) {
+      List<BallastViolation> violations) {
     this.context = context;
     this.ledger = ledger;
     this.violations = violations;
@@ -88,11 +88,11 @@ final class BallastReadBack implements AutoCloseable {
       BallastCall read =
           BallastCall.of(
               name, Objects.requireNonNull(startTimes.remove(request)), nanos(), completion);
-      Optional<WrongBallast> violation =
+      Optional<BallastViolation> violation =
           isOk ? ledger.check(key, completion.value(), read) : Optional.empty();
       boolean mayBeStale =
           !context.plan().forbidsStaleReads()
-              && violation.filter(WrongBallast::isStaleValue).isPresent();
+              && violation.filter(BallastViolation::isStaleValue).isPresent();
       if (isOk && !mayBeStale) {
         violation.ifPresent(violations::add);
         readKeys.add(key);
@@ -110,8 +110,8 @@ final class BallastReadBack implements AutoCloseable {
     }
 
     /**
-     * Retries a failing node while any key is unread everywhere: it may become the only node that
-     * answers.
+     * Keeps retrying a failing node until every key was read somewhere; it may end up as the only
+     * node that answers.
      */
     private boolean shouldRetry(boolean hasAnsweredNow) {
       if (!hasAnsweredNow && readKeys.size() < ledger.keys().size()) {
@@ -129,7 +129,7 @@ final class BallastReadBack implements AutoCloseable {
     return readKeys.size();
   }
 
-  List<String> completeNodes() {
+  List<String> fullyReadNodes() {
     return nodes.stream().filter(node -> node.unread.isEmpty()).map(node -> node.name).toList();
   }
 

@@ -1,6 +1,6 @@
 /**
- * Ballast: many keys with values of all sizes, in addition to the workload's keys, which drive a
- * store to take snapshots and to compact. Start with {@link minos.run.ballast.BallastLoad}.
+ * Ballast: background writes to many extra keys, with values of all sizes. It drives a store to
+ * snapshot and compact. Start with {@link minos.run.ballast.BallastLoad}.
  */
 @NullMarked
 package minos.run.ballast;

@@ -11,10 +11,10 @@ import minos.run.SideClient;
 import minos.run.ballast.BallastLoad;
 import minos.time.Time;
 
-/** Decides when ballast begins, and passes it the events of the store. */
+/** Starts the ballast (background writes), and forwards store events to it. */
 record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder recorder) {
   /** Creates the ballast load; empty if the run has no ballast. */
-  Optional<BallastLoad> create(SideClient.Source clients) {
+  Optional<BallastLoad> create(SideClient.Factory clients) {
     List<String> nodes = cluster.roles().clientNodes();
     var context =
         new BallastLoad.LoadContext(plan.background(), nodes, clients, time, recorder::nanos);
@@ -24,8 +24,8 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
   }
 
   /**
-   * With several nodes, ballast runs only in the second half of the load, so that the first half
-   * tests catch-up from the log rather than from a snapshot.
+   * With several nodes, ballast starts halfway through the load. The first half then tests catch-up
+   * from the log, not from snapshots.
    */
   void start(BallastLoad load, LeaderRecorder leaders) {
     StoreEvents events = recorder.observer().events();
@@ -43,11 +43,11 @@ record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder 
   }
 
   /**
-   * A repeating scenario never starts ballast midway. A slow store has few rounds per run, so 75%
-   * of its runs also start it at once.
+   * Repeating scenarios start ballast at once. So do 75% of a slow store's runs, since they have
+   * few rounds.
    */
   private boolean startsAtOnce() {
-    boolean isSlow = cluster.takeover().toNanos() >= StoreView.SLOW_TAKEOVER_NANOS;
+    boolean isSlow = cluster.takeover().toNanos() >= StoreView.SLOW_FAILOVER_NANOS;
     return cluster.nodes().size() == 1
         || plan.faults().script().filter(FaultScript::repeats).isPresent()
         || (isSlow && plan.background().seed().child("start").below(4) > 0);

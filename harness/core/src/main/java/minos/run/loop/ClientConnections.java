@@ -42,11 +42,12 @@ final class ClientConnections {
    * Opens and warms up the first clients before the run's clock starts. Some take seconds to start,
    * which would look like timeouts.
    */
-  List<Client> openPrepared(RunPlan plan, Time time) {
+  List<Client> openAndWarmUp(RunPlan plan, Time time) {
     List<Client> clients =
         IntStream.range(0, plan.clients().concurrency()).mapToObj(it -> open(it, it)).toList();
     List<Invocation> reads =
-        Lookahead.of(plan.operations().finalReads(), 0, any -> 0, 2); // a pause may come first
+        Lookahead.peekOperations(
+            plan.operations().finalReads(), 0, any -> 0, 2); // a pause may come first
     int[] waiting = {0};
     for (int process = 0; process < clients.size() && !reads.isEmpty(); process++) {
       waiting[0]++;
@@ -85,7 +86,7 @@ final class ClientConnections {
     private final Client client;
     private int refCount;
 
-    /** Whether a process has left this connection, so that no other process may join it. */
+    /** Set when any process leaves; no process may join afterward. */
     private boolean isAbandoned;
 
     Connection(Client client) {

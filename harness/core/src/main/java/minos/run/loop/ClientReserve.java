@@ -5,10 +5,10 @@ import java.util.SequencedMap;
 import minos.history.Op;
 
 /**
- * Keeps some clients available while the others hang. When the leader is partitioned, requests
- * forwarded to it hang. Soon all clients would be stuck, and the new leader would get no requests
- * until they time out. So a third of the clients is held back, and their requests are spread over
- * the timeout. Used on the run's event loop.
+ * Keeps some clients available while the others hang. Requests to a partitioned leader hang, and
+ * could block every client until the timeout. The new leader would then get no requests. So a third
+ * of the clients are held back, and released one by one over the timeout. Used on the run's event
+ * loop.
  */
 final class ClientReserve {
   private static final int RESERVED_ONE_IN = 3;
@@ -61,7 +61,7 @@ final class ClientReserve {
     return latestStart + (firstTimeout - latestStart) / (idleClients + 1);
   }
 
-  /** Tells a hang from full load, where all clients are also busy, but only briefly. */
+  /** Distinguishes a hang from saturation, where all clients are busy but each request is fast. */
   private boolean areHalfOverdue(long nanos) {
     return pendingStartTimes.values().stream()
         .skip(clientCount / 2)

@@ -36,13 +36,10 @@ final class ClientRouter {
   /** A node that takes longer to answer probably hangs. */
   private static final long HANG_THRESHOLD_NANOS = 500_000_000;
 
-  private static final int CLIENTS_PER_OPEN_CHANGE = 3;
-  private static final int CLIENTS_PER_OPEN_READ = 10;
+  private static final int WRITE_BACKLOG_DIVISOR = 3;
+  private static final int READ_BACKLOG_DIVISOR = 10;
 
-  /**
-   * A compare-and-set or a transaction also fails at a healthy node, but rarely this often in a
-   * row.
-   */
+  /** A CAS or transaction can fail on a healthy node, but rarely this often in a row. */
   private static final int CONDITIONAL_FAILURES_MAX = 5;
 
   /** A responsive node is probed every N * nodeCount operations. */
@@ -50,18 +47,18 @@ final class ClientRouter {
 
   private static final int PROBE_GAP_AFTER_FAIL = 6;
 
-  /** Long, since each change of unknown outcome can hide a violation. */
+  /** Long, since each write of unknown outcome can hide a violation. */
   private static final int PROBE_GAP_AFTER_INFO = 20;
 
   private final List<String> nodes;
   private final LongSupplier clock;
   private final Optional<AdaptiveRate> rate;
   private final int clientCount;
-  private final Traffic reads;
-  private final Traffic changes;
+  private final RouteTable reads;
+  private final RouteTable writes;
   private final Map<Integer, Integer> homeNodeByClient = new HashMap<>();
 
-  /** Clients that hold a lock, which may belong to their connection. */
+  /** Clients that hold a lock; they stay put, since it may be tied to their connection. */
   private final Set<Integer> lockHolders = new HashSet<>();
 
   /**
@@ -76,8 +73,8 @@ final class ClientRouter {
     this.clientCount = clientCount;
     this.nodes = nodes;
     this.clock = clock;
-    this.reads = new Traffic();
-    this.changes = new Traffic();
+    this.reads = new RouteTable();
+    this.writes = new RouteTable();
   }
 
   /**
@@ -87,34 +84,34 @@ final class ClientRouter {
    */
   RoutedOperation begin(int client, Invocation invocation) {
     OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
-    Traffic traffic = effect.changes() ? changes : reads;
+    RouteTable routes = effect.mayWrite() ? writes : reads;
     int requestedNode = nodes.indexOf(String.valueOf(invocation.extra().get(Client.CONTINUE_AT)));
-    int node = requestedNode >= 0 ? requestedNode : choose(client, traffic);
-    return new RoutedOperation(client, invocation.f(), effect, traffic.begin(node));
+    int node = requestedNode >= 0 ? requestedNode : choose(client, routes);
+    return new RoutedOperation(client, invocation.f(), effect, routes.begin(node));
   }
 
   /** Makes all nodes due for a probe, because a fault has begun or ended. */
   void probeAllNodes() {
-    Stream.of(reads, changes)
-        .flatMap(traffic -> traffic.targets.stream())
-        .forEach(target -> target.nextProbeAt = 0);
+    Stream.of(reads, writes)
+        .flatMap(routes -> routes.targets.stream())
+        .forEach(target -> target.nextProbeOp = 0);
   }
 
   /** Forgets the hung requests at a newly elected leader, so that it gets traffic again. */
   void onLeaderElected(String node) {
     int index = nodes.indexOf(node);
     if (index >= 0) {
-      Stream.of(reads, changes).forEach(traffic -> traffic.targets.get(index).pending.clear());
+      Stream.of(reads, writes).forEach(routes -> routes.targets.get(index).pending.clear());
     }
   }
 
-  private int choose(int client, Traffic traffic) {
-    Target home = traffic.targets.get(homeNode(client));
+  private int choose(int client, RouteTable routes) {
+    Target home = routes.targets.get(homeNode(client));
     if (lockHolders.contains(client)) {
       return home.node;
     }
-    Optional<Target> probeTarget = isSticky(client) ? Optional.empty() : traffic.dueForProbe();
-    return probeTarget.orElseGet(() -> home.isResponsive() ? home : traffic.bestTarget()).node;
+    Optional<Target> probeTarget = isSticky(client) ? Optional.empty() : routes.dueForProbe();
+    return probeTarget.orElseGet(() -> home.isResponsive() ? home : routes.bestTarget()).node;
   }
 
   /** If the workload has read-only clients, they are the sticky clients. */
@@ -172,8 +169,8 @@ final class ClientRouter {
     }
   }
 
-  /** The routing state for either the reads or the changes of a run. */
-  private final class Traffic {
+  /** The routing state for either reads or writes. */
+  private final class RouteTable {
     private final List<Target> targets =
         IntStream.range(0, nodes.size()).mapToObj(Target::new).toList();
     private long startedOps;
@@ -181,13 +178,13 @@ final class ClientRouter {
     Target begin(int node) {
       Target target = targets.get(node);
       target.lastStartedOp = ++startedOps;
-      target.nextProbeAt = startedOps + (long) PROBE_GAP_AFTER_OK * nodes.size();
+      target.nextProbeOp = startedOps + (long) PROBE_GAP_AFTER_OK * nodes.size();
       return target;
     }
 
     Optional<Target> dueForProbe() {
       return targets.stream()
-          .filter(target -> target.pending.isEmpty() && target.nextProbeAt <= startedOps)
+          .filter(target -> target.pending.isEmpty() && target.nextProbeOp <= startedOps)
           .min(Comparator.comparingLong(target -> target.lastStartedOp));
     }
 
@@ -204,13 +201,13 @@ final class ClientRouter {
     }
   }
 
-  /** One node's record for reads or for changes; time is measured in operations. */
+  /** One node's routing state; time is counted in operations. */
   private final class Target {
     private final int node;
     private final SequencedSet<RoutedOperation> pending = new LinkedHashSet<>();
     private long lastStartedOp;
     private long lastSuccessOp;
-    private long nextProbeAt;
+    private long nextProbeOp;
     private int failures;
 
     Target(int node) {
@@ -224,17 +221,14 @@ final class ClientRouter {
           && !isBacklogged(waited);
     }
 
-    /**
-     * Limits the backlog of changes at a partitioned leader, so that enough clients remain for the
-     * next leader.
-     */
+    /** Limits the requests stuck at a partitioned leader, to save clients for the next leader. */
     private boolean isBacklogged(long waitedNanos) {
       return rate.isPresent()
           && rate.get().latency().isOverdue(waitedNanos)
           && pending.size()
-                  * (pending.getFirst().effect.changes()
-                      ? CLIENTS_PER_OPEN_CHANGE
-                      : CLIENTS_PER_OPEN_READ)
+                  * (pending.getFirst().effect.mayWrite()
+                      ? WRITE_BACKLOG_DIVISOR
+                      : READ_BACKLOG_DIVISOR)
               >= clientCount;
     }
 
@@ -244,10 +238,10 @@ final class ClientRouter {
         lastSuccessOp = lastStartedOp;
         return;
       }
-      boolean isConditional = outcome == Op.Type.FAIL && effect.reads() && effect.changes();
+      boolean isConditional = outcome == Op.Type.FAIL && effect.reads() && effect.mayWrite();
       failures = isConditional ? failures + 1 : CONDITIONAL_FAILURES_MAX;
-      if (nextProbeAt > 0 && failures >= CONDITIONAL_FAILURES_MAX) {
-        nextProbeAt =
+      if (nextProbeOp > 0 && failures >= CONDITIONAL_FAILURES_MAX) {
+        nextProbeOp =
             lastStartedOp
                 + (long) nodes.size()
                     * (outcome == Op.Type.INFO ? PROBE_GAP_AFTER_INFO : PROBE_GAP_AFTER_FAIL);

@@ -21,15 +21,15 @@ import minos.history.Op;
 import minos.run.OperationEffect;
 
 /**
- * Determines whether clients could have noticed each fault. That takes an acknowledged write before
- * it, requests to each side during it, and a read of a written object after it. Used on the run's
- * event loop.
+ * Determines whether clients could have noticed each fault. This requires an acknowledged write
+ * before the fault, and requests to each side while it is active. A written object must also be
+ * read afterward. Used on the run's event loop.
  */
 final class FaultObserver {
   /** The time resolution of request tracking: one bit per node and slot. */
   private static final long SLOT_NANOS = 10_000_000;
 
-  /** A request that begins within this time before a healing proves nothing about the fault. */
+  /** Requests started this close to healing say nothing about the fault. */
   private static final long RESPONSE_MARGIN_NANOS = 500_000_000;
 
   private static final long PERIOD_NANOS = 100_000_000;
@@ -53,18 +53,16 @@ final class FaultObserver {
   private final BitSet acknowledgedSlots = new BitSet();
 
   private long firstAckNanos = Long.MAX_VALUE;
-  private long lastChangeBegan = NEVER;
-  private long lastReadBegan = NEVER;
+  private long lastWriteStart = NEVER;
+  private long lastReadStart = NEVER;
 
-  /**
-   * Nodes that cannot acknowledge a change now, each with the index of the fault that took it down.
-   */
+  /** Maps each node that should be down to the index of its fault. */
   private final Map<String, Integer> expectedDown = new HashMap<>();
 
   private long downSinceNanos;
 
-  /** By fault index, a node that acknowledged a change while supposedly down. */
-  private final Map<Integer, String> disprovingNodeByFault = new HashMap<>();
+  /** Maps a fault's index to a node that acknowledged a write while it should have been down. */
+  private final Map<Integer, String> liveNodeByFault = new HashMap<>();
 
   /** When a node had pending client requests. */
   private static final class RequestTimes {
@@ -99,16 +97,16 @@ final class FaultObserver {
     OperationEffect effect = OperationEffect.of(invocation.f(), invocation.value());
     if (effect.reads()
         && OperationEffect.accessedKeys(invocation, true).stream().anyMatch(this::isChanged)) {
-      lastReadBegan = Math.max(lastReadBegan, invocation.time());
+      lastReadStart = Math.max(lastReadStart, invocation.time());
     }
-    if (effect.changes()) {
+    if (effect.mayWrite()) {
       changedObjects.addAll(OperationEffect.accessedKeys(invocation, false));
       acknowledgedSlots.set(slot(nanos));
       firstAckNanos = Math.min(firstAckNanos, nanos);
-      lastChangeBegan = Math.max(lastChangeBegan, invocation.time());
+      lastWriteStart = Math.max(lastWriteStart, invocation.time());
       Integer fault = expectedDown.get(node);
       if (fault != null && invocation.time() > downSinceNanos) {
-        disprovingNodeByFault.putIfAbsent(fault, node);
+        liveNodeByFault.putIfAbsent(fault, node);
       }
       events.add(new StoreEvent(StoreEvent.Kind.WRITE, node), nanos, invocation.time());
     }
@@ -129,8 +127,8 @@ final class FaultObserver {
     return events;
   }
 
-  boolean hasSeenChange() {
-    return lastChangeBegan != NEVER;
+  boolean hasAckedWrite() {
+    return lastWriteStart != NEVER;
   }
 
   private static int slot(long nanos) {
@@ -138,11 +136,11 @@ final class FaultObserver {
   }
 
   /** Whether a fault has cut the power of all nodes right after an acknowledged change. */
-  boolean isBlackoutAfterChange(FaultRecord fault) {
-    Long appliedNanos = fault.appliedNanos();
-    return appliedNanos != null
-        && fault.isBlackout(cluster.roles())
-        && acknowledgedSlots.previousSetBit(slot(appliedNanos))
+  boolean testsDurability(FaultRecord fault) {
+    Long injectedNanos = fault.injectedNanos();
+    return injectedNanos != null
+        && fault.isTotalPowerLoss(cluster.roles())
+        && acknowledgedSlots.previousSetBit(slot(injectedNanos))
             >= slot(Math.max(0, fault.requestedNanos() - RECENT_CHANGE_NANOS));
   }
 
@@ -152,9 +150,9 @@ final class FaultObserver {
   }
 
   /**
-   * Expects no acknowledgements from nodes that were just killed or paused. A driver may fail over
-   * silently, so this is checked only if all nodes are down, or the process hit may not be the
-   * server.
+   * Expects no acknowledgments from nodes that were just killed or paused. A driver may fail over
+   * silently, so this applies in two cases only: all nodes are down, or the fault may have hit the
+   * wrong process.
    */
   void onFaultInjected(List<FaultRecord> faults, long nanos) {
     FaultRecord fault = faults.getLast();
@@ -180,21 +178,21 @@ final class FaultObserver {
             .mapToLong(Long::longValue)
             .max();
     return healedNanos.isEmpty()
-        ? hasSeenChange()
-        : Math.min(lastChangeBegan, lastReadBegan) >= healedNanos.getAsLong();
+        ? hasAckedWrite()
+        : Math.min(lastWriteStart, lastReadStart) >= healedNanos.getAsLong();
   }
 
   /** A side of the fault that got no client requests while it was active, if any. */
   Optional<List<String>> sideWithoutRequests(FaultRecord fault) {
-    Long appliedNanos = fault.appliedNanos();
-    if (appliedNanos == null || !fault.proven()) {
+    Long injectedNanos = fault.injectedNanos();
+    if (injectedNanos == null || !fault.proven()) {
       return Optional.empty();
     }
     long end = Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE);
     Predicate<String> gotRequest =
         node -> {
           RequestTimes requests = requestsByNode.get(node);
-          int next = requests == null ? -1 : requests.slots.nextSetBit(slot(appliedNanos));
+          int next = requests == null ? -1 : requests.slots.nextSetBit(slot(injectedNanos));
           return (next >= 0 && next <= slot(end)) || (requests != null && requests.pending > 0);
         };
     // Self-routing clients may have reached any node.
@@ -205,12 +203,12 @@ final class FaultObserver {
             .findFirst();
   }
 
-  /** Adds to the record of a fault how many operations the store should have served during it. */
-  FaultRecord withOperationsAfterTakeover(FaultRecord fault) {
-    long appliedNanos = Objects.requireNonNullElse(fault.appliedNanos(), 0L);
-    long from = Math.ceilDiv(appliedNanos + cluster.takeover().toNanos(), PERIOD_NANOS);
-    long to = (appliedNanos + fault.activeNanos() - RESPONSE_MARGIN_NANOS) / PERIOD_NANOS;
-    return fault.withOperationsAfterTakeover(
+  /** Records how many operations the store should have served during a fault. */
+  FaultRecord withOpsAfterFailover(FaultRecord fault) {
+    long injectedNanos = Objects.requireNonNullElse(fault.injectedNanos(), 0L);
+    long from = Math.ceilDiv(injectedNanos + cluster.takeover().toNanos(), PERIOD_NANOS);
+    long to = (injectedNanos + fault.activeNanos() - RESPONSE_MARGIN_NANOS) / PERIOD_NANOS;
+    return fault.withOpsAfterFailover(
         startsByPeriod.subMap(from, Math.max(from, to)).values().stream()
             .mapToLong(it -> it)
             .sum());
@@ -224,7 +222,7 @@ final class FaultObserver {
   }
 
   private FaultRecord withObservations(int index, FaultRecord fault) {
-    String node = disprovingNodeByFault.get(index);
+    String node = liveNodeByFault.get(index);
     return node != null
         ? fault.asDisproven(
             node + " still acknowledged changes, so another process serves its clients")
@@ -232,24 +230,24 @@ final class FaultObserver {
   }
 
   private Optional<String> whyUnobserved(FaultRecord fault) {
-    Long appliedNanos = fault.appliedNanos();
+    Long injectedNanos = fault.injectedNanos();
     Long healedNanos = fault.healedNanos();
-    if (appliedNanos == null || healedNanos == null || !fault.proven()) {
+    if (injectedNanos == null || healedNanos == null || !fault.proven()) {
       return Optional.empty();
     }
-    if (firstAckNanos > appliedNanos) {
+    if (firstAckNanos > injectedNanos) {
       return Optional.of("no change had been acknowledged before it");
     }
-    if (fault.isBlackout(cluster.roles()) && !isBlackoutAfterChange(fault)) {
+    if (fault.isTotalPowerLoss(cluster.roles()) && !testsDurability(fault)) {
       return Optional.of("no change had been acknowledged in the second before it");
     }
-    if (fault.service().operations() == 0) {
+    if (fault.availability().operations() == 0) {
       return Optional.of("no client had an open operation during it");
     }
     return sideWithoutRequests(fault)
         .map(side -> "no client asked " + String.join(" or ", side) + " during it")
         .or(() ->
-            lastReadBegan < healedNanos
+            lastReadStart < healedNanos
                 ? Optional.of("no changed object was read after it")
                 : Optional.empty());
   }

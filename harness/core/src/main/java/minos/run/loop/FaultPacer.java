@@ -32,12 +32,11 @@ final class FaultPacer {
   private static final long ELECTION_POLL_NANOS = 20_000_000;
 
   /**
-   * The longest that healing waits for a request to each side of a fault; clients may be stuck in a
-   * timeout.
+   * How long healing waits until each side of a fault has received a request; clients may be stuck.
    */
   private static final long HEAL_WAIT_NANOS = 5_000_000_000L;
 
-  /** A fault that takes effect within this time before the load ends would hardly be noticed. */
+  /** Clients would hardly notice a fault this close to the end of the load. */
   private static final long LATE_FAULT_NANOS = 1_000_000_000;
 
   /**
@@ -51,14 +50,14 @@ final class FaultPacer {
   private final Nemesis nemesis;
   private final FaultObserver observer;
   private final LeaderRecorder leaders;
-  private final long takeoverNanos;
+  private final long failoverNanos;
   private final Roles roles;
   private final List<NamedFaults> untestedKinds;
   private final Set<FaultType> avoidedTypes;
   private FaultSchedule schedule;
   private long delayNanos;
   private long waitedNanos;
-  private int repeats;
+  private int repeatCount;
 
   private Optional<Round> round = Optional.empty();
 
@@ -80,9 +79,9 @@ final class FaultPacer {
     this.nemesis = nemesis;
     this.observer = observer;
     this.leaders = leaders;
-    this.takeoverNanos = cluster.takeover().toNanos();
+    this.failoverNanos = cluster.takeover().toNanos();
     this.avoidedTypes =
-        takeoverNanos >= StoreView.SLOW_TAKEOVER_NANOS
+        failoverNanos >= StoreView.SLOW_FAILOVER_NANOS
             ? plan.faults().drawAvoidedTypes()
             : Set.of();
     this.roles = cluster.roles();
@@ -97,7 +96,7 @@ final class FaultPacer {
   Next next(long nanos) {
     if (schedule.isReactive()
         && leaders.lastLeader().isEmpty()
-        && nanos < takeoverNanos
+        && nanos < failoverNanos
         && leaders.pollLeaderMissing()) {
       return new Next.Wait(nanos + POLL_NANOS, schedule); // its first fault would hit a random node
     }
@@ -107,7 +106,7 @@ final class FaultPacer {
     if ((next instanceof Next.Done || beginsRound(next)) && mustRepeat()) {
       Round again = round.orElseThrow();
       round = Optional.empty();
-      repeats++;
+      repeatCount++;
       schedule = again.schedule();
       delayNanos = nanos - again.nanos();
       return next(nanos);
@@ -134,43 +133,43 @@ final class FaultPacer {
     untestedKinds.removeIf(kind ->
         nemesis.records().stream()
             .anyMatch(fault -> kind.covers(fault.fault()) && countsAsTested(fault)));
-    // Rely on other runs only if the store is slow or time is up.
-    if (takeoverNanos >= StoreView.SLOW_TAKEOVER_NANOS || nanos >= plan.loadDuration().toNanos()) {
+    // Count other runs' coverage only if the store is slow or time is up.
+    if (failoverNanos >= StoreView.SLOW_FAILOVER_NANOS || nanos >= plan.loadDuration().toNanos()) {
       Set<FaultType> testedByOthers = plan.faults().skippableTypes();
       untestedKinds.removeIf(
           kind -> kind.faults().stream().map(Fault::type).anyMatch(testedByOthers::contains));
     }
     boolean hasTestedDurability =
         nemesis.records().stream()
-            .anyMatch(fault -> observer.isBlackoutAfterChange(fault) && countsAsTested(fault));
-    StoreMemory memory = plan.faults().memory();
+            .anyMatch(fault -> observer.testsDurability(fault) && countsAsTested(fault));
+    StoreMemory memory = plan.faults().storeMemory();
     return new StoreView(
         roles,
         leaders.lastLeader(),
         observer.events().latest(delayNanos),
         active,
-        takeoverNanos,
-        new StoreView.Tested(
+        failoverNanos,
+        new StoreView.TestCoverage(
             List.copyOf(untestedKinds), hasTestedDurability, memory.situations(), avoidedTypes));
   }
 
   private boolean countsAsTested(FaultRecord fault) {
     return fault.effective()
-        && fault.service().operations() > 0
+        && fault.availability().operations() > 0
         && observer.sideWithoutRequests(fault).isEmpty();
   }
 
   /** Advances the schedule past the given step. */
   void consume(Next next, long nanos) {
     switch (next) {
-      case Next.Wait wait -> schedule = wait.rest();
-      case Next.Await await -> schedule = await.rest();
+      case Next.Wait wait -> schedule = wait.remaining();
+      case Next.Await await -> schedule = await.remaining();
       case Next.Begin begin -> {
         if (beginsRound(begin)) {
           round = Optional.of(new Round(schedule, nanos - delayNanos, nemesis.records().size()));
         }
         waitedNanos = 0;
-        schedule = begin.rest();
+        schedule = begin.remaining();
       }
       case Next.Done done -> {}
     }
@@ -188,22 +187,23 @@ final class FaultPacer {
   }
 
   /**
-   * Whether an automatically chosen, required fault kind is still untested. The verdict would be
-   * unknown, so the run is worth extending.
+   * Whether Minos chose the faults and a required kind is still untested. Extending the run may
+   * avoid an unknown verdict.
    */
   boolean lacksRequiredKind() {
-    return !plan.faults().needsEachKind()
+    return !plan.faults().isUserSelected()
         && schedule.isReactive()
         && untestedKinds.stream().anyMatch(kind -> kind.family().has(FamilyTrait.REQUIRED));
   }
 
-  /** Whether the only fault of some kind takes effect too close to the end of the load. */
+  /** Whether some kind was injected only once, and too close to the end of the load. */
   private boolean hasLateFault(long endNanos) {
     List<FaultRecord> faults = nemesis.records();
     return plan.faults().kinds().stream()
         .map(kind -> faults.stream().filter(fault -> kind.covers(fault.fault())).toList())
         .filter(ofKind -> ofKind.size() == 1 && !ofKind.getFirst().healed())
-        .map(ofKind -> Objects.requireNonNullElse(ofKind.getFirst().appliedNanos(), Long.MAX_VALUE))
+        .map(
+            ofKind -> Objects.requireNonNullElse(ofKind.getFirst().injectedNanos(), Long.MAX_VALUE))
         .anyMatch(applied -> applied > endNanos - Math.min(LATE_FAULT_NANOS, endNanos / 10));
   }
 
@@ -228,10 +228,10 @@ final class FaultPacer {
             && begin.action()
                 instanceof FaultAction.Inject(Fault fault, Optional<FaultTrigger> trigger)
         ? new Next.Begin(
-            new FaultAction.Inject(fault.withoutLeader(), trigger),
+            new FaultAction.Inject(fault.leaderlessVariant(), trigger),
             begin.awaited(),
             begin.deferrable(),
-            begin.rest())
+            begin.remaining())
         : begin;
   }
 
@@ -249,8 +249,8 @@ final class FaultPacer {
   }
 
   private long injectWaitNanos() {
-    boolean isStarting = !observer.hasSeenChange() && nemesis.records().isEmpty();
-    return Math.max(2 * takeoverNanos, isStarting ? STARTUP_WAIT_NANOS : 0);
+    boolean isStarting = !observer.hasAckedWrite() && nemesis.records().isEmpty();
+    return Math.max(2 * failoverNanos, isStarting ? STARTUP_WAIT_NANOS : 0);
   }
 
   /** Never true while other faults are active: they may prevent writes and elections. */
@@ -269,7 +269,7 @@ final class FaultPacer {
    * Whether a fault of the latest round missed the leader, and no fault of its kind was effective.
    */
   private boolean mustRepeat() {
-    if (round.isEmpty() || repeats == REPEATS_MAX || !leaders.reportsLeaders()) {
+    if (round.isEmpty() || repeatCount == REPEATS_MAX || !leaders.reportsLeaders()) {
       return false;
     }
     List<FaultRecord> faults = nemesis.records();

@@ -9,7 +9,7 @@ public enum FinalCheck {
   REQUESTS,
   /** Like {@link #REQUESTS}, and the nodes settle. */
   REQUESTS_AND_SETTLING,
-  /** The cluster recovers, also with a minority down: {@link ClusterRecoveryCheck}. */
+  /** The cluster recovers, even with a minority down: {@link ClusterRecoveryCheck}. */
   LIVENESS;
 
   /** The liveness check sends its own requests; earlier requests would change its result. */

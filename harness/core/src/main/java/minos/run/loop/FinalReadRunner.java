@@ -39,7 +39,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   private static final long RETRY_NANOS = 200_000_000;
 
   /** How long failed final reads are retried at the same node, which may have just restarted. */
-  private static final long SAME_NODE_NANOS = 1_000_000_000;
+  private static final long SAME_NODE_RETRY_NANOS = 1_000_000_000;
 
   private enum Stage {
     /** The workload's own reads, each repeated until it succeeds: the store has to recover. */
@@ -62,12 +62,12 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   private final Set<String> queriedNodes = new TreeSet<>();
   private final Set<String> answeringNodes = new HashSet<>();
   private final long startNanos;
-  private final long takeoverNanos;
+  private final long failoverNanos;
   private Stage stage = Stage.WORKLOAD;
   private Optional<ReadBackRounds> rounds = Optional.empty();
   private long limitNanos;
   private long deadlineNanos;
-  private boolean isCutShort;
+  private boolean isStopping;
   private boolean hasFailed;
   private long successfulReads;
   private @Nullable Long lastOkNanos;
@@ -93,7 +93,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     this.recorder = recorder;
     this.loop = new ReadBackLoop(this, processes, time, recorder::nanos, RETRY_NANOS);
     this.startNanos = recorder.nanos();
-    this.takeoverNanos = takeover.toNanos();
+    this.failoverNanos = takeover.toNanos();
     this.limitNanos = plan.timeouts().recovery(takeover).toNanos();
     this.deadlineNanos = startNanos + limitNanos;
   }
@@ -109,7 +109,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
 
   void start(Generator workloadReads) {
     recorder.changedObjects().beginFinalReads();
-    loop.onPause(this::allowForPause);
+    loop.onPause(this::extendForPause);
     loop.start(workloadReads);
   }
 
@@ -122,10 +122,10 @@ final class FinalReadRunner implements ReadBackLoop.Check {
    * Extends the deadline when the workload pauses, such as between queue drains, since the store is
    * not to blame.
    */
-  private void allowForPause(long nanos) {
+  private void extendForPause(long nanos) {
     boolean isRetry = nanos <= RETRY_NANOS;
     boolean hasOnlyFailed = hasFailed && successfulReads == 0;
-    if (!isRetry && !hasOnlyFailed && !isCutShort && !isPastDeadline()) {
+    if (!isRetry && !hasOnlyFailed && !isStopping && !isPastDeadline()) {
       deadlineNanos += nanos;
     }
   }
@@ -134,7 +134,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   void finishWithin(long nanos) {
     limitNanos = Math.min(limitNanos, recorder.nanos() - startNanos + nanos);
     deadlineNanos = Math.min(deadlineNanos, recorder.nanos() + nanos);
-    isCutShort = true;
+    isStopping = true;
   }
 
   /** Starts the reads that are due; after the time limit, records the missing ones. */
@@ -152,11 +152,10 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   @Override
   public Optional<Round> nextRound() {
     ChangedObjects changed = recorder.changedObjects();
-    // A script already contains the final reads of its run, or the reads that remain after
-    // shrinking.
+    // A script, recorded or shrunk, already has its own final reads.
     if (!missingReads.isEmpty()
         || plan.operations().script().isPresent()
-        || (isCutShort && isPastDeadline())) {
+        || (isStopping && isPastDeadline())) {
       return Optional.empty();
     }
     if (stage == Stage.WORKLOAD) {
@@ -169,7 +168,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
                   node ->
                       objectReads.readsFor(changed.unreadAt(node)).filter(ObjectReads::isReadOnly),
                   recorder.nanos(),
-                  takeoverNanos));
+                  failoverNanos));
     }
     if (stage == Stage.EACH_NODE) {
       boolean isRetry = !rounds.orElseThrow().isProgressing();
@@ -192,7 +191,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
    * Restarts the timeout on progress, since reading many objects may outlast the recovery limit.
    */
   private void extendDeadline() {
-    if (!isCutShort) {
+    if (!isStopping) {
       deadlineNanos = recorder.nanos() + limitNanos;
     }
   }
@@ -216,8 +215,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   }
 
   /**
-   * Returns the result of the reads. If some are missing, it includes each node's last answer, or
-   * the node's state if it is not running.
+   * Returns the result. If reads are missing, it includes each node's last answer or process state.
    */
   RunResult.Reads result(List<Node> nodes) {
     String defaultStatus = lastAnswers.isEmpty() ? "running" : "no answer";
@@ -264,14 +262,11 @@ final class FinalReadRunner implements ReadBackLoop.Check {
     return Decision.CONTINUE;
   }
 
-  /**
-   * Catches a success that comes too late: a read blocked for 3 s, when recovery was promised in 1
-   * s.
-   */
+  /** Example: the first read succeeds after blocking for 3 s, but the recovery limit is 1 s. */
   private boolean isLateFirstRead(Completion completion) {
     boolean isFirst =
         completion.type() == Op.Type.OK && successfulReads == 0 && stage == Stage.WORKLOAD;
-    return isFirst && plan.timeouts().promisesRecovery() && isPastDeadline() && !isCutShort;
+    return isFirst && plan.timeouts().requiresRecovery() && isPastDeadline() && !isStopping;
   }
 
   private static Completion asLateFailure(Completion answer) {
@@ -297,7 +292,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
   public Invocation nextAttempt(Invocation failed) {
     Invocation next = plan.operations().nextAttempt().apply(failed);
     return plan.clients().areRouted()
-            && recorder.nanos() - startNanos < SAME_NODE_NANOS
+            && recorder.nanos() - startNanos < SAME_NODE_RETRY_NANOS
             && failed.extra().get(Client.CONTINUE_AT) instanceof String node
             && recorder.successesByNode().containsKey(node)
         ? NodeSwitches.routeTo(node, next)
@@ -310,10 +305,11 @@ final class FinalReadRunner implements ReadBackLoop.Check {
 
   /** Records the remaining reads of a generator as missing. */
   private void addMissing(Generator remaining) {
-    if (stage == Stage.EACH_NODE || (stage == Stage.REST && isCutShort)) {
+    if (stage == Stage.EACH_NODE || (stage == Stage.REST && isStopping)) {
       return; // other nodes will be tried, or the user did not want to wait
     }
-    missingReads.addAll(Lookahead.of(remaining, recorder.nanos(), any -> 0, Integer.MAX_VALUE));
+    missingReads.addAll(
+        Lookahead.peekOperations(remaining, recorder.nanos(), any -> 0, Integer.MAX_VALUE));
   }
 
   /** Why a node cannot answer; empty if it is running. */

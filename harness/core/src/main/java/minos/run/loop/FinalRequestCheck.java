@@ -18,9 +18,8 @@ import minos.run.RunResult;
 import minos.time.Time;
 
 /**
- * Checks that servers accept more than reads at the end of a run: a store may serve reads but never
- * accept another write. These operations stay out of the history, since their writes are never
- * read.
+ * Checks that servers still accept writes at the end of a run; a stuck store may serve only reads.
+ * These operations stay out of the history, since nothing reads their effects.
  *
  * @param isStopped whether the user has stopped the run
  */
@@ -40,13 +39,13 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
       Set.of("write", "put", "add", "append", "enqueue");
 
   /**
-   * Adds the unanswered operations to the result. Tries only operations that succeeded during the
-   * run, and only if all final reads succeeded.
+   * Retries each operation type that succeeded during the run, and records which go unanswered.
+   * Skipped if a final read failed.
    *
-   * @param remainingLoad the rest of the load generator. Each attempt takes a fresh operation,
-   *     since a store may refuse to add an element twice
+   * @param remainingLoad supplies a fresh operation for each attempt, since a store may reject
+   *     duplicates
    */
-  RunResult addUnanswered(RunResult result, Generator remainingLoad) {
+  RunResult checkRequests(RunResult result, Generator remainingLoad) {
     RunResult.Recovery recovery = result.recovery();
     boolean readsSucceeded =
         recovery.reads().succeeded() > 0 && recovery.reads().missing().isEmpty();
@@ -56,7 +55,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     Map<String, String> unanswered = new TreeMap<>();
     // Stores may deduplicate requests by index, so the index must differ from all earlier ones.
     long index = 2 * result.totalCounts().begun() + UNUSED_PROCESS;
-    for (List<Invocation> requests : requests(result, remainingLoad).values()) {
+    for (List<Invocation> requests : sampleRequests(result, remainingLoad).values()) {
       String error = sendUntilAnswered(requests, index, recovery.limitNanos());
       if (!error.isEmpty()) {
         unanswered.put(requests.getFirst().f(), error);
@@ -67,7 +66,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   }
 
   /** Sample requests by f, for each f that succeeded during the run and is not a final read. */
-  private Map<String, List<Invocation>> requests(RunResult result, Generator remainingLoad) {
+  private Map<String, List<Invocation>> sampleRequests(RunResult result, Generator remainingLoad) {
     List<String> finalReadNames =
         sample(plan.operations().finalReads()).stream().map(Invocation::f).distinct().toList();
     return sample(remainingLoad).stream()
@@ -81,7 +80,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
    * of a workload may only read.
    */
   static List<Invocation> sample(Generator generator) {
-    return Lookahead.of(generator, 0, earlier -> UNUSED_PROCESS + earlier, STEPS_MAX);
+    return Lookahead.peekOperations(generator, 0, earlier -> UNUSED_PROCESS + earlier, STEPS_MAX);
   }
 
   /** Sends requests until a server answers one; returns the last error if none does. */

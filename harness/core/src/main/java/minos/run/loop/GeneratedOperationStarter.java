@@ -20,7 +20,7 @@ final class GeneratedOperationStarter implements OperationStarter {
   private final LogicalProcesses processes;
   private final HistoryRecorder recorder;
   private final GeneratorQueue queue;
-  private UnaryOperator<Invocation> replacement = UnaryOperator.identity();
+  private UnaryOperator<Invocation> rewriter = UnaryOperator.identity();
   private Optional<AdaptiveRate> rate = Optional.empty();
   private Optional<Rereads> rereads = Optional.empty();
   private Optional<ClientReserve> reserve = Optional.empty();
@@ -34,9 +34,9 @@ final class GeneratedOperationStarter implements OperationStarter {
     queue.setDelay(this::delayNanos);
   }
 
-  /** Passes each generated operation through the given function, and starts the result instead. */
-  GeneratedOperationStarter withReplacement(UnaryOperator<Invocation> replacer) {
-    replacement = replacer;
+  /** Rewrites each generated operation before it starts. */
+  GeneratedOperationStarter withRewriter(UnaryOperator<Invocation> newRewriter) {
+    rewriter = newRewriter;
     return this;
   }
 
@@ -47,11 +47,11 @@ final class GeneratedOperationStarter implements OperationStarter {
   }
 
   /**
-   * Lets the given {@link Rereads} redirect some reads to suspect objects, and reports all outcomes
-   * to it.
+   * Lets {@link Rereads} see all outcomes, and redirect some reads to objects written around
+   * faults.
    */
-  GeneratedOperationStarter withRereads(Optional<Rereads> planned) {
-    rereads = planned;
+  GeneratedOperationStarter withRereads(Optional<Rereads> newRereads) {
+    rereads = newRereads;
     return this;
   }
 
@@ -100,7 +100,7 @@ final class GeneratedOperationStarter implements OperationStarter {
 
   private void beginGenerated(Invocation generated) {
     rate.ifPresent(it -> it.recordStart(recorder.nanos()));
-    begin(replacement.apply(rereads.map(it -> it.replace(generated)).orElse(generated)));
+    begin(rewriter.apply(rereads.map(it -> it.rewrite(generated)).orElse(generated)));
   }
 
   private void begin(Invocation invocation) {

@@ -98,7 +98,7 @@ final class HistoryRecorder implements Nemesis.LoadProgress {
       changedObjects.onFailure(invocation);
     }
     if (op.type() == Op.Type.OK) {
-      boolean changes = OperationEffect.of(invocation.f(), invocation.value()).changes();
+      boolean changes = OperationEffect.of(invocation.f(), invocation.value()).mayWrite();
       String answeringNode = String.valueOf(completion.extra().getOrDefault("node", node));
       changedObjects.onSuccess(invocation, completion.value(), answeringNode);
       successesByNode.merge(

@@ -14,8 +14,8 @@ import minos.time.Attempt;
 import minos.time.Time;
 
 /**
- * Polls the nodes for the leader. The result goes to the run's status, and to its history if the
- * nodes report leaders in no other way.
+ * Polls the nodes for the leader, for the run's status. Also records it in the history, unless the
+ * nodes report it themselves.
  */
 final class LeaderRecorder {
   /**
@@ -30,7 +30,7 @@ final class LeaderRecorder {
   private boolean isPolling;
 
   /** Whether the leaders have changed since the pending poll began. */
-  private boolean isOutdated;
+  private boolean isPollStale;
 
   /** Whether the latest poll found a leader; in virtual time, set before the result is recorded. */
   private volatile boolean hasLeader;
@@ -64,9 +64,7 @@ final class LeaderRecorder {
     return formerLeader;
   }
 
-  /**
-   * Polls now, and makes the cluster poll its nodes often, since a fault waits for the next leader.
-   */
+  /** Polls now and speeds up leader detection, since a fault is waiting for the next leader. */
   void expectElection() {
     cluster.expectElection();
     poll();
@@ -74,7 +72,7 @@ final class LeaderRecorder {
 
   /** Polls as soon as possible, since the cluster has reported a leader change. */
   void pollAfterChange() {
-    isOutdated = isPolling;
+    isPollStale = isPolling;
     poll();
   }
 
@@ -132,7 +130,7 @@ final class LeaderRecorder {
               attempt instanceof Attempt.Succeeded<List<String>>(var reportedLeaders)
                   ? reportedLeaders
                   : List.of());
-          if (isOutdated) {
+          if (isPollStale) {
             pollAfterChange();
           }
         });
@@ -147,7 +145,7 @@ final class LeaderRecorder {
     if (!reportedLeaders.equals(leaders)) {
       lastChange = Optional.of(new RunResult.LeaderChange(recorder.nanos(), reportedLeaders));
     }
-    // Ignore a stale leader that comes first again only because its successor stopped.
+    // Not an election if a stale leader tops the list only because its successor stopped.
     boolean isElected = !reportedLeaders.isEmpty() && !leaders.contains(reportedLeaders.getFirst());
     leaders = reportedLeaders;
     if (!reportedLeaders.isEmpty()) {

@@ -13,38 +13,38 @@ final class LoadLength {
   private static final long OVERTIME_NANOS = 60_000_000_000L;
 
   /** With slow elections, the overtime limit is this multiple of the failover time. */
-  private static final int OVERTIME_TAKEOVERS = 15;
+  private static final int OVERTIME_FAILOVERS = 15;
 
   /** Shorter runs are never extended to get more writes. */
-  private static final Duration FULL_RUN_MIN = Duration.ofSeconds(30);
+  private static final Duration EXTENDABLE_RUN_MIN = Duration.ofSeconds(30);
 
   private final RunPlan plan;
   private final Cluster cluster;
-  private final NemesisProcess faults;
+  private final NemesisProcess nemesis;
   private final HistoryRecorder recorder;
-  private int examinedRestarts;
+  private int seenRestartFailures;
   private boolean hasCrashedAtRestart;
 
-  LoadLength(RunPlan plan, Cluster cluster, NemesisProcess faults, HistoryRecorder recorder) {
+  LoadLength(RunPlan plan, Cluster cluster, NemesisProcess nemesis, HistoryRecorder recorder) {
     this.plan = plan;
     this.cluster = cluster;
-    this.faults = faults;
+    this.nemesis = nemesis;
     this.recorder = recorder;
   }
 
   /**
-   * A restart failure may be transient. Only a crash, which rules out a pass anyway, ends the load
-   * early.
+   * A failed restart may be transient, so only a crash ends the load early; that run cannot pass
+   * anyway.
    */
   private boolean hasCrashedAtRestart() {
-    if (faults.failedRestarts() > examinedRestarts) {
-      examinedRestarts = faults.failedRestarts();
+    if (nemesis.failedRestarts() > seenRestartFailures) {
+      seenRestartFailures = nemesis.failedRestarts();
       hasCrashedAtRestart = !cluster.deaths().isEmpty();
     }
     return hasCrashedAtRestart;
   }
 
-  boolean isReached() {
+  boolean isLoadOver() {
     long planned = plan.loadDuration().toNanos();
     long overtime = recorder.nanos() - planned;
     // Later rounds would wait in vain for a majority that needs the failed server.
@@ -57,19 +57,20 @@ final class LoadLength {
     long overtimeMax =
         Math.max(
             OVERTIME_NANOS,
-            plan.faults().isDense() ? OVERTIME_TAKEOVERS * cluster.takeover().toNanos() : 0);
+            plan.faults().isDense() ? OVERTIME_FAILOVERS * cluster.takeover().toNanos() : 0);
     boolean needsMore =
-        faults.needsMoreLoad(planned, overtime) || (overtime < OVERTIME_NANOS && lacksChanges());
+        nemesis.needsMoreLoad(planned, overtime)
+            || (overtime < OVERTIME_NANOS && needsMoreWrites());
     return overtime >= overtimeMax || !needsMore;
   }
 
   /** False if no write succeeded at all, since more time would not help. */
-  private boolean lacksChanges() {
+  private boolean needsMoreWrites() {
     long changes =
         recorder.successesByNode().values().stream().mapToLong(Coverage.Successes::changes).sum();
     return plan.faults().isDense()
-        && plan.loadDuration().compareTo(FULL_RUN_MIN) >= 0
+        && plan.loadDuration().compareTo(EXTENDABLE_RUN_MIN) >= 0
         && changes > 0
-        && changes < Coverage.ENOUGH_CHANGES;
+        && changes < Coverage.ACKED_WRITES_MIN;
   }
 }

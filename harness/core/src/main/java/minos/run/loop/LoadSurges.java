@@ -4,18 +4,18 @@ import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raises the load while a fault begins or ends, so that many operations on one object are in
- * flight. Between surges, the lower rate lets reads see the damage before writes hide it.
+ * Raises the load while a fault begins or ends, so that many operations race on one object. In
+ * between, the lower rate lets reads see damage before it is overwritten.
  */
 final class LoadSurges {
   /** How long before a fault begins or ends the load rises. */
-  static final long BEFORE_NANOS = 100_000_000;
+  static final long LEAD_NANOS = 100_000_000;
 
   /** How long the load stays high after a fault has begun or ended. */
-  static final long AFTER_NANOS = 100_000_000;
+  static final long TAIL_NANOS = 100_000_000;
 
   /** Caps a surge during a slow nemesis action, such as a restart that takes many seconds. */
-  private static final long DURING_NANOS_MAX = 500_000_000;
+  private static final long SURGE_NANOS_MAX = 500_000_000;
 
   private final OperationStarter load;
   private final int factor;
@@ -46,16 +46,16 @@ final class LoadSurges {
       startTimer.cancel();
     }
     startTimer =
-        time.after(Math.max(0, nanos - BEFORE_NANOS), () -> surgeFor(BEFORE_NANOS + AFTER_NANOS));
+        time.after(Math.max(0, nanos - LEAD_NANOS), () -> surgeFor(LEAD_NANOS + TAIL_NANOS));
   }
 
   /** Keeps the load high, since a nemesis action takes effect at some point before it completes. */
   void onActionStart() {
-    surgeFor(DURING_NANOS_MAX);
+    surgeFor(SURGE_NANOS_MAX);
   }
 
   void onActionEnd() {
-    surgeFor(AFTER_NANOS);
+    surgeFor(TAIL_NANOS);
   }
 
   private void surgeFor(long nanos) {

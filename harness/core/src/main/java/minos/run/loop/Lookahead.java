@@ -17,10 +17,10 @@ final class Lookahead {
   /**
    * Returns the operations that the generator would start.
    *
-   * @param process maps the number of operations so far to the process that asks for the next one
+   * @param process maps an operation's index to its process
    * @param stepsMax the maximum number of calls to the generator
    */
-  static List<Invocation> of(
+  static List<Invocation> peekOperations(
       Generator generator, long startNanos, IntUnaryOperator process, int stepsMax) {
     List<Invocation> invocations = new ArrayList<>();
     Generator remaining = generator;

@@ -5,7 +5,7 @@ package minos.run.loop;
  * that a fault delays.
  */
 final class MedianLatency {
-  /** Each sample moves the estimate by estimate / this. */
+  /** Each sample moves the estimate up or down by 1/16. */
   private static final int STEP_DIVISOR = 16;
 
   /** An operation that takes this multiple of the median probably hangs. */

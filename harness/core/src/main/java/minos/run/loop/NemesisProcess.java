@@ -36,7 +36,7 @@ final class NemesisProcess {
   private final Runnable onFaultChange;
   private Time.@Nullable Timer timer;
 
-  /** Calls that have not completed, with their footprints. */
+  /** Running calls, with the nodes and links that they affect. */
   private final Map<Call, FaultFootprint> runningCalls = new LinkedHashMap<>();
 
   /** Total time of the completed injections and healings. */
@@ -72,7 +72,7 @@ final class NemesisProcess {
     this.time = time;
     this.recorder = recorder;
     this.surges = surges;
-    this.callLimitNanos = limits.faultCall().toNanos();
+    this.callLimitNanos = limits.faultTimeout().toNanos();
     observer.events().listen(this::onStoreEvent);
   }
 
@@ -147,7 +147,10 @@ final class NemesisProcess {
     }
   }
 
-  /** An armed fault may fire during another call; the next step must still wait for that call. */
+  /**
+   * A pending system call fault may complete while another call is awaited; keep waiting in that
+   * case.
+   */
   private void advanceUnlessAwaiting() {
     if (!isAwaitingCall || runningCalls.isEmpty()) {
       advance();

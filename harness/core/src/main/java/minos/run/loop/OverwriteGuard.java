@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps clients from overwriting the evidence of a lost write. A recovering store may accept writes
- * before reads, so every register would be overwritten unread. Once healing starts, writes to the
- * last written register are replaced by reads until one succeeds.
+ * before reads, which would overwrite every register before it is read. So once healing starts,
+ * writes to the last written register become reads, until a read succeeds.
  */
 final class OverwriteGuard {
   /** Operations that replace the state of an object unconditionally. */
@@ -51,7 +51,7 @@ final class OverwriteGuard {
     if (key == null) {
       return;
     }
-    if (effect.changes()) {
+    if (effect.mayWrite()) {
       lastChangedKey = key;
     } else {
       readByKey.computeIfAbsent(
@@ -62,8 +62,8 @@ final class OverwriteGuard {
     }
   }
 
-  /** Returns the operation to start in place of the given one; usually the same operation. */
-  Invocation replace(Invocation next, long nanos) {
+  /** Turns a write of the guarded key into a read; other operations are unchanged. */
+  Invocation rewrite(Invocation next, long nanos) {
     Object key = guardedKey;
     if (key != null && nanos - limitNanos > healedNanos) {
       guardedKey = null;

@@ -27,8 +27,8 @@ final class ReplicaComparison implements AutoCloseable {
   private final Cluster cluster;
   private final Time time;
   private final ChangedObjects changedObjects;
-  private final SideClient.Source clients;
-  private Optional<ReplicaAgreement> settling = Optional.empty();
+  private final SideClient.Factory clients;
+  private Optional<ReplicaAgreement> convergence = Optional.empty();
   private Optional<ReplicaAgreement> stateComparison = Optional.empty();
 
   ReplicaComparison(
@@ -36,7 +36,7 @@ final class ReplicaComparison implements AutoCloseable {
       Cluster cluster,
       Time time,
       ChangedObjects changedObjects,
-      SideClient.Source clients) {
+      SideClient.Factory clients) {
     this.plan = plan;
     this.cluster = cluster;
     this.time = time;
@@ -44,12 +44,10 @@ final class ReplicaComparison implements AutoCloseable {
     this.clients = clients;
   }
 
-  /**
-   * If reads may be stale, starts waiting until the nodes agree on the objects of the final reads.
-   */
+  /** If reads may be stale, starts waiting for the nodes to converge before the final reads. */
   void startSettling(Generator finalReads) {
     if (plan.background().awaitsConvergence()) {
-      settling =
+      convergence =
           Optional.of(startAgreement(settlingReads(finalReads)).withSettleTime(cluster.takeover()));
     }
   }
@@ -62,13 +60,13 @@ final class ReplicaComparison implements AutoCloseable {
   }
 
   boolean isDone() {
-    return stateComparison.or(() -> settling).map(ReplicaAgreement::isDone).orElse(true);
+    return stateComparison.or(() -> convergence).map(ReplicaAgreement::isDone).orElse(true);
   }
 
-  /** Marks a final read as not allowed to be stale, if its node had time to catch up. */
+  /** Marks a final read as required to be fresh, if its node had time to catch up. */
   Invocation markIfSettled(Invocation read) {
     Object node = read.extra().getOrDefault(Client.CONTINUE_AT, "");
-    if (settling.filter(it -> it.isDone() && it.nodes().contains(node.toString())).isEmpty()) {
+    if (convergence.filter(it -> it.isDone() && it.nodes().contains(node.toString())).isEmpty()) {
       return read;
     }
     Map<String, Object> extra = new HashMap<>(read.extra());
@@ -115,7 +113,7 @@ final class ReplicaComparison implements AutoCloseable {
 
   List<String> agreeingNodes() {
     return stateComparison
-        .or(() -> settling)
+        .or(() -> convergence)
         .map(ReplicaAgreement::agreeingNodes)
         .orElse(List.of());
   }
@@ -127,7 +125,7 @@ final class ReplicaComparison implements AutoCloseable {
 
   @Override
   public void close() {
-    settling.ifPresent(ReplicaAgreement::close);
+    convergence.ifPresent(ReplicaAgreement::close);
     stateComparison.ifPresent(ReplicaAgreement::close);
   }
 }

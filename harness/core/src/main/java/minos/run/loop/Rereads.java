@@ -11,8 +11,8 @@ import minos.run.NodeSwitches;
 import minos.run.OperationEffect;
 
 /**
- * After each election, makes clients reread the suspects: objects written around recent faults. A
- * node may lose such a write, but reveal the loss only seconds later, as leader. Used on the run's
+ * After each election, makes clients reread "suspect" objects, which were written around recent
+ * faults. A node that lost such a write may reveal it only later, as leader. Used on the run's
  * event loop.
  */
 final class Rereads {
@@ -58,11 +58,8 @@ final class Rereads {
     electionNanos = nanos;
   }
 
-  /**
-   * Returns the operation to start instead. While suspects are unread, every second read goes to
-   * one of the newest suspects.
-   */
-  Invocation replace(Invocation next) {
+  /** Redirects every second read to one of the newest unread suspects, if any. */
+  Invocation rewrite(Invocation next) {
     if (!isRead(next) || unread.isEmpty() || readCount++ % 2 == 0) {
       return next;
     }
@@ -103,8 +100,8 @@ final class Rereads {
   }
 
   /**
-   * Sends a read of a new write to the old leader. If paused, it gets the read on resuming, before
-   * it learns of its successor. Earlier reads may legally return old values.
+   * Reads a newly written key at the old leader. A paused leader gets this read on resuming, before
+   * it learns of its successor. Reads sent before the write could legally return the old value.
    */
   private Optional<Invocation> readAtFormerLeader(Object key) {
     Optional<String> node = formerLeader;
@@ -141,7 +138,7 @@ final class Rereads {
 
   private static boolean isRead(Invocation invocation) {
     return invocation.key() != null
-        && !OperationEffect.of(invocation.f(), invocation.value()).changes();
+        && !OperationEffect.of(invocation.f(), invocation.value()).mayWrite();
   }
 
   private static Invocation withKey(Invocation read, Object key) {

@@ -17,10 +17,7 @@ final class RunSteps {
    * @param isDone a pure query: it starts and stops nothing
    */
   record Step(Phase phase, Runnable start, BooleanSupplier isDone) {
-    /**
-     * Creates a step that follows the end of the history. The step runs the event loop itself, if
-     * necessary.
-     */
+    /** Creates a step that runs after the history ends. It must drive the event loop itself. */
     static Step afterHistory(Runnable work) {
       return new Step(Phase.DONE, work, () -> true);
     }

@@ -59,7 +59,7 @@ public final class Runner {
   private final ReplicaComparison replicas;
   private final Ticks ticks = new Ticks();
   private final RunSteps steps;
-  private final StoreReactions reactions;
+  private final RunEventDispatcher dispatcher;
   private final LoadLength loadLength;
   private Generator workloadFinalReads = Generators.nothing();
   private Generator remainingLoad = Generators.nothing();
@@ -97,10 +97,10 @@ public final class Runner {
     this.cluster = cluster;
     this.listener = listener;
     ClientConnections connections = new ClientConnections(cluster, plan.clients().pipelineDepth());
-    List<Client> clients = connections.openPrepared(plan, time);
+    List<Client> clients = connections.openAndWarmUp(plan, time);
     this.nodes = cluster.roles().clientNodes();
     this.recorder = new HistoryRecorder(time, sink, new FaultObserver(cluster));
-    Optional<RunPlan.AdaptiveLoad> adaptive = plan.clients().adaptive();
+    Optional<RunPlan.AdaptiveLoad> adaptive = plan.clients().adaptiveLoad();
     Optional<AdaptiveRate> rate = adaptive.map(it -> new AdaptiveRate(it.rateMax(), it.seed()));
     Optional<Rereads> rereads =
         adaptive.filter(RunPlan.AdaptiveLoad::rereads).map(it -> new Rereads());
@@ -121,7 +121,7 @@ public final class Runner {
     this.clockRecorder = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
     var sideClients =
-        new SideClient.Source(cluster, time, plan.timeouts().opTimeout())
+        new SideClient.Factory(cluster, time, plan.timeouts().opTimeout())
             .skipIndices(BallastProbe.OPERATIONS_MAX);
     this.ballastStarter = new BallastStarter(plan, cluster, time, recorder);
     this.ballast = ballastStarter.create(sideClients);
@@ -129,17 +129,18 @@ public final class Runner {
         new ReplicaComparison(plan, cluster, time, recorder.changedObjects(), sideClients);
     LoadSurges surges = new LoadSurges(load, plan.clients().surgeFactor(), time);
     FaultPacer pacer = new FaultPacer(plan, cluster, nemesis, recorder.observer(), leaders);
-    this.reactions = new StoreReactions(plan.faults(), cluster, recorder, leaders, router, rereads);
+    this.dispatcher =
+        new RunEventDispatcher(plan.faults(), cluster, recorder, leaders, router, rereads);
     Runnable onChange =
         () -> {
-          reactions.onFaults(nemesis.records());
+          dispatcher.onFaultsChanged(nemesis.records());
           load.shift(pacer.shiftNanos());
         };
     this.nemesisProcess =
         new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.timeouts());
     this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
     this.loadLength = new LoadLength(plan, cluster, nemesisProcess, recorder);
-    reactions.watch(processes.reserve(), ballast.isPresent());
+    dispatcher.watch(processes.reserve(), ballast.isPresent());
   }
 
   private GeneratedOperationStarter generatedLoad() {
@@ -148,8 +149,8 @@ public final class Runner {
     return plan.clients().areRouted()
         ? generated
             .withReserve(processes.reserve())
-            .withReplacement(
-                next -> recorder.observer().overwriteGuard().replace(next, recorder.nanos()))
+            .withRewriter(
+                next -> recorder.observer().overwriteGuard().rewrite(next, recorder.nanos()))
         : generated;
   }
 
@@ -166,10 +167,9 @@ public final class Runner {
   }
 
   /**
-   * Performs the run and a final check. Every run of a test takes this path, whether it is stored
-   * or not.
+   * Performs the run and a final check. Used for both stored and unstored runs.
    *
-   * @param test the test from which the plan was made
+   * @param test the test behind the plan
    */
   public RunObservations run(RunnableTest test, FinalCheck check) {
     ClientPlan clients = test.test().clients();
@@ -201,13 +201,13 @@ public final class Runner {
     }
   }
 
-  /** The remaining load generator, whose values are still unused. */
+  /** The unused rest of the load generator. */
   Generator remainingLoad() {
     return remainingLoad;
   }
 
-  /** Whether a read of ballast has returned a wrong value so far. */
-  public boolean hasWrongBallast() {
+  /** Whether the ballast (background load) has read a wrong value so far. */
+  public boolean hasBallastViolation() {
     return ballast.filter(BallastLoad::hasViolation).isPresent();
   }
 
@@ -231,7 +231,7 @@ public final class Runner {
 
   private List<Step> listSteps(FinalCheck check, Optional<ClusterRecoveryCheck> recovery) {
     BooleanSupplier isCutShort = () -> stopRequested || finalReads.orElseThrow().hasMissingReads();
-    BooleanSupplier isReadBack = () -> ballast.map(BallastLoad::isReadBackDone).orElse(true);
+    BooleanSupplier isReadBackDone = () -> ballast.map(BallastLoad::isReadBackDone).orElse(true);
     Runnable settle = () -> replicas.startSettling(workloadFinalReads);
     Runnable compare = () -> replicas.startComparing(ballast.stream().flatMap(BallastLoad::keys));
     return List.of(
@@ -240,7 +240,7 @@ public final class Runner {
         new Step(Phase.HEAL, this::heal, () -> !nemesisProcess.isBusy()),
         new Step(Phase.HEAL, settle, replicas::isDone).unless(() -> stopRequested),
         new Step(Phase.FINAL_READS, this::beginFinalReads, () -> finalReads.orElseThrow().isDone()),
-        new Step(Phase.FINAL_READS, this::readBallastBack, isReadBack).unless(isCutShort),
+        new Step(Phase.FINAL_READS, this::readBallastBack, isReadBackDone).unless(isCutShort),
         new Step(Phase.FINAL_READS, compare, replicas::isDone).unless(isCutShort),
         Step.afterHistory(this::endHistory),
         Step.afterHistory(this::sendFinalRequests).unless(() -> !check.sendsRequests()),
@@ -283,7 +283,7 @@ public final class Runner {
   private boolean isLoadOver() {
     boolean scripted = plan.operations().script().isPresent() || plan.faults().script().isPresent();
     boolean faultsPending = scripted && !nemesisProcess.isOver();
-    return loadLength.isReached()
+    return loadLength.isLoadOver()
         || (load.isExhausted() && processes.pendingCount() == 0 && !faultsPending);
   }
 
@@ -315,7 +315,7 @@ public final class Runner {
 
   private void sendFinalRequests() {
     var requests = new FinalRequestCheck(cluster, time, plan, () -> stopRequested);
-    result = result.map(it -> requests.addUnanswered(it, remainingLoad));
+    result = result.map(it -> requests.checkRequests(it, remainingLoad));
   }
 
   /** Runs every 100 ms, so that a phase ends even if no other task wakes the loop. */
@@ -367,7 +367,7 @@ public final class Runner {
     return new RunResult(
         recorder.operationStats(coverage),
         plan.faults(),
-        records.stream().map(recorder.observer()::withOperationsAfterTakeover).toList(),
+        records.stream().map(recorder.observer()::withOpsAfterFailover).toList(),
         new RunResult.Servers(
             cluster.exits().stream()
                 .map(exit -> exit.relativeTo(RealTime.systemNanos() - recorder.nanos()))
@@ -380,7 +380,7 @@ public final class Runner {
             reads.result(cluster.nodes()),
             Map.of(),
             reads.limitNanos(),
-            plan.timeouts().promisesRecovery(),
+            plan.timeouts().requiresRecovery(),
             cluster.isExtinct(),
             leaders.lastChange()),
         stopRequested);
@@ -391,7 +391,7 @@ public final class Runner {
         ballast.map(BallastLoad::summary).orElse(Depth.Ballast.NONE),
         recorder.observer().events().maintenanceCounts(),
         SystemCalls.Kinds.of(cluster.nodes()),
-        reactions.situations(),
+        dispatcher.situations(),
         replicas.agreeingNodes(),
         Stream.concat(ballast.flatMap(BallastLoad::verdict).stream(), replicas.verdict().stream())
             .toList());

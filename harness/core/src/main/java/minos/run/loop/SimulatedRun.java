@@ -45,7 +45,7 @@ public record SimulatedRun(List<Op> history, RunResult result) {
    */
   public static RunResult perform(
       RunnableTest run, Consumer<Op> sink, Consumer<Traced> traceListener) throws ClusterFailed {
-    Time time = run.newTime();
+    Time time = run.newEventLoop();
     try (Cluster cluster = run.system().start(run.setup(run.test().name(), false, false), time)) {
       cluster.trace(traceListener);
       return new Runner(run.plan(cluster), cluster, time, sink, status -> {}).run();

@@ -22,7 +22,7 @@ import minos.run.StoreMemory;
  */
 final class SituationCounter {
   private final List<String> nodes;
-  private final StoreMemory memory;
+  private final StoreMemory storeMemory;
   private final Map<Situation, Integer> counts = new EnumMap<>(Situation.class);
 
   /** When each isolated node was cut off. */
@@ -32,9 +32,9 @@ final class SituationCounter {
   private final Set<String> lagging = new HashSet<>();
 
   /**
-   * The situation to count if a node is elected, for nodes that lagged since they were last leader.
+   * Nodes that have lagged since they last led, with the situation that electing them would reach.
    */
-  private final Map<String, Situation> laggedNodes = new HashMap<>();
+  private final Map<String, Situation> situationIfElected = new HashMap<>();
 
   /** The lagging nodes that have rejoined since the latest write. */
   private final Set<String> rejoined = new HashSet<>();
@@ -48,13 +48,13 @@ final class SituationCounter {
   /** Whether the leader is isolated, and no successor has acknowledged a write yet. */
   private boolean isElecting;
 
-  SituationCounter(List<String> nodes, StoreMemory memory) {
+  SituationCounter(List<String> nodes, StoreMemory storeMemory) {
     this.nodes = nodes;
-    this.memory = memory;
+    this.storeMemory = storeMemory;
   }
 
   /** Called with all faults whenever a fault begins or ends. */
-  void onFaults(List<FaultRecord> faults, long nanos) {
+  void onFaultsChanged(List<FaultRecord> faults, long nanos) {
     Set<String> isolated =
         faults.stream()
             .filter(fault -> !fault.healed())
@@ -85,7 +85,7 @@ final class SituationCounter {
     } else if (isElecting) {
       count(Situation.STRUCK_IN_ELECTION);
     } else if (point.timing() == CallPoint.Timing.ARMED
-        && laggedNodes.keySet().containsAll(hitNodes)) {
+        && situationIfElected.keySet().containsAll(hitNodes)) {
       count(Situation.STRUCK_IN_CATCH_UP);
     }
   }
@@ -96,12 +96,12 @@ final class SituationCounter {
     } else if (kind == StoreEvent.Kind.LEADER) {
       onElection(event.node());
     } else if (kind == StoreEvent.Kind.SNAPSHOT_INSTALL) {
-      laggedNodes.replace(event.node(), Situation.LED_AFTER_SNAPSHOT);
+      situationIfElected.replace(event.node(), Situation.LED_AFTER_SNAPSHOT);
     }
   }
 
   private void onElection(String node) {
-    Situation reached = laggedNodes.remove(node);
+    Situation reached = situationIfElected.remove(node);
     hasLeaderLagged = reached != null || (hasLeaderLagged && node.equals(leader));
     leader = node;
     if (reached != null) {
@@ -112,7 +112,7 @@ final class SituationCounter {
   private void onWrite(long beganNanos) {
     isolatedSince.forEach((node, since) -> {
       if (beganNanos > since && lagging.add(node)) {
-        laggedNodes.put(node, Situation.LED_AFTER_DIFF);
+        situationIfElected.put(node, Situation.LED_AFTER_DIFF);
       }
     });
     if (isolatedSince.containsKey(leader)) {
@@ -128,7 +128,7 @@ final class SituationCounter {
 
   private void count(Situation situation) {
     counts.merge(situation, 1, Integer::sum);
-    memory.addSituation(situation, 1);
+    storeMemory.addSituation(situation, 1);
   }
 
   Map<Situation, Integer> counts() {

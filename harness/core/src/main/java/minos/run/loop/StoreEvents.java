@@ -17,7 +17,7 @@ final class StoreEvents {
 
   private final Map<StoreEvent.Kind, Long> maintenanceCounts = new EnumMap<>(StoreEvent.Kind.class);
 
-  /** How often each kind of maintenance has happened. */
+  /** The counts of snapshots, compactions and similar events. */
   Map<StoreEvent.Kind, Long> maintenanceCounts() {
     return new EnumMap<>(maintenanceCounts);
   }

@@ -7,7 +7,7 @@ import minos.cluster.capability.ServerHealth;
 /** Counts the periodic wake-ups of a run, and detects CPU starvation from their delays. */
 final class Ticks {
   private static final long PERIOD_NANOS = 100_000_000;
-  private static final int PER_SECOND = 10;
+  private static final int TICKS_PER_SECOND = 10;
 
   /** Servers that stall for this long miss their heartbeats. */
   private static final long STALL_NANOS = 100_000_000;
@@ -19,7 +19,7 @@ final class Ticks {
   /** Counts a tick, and returns whether it is the first tick of a second. */
   boolean countTick(long nanos) {
     longestDelayNanos = Math.max(longestDelayNanos, nanos - dueNanos);
-    return count++ % PER_SECOND == 0;
+    return count++ % TICKS_PER_SECOND == 0;
   }
 
   /** Records when the next tick is due, and returns the delay until then. */
@@ -29,8 +29,8 @@ final class Ticks {
   }
 
   /**
-   * The evidence that the machine was overloaded; empty if there is none. A high load alone is not
-   * evidence: a store with many threads causes a high load even if all threads run on time.
+   * Evidence that the machine was overloaded, if any. A high load average is not enough, since a
+   * healthy store with many threads causes that too.
    */
   Optional<String> overloadEvidence(ServerHealth servers) {
     return longestDelayNanos < STALL_NANOS

@@ -15,9 +15,9 @@ import minos.run.OperationEffect;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that clients have tried to change, and the nodes at which each was read after the
- * last healing. Failed changes count, too: a store may apply a change that it has rejected. Used on
- * the run's event loop.
+ * Tracks the objects that clients tried to change, and where each was read after healing. Failed
+ * changes count too, since a store may apply a change that it rejected. Used on the run's event
+ * loop.
  */
 public final class ChangedObjects {
   public static final String DEQUEUE = "dequeue";
@@ -34,10 +34,9 @@ public final class ChangedObjects {
 
   private static final class State {
     private final String kind;
-    private long changes;
+    private long attemptedChanges;
 
-    /** The number of changes that were not rejected. */
-    private long possibleChanges;
+    private long unrejectedChanges;
 
     private List<String> readAtNodes = List.of();
 
@@ -49,28 +48,25 @@ public final class ChangedObjects {
   /** An object, and the {@linkplain #kind kind} of the operations that changed it. */
   public record ChangedObject(Object key, String kind) {}
 
-  /**
-   * Distinguishes operations that need different reads, such as operations on lists and on
-   * counters.
-   */
+  /** The object type, such as list or counter, which determines how to read it. */
   static String kind(String f, Map<String, Object> extra) {
     return ((f.equals("txn") ? "txn " : "") + extra.getOrDefault("object", "")).intern();
   }
 
   public void onInvocation(Op op) {
-    if (!isLoadOver && OperationEffect.of(op.f(), op.value()).changes()) {
+    if (!isLoadOver && OperationEffect.of(op.f(), op.value()).mayWrite()) {
       for (Object key : OperationEffect.accessedKeys(op, false)) {
         State state = objects.computeIfAbsent(key, any -> new State(kind(op.f(), op.extra())));
-        state.changes++;
-        state.possibleChanges++;
+        state.attemptedChanges++;
+        state.unrejectedChanges++;
       }
     }
   }
 
   public void onFailure(Op invocation) {
-    if (!isLoadOver && OperationEffect.of(invocation.f(), invocation.value()).changes()) {
+    if (!isLoadOver && OperationEffect.of(invocation.f(), invocation.value()).mayWrite()) {
       OperationEffect.accessedKeys(invocation, false)
-          .forEach(key -> Objects.requireNonNull(objects.get(key)).possibleChanges--);
+          .forEach(key -> Objects.requireNonNull(objects.get(key)).unrejectedChanges--);
     }
   }
 
@@ -95,7 +91,7 @@ public final class ChangedObjects {
       } else if (state != null && invocation.f().equals(DEQUEUE)) {
         // A queue counts as read once it is empty, or has returned more than could have been
         // enqueued.
-        if (result == null || --state.changes < 0) {
+        if (result == null || --state.attemptedChanges < 0) {
           state.readAtNodes = List.of(ALL_NODES);
         }
       } else if (state != null && !state.readAtNodes.contains(node)) {
@@ -135,10 +131,10 @@ public final class ChangedObjects {
   }
 
   /**
-   * Counts the objects that were changed and read back. Omits objects whose changes were all
-   * rejected, since they would overstate the coverage.
+   * Counts the changed and the read-back objects. Omits objects with only rejected changes, which
+   * would inflate the coverage.
    *
-   * @param nodes the nodes at which objects were to be read
+   * @param nodes the nodes that were queried
    */
   public Coverage.ReadBack count(Collection<String> nodes) {
     Map<String, Long> byNode = new LinkedHashMap<>();
@@ -148,7 +144,7 @@ public final class ChangedObjects {
 
   private long count(Predicate<State> filter) {
     return objects.values().stream()
-        .filter(state -> state.possibleChanges > 0 && filter.test(state))
+        .filter(state -> state.unrejectedChanges > 0 && filter.test(state))
         .count();
   }
 }

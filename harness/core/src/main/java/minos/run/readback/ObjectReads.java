@@ -35,7 +35,7 @@ public final class ObjectReads {
 
   /** Whether a read has no side effect, so that it can be repeated at each node. */
   public static boolean isReadOnly(Invocation read) {
-    return !OperationEffect.of(read.f(), read.value()).changes();
+    return !OperationEffect.of(read.f(), read.value()).mayWrite();
   }
 
   /** Returns reads of the given objects; skips objects for which the workload has no template. */

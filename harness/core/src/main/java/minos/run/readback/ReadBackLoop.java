@@ -13,15 +13,14 @@ import minos.run.GeneratorQueue;
 import minos.time.Time;
 
 /**
- * Reads objects back after healing, in rounds, and retries reads until a check accepts their
- * answers or gives up. Whether the reads are part of the history depends on the client pool. Used
- * on the run's event loop.
+ * Reads objects back in rounds after healing. Retries each read until a check accepts the answer or
+ * gives up. The client pool decides whether reads enter the history. Used on the run's event loop.
  */
 public final class ReadBackLoop {
   /** What to do after an answer. */
   public enum Decision {
     CONTINUE,
-    /** Repeats the read after a pause, and after the other reads of its round. */
+    /** Retries the read at the end of the round, after a pause. */
     RETRY,
     /** Drops the rest of the round. */
     GIVE_UP

@@ -18,8 +18,8 @@ import minos.run.NodeSwitches;
 
 /**
  * Reads every changed object at each responsive node, in rounds. A node that fails a whole round
- * gets only one read in the next, and is eventually dropped. It may be a follower, whose refusals
- * would bloat the history.
+ * gets just one read per round, and is eventually dropped. Otherwise a follower's refusals would
+ * bloat the history.
  */
 public final class ReadBackRounds {
   /** Small enough that a node which begins to hang costs only a few timeouts. */
@@ -29,7 +29,7 @@ public final class ReadBackRounds {
   private static final long SHORT_WAIT_NANOS = 500_000_000;
 
   private final Map<String, NodeReads> nodes = new LinkedHashMap<>();
-  private final long takeoverNanos;
+  private final long failoverNanos;
 
   private static final class NodeReads {
     private final Deque<Invocation> pending = new ArrayDeque<>();
@@ -48,8 +48,8 @@ public final class ReadBackRounds {
       Set<String> answeringNodes,
       Function<String, Stream<Invocation>> reads,
       long nanos,
-      long takeoverNanos) {
-    this.takeoverNanos = takeoverNanos;
+      long failoverNanos) {
+    this.failoverNanos = failoverNanos;
     for (String name : names) {
       NodeReads node = new NodeReads();
       reads.apply(name).map(read -> NodeSwitches.routeTo(name, read)).forEach(node.pending::add);
@@ -72,7 +72,7 @@ public final class ReadBackRounds {
    */
   public List<Invocation> takeNextRound(long nanos) {
     boolean severalResponded = nodes.values().stream().filter(node -> node.hasAnswered).count() > 1;
-    long timeoutNanos = severalResponded ? takeoverNanos : SHORT_WAIT_NANOS;
+    long timeoutNanos = severalResponded ? failoverNanos : SHORT_WAIT_NANOS;
     List<Invocation> round = new ArrayList<>();
     for (NodeReads node : nodes.values()) {
       if (!node.answeredLastRound && nanos - node.lastSuccessNanos > timeoutNanos) {

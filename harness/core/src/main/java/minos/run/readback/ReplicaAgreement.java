@@ -31,9 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable {
 
-  /**
-   * Nodes whose answers keep changing get this multiple of the timeout; they may be catching up.
-   */
+  /** The timeout multiplier while answers keep changing, since nodes may be catching up. */
   private static final int CATCH_UP_FACTOR = 3;
 
   private final Deque<Invocation> pendingReads;
@@ -54,7 +52,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
   public ReplicaAgreement(
       List<Invocation> pendingReads,
       List<String> nodes,
-      SideClient.Source source,
+      SideClient.Factory source,
       Time time,
       Duration timeout) {
 
@@ -69,9 +67,8 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
   }
 
   /**
-   * Ignores agreement for this long, since freshly restarted nodes agree on an empty state until
-   * they replay their logs. Then drops nodes whose reads fail, such as followers that refuse all
-   * reads.
+   * Ignores agreement for this long: restarted nodes all look empty until they replay their logs.
+   * Afterward, drops nodes whose reads fail, such as followers.
    */
   public ReplicaAgreement withSettleTime(Duration wait) {
     settlingEndNanos = time.nanos() + wait.toNanos();

@@ -27,7 +27,7 @@ public final class SideReaders implements ClientPool, AutoCloseable {
   private int pendingCount;
   private boolean closed;
 
-  public SideReaders(int count, SideClient.Source source, Time time, ReadBackLoop.Check check) {
+  public SideReaders(int count, SideClient.Factory source, Time time, ReadBackLoop.Check check) {
     this.clients = Stream.generate(source::open).limit(Math.max(1, count)).toList();
     this.time = time;
     this.loop = new ReadBackLoop(check, this, time, time::nanos, RETRY_NANOS);

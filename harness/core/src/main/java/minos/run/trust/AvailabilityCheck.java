@@ -18,7 +18,7 @@ public final class AvailabilityCheck {
    *
    * @param required the share of operations that must succeed
    */
-  public static Verdict of(Counts operations, double required) {
+  public static Verdict check(Counts operations, double required) {
     if (operations.ok() >= required * operations.begun()) {
       return Verdict.valid(NAME);
     }

@@ -26,8 +26,8 @@ public record ClientRecoveryCheck(
 
   /**
    * Adds a {@linkplain StoreFailure#DID_NOT_RECOVER did not recover} finding if the store stayed
-   * unavailable. It is a violation if the user promised recovery. Adds just a doubt if the store
-   * may not be to blame.
+   * unavailable. It is a violation if the user required recovery. If the cause may lie elsewhere,
+   * the verdict is only unknown.
    */
   static Outcome addTo(Outcome outcome, RunResult result) {
     return new ClientRecoveryCheck(result, result.recovery(), result.recovery().reads())
@@ -39,21 +39,21 @@ public record ClientRecoveryCheck(
     if (reasons.isEmpty()) {
       return outcome;
     }
-    boolean isPromiseViolated = recovery.isPromised() && result.servers().overload().isEmpty();
+    boolean isViolation = recovery.isRequired() && result.servers().overload().isEmpty();
     // If all servers have crashed, reports name the crash, which is the root cause.
-    if (!isStoreToBlame() || (!isPromiseViolated && haveAllCrashed())) {
+    if (!isStoreToBlame() || (!isViolation && haveAllCrashed())) {
       return outcome.withDoubts(
           Doubt.of(
               RunCheck.RECOVERY,
               haveAllCrashed() ? Doubt.Rank.CONSEQUENCE : Doubt.Rank.INDEPENDENT,
               reasons));
     }
-    return outcome.withFindings(List.of(Finding.of(RunCheck.RECOVERY, isPromiseViolated, reasons)));
+    return outcome.withFindings(List.of(Finding.of(RunCheck.RECOVERY, isViolation, reasons)));
   }
 
   /**
-   * Whether only the store can explain the failed requests. It must have served clients earlier,
-   * and all faults must be healed. A stopped run counts only if all servers exited.
+   * True if the store served clients earlier, all faults are healed, and requests still fail. A
+   * stopped run counts only if all servers exited.
    */
   private boolean isStoreToBlame() {
     boolean wasServing = result.totalCounts().ok() > reads.succeeded();
@@ -65,7 +65,7 @@ public record ClientRecoveryCheck(
         && !(reads.missing().isEmpty() && recovery.unanswered().isEmpty());
   }
 
-  /** Whether servers failed by themselves, and none is left that could serve clients. */
+  /** Whether all servers are down, and at least one crashed on its own. */
   private boolean haveAllCrashed() {
     return !result.servers().exitMessages().isEmpty()
         && !reads.statusByNode().isEmpty()

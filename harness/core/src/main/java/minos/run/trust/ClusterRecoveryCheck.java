@@ -26,8 +26,8 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
 
   /**
-   * Long enough for several messages, including a request to a removed node. Below the clients'
-   * one-second timeout, so that a timeout does not count as a response.
+   * Allows several message delays, even with a request to a removed node. Must be below the
+   * clients' 1 s timeout, which would look like a response.
    */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(900);
 
@@ -51,7 +51,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
           "no response after healing: "
               + ClientRecoveryCheck.describeReads(result.recovery().reads().missing()));
     }
-    Optional<String> failure = awaitSettling().or(this::unansweredOperation);
+    Optional<String> failure = awaitSettling().or(this::checkOtherOperations);
     if (failure.isPresent()) {
       return failure;
     }
@@ -86,7 +86,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   }
 
   /** Checks that operations other than the final reads also get a response. */
-  private Optional<String> unansweredOperation() {
+  private Optional<String> checkOtherOperations() {
     Set<String> readNames = new HashSet<>();
     Generator finalReads = workload.finalGenerator(options);
     while (finalReads.next(new Generator.Context(0, UNUSED_PROCESS))
@@ -128,8 +128,8 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
   }
 
   /**
-   * Kills a minority of the current voters. Not every node may be a voter: a delayed remove request
-   * can arrive after the node was re-added.
+   * Kills a minority of the current voters. Some nodes may not be voters, since a delayed removal
+   * can arrive after a node was re-added.
    */
   private void killMinority() throws FaultNotInjected {
     List<Node> voters = voters();
@@ -158,7 +158,7 @@ public record ClusterRecoveryCheck(Cluster cluster, Workload workload, Workload.
       try {
         return members.voters();
       } catch (FaultNotInjected e) {
-        // Try again; the last attempt counts.
+        // Retry; only the last attempt throws.
       }
     }
     return members.voters();

@@ -66,7 +66,7 @@ record CrashFindings(List<FaultRecord> faults) {
     return Finding.of(
             RunCheck.NODES,
             false,
-            List.of(prefix + exit.sentence() + (exit.sentence().endsWith(".") ? "" : ".") + when))
+            List.of(prefix + exit.message() + (exit.message().endsWith(".") ? "" : ".") + when))
         .with(report.signature(), Finding.Evidence.at(exit.node(), exit.nanos(), report.text()));
   }
 
@@ -79,11 +79,11 @@ record CrashFindings(List<FaultRecord> faults) {
         .formatted(
             RunTrustCheck.formatSeconds(nanos),
             latest
-                .map(fault -> relativeTo(fault, nanos))
+                .map(fault -> describeOffset(fault, nanos))
                 .orElse("before any fault had hit " + node));
   }
 
-  private static String relativeTo(FaultRecord fault, long nanos) {
+  private static String describeOffset(FaultRecord fault, long nanos) {
     Long healed = fault.healedNanos();
     if (healed != null && healed < nanos) {
       return RunTrustCheck.formatSeconds(nanos - healed) + " after the end of " + fault.label();

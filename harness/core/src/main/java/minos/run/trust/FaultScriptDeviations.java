@@ -28,11 +28,12 @@ final class FaultScriptDeviations {
    * Compares the n-th fault of the run with the n-th fault of the script, since faults begin in
    * that order.
    */
-  static List<String> of(FaultScript script, RunResult result) {
+  static List<String> describe(FaultScript script, RunResult result) {
     List<FaultScript.Entry> scripted = script.inOrder();
     List<String> reasons = new ArrayList<>();
     for (int number = 0; number < Math.min(scripted.size(), result.faults().size()); number++) {
-      reasons.addAll(of(scripted.get(number), result.faults().get(number), !script.hasTriggers()));
+      reasons.addAll(
+          describe(scripted.get(number), result.faults().get(number), !script.hasTriggers()));
     }
     result.faults().forEach(fault -> reasons.addAll(describeEarlyEnd(fault, result.faults())));
     if (result.faults().size() < scripted.size()) {
@@ -43,7 +44,7 @@ final class FaultScriptDeviations {
     return reasons;
   }
 
-  private static List<String> of(
+  private static List<String> describe(
       FaultScript.Entry scripted, FaultRecord fault, boolean hasFixedTimes) {
     if (fault.hitNoNode()) {
       return List.of(

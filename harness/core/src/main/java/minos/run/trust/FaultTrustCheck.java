@@ -12,9 +12,8 @@ import minos.run.RunResult;
 
 /**
  * Decides whether a run's faults tested what was requested. Every fault must be proven and healed.
- * Each selected kind needs at least one effective, observed fault; others may start too late to be
- * observed. If Minos chose the kinds, one tested kind is enough, since a slow store has no time for
- * all.
+ * Each selected kind needs one fault that was effective and visible to clients; late faults may go
+ * unseen. If Minos chose the kinds, one kind is enough, since a slow store cannot fit them all.
  */
 record FaultTrustCheck(RunResult result) {
 
@@ -31,7 +30,7 @@ record FaultTrustCheck(RunResult result) {
   }
 
   private List<String> describeUntestedKinds() {
-    if (!result.faultPlan().needsEachKind()
+    if (!result.faultPlan().isUserSelected()
         && untestedKinds().size() < result.faultPlan().kinds().size()) {
       return List.of();
     }
@@ -40,7 +39,7 @@ record FaultTrustCheck(RunResult result) {
             .faultPlan()
             .script()
             .filter(script -> !script.isScenario())
-            .map(script -> FaultScriptDeviations.of(script, result).stream())
+            .map(script -> FaultScriptDeviations.describe(script, result).stream())
             .orElseGet(this::describeUninjected);
     return Stream.of(
             notInjected,
@@ -105,7 +104,7 @@ record FaultTrustCheck(RunResult result) {
                     result.stopped() ? "the run was stopped" : "use a longer --time"));
   }
 
-  /** If no fault of a kind counts as tested, gives the reason for the first fault. */
+  /** Why a kind's first fault did not count; empty if any of its faults counted. */
   private Optional<String> whyUntested(NamedFaults kind) {
     List<Optional<String>> reasons =
         completedFaults(kind).stream().map(fault -> whyNotCounted(kind, fault)).toList();
@@ -125,14 +124,11 @@ record FaultTrustCheck(RunResult result) {
                 .map(why -> labelWithTime(fault) + " was not observed: " + why + "."));
   }
 
-  /**
-   * Missing the leader counts as a miss only if the user targeted the leader and the store has
-   * leaders.
-   */
+  /** Missing the leader matters only if the user targeted it and the store reports leaders. */
   private Optional<String> whyIneffective(NamedFaults kind, FaultRecord fault) {
     boolean isExcused =
         fault.exposure().missedLeader()
-            && !(kind.targetDependsOnLeader() && result.servers().reportLeaders());
+            && !(kind.targetDependsOnLeader() && result.servers().reportsLeader());
     return isExcused ? Optional.empty() : fault.exposure().ineffectiveReason();
   }
 

@@ -28,11 +28,11 @@ import minos.untested.NotTested.Kind;
  */
 public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan plan) {
   /** The smallest cluster whose minority can hold the leader plus another node. */
-  private static final int LARGE_CLUSTER = 5;
+  private static final int RECOMMENDED_NODES = 5;
 
   private static final String DURABILITY = "durability";
 
-  /** Lists the required items known in advance to be untestable; they prevent a pass. */
+  /** Lists the required items that this run cannot test, and that therefore prevent a pass. */
   public List<NotTested> requiredButImpossible() {
     return Stream.concat(untestedFaults().untestable(), unusedDescriptionParts())
         .filter(NotTested::isRequired)
@@ -47,7 +47,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
                 durabilityGaps(result),
                 untestedFaults().notTestedBy(result.faults()),
                 unusedDescriptionParts(),
-                untestedDepth(result),
+                coverageGaps(result),
                 failoverGaps(result),
                 unreadNodes(result),
                 untestedClusterSize())
@@ -113,15 +113,15 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
                 "look at their errors in history.jsonl, or raise --time"));
   }
 
-  /** Applies only to described stores, since the remedies are keys of a description. */
-  private Stream<NotTested> untestedDepth(RunResult result) {
+  /** Only for stores with a description, since the remedies refer to its keys. */
+  private Stream<NotTested> coverageGaps(RunResult result) {
     boolean isUserWorkload =
         run.system() instanceof WorkloadSource source
             && source.providedWorkloads().stream()
                 .anyMatch(workload -> workload.name().equals(run.workload().name()));
     return describedStore().isEmpty()
         ? Stream.empty()
-        : new UntestedDepth(plan.background(), result, support.nodeCount(), isUserWorkload)
+        : new CoverageGaps(plan.background(), result, support.nodeCount(), isUserWorkload)
             .entries();
   }
 
@@ -129,12 +129,12 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   private Stream<NotTested> durabilityGaps(RunResult result) {
     List<FaultRecord> losses =
         result.faults().stream().filter(fault -> fault.fault().type().losesPower()).toList();
-    List<FaultRecord> blackouts =
-        losses.stream().filter(fault -> fault.isBlackout(run.test().roles())).toList();
-    if (losses.isEmpty() || !UntestedFaults.testedFaults(blackouts).isEmpty()) {
+    List<FaultRecord> totalLosses =
+        losses.stream().filter(fault -> fault.isTotalPowerLoss(run.test().roles())).toList();
+    if (losses.isEmpty() || !UntestedFaults.testedFaults(totalLosses).isEmpty()) {
       return Stream.empty();
     }
-    if (blackouts.isEmpty()) {
+    if (totalLosses.isEmpty()) {
       return Stream.of(
           new NotTested(
               Kind.FAULTS,
@@ -143,7 +143,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
               "no power loss hit all nodes at once, and replicas hide what one loses",
               "use --faults power-loss-all"));
     }
-    Optional<SystemCalls.Spared> spared =
+    Optional<SystemCalls.Spared> preserved =
         result.operations().coverage().depth().calls().spared().stream()
             .filter(SystemCalls.Spared::mayHideMissingSync)
             .sorted()
@@ -151,10 +151,10 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     return Stream.of(
         new NotTested(
             Kind.FAULTS,
-            spared.isPresent() ? Importance.REQUIRED : Importance.HIGH,
+            preserved.isPresent() ? Importance.REQUIRED : Importance.HIGH,
             DURABILITY,
-            UntestedFaults.whyNotCounted(blackouts.getFirst()),
-            spared
+            UntestedFaults.whyNotCounted(totalLosses.getFirst()),
+            preserved
                 .map(SystemCalls.Spared::remedy)
                 .orElse("see the power loss of all nodes in faults.json")));
   }
@@ -162,7 +162,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
   private Stream<NotTested> failoverGaps(RunResult result) {
     List<FaultRecord> survivable =
         result.faults().stream()
-            .filter(fault -> fault.effective() && fault.service().leavesMajority())
+            .filter(fault -> fault.effective() && fault.availability().leavesMajority())
             .toList();
     boolean hitLeader =
         survivable.stream()
@@ -217,7 +217,7 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
     int nodes = support.nodeCount();
     boolean isSizeConfigurable =
         run.system().definedNodes().isEmpty() && !run.test().roles().areNamed();
-    if (nodes >= LARGE_CLUSTER || !isSizeConfigurable || !run.system().hasPeers()) {
+    if (nodes >= RECOMMENDED_NODES || !isSizeConfigurable || !run.system().hasPeers()) {
       return Stream.empty();
     }
     return Stream.of(
@@ -226,6 +226,6 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             nodes == 1 ? Importance.HIGH : Importance.LOW,
             nodes == 1 ? "replication" : "five nodes",
             "the run had " + nodes + (nodes == 1 ? " node" : " nodes"),
-            "use --nodes " + LARGE_CLUSTER));
+            "use --nodes " + RECOMMENDED_NODES));
   }
 }

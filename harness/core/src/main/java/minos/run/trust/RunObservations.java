@@ -37,12 +37,12 @@ public record RunObservations(
    *     violated invariant, a liveness failure, or a node that exited by itself
    */
   public Outcome outcome(boolean checksNodes) {
-    Outcome outcome = RunTrustCheck.of(result);
+    Outcome outcome = RunTrustCheck.check(result);
     if (requiredAvailability.isPresent()) {
       outcome =
-          outcome.with(
+          outcome.withCheckResult(
               RunCheck.AVAILABILITY,
-              AvailabilityCheck.of(result.totalCounts(), requiredAvailability.get()));
+              AvailabilityCheck.check(result.totalCounts(), requiredAvailability.get()));
     }
     return checksNodes
         ? outcome.mapFindings(RunCheck.NODES, Finding::asViolation).withFindings(internalFindings())

@@ -32,13 +32,13 @@ public final class RunTrustCheck {
   private RunTrustCheck() {}
 
   /** Derives an outcome from the result of a run alone, without its history or server logs. */
-  public static Outcome of(RunResult result) {
+  public static Outcome check(RunResult result) {
     FaultTrustCheck faultCheck = new FaultTrustCheck(result);
     Outcome outcome =
         Outcome.EMPTY.withChecks(
             RunCheck.FAULTS, RunCheck.NODES, RunCheck.PROGRESS, RunCheck.RECOVERY);
     for (Verdict verdict : result.operations().coverage().depth().verdicts()) {
-      outcome = outcome.with(RunCheck.fromLabel(verdict.checker()), verdict);
+      outcome = outcome.withCheckResult(RunCheck.fromLabel(verdict.checker()), verdict);
     }
     outcome =
         outcome
@@ -50,7 +50,7 @@ public final class RunTrustCheck {
         result.stopped()
             || !outcome.findings().isEmpty()
             || faultCheck.hasIneffectiveKind()
-            || neverSucceeded(result).findAny().isPresent();
+            || noSuccessReasons(result).findAny().isPresent();
     outcome = ClientRecoveryCheck.addTo(outcome, result);
     Optional<String> overload = result.servers().overload();
     if (outcome.validity() == Validity.VALID || isExplained || overload.isEmpty()) {
@@ -61,8 +61,8 @@ public final class RunTrustCheck {
   }
 
   /**
-   * Returns doubts about the required items that a run did not test. A stopped run gets none: it is
-   * unknown anyway, and lacked the time to test everything.
+   * Returns a doubt (a reason for "unknown") for untested required items. Empty for a stopped run,
+   * which is unknown anyway.
    */
   public static List<Doubt> coverageDoubts(List<NotTested> notTested, boolean wasStopped) {
     List<NotTested> required =
@@ -71,16 +71,16 @@ public final class RunTrustCheck {
   }
 
   private static List<Doubt> progressDoubts(RunResult result) {
-    Optional<String> tooFew =
+    Optional<String> lowSuccessReason =
         new SuccessRate(result.operations().counts(), result.operations().errors())
             .tooFewReason(result.recovery().reads().succeeded(), " under load");
-    if (tooFew.isPresent()) {
-      return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(tooFew.get()));
+    if (lowSuccessReason.isPresent()) {
+      return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(lowSuccessReason.get()));
     }
     // Without an acknowledged change, no fault can be observed.
     Doubt.Rank rank = hasNoAckedWrite(result) ? Doubt.Rank.CAUSE : Doubt.Rank.INDEPENDENT;
     List<Doubt> doubts =
-        new ArrayList<>(Doubt.of(RunCheck.PROGRESS, rank, neverSucceeded(result).toList()));
+        new ArrayList<>(Doubt.of(RunCheck.PROGRESS, rank, noSuccessReasons(result).toList()));
     if (doubts.isEmpty() && endedBeforeFirstWrite(result)) {
       doubts.addAll(
           Doubt.of(
@@ -117,7 +117,7 @@ public final class RunTrustCheck {
         .withDoubts(List.of(new Doubt(RunCheck.PROGRESS, Doubt.Rank.CAUSE, why)));
   }
 
-  private static Stream<String> neverSucceeded(RunResult result) {
+  private static Stream<String> noSuccessReasons(RunResult result) {
     SuccessRate rate = new SuccessRate(result.operations().counts(), result.operations().errors());
     // With no acknowledged write, reads prove nothing, so report even a few failed attempts.
     return hasNoAckedWrite(result)
@@ -126,8 +126,8 @@ public final class RunTrustCheck {
   }
 
   /**
-   * Detects a short run spent on a few timed-out reads. A read-only workload would have more
-   * successes.
+   * Detects a short run whose clients were stuck in reads and never wrote. A read-only workload
+   * would have more successes.
    */
   private static boolean endedBeforeFirstWrite(RunResult result) {
     Counts total = Counts.total(result.operations().counts().values());
@@ -140,14 +140,17 @@ public final class RunTrustCheck {
     return result.operations().coverage().total().changes() == 0;
   }
 
-  /** Faults that left a majority and overlapped no other fault, yet saw no successful operation. */
+  /**
+   * Faults during which no operation succeeded, despite a healthy majority and no overlapping
+   * fault.
+   */
   static Stream<FaultRecord> faultsWithOutage(RunResult result) {
     return result.faults().stream()
         .filter(fault ->
-            fault.service().leavesMajority()
-                && fault.service().ok() == 0
-                && fault.service().operations() > 0)
-        .filter(fault -> fault.activeNanos() >= result.servers().takeoverNanos())
+            fault.availability().leavesMajority()
+                && fault.availability().ok() == 0
+                && fault.availability().operations() > 0)
+        .filter(fault -> fault.activeNanos() >= result.servers().failoverNanos())
         // File damage may legitimately stop a server much later, and so break the majority.
         .filter(fault ->
             result.faults().stream()
@@ -165,7 +168,7 @@ public final class RunTrustCheck {
    */
   private static Stream<String> describeStalls(RunResult result) {
     return faultsWithOutage(result)
-        .filter(fault -> fault.service().afterTakeover() >= OPERATIONS_MIN)
+        .filter(fault -> fault.availability().opsAfterFailover() >= OPERATIONS_MIN)
         .map(fault ->
             ("%s left a majority intact for %s, but none of the %d operations started after"
                     + " the first %s succeeded; if the store needs longer to elect a leader, raise"
@@ -173,8 +176,8 @@ public final class RunTrustCheck {
                 .formatted(
                     FaultTrustCheck.labelWithTime(fault),
                     formatSeconds(fault.activeNanos()),
-                    fault.service().afterTakeover(),
-                    formatSeconds(result.servers().takeoverNanos())));
+                    fault.availability().opsAfterFailover(),
+                    formatSeconds(result.servers().failoverNanos())));
   }
 
   static String formatSeconds(long nanos) {

@@ -27,12 +27,12 @@ record UntestedFaults(
     FaultPlan plan,
     ExcludedFaults excluded,
     Optional<DescribedStore> describedStore) {
-  /** Lists the topics that the run cannot test; they are known before it begins. */
+  /** Lists the topics known in advance to be untestable. */
   Stream<NotTested> untestable() {
     List<Fault> planned = plan.kinds().stream().flatMap(kind -> kind.faults().stream()).toList();
     return topics()
         .filter(topic -> !isSelected(topic))
-        .map(topic -> requiredIfExpected(topic, whyNotSelected(topic), planned));
+        .map(topic -> markIfRequired(topic, whyNotSelected(topic), planned));
   }
 
   /** Lists all topics that the given faults did not test. */
@@ -41,7 +41,7 @@ record UntestedFaults(
     return topics()
         .filter(topic -> testedFaults.stream().noneMatch(topic::includes))
         .map(topic ->
-            requiredIfExpected(
+            markIfRequired(
                 topic,
                 isSelected(topic) ? whyNoEffect(topic, faults) : whyNotSelected(topic),
                 testedFaults));
@@ -75,30 +75,29 @@ record UntestedFaults(
   }
 
   /**
-   * If Minos chose the faults, marks partitions and each described fault family as required. A
-   * damaged log substitutes for a damaged snapshot, since a short run may take no snapshot.
+   * If Minos chose the faults, partitions and the families in the store description are required.
+   * Log damage also satisfies snapshot damage, since a short run may take no snapshot.
    */
-  private NotTested requiredIfExpected(
-      FaultTopic topic, NotTested entry, List<Fault> testedFaults) {
+  private NotTested markIfRequired(FaultTopic topic, NotTested entry, List<Fault> testedFaults) {
     Fault.Family family = topic.family();
-    if (plan.needsEachKind()
+    if (plan.isUserSelected()
         || isExcluded(topic)
         || describedStore.isEmpty()
-        || support.unpromisedFamilies().contains(family)) {
+        || support.exemptFamilies().contains(family)) {
       return entry;
     }
     boolean isDescribed =
-        describedStore.get().hasKeysFor(family)
+        describedStore.get().configuresFamily(family)
             && topic.types().getFirst().isSurvivable()
             && support.hasEnoughNodes(topic.types().getFirst())
             && (family == Fault.Family.CUSTOM
                 || testedFaults.stream().noneMatch(fault -> fault.family() == family));
-    boolean isExpected = isDescribed || topic.equals(BugClass.PARTITIONS.topic());
-    return isExpected && !isTestedByOthers(topic) ? entry.asRequired() : entry;
+    boolean isRequired = isDescribed || topic.equals(BugClass.PARTITIONS.topic());
+    return isRequired && !isTestedInSuite(topic) ? entry.asRequired() : entry;
   }
 
   /** Whether another run of the suite has already tested this family or custom fault. */
-  private boolean isTestedByOthers(FaultTopic topic) {
+  private boolean isTestedInSuite(FaultTopic topic) {
     return plan.kinds().stream().anyMatch(kind -> kind.family() == topic.family())
         && plan.skippableTypes().stream()
             .anyMatch(type ->
@@ -114,7 +113,7 @@ record UntestedFaults(
     if (coversTopic(plan.unscheduled(), topic)) {
       return entry(topic, "the schedule has no place for it", "use another --fault-schedule");
     }
-    if (support.unpromisedFamilies().contains(topic.family())) {
+    if (support.exemptFamilies().contains(topic.family())) {
       return entry(
           topic,
           "'promises' leaves it out",

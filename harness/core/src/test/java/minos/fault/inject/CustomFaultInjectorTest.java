@@ -58,7 +58,7 @@ class CustomFaultInjectorTest {
   @Test
   void is_healed_together_with_a_fault_that_keeps_its_node_down() {
     Fault kill = new Fault.OnNodes(BuiltInFaultType.KILL, AutomaticTargetNodes.ONE);
-    ActiveFaults killed = new ActiveFaults(List.of(Fault.Resolved.read(kill, List.of("n1"))));
+    ActiveFaults killed = new ActiveFaults(List.of(Fault.Resolved.fromStored(kill, List.of("n1"))));
     FaultOutcome ignored =
         injector.injectResolved(COMPACT, new FaultValue.Nodes(List.of("n1")), NONE);
 

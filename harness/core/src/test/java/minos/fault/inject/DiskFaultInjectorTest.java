@@ -21,7 +21,7 @@ class DiskFaultInjectorTest {
 
     SingleNodeFaultInjector.Injected full =
         new DiskFaultInjector(new OneNodeCluster(node), new FileCorruptor(new OneNodeCluster(node)))
-            .inject(node, NodeChange.Plain.FULL);
+            .inject(node, NodeChange.SimpleChange.FULL);
 
     assertEquals(List.of("n1: 'full': 1 disk operations failed"), full.evidence());
   }

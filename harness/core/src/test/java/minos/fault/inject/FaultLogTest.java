@@ -35,28 +35,31 @@ class FaultLogTest {
         new FaultOutcome(
             new FaultValue.Nodes(List.of(killed.split("\\+"))), List.of("GONE"), List.of());
 
-    int number = log.begin(Fault.byLabel("kill-one").orElseThrow(), 1, Optional.empty());
+    int number = log.beginInjection(Fault.byLabel("kill-one").orElseThrow(), 1, Optional.empty());
     log.recordInjection(number, outcome, new Seen(2, 9, 9, answers), Roles.singleRole(NODES));
 
-    assertEquals(expected, log.records().getFirst().service().leavesMajority());
+    assertEquals(expected, log.records().getFirst().availability().leavesMajority());
   }
 
   @Test
   void knows_what_is_open_beside_a_fault_that_did_not_work() {
     FaultLog log = new FaultLog();
     Seen now = new Seen(2, 9, 9, 9);
-    int failed = log.begin(Fault.byLabel("kill-leader").orElseThrow(), 1, Optional.empty());
+    int failed =
+        log.beginInjection(Fault.byLabel("kill-leader").orElseThrow(), 1, Optional.empty());
     log.recordInjection(
         failed,
         new FaultOutcome(FaultValue.Nodes.EMPTY, List.of(), List.of("n1 is RUNNING")),
         now,
         Roles.singleRole(NODES));
-    int cut = log.begin(Fault.byLabel("partition-client-one").orElseThrow(), 2, Optional.empty());
+    int cut =
+        log.beginInjection(
+            Fault.byLabel("partition-client-one").orElseThrow(), 2, Optional.empty());
     FaultValue value =
         FaultValue.fromStored(Fault.Family.PARTITION, Map.of("n2", List.of("clients")));
     log.recordInjection(
         cut, new FaultOutcome(value, List.of("dropped"), List.of()), now, Roles.singleRole(NODES));
-    int next = log.begin(Fault.byLabel("pause-n3").orElseThrow(), 3, Optional.empty());
+    int next = log.beginInjection(Fault.byLabel("pause-n3").orElseThrow(), 3, Optional.empty());
 
     assertEquals(
         List.of("partition-client-one"),
@@ -74,9 +77,10 @@ class FaultLogTest {
       String other, boolean expected) {
     FaultLog log = new FaultLog();
     int action =
-        log.begin(Fault.onNodes(new CustomFaultType("backup"), List.of("n1")), 1, Optional.empty());
-    int unused = log.begin(Fault.byLabel(other).orElseThrow(), 2, Optional.empty());
+        log.beginInjection(
+            Fault.onNodes(new CustomFaultType("backup"), List.of("n1")), 1, Optional.empty());
+    int unused = log.beginInjection(Fault.byLabel(other).orElseThrow(), 2, Optional.empty());
 
-    assertEquals(expected, log.wasDisturbed(action, Set.of("n1"), 0));
+    assertEquals(expected, log.hadOtherFault(action, Set.of("n1"), 0));
   }
 }

@@ -49,24 +49,25 @@ class SingleNodeFaultInjectorTest {
   void takes_it_from_the_same_minority_all_over_the_run() {
     DataLossLimit promises = new DataLossLimit(() -> Roles.singleRole(Deployment.nodeNames(5)));
 
-    assertEquals(List.of("n4"), promises.allowLoss(List.of("n4")));
-    assertEquals(List.of("n2"), promises.allowLoss(List.of("n2", "n3")));
-    assertEquals(List.of("n4"), promises.allowLoss(List.of("n1", "n4")));
-    assertEquals(List.of("n2"), promises.allowLoss(List.of("n5")), "rather one again than nobody");
+    assertEquals(List.of("n4"), promises.reserveLoss(List.of("n4")));
+    assertEquals(List.of("n2"), promises.reserveLoss(List.of("n2", "n3")));
+    assertEquals(List.of("n4"), promises.reserveLoss(List.of("n1", "n4")));
+    assertEquals(
+        List.of("n2"), promises.reserveLoss(List.of("n5")), "rather one again than nobody");
   }
 
   @Test
   void takes_it_from_no_more_than_a_minority_of_the_voters_that_are_left() {
     DataLossLimit promises = new DataLossLimit(() -> Roles.singleRole(Deployment.nodeNames(5)));
     assertEquals(
-        List.of("n1", "n5"), promises.allowRemoval(List.of("n1", "n5")), "nothing is lost yet");
+        List.of("n1", "n5"), promises.reserveRemoval(List.of("n1", "n5")), "nothing is lost yet");
     assertEquals(
-        List.of("n1"), promises.allowLoss(List.of("n3")), "who is away is missed by nobody");
+        List.of("n1"), promises.reserveLoss(List.of("n3")), "who is away is missed by nobody");
 
     promises.markAllRejoined();
 
-    assertEquals(List.of("n3"), promises.allowLoss(List.of("n3")));
-    assertEquals(List.of("n1"), promises.allowRemoval(List.of("n5")), "n1 and n3 were hurt");
+    assertEquals(List.of("n3"), promises.reserveLoss(List.of("n3")));
+    assertEquals(List.of("n1"), promises.reserveRemoval(List.of("n5")), "n1 and n3 were hurt");
   }
 
   @Test

@@ -104,7 +104,7 @@ class UpgradeInjectorTest {
     FaultOutcome unused = upgrade(AutomaticTargetNodes.ALL);
     cluster.done.clear();
     Object value = other.startsWith("kill") ? List.of("n1") : Map.of("n1", "wipe");
-    Fault.Resolved down = Fault.Resolved.read(Fault.byLabel(other).orElseThrow(), value);
+    Fault.Resolved down = Fault.Resolved.fromStored(Fault.byLabel(other).orElseThrow(), value);
 
     FaultOutcome healed = injector.heal(new ActiveFaults(List.of(down)));
 

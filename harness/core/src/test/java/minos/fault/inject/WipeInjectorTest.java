@@ -52,7 +52,7 @@ class WipeInjectorTest {
     Cluster cluster = new OneNodeCluster(node, Optional.empty(), Optional.of(new StrictMembers()));
     Fault wipe = Fault.byLabel("wipe-one").orElseThrow();
     ActiveFaults active =
-        new ActiveFaults(List.of(Fault.Resolved.read(wipe, Map.of("n1", "wipe"))));
+        new ActiveFaults(List.of(Fault.Resolved.fromStored(wipe, Map.of("n1", "wipe"))));
 
     FaultOutcome unused =
         new FaultInjector(cluster).heal(Fault.Family.KILL, active, anyNode -> false);

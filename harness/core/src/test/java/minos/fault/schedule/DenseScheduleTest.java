@@ -87,7 +87,7 @@ class DenseScheduleTest {
                       Map.copyOf(events),
                       List.of(),
                       6 * electionNanos,
-                      new StoreView.Tested(
+                      new StoreView.TestCoverage(
                           List.copyOf(untested),
                           steps.stream().anyMatch(Next.Begin.class::isInstance),
                           Map.of(),
@@ -98,15 +98,15 @@ class DenseScheduleTest {
         case Next.Begin begin -> {
           untested.removeIf(kind ->
               begin.action() instanceof FaultAction.Inject inject && kind.covers(inject.fault()));
-          schedule = begin.rest();
+          schedule = begin.remaining();
           now += MILLISECOND;
         }
         case Next.Wait wait -> {
-          schedule = wait.rest();
+          schedule = wait.remaining();
           now = wait.untilNanos();
         }
         case Next.Await await -> {
-          schedule = await.rest();
+          schedule = await.remaining();
           now += await.event() == Kind.LEADER ? electionNanos : electionNanos / 10;
           events.put(await.event(), new StoreView.SeenEvent("n2", now, now));
         }
@@ -213,7 +213,7 @@ class DenseScheduleTest {
           case FaultAction.Heal heal ->
               assertEquals(
                   heal.family(),
-                  Objects.requireNonNull(active.remove(heal.number().getAsLong())).family());
+                  Objects.requireNonNull(active.remove(heal.faultNumber().getAsLong())).family());
         }
         assertTrue(
             active.values().stream()
@@ -268,7 +268,7 @@ class DenseScheduleTest {
   void refuses_a_fault_that_names_its_nodes() {
     assertEquals(
         Optional.of("it chooses the nodes itself; name kill instead of kill-leader"),
-        SchedulePattern.DENSE.conflict(
+        SchedulePattern.DENSE.findConflict(
             NamedFaults.parse("kill-leader", new FaultSupport(3, Map.of())), 3));
   }
 

@@ -118,13 +118,13 @@ class FaultScriptTest {
     FaultScript overlapping =
         new FaultScript("s", List.of(entry(other, second3, 9 * SECOND), entry(one, 0, 4 * SECOND)));
 
-    assertEquals(Optional.empty(), apart.conflict());
+    assertEquals(Optional.empty(), apart.findConflict());
     assertEquals(
         Optional.ofNullable(why)
             .map(it ->
                 "%s at 3.0 s cannot begin while %s at 0.0 s is active: %s"
                     .formatted(second, first, it)),
-        overlapping.conflict());
+        overlapping.findConflict());
   }
 
   @Test
@@ -135,9 +135,11 @@ class FaultScriptTest {
 
     assertEquals(
         Optional.empty(),
-        new FaultScript("s", List.of(entry(one, 1, 5), entry(same, 2, 6))).conflict());
+        new FaultScript("s", List.of(entry(one, 1, 5), entry(same, 2, 6))).findConflict());
     assertTrue(
-        new FaultScript("s", List.of(entry(one, 1, 5), entry(more, 2, 6))).conflict().isPresent());
+        new FaultScript("s", List.of(entry(one, 1, 5), entry(more, 2, 6)))
+            .findConflict()
+            .isPresent());
   }
 
   private static FaultScript.Entry entry(Fault fault, long begin, long end) {
@@ -188,7 +190,7 @@ class FaultScriptTest {
   }
 
   private static Fault.Resolved chosen(String label, Object value) {
-    return Fault.Resolved.read(Fault.byLabel(label).orElseThrow(), value);
+    return Fault.Resolved.fromStored(Fault.byLabel(label).orElseThrow(), value);
   }
 
   /** All actions of a schedule, each with its time. */

@@ -97,8 +97,9 @@ class KnownSequencesTest {
 
     assertEquals(
         Optional.of("no known sequence needs only these faults; try partition,kill,pause, or all"),
-        known.conflict(NamedFaults.parse("kill", FIVE), 5));
-    assertEquals(Optional.empty(), known.conflict(NamedFaults.parse("partition,kill", FIVE), 5));
+        known.findConflict(NamedFaults.parse("kill", FIVE), 5));
+    assertEquals(
+        Optional.empty(), known.findConflict(NamedFaults.parse("partition,kill", FIVE), 5));
   }
 
   @Test
@@ -111,7 +112,7 @@ class KnownSequencesTest {
 
     assertEquals(
         Optional.of("the known sequences of these faults need at least 3 nodes"),
-        known.conflict(NamedFaults.parse("partition,kill", two), 2));
+        known.findConflict(NamedFaults.parse("partition,kill", two), 2));
     assertEquals(Set.of("clock-slow", "packets-delay", "members-transfer"), all);
   }
 

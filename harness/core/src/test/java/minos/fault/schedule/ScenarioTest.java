@@ -100,7 +100,7 @@ class ScenarioTest {
               Map.of(StoreEvent.Kind.WRITE, new StoreView.SeenEvent(leader, nanos, nanos)),
               List.of(),
               SECOND,
-              StoreView.Tested.EMPTY);
+              StoreView.TestCoverage.EMPTY);
       FaultSchedule.Next next = schedule.withView(view).next(nanos);
       if (next instanceof FaultSchedule.Next.Wait(long until, FaultSchedule rest)) {
         nanos = until;
@@ -113,9 +113,11 @@ class ScenarioTest {
               case FaultAction.Heal heal ->
                   "heal "
                       + heal.family().label()
-                      + (heal.number().isPresent() ? " " + heal.number().getAsLong() : "");
+                      + (heal.faultNumber().isPresent()
+                          ? " " + heal.faultNumber().getAsLong()
+                          : "");
             });
-        schedule = begin.rest();
+        schedule = begin.remaining();
       }
     }
     return actions;
@@ -124,7 +126,7 @@ class ScenarioTest {
   private static FaultScript.Entry entry(
       String label, Object value, long from, long to, String leader) {
     return new FaultScript.Entry(
-            Fault.Resolved.read(Fault.byLabel(label).orElseThrow(), value),
+            Fault.Resolved.fromStored(Fault.byLabel(label).orElseThrow(), value),
             from * SECOND,
             OptionalLong.of(to * SECOND))
         .withLeader(Optional.of(leader));

@@ -213,13 +213,13 @@ class SchedulePatternTest {
 
     assertTrue(
         SchedulePattern.IN_ORDER
-            .conflict(both, 5)
+            .findConflict(both, 5)
             .orElseThrow()
             .startsWith("kill-one and power-loss-one"));
-    assertEquals(Optional.empty(), SchedulePattern.ROTATION.conflict(both, 5));
+    assertEquals(Optional.empty(), SchedulePattern.ROTATION.findConflict(both, 5));
     assertEquals(
         Optional.empty(),
-        SchedulePattern.IN_ORDER.conflict(NamedFaults.parse("kill,pause", FIVE), 5));
+        SchedulePattern.IN_ORDER.findConflict(NamedFaults.parse("kill,pause", FIVE), 5));
   }
 
   @Test
@@ -313,9 +313,9 @@ class SchedulePatternTest {
   }
 
   private static List<NamedFaults> kinds(SchedulePattern rhythm) {
-    return rhythm.faults().isEmpty()
+    return rhythm.fixedFaults().isEmpty()
         ? NamedFaults.parse("partition,kill,pause", FIVE)
-        : NamedFaults.of(rhythm.faults(), FIVE);
+        : NamedFaults.of(rhythm.fixedFaults(), FIVE);
   }
 
   private static List<Step> steps(SchedulePattern rhythm, Optional<Duration> interval, Seed seed) {

@@ -44,7 +44,7 @@ class ScriptScheduleTest {
                 Map.of(Kind.LEADER, new StoreView.SeenEvent("n1", electedNanos, electedNanos)),
                 List.of(),
                 SECOND,
-                StoreView.Tested.EMPTY))
+                StoreView.TestCoverage.EMPTY))
         .next(nanos);
   }
 
@@ -62,7 +62,8 @@ class ScriptScheduleTest {
         Optional.of(new FaultTrigger(Kind.LEADER, 2 * SECOND)),
         ((FaultAction.Inject) begin.action()).trigger());
     assertEquals(
-        8 * SECOND, assertInstanceOf(Next.Wait.class, begin.rest().next(6 * SECOND)).untilNanos());
+        8 * SECOND,
+        assertInstanceOf(Next.Wait.class, begin.remaining().next(6 * SECOND)).untilNanos());
   }
 
   @Test

@@ -25,7 +25,7 @@ import minos.fault.NamedFaults;
 import minos.fault.Situation;
 import minos.fault.schedule.SuccessionPlan.ExtraFault;
 import minos.fault.schedule.SuccessionPlan.Lag;
-import minos.fault.schedule.SuccessionPlan.Moment;
+import minos.fault.schedule.SuccessionPlan.RejoinPoint;
 import minos.generate.Seed;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -82,11 +82,11 @@ class SuccessionRoundTest {
             nodes,
             new SuccessionPlan(Lag.DIFF, Lag.DIFF, isSuccessorNeeded, Map.of(), false))) {
       if (step instanceof RoundStep.Inject inject) {
-        injected.add(inject.fault().apply(view(nodes), 1L));
+        injected.add(inject.faultFactory().apply(view(nodes), 1L));
         logs.away.addAll(injected.getLast().namedNodes());
       } else if (step instanceof RoundStep.Perform perform
           && perform.action() instanceof FaultAction.Heal heal) {
-        logs.away.removeAll(injected.get((int) heal.number().getAsLong() - 1).namedNodes());
+        logs.away.removeAll(injected.get((int) heal.faultNumber().getAsLong() - 1).namedNodes());
       } else if (step instanceof RoundStep.Await await && await.event() == StoreEvent.Kind.WRITE) {
         logs.write();
       }
@@ -104,10 +104,16 @@ class SuccessionRoundTest {
             "partition,crash-at-call",
             3,
             new SuccessionPlan(
-                Lag.DIFF, Lag.DIFF, false, Map.of(Moment.CATCH_UP, ExtraFault.AT_CALL), false))) {
+                Lag.DIFF,
+                Lag.DIFF,
+                false,
+                Map.of(RejoinPoint.CATCH_UP, ExtraFault.AT_CALL),
+                false))) {
       if (step instanceof RoundStep.Inject inject) {
         actions.add(
-            inject.fault().apply(view(3), 1L).isArmed() && !inject.awaited() ? "arm" : "inject");
+            inject.faultFactory().apply(view(3), 1L).isArmed() && !inject.awaited()
+                ? "arm"
+                : "inject");
       } else if (step instanceof RoundStep.Perform perform) {
         actions.add(perform.action().family().healOperation());
       }
@@ -125,7 +131,7 @@ class SuccessionRoundTest {
             Lag.DIFF,
             Lag.DIFF,
             isSuccessorNeeded,
-            Map.of(Moment.CATCH_UP, ExtraFault.AT_CALL),
+            Map.of(RejoinPoint.CATCH_UP, ExtraFault.AT_CALL),
             false);
     StoreView view = view(3, takeoverSeconds * 1_000_000_000L);
 
@@ -146,7 +152,8 @@ class SuccessionRoundTest {
             .flatMap(List::stream)
             .anyMatch(step ->
                 step instanceof RoundStep.Inject inject
-                    && inject.fault().apply(view(3), 1L).type() == BuiltInFaultType.WIPE_RESTART));
+                    && inject.faultFactory().apply(view(3), 1L).type()
+                        == BuiltInFaultType.WIPE_RESTART));
   }
 
   @Test
@@ -174,7 +181,7 @@ class SuccessionRoundTest {
         Map.of(),
         List.of(),
         takeoverNanos,
-        StoreView.Tested.EMPTY);
+        StoreView.TestCoverage.EMPTY);
   }
 
   private static List<RoundStep> draw(String faults, int nodes, SuccessionPlan plan) {

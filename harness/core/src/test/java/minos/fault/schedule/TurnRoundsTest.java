@@ -41,7 +41,7 @@ class TurnRoundsTest {
   @ParameterizedTest(name = "{0} s")
   @ValueSource(ints = {5, 10, 15, 30, 60})
   void finds_time_for_every_kind_asked_for(int seconds) {
-    Pace pace = Pace.within(Duration.ofSeconds(seconds), DEFAULTS.size());
+    Pace pace = Pace.fitToRun(Duration.ofSeconds(seconds), DEFAULTS.size());
 
     for (long seed = 0; seed < 200; seed++) {
       Map<String, Integer> counts = counts(steps(pace, new Seed(seed), seconds));
@@ -54,15 +54,15 @@ class TurnRoundsTest {
 
   @Test
   void gives_a_new_cluster_time_for_its_first_leader_however_many_faults_there_are() {
-    assertEquals(500_000_000, Pace.within(Duration.ofSeconds(20), 30).firstStart());
-    assertEquals(2_000_000_000, Pace.within(Duration.ofSeconds(60), 3).firstStart());
+    assertEquals(500_000_000, Pace.fitToRun(Duration.ofSeconds(20), 30).firstStart());
+    assertEquals(2_000_000_000, Pace.fitToRun(Duration.ofSeconds(60), 3).firstStart());
     assertEquals(
-        250_000_000, Pace.within(Duration.ofSeconds(1), 3).firstStart(), "a quarter at most");
+        250_000_000, Pace.fitToRun(Duration.ofSeconds(1), 3).firstStart(), "a quarter at most");
   }
 
   @Test
   void shortens_quiet_for_a_kind_that_had_no_turn_yet() {
-    Pace pace = Pace.within(Duration.ofSeconds(10), DEFAULTS.size());
+    Pace pace = Pace.fitToRun(Duration.ofSeconds(10), DEFAULTS.size());
 
     for (long seed = 0; seed < 200; seed++) {
       List<ScheduledAction> steps = steps(pace, new Seed(seed), 10, 750_000_000);
@@ -73,7 +73,7 @@ class TurnRoundsTest {
   @ParameterizedTest(name = "{0} s")
   @ValueSource(ints = {5, 30, 60})
   void begins_nothing_that_would_end_with_the_run_before_clients_have_met_it(int seconds) {
-    Pace pace = Pace.within(Duration.ofSeconds(seconds), DEFAULTS.size());
+    Pace pace = Pace.fitToRun(Duration.ofSeconds(seconds), DEFAULTS.size());
     long latest = seconds * 1_000_000_000L - pace.durationMin();
 
     for (long seed = 0; seed < 200; seed++) {

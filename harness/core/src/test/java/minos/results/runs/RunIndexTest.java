@@ -29,13 +29,13 @@ class RunIndexTest {
     RunSummary run = new RunIndex(results).runs().getFirst();
 
     assertEquals("invalid", run.outcome().verdict());
-    assertEquals("raft-kv-register", run.tested().name());
-    assertEquals("<b>first</b>\tand \"more\"", run.outcome().why());
-    assertEquals("stale read", run.outcome().rule());
-    assertEquals("kill,pause", run.tested().faults());
-    assertEquals(9L, run.figures().recoveryNanos());
-    assertEquals(0.5, run.figures().availability());
-    assertEquals(7, run.figures().checkMillis());
+    assertEquals("raft-kv-register", run.setup().name());
+    assertEquals("<b>first</b>\tand \"more\"", run.outcome().firstReason());
+    assertEquals("stale read", run.outcome().anomaly());
+    assertEquals("kill,pause", run.setup().faults());
+    assertEquals(9L, run.metrics().recoveryNanos());
+    assertEquals(0.5, run.metrics().availability());
+    assertEquals(7, run.metrics().checkMillis());
   }
 
   @Test
@@ -47,7 +47,7 @@ class RunIndexTest {
         verdict,
         Files.readString(verdict).replaceFirst("\\{", "{\"failure\":\"did-not-recover\","));
 
-    assertEquals("did not recover", new RunIndex(results).runs().getFirst().outcome().rule());
+    assertEquals("did not recover", new RunIndex(results).runs().getFirst().outcome().anomaly());
   }
 
   @Test
@@ -62,17 +62,17 @@ class RunIndexTest {
     Files.createDirectories(results.resolve("raft-kv-register/20261123T010000.000"));
 
     List<Long> seeds =
-        new RunIndex(results).runs().stream().map(each -> each.tested().seed()).toList();
+        new RunIndex(results).runs().stream().map(each -> each.setup().seed()).toList();
 
     assertEquals(List.of(2L, 1L, 0L), seeds.stream().sorted((a, b) -> Long.compare(b, a)).toList());
     assertEquals(
         2L,
         new RunIndex(results)
             .runs().stream()
-                .filter(r -> r.tested().seed() > 0)
+                .filter(r -> r.setup().seed() > 0)
                 .findFirst()
                 .orElseThrow()
-                .tested()
+                .setup()
                 .seed());
   }
 
@@ -90,7 +90,7 @@ class RunIndexTest {
     List<RunSummary> changed = new RunIndex(results).runs();
 
     assertEquals("unknown", kept.getFirst().outcome().verdict());
-    assertEquals(first.getFirst().figures().p99Nanos(), kept.getFirst().figures().p99Nanos());
+    assertEquals(first.getFirst().metrics().p99Nanos(), kept.getFirst().metrics().p99Nanos());
     assertEquals("valid", changed.getFirst().outcome().verdict());
   }
 
@@ -108,8 +108,8 @@ class RunIndexTest {
         List.of("unreadable", "valid"),
         runs.stream().map(each -> each.outcome().verdict()).toList());
     RunSummary unreadable = runs.getFirst();
-    assertEquals("written by a newer version of Minos", unreadable.outcome().why());
-    assertEquals("raft-kv-register", unreadable.tested().name());
+    assertEquals("written by a newer version of Minos", unreadable.outcome().firstReason());
+    assertEquals("raft-kv-register", unreadable.setup().name());
     assertEquals("2026-11-21T01:02:03.004Z", unreadable.started());
     assertEquals(
         List.of(runs.getLast().path()),
@@ -128,7 +128,8 @@ class RunIndexTest {
     RunSummary only = new RunIndex(results).runs().getFirst();
 
     assertEquals("unreadable", only.outcome().verdict());
-    assertEquals("verdict.json is cut off in line 2; restore it from a copy", only.outcome().why());
+    assertEquals(
+        "verdict.json is cut off in line 2; restore it from a copy", only.outcome().firstReason());
   }
 
   @Test
@@ -141,8 +142,8 @@ class RunIndexTest {
     RunSummary only = new RunIndex(results).runs().getFirst();
 
     assertEquals(RunSummary.UNFINISHED, only.outcome().verdict());
-    assertNull(only.figures().availability());
-    assertNull(new RunIndex(results).runs().getFirst().figures().recoveryNanos(), "from the cache");
+    assertNull(only.metrics().availability());
+    assertNull(new RunIndex(results).runs().getFirst().metrics().recoveryNanos(), "from the cache");
   }
 
   @Test
@@ -152,7 +153,7 @@ class RunIndexTest {
         run.resolve("figures.json"),
         "{\"faults\":[{\"recoveryNanos\":5},{\"recoveryNanos\":null}]}");
 
-    assertNull(new RunIndex(results).runs().getFirst().figures().recoveryNanos());
+    assertNull(new RunIndex(results).runs().getFirst().metrics().recoveryNanos());
   }
 
   @Test
@@ -170,7 +171,7 @@ class RunIndexTest {
 
     List<RunSummary> before = RunIndex.runsBefore(new RunFolder(own), 5);
 
-    assertEquals(List.of(2L, 1L), before.stream().map(each -> each.tested().seed()).toList());
+    assertEquals(List.of(2L, 1L), before.stream().map(each -> each.setup().seed()).toList());
     assertEquals(1, RunIndex.runsBefore(new RunFolder(own), 1).size());
   }
 }

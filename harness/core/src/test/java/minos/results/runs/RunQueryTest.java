@@ -46,7 +46,7 @@ class RunQueryTest {
 
     assertEquals(
         seeds,
-        String.join(" ", found.stream().map(run -> Long.toString(run.tested().seed())).toList()));
+        String.join(" ", found.stream().map(run -> Long.toString(run.setup().seed())).toList()));
   }
 
   @Test

@@ -18,7 +18,7 @@ public final class SampleRunFolders {
       throws IOException {
     Path folder = Files.createDirectories(results.resolve(path));
     String name = folder.getFileName().toString();
-    String stamp = RunFolder.hasRunName(folder) ? name : "20261101";
+    String stamp = RunFolder.hasTimestampName(folder) ? name : "20261101";
     Files.writeString(
         folder.resolve("run.json"),
         """

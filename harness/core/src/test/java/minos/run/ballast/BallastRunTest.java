@@ -72,7 +72,7 @@ class BallastRunTest {
   }
 
   private Verdict verdict(boolean readsAreCurrent) {
-    return RunTrustCheck.of(result(readsAreCurrent, StateRequest.NONE)).runVerdict();
+    return RunTrustCheck.check(result(readsAreCurrent, StateRequest.NONE)).runVerdict();
   }
 
   private static boolean isBallast(Op op) {
@@ -93,7 +93,7 @@ class BallastRunTest {
     RunResult result = result(true, StateRequest.NONE);
     Depth.Ballast ballast = result.operations().coverage().depth().ballast();
 
-    assertEquals(Validity.VALID, RunTrustCheck.of(result).validity());
+    assertEquals(Validity.VALID, RunTrustCheck.check(result).validity());
     assertTrue(ballast.changes() > 1_000 && ballast.deletes() > 100, ballast::toString);
     assertEquals(1 << 20, ballast.largestBytes());
     assertEquals(ballast.keys(), ballast.readBack());
@@ -129,7 +129,7 @@ class BallastRunTest {
     RunResult result = result(true, StateRequest.NONE);
 
     assertInvalid(
-        RunTrustCheck.of(result).runVerdict(),
+        RunTrustCheck.check(result).runVerdict(),
         "Ballast key 4000010: lost write: at .* s, n4 returned nothing; n. had acknowledged"
             + " 'k4000010v.*");
     assertLinesMatch(
@@ -190,7 +190,7 @@ class BallastRunTest {
                         ? 5L
                         : 9L)
                 : done;
-    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).runVerdict();
+    Verdict verdict = RunTrustCheck.check(result(true, StateRequest.WHOLE)).runVerdict();
 
     assertEquals(expected, verdict.validity());
     assertEquals(
@@ -224,7 +224,7 @@ class BallastRunTest {
   void is_unknown_if_the_state_is_absent_everywhere() {
     run.system.distortion = (op, done) -> op.f().equals(Client.STATE) ? ok(null) : done;
 
-    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).runVerdict();
+    Verdict verdict = RunTrustCheck.check(result(true, StateRequest.WHOLE)).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(verdict.reasons().getFirst().contains("'state' found nothing"), verdict::toString);
@@ -237,7 +237,7 @@ class BallastRunTest {
             op.f().equals(Client.STATE) && "n3".equals(op.extra().get(Client.CONTINUE_AT))
                 ? new Completion(Op.Type.FAIL, null, Map.of("error", "HTTP 503"))
                 : done;
-    Verdict verdict = RunTrustCheck.of(result(true, StateRequest.WHOLE)).runVerdict();
+    Verdict verdict = RunTrustCheck.check(result(true, StateRequest.WHOLE)).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(
@@ -258,7 +258,7 @@ class BallastRunTest {
         BallastProbe.run(run.system, run.time, plan(true, StateRequest.NONE), () -> false);
 
     assertEquals(OptionalInt.of(taken), found.limits().valueBytes());
-    assertEquals(mayHaveHarmed, found.mayHaveHarmed());
+    assertEquals(mayHaveHarmed, found.mayHaveBrokenStore());
     assertEquals(taken < 1 << 20, found.limits().reason().orElse("").endsWith("(too large)"));
   }
 }

@@ -62,9 +62,10 @@ class ClientReserveTest {
 
     RunResult result = runs.run();
 
-    assertEquals(0, result.faults().getFirst().service().ok());
-    assertTrue(result.faults().getFirst().service().operations() >= 20, result.faults()::toString);
-    assertEquals(List.of(), RunTrustCheck.of(result).runVerdict().reasons());
+    assertEquals(0, result.faults().getFirst().availability().ok());
+    assertTrue(
+        result.faults().getFirst().availability().operations() >= 20, result.faults()::toString);
+    assertEquals(List.of(), RunTrustCheck.check(result).runVerdict().reasons());
   }
 
   @Test
@@ -72,7 +73,7 @@ class ClientReserveTest {
     runs.faultScript = Optional.of(pause(2 * SECOND, 11 * SECOND));
     swallowRequests(2 * SECOND - SECOND / 100, 11 * SECOND + SECOND / 10);
 
-    List<String> reasons = RunTrustCheck.of(runs.run()).runVerdict().reasons();
+    List<String> reasons = RunTrustCheck.check(runs.run()).runVerdict().reasons();
 
     assertTrue(
         reasons

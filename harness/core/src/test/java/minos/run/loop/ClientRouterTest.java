@@ -113,7 +113,7 @@ class ClientRouterTest {
 
     FaultRecord fault = runs.run().faults().getFirst();
 
-    assertTrue(fault.service().ok() > 80 * fault.activeNanos() / SECOND, fault::toString);
+    assertTrue(fault.availability().ok() > 80 * fault.activeNanos() / SECOND, fault::toString);
   }
 
   @Test

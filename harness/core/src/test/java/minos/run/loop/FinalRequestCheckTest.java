@@ -32,7 +32,7 @@ class FinalRequestCheckTest {
     RunResult result = runner.run();
     runs.system.vice = atRest;
     return new FinalRequestCheck(runs.system, runs.time, runs.plan(), () -> isStopped)
-        .addUnanswered(result, runner.remainingLoad());
+        .checkRequests(result, runner.remainingLoad());
   }
 
   @Test
@@ -68,10 +68,10 @@ class FinalRequestCheckTest {
     long begun = runs.time.nanos();
 
     RunResult result = check(Vice.NEVER_ANSWERS, false);
-    Outcome outcome = RunTrustCheck.of(result);
+    Outcome outcome = RunTrustCheck.check(result);
 
     assertEquals(Map.of("write", "no answer"), result.recovery().unanswered());
-    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.failure());
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.storeFailure());
     assertEquals(
         "No server answered write within 30.0 s after the load ended, although reads succeeded;"
             + " last error: no answer.",

@@ -1,7 +1,7 @@
 package minos.run.loop;
 
-import static minos.run.loop.LoadSurges.AFTER_NANOS;
-import static minos.run.loop.LoadSurges.BEFORE_NANOS;
+import static minos.run.loop.LoadSurges.LEAD_NANOS;
+import static minos.run.loop.LoadSurges.TAIL_NANOS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -38,8 +38,8 @@ class LoadSurgesTest {
     List<Long> changes = changesDuringLoad();
     assertTrue(changes.size() >= 8, changes::toString);
     for (long change : changes) {
-      assertEquals(2000, rate(change - BEFORE_NANOS, change), 400, "before " + change);
-      assertEquals(2000, rate(change, change + AFTER_NANOS), 400, "after " + change);
+      assertEquals(2000, rate(change - LEAD_NANOS, change), 400, "before " + change);
+      assertEquals(2000, rate(change, change + TAIL_NANOS), 400, "after " + change);
     }
   }
 
@@ -100,12 +100,12 @@ class LoadSurgesTest {
   private List<Long> changesDuringLoad() {
     return runs.nemesisOps().stream()
         .map(Op::time)
-        .filter(time -> time < runs.length.toNanos() - AFTER_NANOS)
+        .filter(time -> time < runs.length.toNanos() - TAIL_NANOS)
         .toList();
   }
 
   private static boolean isNear(Op op, long change) {
-    return op.time() >= change - BEFORE_NANOS && op.time() <= change + AFTER_NANOS;
+    return op.time() >= change - LEAD_NANOS && op.time() <= change + TAIL_NANOS;
   }
 
   /** Operations per second between two times. */

@@ -109,11 +109,11 @@ class ReadBackTest {
     runs.limits =
         RunTimeouts.DEFAULT
             .withClientTimeout(Duration.ofSeconds(10))
-            .withPromisedRecovery(Duration.ofSeconds(seconds));
+            .withRequiredRecovery(Duration.ofSeconds(seconds));
     runs.time.after(4 * SECOND, () -> runs.system.vice = Vice.ANSWERS_LATE);
     runs.time.after(15 * SECOND, () -> runs.system.vice = Vice.NONE);
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(expected, verdict.validity(), verdict::toString);
   }
@@ -124,8 +124,8 @@ class ReadBackTest {
   }
 
   private Validity withRecoveryInTwoSeconds() {
-    runs.limits = RunTimeouts.DEFAULT.withPromisedRecovery(Duration.ofSeconds(2));
-    return RunTrustCheck.of(runs.run()).validity();
+    runs.limits = RunTimeouts.DEFAULT.withRequiredRecovery(Duration.ofSeconds(2));
+    return RunTrustCheck.check(runs.run()).validity();
   }
 
   @Test
@@ -148,7 +148,7 @@ class ReadBackTest {
 
     assertTrue(keysAskedAt("n2").size() < 20, keysAskedAt("n2")::toString);
     assertEquals(0, result.operations().coverage().readBack().byNode().get("n2"));
-    assertEquals(Validity.VALID, RunTrustCheck.of(result).validity());
+    assertEquals(Validity.VALID, RunTrustCheck.check(result).validity());
   }
 
   @Test
@@ -163,14 +163,14 @@ class ReadBackTest {
 
   @Test
   void take_longer_than_a_promised_recovery_while_they_succeed() {
-    runs.limits = RunTimeouts.DEFAULT.withPromisedRecovery(Duration.ofMillis(50));
+    runs.limits = RunTimeouts.DEFAULT.withRequiredRecovery(Duration.ofMillis(50));
 
     RunResult result = runs.run();
 
     RunResult.Span finalReads = result.phases().getLast();
     assertTrue(finalReads.endNanos() - finalReads.beginNanos() > 200_000_000, finalReads::toString);
     assertEquals(keys("write", Op.Type.INVOKE), keysAskedAt("n5"));
-    assertEquals(Validity.VALID, RunTrustCheck.of(result).validity());
+    assertEquals(Validity.VALID, RunTrustCheck.check(result).validity());
   }
 
   @Test
@@ -184,7 +184,8 @@ class ReadBackTest {
           }
         };
 
-    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), RunTrustCheck.of(runs.run()).failure());
+    assertEquals(
+        Optional.of(StoreFailure.DID_NOT_RECOVER), RunTrustCheck.check(runs.run()).storeFailure());
   }
 
   @Test

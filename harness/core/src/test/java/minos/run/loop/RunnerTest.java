@@ -332,7 +332,7 @@ class RunnerTest {
     assertEquals(runs.clientOps(Op.Type.OK).size(), last.counts().ok());
     assertTrue(
         runs.statuses.stream().anyMatch(status -> status.faults().equals(List.of("kill-leader"))));
-    long ended = runs.statuses.get(1).endedLastSecond();
+    long ended = runs.statuses.get(1).opsLastSecond();
     assertTrue(ended > 70 && ended < 130, () -> ended + " in a second");
   }
 

@@ -94,13 +94,13 @@ class SituationCounterTest {
 
   private int inject(String label, FaultValue value) {
     faults.add(ProvenFaults.active(label, value));
-    counter.onFaults(faults, ++nanos);
+    counter.onFaultsChanged(faults, ++nanos);
     return faults.size() - 1;
   }
 
   private void restart(int fault) {
     faults.set(fault, ProvenFaults.healed(faults.get(fault)));
-    counter.onFaults(faults, ++nanos);
+    counter.onFaultsChanged(faults, ++nanos);
   }
 
   private void see(Kind kind, String node) {

@@ -40,9 +40,9 @@ class ClientRecoveryCheckTest {
     runs.time.after(5 * SECOND, () -> runs.system.leader = Optional.of("n4"));
     runs.time.after(15 * SECOND, () -> runs.system.servers.get(1).kill());
 
-    Outcome outcome = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.check(runs.run());
 
-    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.failure());
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.storeFailure());
     assertEquals(Validity.UNKNOWN, outcome.validity());
     String reasons = String.join("\n", outcome.verdict().reasons());
     assertTrue(
@@ -63,12 +63,12 @@ class ClientRecoveryCheckTest {
 
   @Test
   void fails_if_the_user_promised_that_it_recovers_in_that_time() {
-    runs.limits = RunTimeouts.DEFAULT.withPromisedRecovery(Duration.ofSeconds(12));
+    runs.limits = RunTimeouts.DEFAULT.withRequiredRecovery(Duration.ofSeconds(12));
 
-    Outcome outcome = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.check(runs.run());
 
     assertEquals(Validity.INVALID, outcome.validity());
-    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.failure());
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.storeFailure());
     assertTrue(
         outcome.verdict().reasons().getFirst().contains("within 12.0 s after"), outcome::toString);
   }
@@ -78,9 +78,9 @@ class ClientRecoveryCheckTest {
     runs.system.deaths = List.of("n1 exited with code 3");
     runs.time.after(15 * SECOND, () -> runs.system.servers.forEach(MapSystem.Server::kill));
 
-    Outcome outcome = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.check(runs.run());
 
-    assertEquals(Optional.of(StoreFailure.SERVER_FAILED), outcome.failure());
+    assertEquals(Optional.of(StoreFailure.SERVER_FAILED), outcome.storeFailure());
     assertEquals(Validity.UNKNOWN, outcome.validity());
     assertTrue(outcome.verdict().reasons().getFirst().contains("n1 exited"), outcome::toString);
     assertTrue(outcome.hasDoubtFrom(RunCheck.RECOVERY));
@@ -89,13 +89,13 @@ class ClientRecoveryCheckTest {
 
   @Test
   void did_not_recover_as_promised_even_if_no_server_is_left() {
-    runs.limits = RunTimeouts.DEFAULT.withPromisedRecovery(Duration.ofSeconds(12));
+    runs.limits = RunTimeouts.DEFAULT.withRequiredRecovery(Duration.ofSeconds(12));
     runs.system.deaths = List.of("n1 exited with code 3");
     runs.time.after(15 * SECOND, () -> runs.system.servers.forEach(MapSystem.Server::kill));
 
-    Outcome outcome = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.check(runs.run());
 
-    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.failure());
+    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.storeFailure());
     assertEquals(Validity.INVALID, outcome.validity());
   }
 
@@ -104,15 +104,16 @@ class ClientRecoveryCheckTest {
     runs.system.deaths = List.of("n1 exited with code 3");
     runs.time.after(15 * SECOND, () -> runs.system.servers.getFirst().kill());
 
-    assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), RunTrustCheck.of(runs.run()).failure());
+    assertEquals(
+        Optional.of(StoreFailure.DID_NOT_RECOVER), RunTrustCheck.check(runs.run()).storeFailure());
   }
 
   @Test
   void is_unknown_despite_the_promise_if_the_machine_was_overloaded() {
-    runs.limits = RunTimeouts.DEFAULT.withPromisedRecovery(Duration.ofSeconds(12));
+    runs.limits = RunTimeouts.DEFAULT.withRequiredRecovery(Duration.ofSeconds(12));
     runs.system.overload = Optional.of("load 40 on 2 processors");
 
-    Outcome outcome = RunTrustCheck.of(runs.runHeldUp());
+    Outcome outcome = RunTrustCheck.check(runs.runHeldUp());
 
     assertEquals(Validity.UNKNOWN, outcome.validity());
     assertTrue(outcome.hasDoubtFrom(RunCheck.OVERLOAD), outcome::toString);
@@ -126,7 +127,7 @@ class ClientRecoveryCheckTest {
     RunResult result = runs.run();
 
     assertEquals(List.of(), result.recovery().reads().missing());
-    assertEquals(Optional.empty(), RunTrustCheck.of(result).failure());
+    assertEquals(Optional.empty(), RunTrustCheck.check(result).storeFailure());
   }
 
   @Test
@@ -134,20 +135,20 @@ class ClientRecoveryCheckTest {
     runs.faults = "partition";
     runs.system.isUnhealable = true;
 
-    Outcome outcome = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.check(runs.run());
 
     assertEquals(Validity.UNKNOWN, outcome.validity());
-    assertEquals(Optional.empty(), outcome.failure(), outcome::toString);
+    assertEquals(Optional.empty(), outcome.storeFailure(), outcome::toString);
   }
 
   @Test
   void is_not_accused_if_it_never_served_clients_since_its_description_may_be_wrong() {
     runs.system.vice = Vice.FAILS;
 
-    Outcome outcome = RunTrustCheck.of(runs.run());
+    Outcome outcome = RunTrustCheck.check(runs.run());
 
     assertEquals(Validity.UNKNOWN, outcome.validity());
-    assertEquals(Optional.empty(), outcome.failure(), outcome::toString);
+    assertEquals(Optional.empty(), outcome.storeFailure(), outcome::toString);
   }
 
   @Test
@@ -156,7 +157,7 @@ class ClientRecoveryCheckTest {
     runs.time.after(6 * SECOND, stopped::stop);
     RunResult result = stopped.run();
 
-    assertEquals(Optional.empty(), RunTrustCheck.of(result).failure());
+    assertEquals(Optional.empty(), RunTrustCheck.check(result).storeFailure());
 
     SimulatedMapRun other = new SimulatedMapRun();
     other.time.after(3 * SECOND, () -> other.system.vice = Vice.FAILS);
@@ -165,6 +166,6 @@ class ClientRecoveryCheckTest {
     other.time.after(6 * SECOND, ended::stop);
 
     assertEquals(
-        Optional.of(StoreFailure.DID_NOT_RECOVER), RunTrustCheck.of(ended.run()).failure());
+        Optional.of(StoreFailure.DID_NOT_RECOVER), RunTrustCheck.check(ended.run()).storeFailure());
   }
 }

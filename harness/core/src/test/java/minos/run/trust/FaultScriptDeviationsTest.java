@@ -77,7 +77,8 @@ class FaultScriptDeviationsTest {
         List.of(
             "Fault kill-n2 at 4.0 s should have ended at 5.0 s but began only at 5.2 s: earlier"
                 + " faults took too long."),
-        FaultScriptDeviations.of(result.faultPlan().script().orElseThrow(), with(result, faults)));
+        FaultScriptDeviations.describe(
+            result.faultPlan().script().orElseThrow(), with(result, faults)));
   }
 
   @Test
@@ -115,7 +116,7 @@ class FaultScriptDeviationsTest {
             false);
 
     List<String> reasons =
-        FaultScriptDeviations.of(
+        FaultScriptDeviations.describe(
             new FaultScript("s", List.of(fault(other, 2, 6), kill)),
             with(result, List.of(healed, result.faults().getFirst())));
 
@@ -133,7 +134,7 @@ class FaultScriptDeviationsTest {
   }
 
   private static Verdict faults(RunResult result) {
-    Verdict verdict = RunTrustCheck.of(result).runVerdict().parts().getFirst();
+    Verdict verdict = RunTrustCheck.check(result).runVerdict().parts().getFirst();
     assertEquals(
         verdict.reasons().isEmpty() ? Validity.VALID : Validity.UNKNOWN, verdict.validity());
     return verdict;
@@ -160,9 +161,9 @@ class FaultScriptDeviationsTest {
         asked,
         fault.healing().evidence(),
         fault.errors(),
-        fault.service().operations(),
-        fault.service().ok(),
-        fault.service().leavesMajority());
+        fault.availability().operations(),
+        fault.availability().ok(),
+        fault.availability().leavesMajority());
   }
 
   private static RunResult with(RunResult result, List<FaultRecord> faults) {

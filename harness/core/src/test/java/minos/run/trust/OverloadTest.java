@@ -22,7 +22,7 @@ class OverloadTest {
   void is_valid_on_an_overloaded_machine_if_nothing_went_wrong() {
     runs.system.overload = Optional.of("load 40 on 2 processors");
 
-    assertEquals(List.of(), RunTrustCheck.of(runs.runHeldUp()).runVerdict().reasons());
+    assertEquals(List.of(), RunTrustCheck.check(runs.runHeldUp()).runVerdict().reasons());
   }
 
   @Test
@@ -32,7 +32,7 @@ class OverloadTest {
     runs.faults = "partition";
     String unread = "No final read was made after the faults were healed.";
 
-    Outcome heldUp = RunTrustCheck.of(runs.runHeldUp());
+    Outcome heldUp = RunTrustCheck.check(runs.runHeldUp());
 
     assertEquals(
         List.of(
@@ -42,7 +42,10 @@ class OverloadTest {
         heldUp.verdict().reasons());
     assertEquals(
         List.of("Stale.", unread),
-        heldUp.withHistory(Verdict.invalid("linear", "Stale."), List.of()).verdict().reasons());
-    assertEquals(List.of(unread), RunTrustCheck.of(runs.run()).runVerdict().reasons());
+        heldUp
+            .withHistoryVerdict(Verdict.invalid("linear", "Stale."), List.of())
+            .verdict()
+            .reasons());
+    assertEquals(List.of(unread), RunTrustCheck.check(runs.run()).runVerdict().reasons());
   }
 }

@@ -39,13 +39,16 @@ class RunTrustCheckTest {
 
     RunResult result = runs.run();
 
-    assertEquals(Verdict.valid("faults"), RunTrustCheck.of(result).runVerdict().parts().getFirst());
     assertEquals(
-        Validity.VALID, RunTrustCheck.of(result).validity(), RunTrustCheck.of(result)::toString);
+        Verdict.valid("faults"), RunTrustCheck.check(result).runVerdict().parts().getFirst());
+    assertEquals(
+        Validity.VALID,
+        RunTrustCheck.check(result).validity(),
+        RunTrustCheck.check(result)::toString);
     assertTrue(result.faults().size() >= 3, result.faults()::toString);
     for (FaultRecord fault : result.faults()) {
       assertTrue(fault.proven() && fault.healed(), fault::toString);
-      assertTrue(fault.service().operations() > 0, fault::toString);
+      assertTrue(fault.availability().operations() > 0, fault::toString);
       assertNotNull(fault.value(), fault::toString);
     }
     assertTrue(runs.system.isWhole());
@@ -56,7 +59,7 @@ class RunTrustCheckTest {
     runs.faults = "kill-all";
     runs.system.isUnkillable = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(
@@ -72,7 +75,7 @@ class RunTrustCheckTest {
     runs.rate = rate;
     runs.system.vice = Vice.REFUSES_WRITES;
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(
@@ -89,7 +92,7 @@ class RunTrustCheckTest {
     runs.load = runs.finalReads;
     runs.sink = op -> runs.system.vice = op.index() == 0 ? Vice.REFUSES_READS : Vice.NONE;
 
-    String reasons = RunTrustCheck.of(runs.run()).runVerdict().reasons().toString();
+    String reasons = RunTrustCheck.check(runs.run()).runVerdict().reasons().toString();
 
     assertTrue(reasons.contains("did not get to their first change"), reasons);
   }
@@ -98,7 +101,7 @@ class RunTrustCheckTest {
   void is_unknown_when_a_node_died_of_itself() {
     runs.system.deaths = List.of("n2 died at 3.1 s: disk on fire");
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(
@@ -111,7 +114,7 @@ class RunTrustCheckTest {
     runs.faults = "partition-one";
     runs.system.isSilentOnCuts = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(
@@ -126,7 +129,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(6);
     runs.system.isUnhealable = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(
@@ -140,7 +143,7 @@ class RunTrustCheckTest {
     runs.faults = "pause-one";
     runs.system.isUnresumable = true;
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
   }
@@ -151,7 +154,7 @@ class RunTrustCheckTest {
     Runner runner = runs.runner();
     runner.stop();
 
-    Verdict verdict = RunTrustCheck.of(runner.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runner.run()).runVerdict();
 
     assertEquals(
         List.of("The run was stopped after 0.0 s, before it was complete."), verdict.reasons());
@@ -170,7 +173,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(60);
     runs.load = Generators.sequence(Generators.limit(20, runs.load), pause(80));
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertTrue(
         verdict
@@ -199,7 +202,7 @@ class RunTrustCheckTest {
     runs.system.vice = Vice.FAILS;
     runs.time.after(4_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertEquals(1, verdict.reasons().size());
@@ -217,7 +220,7 @@ class RunTrustCheckTest {
     runs.time.after(50_000_000L, () -> runs.system.vice = Vice.FAILS);
     runs.time.after(4_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
-    List<String> reasons = RunTrustCheck.of(runs.run()).runVerdict().reasons();
+    List<String> reasons = RunTrustCheck.check(runs.run()).runVerdict().reasons();
 
     assertTrue(
         reasons
@@ -236,7 +239,7 @@ class RunTrustCheckTest {
     runs.time.after(9_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
     RunResult result = runs.run();
-    List<String> reasons = RunTrustCheck.of(result).runVerdict().reasons();
+    List<String> reasons = RunTrustCheck.check(result).runVerdict().reasons();
 
     assertTrue(
         reasons
@@ -286,7 +289,7 @@ class RunTrustCheckTest {
             result.phases(),
             result.recovery(),
             result.stopped());
-    return RunTrustCheck.of(other).runVerdict().reasons();
+    return RunTrustCheck.check(other).runVerdict().reasons();
   }
 
   private static FaultRecord seen(
@@ -295,14 +298,14 @@ class RunTrustCheckTest {
         fault.fault(),
         value,
         fault.requestedNanos(),
-        fault.appliedNanos(),
+        fault.injectedNanos(),
         evidence,
         fault.healedNanos(),
         fault.healing().evidence(),
         fault.errors(),
-        fault.service().operations(),
-        fault.service().ok(),
-        fault.service().leavesMajority());
+        fault.availability().operations(),
+        fault.availability().ok(),
+        fault.availability().leavesMajority());
   }
 
   @Test
@@ -313,7 +316,7 @@ class RunTrustCheckTest {
     runs.time.after(1_990_000_000L, () -> runs.system.vice = Vice.FAILS);
     runs.time.after(9_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
-    assertEquals(Validity.VALID, RunTrustCheck.of(runs.run()).validity());
+    assertEquals(Validity.VALID, RunTrustCheck.check(runs.run()).validity());
   }
 
   @Test
@@ -323,7 +326,7 @@ class RunTrustCheckTest {
     runs.time.after(1_990_000_000L, () -> runs.system.vice = Vice.FAILS);
     runs.time.after(9_000_000_000L, () -> runs.system.vice = Vice.NONE);
 
-    assertEquals(Validity.VALID, RunTrustCheck.of(runs.run()).validity());
+    assertEquals(Validity.VALID, RunTrustCheck.check(runs.run()).validity());
   }
 
   @Test
@@ -331,7 +334,7 @@ class RunTrustCheckTest {
     runs.load = Generators.nothing();
     runs.finalReads = Generators.nothing();
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(List.of("No client started an operation."), verdict.reasons());
   }
@@ -341,7 +344,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(3);
     runs.time.after(2_000_000_000L, () -> runs.system.vice = Vice.FAILS);
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(Validity.UNKNOWN, verdict.validity());
     assertTrue(
@@ -358,7 +361,7 @@ class RunTrustCheckTest {
     runs.length = Duration.ofSeconds(3);
     runs.time.after(2_000_000_000L, () -> runs.system.vice = Vice.FAILS);
 
-    String reason = RunTrustCheck.of(runs.run()).runVerdict().reasons().getFirst();
+    String reason = RunTrustCheck.check(runs.run()).runVerdict().reasons().getFirst();
 
     assertTrue(reason.endsWith("; last error: disk on fire."), reason);
   }
@@ -368,7 +371,7 @@ class RunTrustCheckTest {
     runs.faults = "partition";
     runs.finalReads = Generators.nothing();
 
-    Verdict verdict = RunTrustCheck.of(runs.run()).runVerdict();
+    Verdict verdict = RunTrustCheck.check(runs.run()).runVerdict();
 
     assertEquals(
         List.of("No final read was made after the faults were healed."), verdict.reasons());
@@ -383,7 +386,7 @@ class RunTrustCheckTest {
 
     String note = result.faults().getFirst().injection().evidence().getFirst();
     assertTrue(note.matches("no leader was known; n\\d was chosen at random"), note);
-    assertEquals(Validity.VALID, RunTrustCheck.of(result).validity());
+    assertEquals(Validity.VALID, RunTrustCheck.check(result).validity());
   }
 
   private static Generator pause(long seconds) {

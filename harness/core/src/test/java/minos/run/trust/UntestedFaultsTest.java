@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UntestedFaultsTest {
   private record StoreWithLog() implements DescribedStore {
     @Override
-    public boolean hasKeysFor(Fault.Family family) {
+    public boolean configuresFamily(Fault.Family family) {
       return family == Fault.Family.DISK;
     }
 

@@ -241,7 +241,7 @@ public final class CheckOptions {
       List<ChosenChecker> choices = new ArrayList<>();
       for (AssumedModel assumed : assumedModels(columns, runModel)) {
         Model<?> objectModel = loadModel(assumed);
-        Checker linear = checkerChoice().fastest(checkerFactory.apply(objectModel), columns);
+        Checker linear = checkerChoice().fastestChecker(checkerFactory.apply(objectModel), columns);
         choices.add(
             new ChosenChecker(
                 consistency.checker(objectModel, linear), assumed, consistency.property()));

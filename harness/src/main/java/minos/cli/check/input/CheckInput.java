@@ -47,7 +47,7 @@ public sealed interface CheckInput {
       try (InputStream in = FilePerClientFolder.open(files)) {
         return loader.load(in, name());
       } catch (IOException e) {
-        throw FileAccessException.reading(folder, e);
+        throw FileAccessException.readError(folder, e);
       }
     }
   }

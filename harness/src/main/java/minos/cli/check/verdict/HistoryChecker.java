@@ -76,7 +76,7 @@ public record HistoryChecker(CheckOptions options, Optional<Knossos> knossos) {
     private final transient SecondOpinion opinion;
 
     CheckersDisagree(String name, SecondOpinion opinion) {
-      super(name + ": " + opinion.disagreement());
+      super(name + ": " + opinion.disagreementText());
       this.opinion = opinion;
     }
 

@@ -171,7 +171,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
                   .map(remaining ->
                       new Hint(
                           Reason.of(
-                              hint, ", but this violation remains: ", remaining.keyedSentence()),
+                              hint, ", but this violation remains: ", remaining.sentenceWithKey()),
                           false))
               : Optional.empty();
     };

@@ -16,7 +16,7 @@ public final class Html {
     markup.emptyTag("meta", "http-equiv", "Content-Security-Policy", "content", script.policy());
     markup.emptyTag("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
     markup.textTag("title", title).style(StyleSheet.CSS + moreStyle).close().open("body");
-    FillPatterns.write(markup);
+    FillPatterns.writeForPage(markup);
     return markup;
   }
 

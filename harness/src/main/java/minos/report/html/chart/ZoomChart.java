@@ -1,7 +1,7 @@
 package minos.report.html.chart;
 
 import static minos.report.picture.ChartFrame.CHARACTER_WIDTH;
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -102,7 +102,7 @@ public final class ZoomChart {
   private List<OperationSpan> nearest(List<OperationSpan> spans, ZoomWindow window) {
     Set<Long> core =
         timeline.contradiction().stream()
-            .flatMap(contradiction -> contradiction.core().stream())
+            .flatMap(contradiction -> contradiction.operations().stream())
             .map(OperationSpan::index)
             .collect(Collectors.toSet());
     return spans.stream()
@@ -183,7 +183,11 @@ public final class ZoomChart {
             "");
         markup.textTag(
             "title",
-            period.description() + ", " + seconds(period.from()) + " to " + seconds(period.to()));
+            period.description()
+                + ", "
+                + formatSeconds(period.from())
+                + " to "
+                + formatSeconds(period.to()));
         drawBar(period.from(), period.to(), top + 1, NODE_HEIGHT - 3);
         markup.close();
       }
@@ -224,7 +228,7 @@ public final class ZoomChart {
     Contradiction contradiction = timeline.contradiction().get();
     boolean isIllegal = contradiction.illegalIndex() == span.index();
     boolean isInContradiction =
-        contradiction.core().stream().anyMatch(it -> it.index() == span.index());
+        contradiction.operations().stream().anyMatch(it -> it.index() == span.index());
     return isIllegal
         ? outcome + " core refused"
         : isInContradiction ? outcome + " core" : outcome + " dim";

@@ -1,6 +1,6 @@
 package minos.report.html.trace;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -126,7 +126,7 @@ final class SpaceTimeDiagram {
     markup.open("g", "class", "axis");
     for (long nanos : axis.ticks()) {
       double y = axis.y(nanos);
-      markup.textTag("text", seconds(nanos), "x", 4, "y", y + 4);
+      markup.textTag("text", formatSeconds(nanos), "x", 4, "y", y + 4);
       markup.emptyTag("line", "x1", LEFT - 8, "x2", width, "y1", y, "y2", y);
     }
     markup.close();

@@ -1,6 +1,6 @@
 package minos.report.html.trace;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,7 +93,7 @@ final class TimelineTable {
   }
 
   private void addFaultRows(FaultPeriod fault, long first, long last) {
-    String since = fault.from() < first ? " since " + seconds(fault.from()) : "";
+    String since = fault.from() < first ? " since " + formatSeconds(fault.from()) : "";
     rows.add(new Row(Math.max(first, fault.from()), -1, fault.label() + since, "fault"));
     if (fault.to() <= last) {
       rows.add(new Row(fault.to(), -1, "end of " + fault.label(), "fault"));
@@ -108,7 +108,7 @@ final class TimelineTable {
     markup.close().close().open("tbody");
     for (Row row : rows) {
       markup.open("tr", "class", row.cssClass());
-      markup.textTag("td", seconds(row.nanos()), "class", "number");
+      markup.textTag("td", formatSeconds(row.nanos()), "class", "number");
       if (row.column() < 0) {
         markup.textTag("td", row.text(), "colspan", columns);
       } else {

@@ -1,6 +1,6 @@
 package minos.report.html.trace;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,12 +72,12 @@ record TraceExcerpt(
               type,
               sent.from(),
               sent.to(),
-              seconds(sent.nanos()),
+              formatSeconds(sent.nanos()),
               lost.map(drop -> "lost: " + drop.why())
                   .orElseGet(() ->
                       receiveTimes.isEmpty()
                           ? "never received"
-                          : "received at " + seconds(receiveTimes.getFirst())),
+                          : "received at " + formatSeconds(receiveTimes.getFirst())),
               sent.body());
     }
 
@@ -156,7 +156,7 @@ record TraceExcerpt(
   /** The start and end times of faults within the given time range. */
   private static List<Long> faultBoundaries(RunTrace trace, NavigableSet<Long> eventTimes) {
     return trace.faults().stream()
-        .flatMap(fault -> Stream.of(fault.appliedNanos(), fault.healedNanos()))
+        .flatMap(fault -> Stream.of(fault.injectedNanos(), fault.healedNanos()))
         .filter(Objects::nonNull)
         .filter(nanos ->
             !eventTimes.isEmpty() && nanos > eventTimes.first() && nanos < eventTimes.last())

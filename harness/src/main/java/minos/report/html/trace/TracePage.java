@@ -1,6 +1,6 @@
 package minos.report.html.trace;
 
-import static minos.report.picture.OperationSpan.seconds;
+import static minos.report.picture.OperationSpan.formatSeconds;
 
 import java.util.List;
 import java.util.Locale;
@@ -105,8 +105,8 @@ public final class TracePage {
     return "%,d messages between %s and %s"
             .formatted(
                 excerpt.messages().size(),
-                seconds(excerpt.period().from()),
-                seconds(excerpt.period().to()))
+                formatSeconds(excerpt.period().from()),
+                formatSeconds(excerpt.period().to()))
         + (focus.contradiction().isEmpty() ? "" : ", the nearest to the contradiction")
         + (hiddenNodes == 0 ? "" : "; %d nodes are not shown".formatted(hiddenNodes))
         + ". Bars: operations of clients"

@@ -77,7 +77,7 @@ final class ServerOutputWatch implements LeaderWatch.LeaderQuery {
 
   private void handleLine(String node, String line) {
     Map<String, String> state =
-        statePrefilter.test(line) ? LogLineState.of(format.orElseThrow(), line) : Map.of();
+        statePrefilter.test(line) ? LogLineState.parse(format.orElseThrow(), line) : Map.of();
     String role = state.get(ServerLogFormat.ROLE);
     if (role != null && state.getOrDefault(ServerLogFormat.NODE, node).equals(node)) {
       if (format.orElseThrow().leader().matcher(role).find()) {

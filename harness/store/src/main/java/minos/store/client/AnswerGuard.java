@@ -58,7 +58,7 @@ public final class AnswerGuard implements Client {
   private void complete(Op op, Completion completion, Consumer<Completion> done) {
     Map<String, Object> extra = new TreeMap<>(completion.extra());
     // Do not throw after close: more unreadable answers would interrupt fault healing.
-    boolean endsRun = extra.remove(UnreadableAnswerException.FIELD) != null && !closed;
+    boolean endsRun = extra.remove(UnreadableAnswerException.MARKER_FIELD) != null && !closed;
     extra.computeIfPresent("error", (name, error) -> shortened(error.toString()));
     Object result =
         completion.type() == Op.Type.OK && completion.value() == null

@@ -105,7 +105,7 @@ public final class DescribedStoreClient implements Client {
     if (completion.type() == Op.Type.OK || !isInDoubt || !request.isRetryable()) {
       done.accept(completion);
     } else if (attempt < ATTEMPTS_MAX
-        && !completion.extra().containsKey(UnreadableAnswerException.FIELD)) {
+        && !completion.extra().containsKey(UnreadableAnswerException.MARKER_FIELD)) {
       currentServer = (currentServer + 1) % servers.size();
       send(op, attempt + 1, log, done);
     } else {

@@ -211,7 +211,7 @@ record ComposeServiceParser(
     }
     if (node.get() instanceof YamlNode.Scalar text) {
       try {
-        return text.isNull() ? Optional.empty() : Optional.of(CommandSplitter.of(text.text()));
+        return text.isNull() ? Optional.empty() : Optional.of(CommandSplitter.split(text.text()));
       } catch (IllegalArgumentException e) {
         throw service.error(key, "is not a command: " + e.getMessage());
       }

@@ -108,9 +108,9 @@ public record StoreDescription(
     return hasRoles() ? role(nodeRoles().roleOf(node).name()) : roles.getFirst();
   }
 
-  /** See {@link Roles#main}. */
+  /** See {@link Roles#mainRole}. */
   public RoleDescription mainRole() {
-    return role(nodeRoles().main().name());
+    return role(nodeRoles().mainRole().name());
   }
 
   /** The roles that faults hit. */

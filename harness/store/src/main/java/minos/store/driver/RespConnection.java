@@ -144,7 +144,7 @@ final class RespConnection implements AutoCloseable {
   private static int parseSize(String text) throws IOException {
     long size = parseLong(text);
     if (size > AnswerBuffer.BYTES_MAX) {
-      throw new UnreadableAnswerException(AnswerBuffer.TOO_LARGE);
+      throw new UnreadableAnswerException(AnswerBuffer.TOO_LARGE_ERROR);
     }
     return (int) size;
   }

@@ -125,7 +125,7 @@ final class GrpcConnection {
       return reply;
     }
     throw switch (reply.status().getCode()) {
-      case RESOURCE_EXHAUSTED -> new UnreadableAnswerException(AnswerBuffer.TOO_LARGE);
+      case RESOURCE_EXHAUSTED -> new UnreadableAnswerException(AnswerBuffer.TOO_LARGE_ERROR);
       default ->
           new IOException(
               "the call broke off: "

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import minos.cluster.LogLines;
+import minos.cluster.LogLineRules;
 import minos.cluster.ServerLogFormat;
 import minos.yaml.YamlFields;
 
@@ -62,8 +62,8 @@ final class ServerLogFormatParser {
                 LEADER, section.string(LEADER).orElse("(?i)^(leader|master|primary)$"), 0)));
   }
 
-  static LogLines parseLogLines(YamlFields root) {
-    return new LogLines(
+  static LogLineRules parseLogLines(YamlFields root) {
+    return new LogLineRules(
         patterns(root, TRIGGERS), patterns(root, FORBIDDEN), patterns(root, REQUIRED));
   }
 

@@ -153,7 +153,7 @@ public record Placeholders(List<String> ports, List<String> rolePlaceholders) {
       YamlFields section, String key, String text, List<String> knownNames) {
     List<String> argv;
     try {
-      argv = CommandSplitter.of(text);
+      argv = CommandSplitter.split(text);
     } catch (IllegalArgumentException e) {
       throw section.error(key, "is not a command: " + e.getMessage());
     }

@@ -96,7 +96,7 @@ public final class StoreOperations {
   public static boolean mayChangeState(String name) {
     return name.equals("txn")
         || name.equals("send-abort")
-        || (!name.equals(Client.STATE) && OperationEffect.of(name, null).changes());
+        || (!name.equals(Client.STATE) && OperationEffect.of(name, null).mayWrite());
   }
 
   public static boolean mayHaveResult(String name) {

@@ -169,7 +169,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   @Override
   public List<String> deaths() {
-    return exits().stream().map(ServerExit::sentence).toList();
+    return exits().stream().map(ServerExit::message).toList();
   }
 
   @Override
@@ -180,7 +180,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
         node.firstUnexpectedExit().ifPresent(exits::add);
       } catch (FaultNotInjected e) {
         exits.add(
-            ServerExit.fromSentence(
+            ServerExit.fromMessage(
                 node.name() + " does not report whether it is running: " + e.getMessage()));
       }
     }
@@ -221,7 +221,7 @@ public abstract class HostServers<N extends HostNode> implements Servers {
 
   private static Optional<MachineLoad> load(HostNode node) {
     try {
-      return MachineLoad.parse(node.host().run(MachineLoad.SCRIPT).output());
+      return MachineLoad.parse(node.host().run(MachineLoad.LOAD_COMMAND).output());
     } catch (FaultNotInjected e) {
       return Optional.empty(); // the next node reports the same load
     }

@@ -140,7 +140,7 @@ public final class CallKinds {
   }
 
   private static String hitKey(String kind, CallPoint fault) {
-    return kind + fault.isAfter() + fault.action();
+    return kind + fault.isAfterCall() + fault.action();
   }
 
   synchronized void recordSpared(SystemCalls.Spared reason) {

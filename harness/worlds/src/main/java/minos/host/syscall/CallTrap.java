@@ -65,7 +65,7 @@ final class CallTrap {
       CallPoint point = target.withKind(kind.get());
       kinds.recordHit(point);
       triggered.complete(new SystemCalls.Hit(point, file));
-      if (target.isAfter()) {
+      if (target.isAfterCall()) {
         return false;
       }
     }

@@ -144,7 +144,7 @@ final class RelayPorts implements AutoCloseable {
   private RelayPort open(Route route, ServerLocation server) {
     try {
       return new RelayPort(
-          new InetSocketAddress(route.target().getAddress(), FreePorts.find()),
+          new InetSocketAddress(route.target().getAddress(), FreePorts.allocate()),
           caller ->
               handler.connect(
                   caller, Optional.of(route.source()), server, route.target().getPort()));

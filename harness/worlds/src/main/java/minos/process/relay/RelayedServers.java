@@ -159,7 +159,7 @@ public final class RelayedServers implements Servers {
     Map<String, Integer> portNumbers = choosePorts(nodeNumber, ports);
     Map<String, Integer> relayPorts = new LinkedHashMap<>();
     for (ServerPort port : ports) {
-      relayPorts.put(port.name(), FreePorts.find());
+      relayPorts.put(port.name(), FreePorts.allocate());
     }
     // Only Linux offers all addresses of 127.0.0.0/8 without configuration.
     long processOctet = 1 + ProcessHandle.current().pid() % OCTET_VALUES;
@@ -187,7 +187,7 @@ public final class RelayedServers implements Servers {
         areFree &=
             !portNumbers.containsKey(port.base()) || FreePorts.reserve(fixedPort.orElseThrow());
         portNumbers.put(
-            port.name(), fixedPort.isPresent() ? fixedPort.getAsInt() : FreePorts.find());
+            port.name(), fixedPort.isPresent() ? fixedPort.getAsInt() : FreePorts.allocate());
       }
       if (areFree) {
         return portNumbers;

@@ -93,7 +93,7 @@ class AttachedServerTest {
   @Test
   void is_told_from_another_server_with_the_same_port() throws Exception {
     RemoteHost host = host(NO_RULES);
-    int port = FreePorts.find();
+    int port = FreePorts.allocate();
     long unused = listen("other", "127.0.0.2", port);
     AttachedServer server = new AttachedServer(host, Optional.of("127.0.0.3"), port);
 
@@ -110,7 +110,7 @@ class AttachedServerTest {
   void is_not_taken_for_the_proxy_of_its_container(String proxy, boolean bypassesRules)
       throws Exception {
     RemoteHost host = host(NO_RULES);
-    int port = FreePorts.find();
+    int port = FreePorts.allocate();
     long unused = listen(proxy, "127.0.0.1", port);
     AttachedServer server = new AttachedServer(host, Optional.empty(), port);
 
@@ -128,7 +128,7 @@ class AttachedServerTest {
   void gets_no_network_faults_if_one_of_its_ports_is_forwarded(String rule, boolean isForwarded)
       throws Exception {
     RemoteHost host = host("-A DOCKER " + rule);
-    int port = FreePorts.find();
+    int port = FreePorts.allocate();
     long unused = listen("store", "127.0.0.1", port);
 
     assertEquals(

@@ -106,8 +106,8 @@ class RelayTransparencyTest {
 
   @TempDir private static Path folder = Path.of(".");
 
-  private final int port = FreePorts.find();
-  private final int link = FreePorts.find();
+  private final int port = FreePorts.allocate();
+  private final int link = FreePorts.allocate();
   private final ServerLocation server =
       new ServerLocation(
           "n2", 2, "127.0.1.2", folder, Map.of("peer", port), Map.of("peer", link), Set.of());

@@ -65,7 +65,7 @@ class TcpRelayTest {
     assumeTrue(ConnectionOwners.isSupported(), "only Linux tells whose a connection is");
     server.close();
     server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-    link = FreePorts.find();
+    link = FreePorts.allocate();
     int port = server.getLocalPort();
     ServerLocation site =
         new ServerLocation(

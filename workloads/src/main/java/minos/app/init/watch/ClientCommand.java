@@ -20,7 +20,7 @@ record ClientCommand(String text) implements ExampleRequest {
    * @throws IllegalArgumentException if a quotation mark is not closed
    */
   static ClientCommand of(String command) {
-    List<String> unused = CommandSplitter.of(command);
+    List<String> unused = CommandSplitter.split(command);
     return new ClientCommand(command.strip());
   }
 
@@ -54,7 +54,7 @@ record ClientCommand(String text) implements ExampleRequest {
   /** Omits the program, its files, the option names, and the server address. */
   @Override
   public List<String> candidateTokens() {
-    return CommandSplitter.of(text).stream()
+    return CommandSplitter.split(text).stream()
         .skip(1)
         .map(word -> word.replaceFirst("^-[\\w.-]+", "").replaceAll("\\S*\\{client}|\\\\[rn]", " "))
         .filter(word -> !word.matches("\\.\\S*|\\S+\\.[a-z]+"))
@@ -74,7 +74,7 @@ record ClientCommand(String text) implements ExampleRequest {
   @Override
   public RequestTemplate template() {
     return new RequestTemplate.Command(
-        CommandSplitter.of(command()).stream().map(TextTemplate::new).toList());
+        CommandSplitter.split(command()).stream().map(TextTemplate::new).toList());
   }
 
   @Override

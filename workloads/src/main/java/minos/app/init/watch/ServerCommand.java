@@ -40,7 +40,7 @@ final class ServerCommand {
     if (bareCommand.replaceAll("'[^']*'", "").matches("(?s).*[|&;<>$`*~#(].*")) {
       return observedCommand;
     }
-    List<String> argv = CommandSplitter.of(bareCommand);
+    List<String> argv = CommandSplitter.split(bareCommand);
     List<String> arguments = observedCommand.subList(1, observedCommand.size());
     boolean hasAllArguments =
         argv.size() > arguments.size()

@@ -153,7 +153,7 @@ final class WatchedCluster implements AutoCloseable {
         List<String> commandLine = ServerCommand.stripProgramPath(server.commandLine());
         if (isRetitled) {
           commandLine =
-              CommandSplitter.of(started.command().replaceFirst("^export PORT=\\d+; ", ""));
+              CommandSplitter.split(started.command().replaceFirst("^export PORT=\\d+; ", ""));
         } else if (commandServers.size() == 1) {
           commandLine = ServerCommand.preferUserCommand(started.command(), commandLine);
         }

@@ -147,6 +147,6 @@ final class ServerList {
   }
 
   private static HostPort freeAddress() throws IOException {
-    return new HostPort("127.0.0.1", FreePorts.find());
+    return new HostPort("127.0.0.1", FreePorts.allocate());
   }
 }

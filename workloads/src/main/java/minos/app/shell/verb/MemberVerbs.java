@@ -189,7 +189,7 @@ final class MemberVerbs {
           NodeId node = member.getKey();
           rows.add(List.of(node.name(), memberRole(membership, node), member.getValue().address()));
         });
-    return TextTable.lines(rows);
+    return TextTable.formatRows(rows);
   }
 
   private static String memberRole(Membership membership, NodeId node) {

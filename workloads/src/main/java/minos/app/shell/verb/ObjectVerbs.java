@@ -134,7 +134,7 @@ final class ObjectVerbs {
   }
 
   private static Verb query(String usage, String help, Function<List<String>, StateQuery> query) {
-    return verb(usage, help, a -> new ClientCall.Ask(query.apply(a), false));
+    return verb(usage, help, a -> new ClientCall.Read(query.apply(a), false));
   }
 
   private static Verb verb(String usage, String help, Function<List<String>, ClientCall> parser) {

@@ -94,7 +94,7 @@ public final class ShellSession implements AutoCloseable {
     try {
       return outcome.take();
     } catch (InterruptedException e) {
-      return call instanceof ClientCall.Ask
+      return call instanceof ClientCall.Read
           ? new CallOutcome.Rejected("interrupted")
           : new CallOutcome.Indeterminate("interrupted");
     }

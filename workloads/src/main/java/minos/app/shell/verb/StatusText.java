@@ -24,7 +24,7 @@ final class StatusText {
     clusterStatus
         .errors()
         .forEach((node, why) -> rows.add(List.of(node.name(), "-", "-", "-", "-", "-", "-", why)));
-    return TextTable.lines(rows);
+    return TextTable.formatRows(rows);
   }
 
   private static List<String> row(NodeId node, ServerStatus status, Set<NodeId> learners) {

@@ -97,7 +97,7 @@ public final class WatchCheck {
   }
 
   private void recordReadValues(int operation) {
-    for (EtcdCalls.Found observed : EtcdCalls.observedKeys(call(operation))) {
+    for (EtcdCalls.ObservedKey observed : EtcdCalls.observedKeys(call(operation))) {
       if (observed.value() != null) {
         log.add(new Change(operation, observed.revision(), observed.key(), observed.value()));
       }
@@ -176,8 +176,8 @@ public final class WatchCheck {
     }
   }
 
-  private void checkNotStale(int operation, EtcdCalls.Found observed) {
-    log.lastChange(observed.key(), observed.until())
+  private void checkNotStale(int operation, EtcdCalls.ObservedKey observed) {
+    log.lastChange(observed.key(), observed.unchangedUntil())
         .filter(last -> last.revision() > observed.revision())
         .ifPresent(last ->
             violations.add(
@@ -187,7 +187,7 @@ public final class WatchCheck {
                         history.describe(operation),
                         observed.key(),
                         observed.revision(),
-                        observed.until(),
+                        observed.unchangedUntil(),
                         last.describe(history)),
                 operation,
                 last.observer()));

@@ -20,7 +20,9 @@ public record CsvHeader(int rowsAbove, char separator) {
   private static final Set<String> EVENT_COLUMNS = Set.of("process", "type", "f");
   private static final Set<String> OPERATION_COLUMNS = Set.of("process", "f");
 
-  /** Finds the header in the first bytes of a file; empty if no row names a history's columns. */
+  /**
+   * Finds the header in the first bytes of a file; empty if no row has the required column names.
+   */
   public static Optional<CsvHeader> find(byte[] head, FieldNames names) {
     List<String> lines = new String(head, StandardCharsets.UTF_8).lines().limit(ROWS_MAX).toList();
     for (int row = 0; row < lines.size(); row++) {

@@ -18,7 +18,7 @@ import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.csv.CsvRowReader.Cell;
 import minos.history.read.event.EventFieldsParser;
-import minos.history.read.event.EventFieldsParser.FieldMalformed;
+import minos.history.read.event.EventFieldsParser.MalformedFieldException;
 import minos.history.read.event.HistoryAssembler;
 import minos.history.read.event.InvalidInputHandler;
 import minos.history.read.event.MissingEventKind;
@@ -31,12 +31,12 @@ import minos.history.read.text.TextInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads histories in CSV: a header, then one event per row, or one whole operation per row if there
- * are time columns {@code call} and {@code return}.
+ * Reads CSV histories: a header, then one event per row. With {@code call} and {@code return} time
+ * columns, each row is a whole operation.
  *
- * <p>Values are JSON ({@code 3}, {@code "3"}, {@code [1,2]}, {@code true}, {@code null}), except
- * that plain words need no quotes and an empty cell is null. A quoted header means that all cells
- * are quoted, so a quoted empty cell is then null, too.
+ * <p>Values are JSON ({@code 3}, {@code "3"}, {@code [1,2]}, {@code true}, {@code null}), but plain
+ * words need no quotes and an empty cell is null. If the header is quoted, all cells are assumed to
+ * be quoted, so {@code ""} is null, too.
  */
 public final class CsvHistoryReader {
   private static final Set<String> STRING_COLUMNS = Set.of("type", "f");
@@ -74,13 +74,13 @@ public final class CsvHistoryReader {
   }
 
   public static HistoryAssembler load(
-      InputStream in, CsvHeader header, InvalidInputHandler problems, FieldNames fields)
+      InputStream in, CsvHeader header, InvalidInputHandler problems, FieldNames fieldNames)
       throws IOException, MalformedHistoryException {
-    CsvHistoryReader reader = new CsvHistoryReader(in, header.separator(), problems, fields);
+    CsvHistoryReader reader = new CsvHistoryReader(in, header.separator(), problems, fieldNames);
     for (int row = 0; row < header.rowsAbove(); row++) {
       reader.rows.skipLine();
     }
-    reader.readHeader(fields);
+    reader.readHeader(fieldNames);
     for (boolean more = true; more; ) {
       more = reader.readRow();
     }
@@ -155,7 +155,7 @@ public final class CsvHistoryReader {
         problems.warnPossiblyTruncated(rows.line());
       }
       hasRows = true;
-    } catch (FieldMalformed e) {
+    } catch (MalformedFieldException e) {
       int index = columnNames.indexOf(e.field);
       if (hasRows && rows.isAtEnd() && index == row.size() - 1) {
         problems.warnTruncated(rows.line());
@@ -181,7 +181,7 @@ public final class CsvHistoryReader {
     for (int index = 0; index < row.size(); index++) {
       String name = columnNames.get(index);
       Cell cell = row.get(index);
-      Object value = STRING_COLUMNS.contains(name) ? text(cell) : value(cell, name);
+      Object value = STRING_COLUMNS.contains(name) ? parseString(cell) : parseValue(cell, name);
       warnIfNumberReformatted(name, cell.text(), value);
       if (name.isEmpty() && value != null) {
         throw new MalformedHistoryException(
@@ -199,11 +199,11 @@ public final class CsvHistoryReader {
   }
 
   /**
-   * CSV cannot distinguish the string 1.10 from the number 1.1, so both would become the same key.
+   * Warns about cells such as 1.10, which is parsed as a number and would collide with the key 1.1.
    */
   private void warnIfNumberReformatted(String column, String text, @Nullable Object value) {
     boolean isTime =
-        List.of("call", "return").contains(fieldNames.operationFieldOf(column))
+        List.of("call", "return").contains(fieldNames.normalizeFieldName(column))
             || column.equals(fieldNames.customNames().getOrDefault("time", "time"));
     if (value instanceof Number
         && !isTime
@@ -215,7 +215,7 @@ public final class CsvHistoryReader {
     }
   }
 
-  private static @Nullable String text(Cell cell) {
+  private static @Nullable String parseString(Cell cell) {
     return cell.text().isEmpty() ? null : unquoteName(cell.text());
   }
 
@@ -231,7 +231,7 @@ public final class CsvHistoryReader {
     }
   }
 
-  /** Infers from the op types in a row which kind of event is lost if the row is skipped. */
+  /** Guesses which kind of event a skipped row held. */
   private static MissingEventKind missingKind(List<Cell> row) {
     return row.size() == 1
         ? MissingEventKind.of(row.getFirst().text())
@@ -240,7 +240,7 @@ public final class CsvHistoryReader {
   }
 
   /** Converts a cell to a value; text without a special meaning becomes a string. */
-  private @Nullable Object value(Cell cell, String name) {
+  private @Nullable Object parseValue(Cell cell, String name) {
     String text = cell.text();
     if (text.isEmpty()) {
       return cell.quoted() && !allQuoted ? text : null;
@@ -252,7 +252,7 @@ public final class CsvHistoryReader {
       return text.equals("TRUE");
     }
     if (CsvSyntax.isRounded(text)) {
-      throw new FieldMalformed(
+      throw new MalformedFieldException(
           name,
           "column %s is %s, a number that a spreadsheet has rounded; export it as text"
               .formatted(name, text));
@@ -264,10 +264,10 @@ public final class CsvHistoryReader {
       return JsonOpParser.parseValue(text);
     } catch (JsonProcessingException e) {
       if (InputLimits.exceededMessage(e).isPresent()) {
-        throw new FieldMalformed(
+        throw new MalformedFieldException(
             name, "column %s has %s".formatted(name, JsonOpParser.describeError(e)));
       }
-      throw new FieldMalformed(
+      throw new MalformedFieldException(
           name,
           "column %s is %s, expected valid JSON, or a string that does not begin like JSON"
               .formatted(name, TextExcerpt.of(text)));

@@ -57,10 +57,7 @@ final class CsvRowReader {
     return isAtEnd;
   }
 
-  /**
-   * Whether the file ends on the line on which the last row began, so that this row may be
-   * truncated.
-   */
+  /** Whether the last row hit EOF on its first line, and so may be truncated. */
   boolean isTruncated() throws IOException {
     return in.peek() == TextInput.END && in.line() == line;
   }

@@ -19,7 +19,7 @@ final class FastCsvParser {
 
   private final HistoryAssembler assembler;
 
-  /** The index in a row of each of the {@link CsvSyntax#COLUMNS}. */
+  /** The cell index of each of the {@link CsvSyntax#COLUMNS}. */
   private final int[] columnIndices;
 
   private final boolean hasStandardColumns;
@@ -60,7 +60,7 @@ final class FastCsvParser {
     }
     return assembler.add(
         index,
-        assembler.numbering().clampTimeIfClose(time),
+        assembler.numbering().clampWithinTolerance(time),
         (int) process,
         type,
         f,

@@ -23,16 +23,13 @@ import minos.history.read.text.TextInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads histories from EDN, as Jepsen, Knossos and porcupine's tests write them: maps {@code
- * {:process 0, :type :invoke, :f :write, :value 3}} with any further keys, one after another or in
- * a vector or list, with or without a tag. Keywords become strings.
+ * Reads the EDN histories of Jepsen, Knossos and porcupine's tests. Each op is a map such as {@code
+ * {:process 0, :type :invoke, :f :write, :value 3}}, optionally tagged or with extra keys. The maps
+ * may be wrapped in a vector or list. Keywords become strings.
  */
 public final class EdnHistoryReader {
 
-  /**
-   * An unfinished event at the end of a file counts as truncated only if it has fewer characters
-   * than this.
-   */
+  /** An unfinished last event of this length or more is malformed rather than truncated. */
   private static final int TRUNCATED_CHARS_MAX = 1000;
 
   private final TextInput in;
@@ -63,7 +60,7 @@ public final class EdnHistoryReader {
       throws IOException, MalformedHistoryException {
     EdnHistoryReader reader = new EdnHistoryReader(in, problems, names);
     reader.readAll();
-    reader.converter.addNote(notes);
+    reader.converter.addKeywordNote(notes);
     return reader.assembler;
   }
 
@@ -91,7 +88,7 @@ public final class EdnHistoryReader {
    */
   private boolean tryCloseVector(char close) throws IOException, MalformedHistoryException {
     if (!skipToNextForm()) {
-      problems.reportEarlyEnd(
+      problems.reportUnexpectedEof(
           in.malformed("the file ends, expected " + close), !assembler.isEmpty());
       return true;
     }
@@ -110,7 +107,7 @@ public final class EdnHistoryReader {
         try {
           form = edn.readForm();
         } catch (MalformedHistoryException e) {
-          if (isLastTruncated(line, column)) {
+          if (isEventTruncated(line, column)) {
             problems.warnTruncated(line);
           } else {
             recoverFrom(e);
@@ -123,10 +120,10 @@ public final class EdnHistoryReader {
   }
 
   /**
-   * Whether the file ends within an event because its writer was killed. A missing quote or bracket
-   * also hits EOF, but after more input.
+   * Whether the last event was cut off, as by a killed writer. An unclosed quote or bracket also
+   * hits EOF, but much further from the event's start.
    */
-  private boolean isLastTruncated(long line, long column) throws IOException {
+  private boolean isEventTruncated(long line, long column) throws IOException {
     return in.peek() == TextInput.END
         && !assembler.isEmpty()
         && in.line() == line
@@ -191,7 +188,7 @@ public final class EdnHistoryReader {
   }
 
   private Op toOp(Map<?, ?> map) {
-    int process = process(requireField(map, "process"));
+    int process = parseProcess(requireField(map, "process"));
     Op.Type type = type(requireField(map, "type"));
     boolean strict = process != Op.NEMESIS;
     Map<String, Object> extra = new TreeMap<>();
@@ -265,7 +262,7 @@ public final class EdnHistoryReader {
     throw unexpected(name, value, "a non-negative integer");
   }
 
-  private static int process(@Nullable Object value) {
+  private static int parseProcess(@Nullable Object value) {
     if (value instanceof Word word && word.name().equals("nemesis")) {
       return Op.NEMESIS;
     }

@@ -55,8 +55,8 @@ public final class EdnReader {
   }
 
   /**
-   * Consumes the opening bracket of a list or vector and returns its closing bracket; 0 if neither
-   * comes next.
+   * Consumes {@code [} or {@code (} and returns the matching closing bracket; 0 if neither comes
+   * next.
    */
   char tryOpenSequence() throws IOException, MalformedHistoryException {
     int first = skipAndPeek();
@@ -92,7 +92,7 @@ public final class EdnReader {
       case '(' -> readSequence(')');
       case '{' -> readMap();
       case '"' -> tokens.readString();
-      case '#' -> readDispatch();
+      case '#' -> readHashForm();
       case END -> throw in.malformed("the file ends, expected a value");
       case ']', ')', '}' -> throw in.malformed("found " + (char) first + ", expected a value");
       default -> readAtom();
@@ -121,10 +121,10 @@ public final class EdnReader {
         key = new Word("nil"); // a store may return nil as a key, such as an account id
       }
       if (map.containsKey(key)) {
-        throw in.malformed("key " + text(key) + " occurs twice");
+        throw in.malformed("key " + formatKey(key) + " occurs twice");
       }
       if (skipAndPeek() == '}') {
-        throw in.malformed("key " + text(key) + " has no value");
+        throw in.malformed("key " + formatKey(key) + " has no value");
       }
       map.put(key, readForm());
     }
@@ -132,7 +132,7 @@ public final class EdnReader {
     return map;
   }
 
-  private static String text(Object key) {
+  private static String formatKey(Object key) {
     return key instanceof Word word ? ":" + word.name() : key.toString();
   }
 
@@ -142,8 +142,8 @@ public final class EdnReader {
     }
   }
 
-  /** Reads a set, a tag with its form, or an object that Clojure prints and cannot read. */
-  private @Nullable Object readDispatch() throws IOException, MalformedHistoryException {
+  /** Reads a form that starts with {@code #}: a set, a tagged value, or an unreadable object. */
+  private @Nullable Object readHashForm() throws IOException, MalformedHistoryException {
     long line = in.line();
     long column = in.column();
     in.read();
@@ -152,7 +152,7 @@ public final class EdnReader {
     }
     if (in.peek() == '<') {
       return new UnsupportedForm(
-          "#" + tokens.angleBracketed(), line, column, "an object that cannot be read");
+          "#" + tokens.readAngleBracketed(), line, column, "an object that cannot be read");
     }
     if (in.peek() == '#') {
       String word = "#" + tokens.readWord();
@@ -165,7 +165,7 @@ public final class EdnReader {
     boolean isObject = tokens.readWord().equals("object");
     Object tagged = readForm();
     depth--;
-    // Clojure prints a Java object as its class, its hexadecimal address, and its text.
+    // Clojure prints a Java object as #object[class hex-address string].
     return isObject
             && tagged instanceof List<?> parts
             && parts.size() == 3
@@ -234,8 +234,8 @@ public final class EdnReader {
   }
 
   /**
-   * Parses a finite decimal number; rejects hexadecimal numbers and suffixes, which
-   * Double.parseDouble accepts but EDN does not have.
+   * Parses a finite decimal. Unlike Double.parseDouble, rejects hex and suffixes, which are not
+   * EDN.
    */
   private static Double parseFinite(String text) {
     double number = Double.parseDouble(text);

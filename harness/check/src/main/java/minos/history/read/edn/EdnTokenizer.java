@@ -23,7 +23,7 @@ record EdnTokenizer(TextInput in) {
   }
 
   /** Reads up to the closing angle bracket, or to the end of the line. */
-  String angleBracketed() throws IOException, MalformedHistoryException {
+  String readAngleBracketed() throws IOException, MalformedHistoryException {
     in.beginToken();
     int depth = 0;
     do {

@@ -11,8 +11,8 @@ import minos.history.read.edn.EdnReader.Word;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts EDN to values that a history can contain. Keywords become strings, and are counted. A
- * history with both {@code :a} and {@code "a"} is rejected, since both would become the same value.
+ * Converts EDN forms to history values. Keywords become strings. A history with both {@code :a} and
+ * {@code "a"} is rejected, since they would collide.
  */
 public final class EdnValueConverter {
   private final Values values;
@@ -25,7 +25,7 @@ public final class EdnValueConverter {
   /** The number of keywords that were converted to strings. */
   long keywordCount;
 
-  /** Thrown if an element of EDN has no corresponding value in a history. */
+  /** Thrown if a history cannot represent an EDN form. */
   static final class UnsupportedValue extends IllegalArgumentException {
     final transient UnsupportedForm form;
 
@@ -40,7 +40,7 @@ public final class EdnValueConverter {
   }
 
   /** Adds a note on the keywords that were converted, if there were any. */
-  public void addNote(List<String> notes) {
+  public void addKeywordNote(List<String> notes) {
     if (keywordCount > 0) {
       notes.add("%,d keywords in values were read as strings".formatted(keywordCount));
     }

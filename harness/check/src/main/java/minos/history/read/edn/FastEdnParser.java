@@ -17,14 +17,14 @@ final class FastEdnParser {
 
   private final HistoryAssembler assembler;
   private final FastScanner scanner;
-  private final FastEdnValues values;
+  private final FastEdnValueReader valueReader;
 
   private int seenFields;
 
   FastEdnParser(HistoryAssembler assembler, EdnValueConverter converter) {
     this.assembler = assembler;
     this.scanner = new FastScanner(assembler.values());
-    this.values = new FastEdnValues(assembler.values(), converter, scanner, false);
+    this.valueReader = new FastEdnValueReader(assembler.values(), converter, scanner, false);
   }
 
   /** Whether the last op has a key. */
@@ -35,9 +35,9 @@ final class FastEdnParser {
   /** Parses an op; consumes nothing if the slow parser is needed. */
   Outcome parse(TextInput in) throws IOException {
     in.exposeBufferTo(scanner);
-    Outcome outcome = values.finishOp(parseFields());
+    Outcome outcome = valueReader.finishOp(parseFields());
     if (outcome != Outcome.NOT_PLAIN) {
-      in.advanceTo(scanner.at);
+      in.advanceTo(scanner.position);
     }
 
     return outcome;
@@ -53,23 +53,23 @@ final class FastEdnParser {
     int value = Values.NIL;
     seenFields = 0;
     scanner.expect('{');
-    values.skipBlanks();
+    valueReader.skipBlanks();
     while (scanner.isPlain && !scanner.nextIs('}')) {
       int field = readKey();
       scanner.isPlain &= (seenFields & field) == 0;
       seenFields |= field;
       switch (field) {
         case FastScanner.INDEX ->
-            index = trySkipMinusOne() ? assembler.numbering().nextIndex() : readNatural();
-        case FastScanner.TIME -> time = trySkipMinusOne() ? EventNumbering.NO_TIME : readNatural();
-        case FastScanner.PROCESS -> process = readNatural();
-        case FastScanner.TYPE -> type = values.readType();
-        case FastScanner.F -> f = values.readName();
-        case FastScanner.KEY -> key = values.readValue();
-        case FastScanner.VALUE -> value = values.readValue();
+            index = trySkipMinusOne() ? assembler.numbering().nextIndex() : readUnsigned();
+        case FastScanner.TIME -> time = trySkipMinusOne() ? EventNumbering.NO_TIME : readUnsigned();
+        case FastScanner.PROCESS -> process = readUnsigned();
+        case FastScanner.TYPE -> type = valueReader.readType();
+        case FastScanner.F -> f = valueReader.readName();
+        case FastScanner.KEY -> key = valueReader.readValue();
+        case FastScanner.VALUE -> value = valueReader.readValue();
         default -> scanner.isPlain = false;
       }
-      values.skipBlanks();
+      valueReader.skipBlanks();
     }
     scanner.expect('}');
     if (!scanner.isPlain
@@ -92,8 +92,10 @@ final class FastEdnParser {
   private int readKey() {
     scanner.expect(':');
     int field = scanner.readFieldBit();
-    scanner.isPlain &= scanner.at < scanner.end && FastEdnValues.isBlank(scanner.bytes[scanner.at]);
-    values.skipBlanks();
+    scanner.isPlain &=
+        scanner.position < scanner.end
+            && FastEdnValueReader.isBlank(scanner.bytes[scanner.position]);
+    valueReader.skipBlanks();
     return field;
   }
 
@@ -101,14 +103,14 @@ final class FastEdnParser {
   private boolean trySkipMinusOne() {
     boolean skipped = scanner.tryConsume("-1");
     if (skipped) {
-      values.requireDelimiter();
+      valueReader.requireDelimiter();
     }
     return skipped;
   }
 
-  private long readNatural() {
+  private long readUnsigned() {
     long number = scanner.readUnsigned();
-    values.requireDelimiter();
+    valueReader.requireDelimiter();
     return number;
   }
 }

@@ -16,7 +16,7 @@ final class EarlyCompletions {
 
   /** Adds the operations to an otherwise empty history, all as concurrent. */
   static void addTo(HistoryAssembler assembler, List<Op> completions) {
-    int[] processes = processes(completions);
+    int[] processes = assignProcesses(completions);
     for (int i = 0; i < processes.length; i++) {
       add(assembler, completions.get(i), processes[i], Op.Type.INVOKE);
     }
@@ -26,7 +26,7 @@ final class EarlyCompletions {
   }
 
   /** Assigns each operation its own process, since a process runs one operation at a time. */
-  private static int[] processes(List<Op> completions) {
+  private static int[] assignProcesses(List<Op> completions) {
     int[] processes = new int[completions.size()];
     Set<Integer> usedIds = new HashSet<>();
     Map<Integer, Integer> lastAssigned = new HashMap<>();

@@ -26,16 +26,16 @@ public final class EventFieldsParser {
   private final EventNumbering numbering;
 
   /**
-   * Whether any event has a key field, under any name. In contrast, {@link #hasValues} ignores
-   * aliases.
+   * Whether any event has a key field or an alias of it. ({@link #hasValueField} does not count
+   * aliases.)
    */
-  public boolean hasKeys;
+  public boolean hasKeyField;
 
-  public boolean hasValues;
+  public boolean hasValueField;
   private final Map<Set<String>, Map<String, String>> mappingCache = new HashMap<>();
-  private final Map<String, Integer> processes = new HashMap<>();
+  private final Map<String, Integer> processIds = new HashMap<>();
 
-  /** Maps each standard field that was recognized by an alias to that alias. */
+  /** The aliases seen so far, keyed by standard field name. */
   private final Map<String, String> usedAliases = new TreeMap<>();
 
   private boolean usedResultField;
@@ -43,7 +43,7 @@ public final class EventFieldsParser {
   private boolean hasNamelessTransactions;
 
   /** Thrown if a field of an event has an invalid value. */
-  public static final class FieldMalformed extends IllegalArgumentException {
+  public static final class MalformedFieldException extends IllegalArgumentException {
     public final String field;
 
     /**
@@ -51,8 +51,8 @@ public final class EventFieldsParser {
      *
      * @param field the field's name in the file; empty if the problem concerns the whole event
      */
-    public FieldMalformed(String field, String what) {
-      super(what);
+    public MalformedFieldException(String field, String problem) {
+      super(problem);
       this.field = field;
     }
   }
@@ -65,7 +65,7 @@ public final class EventFieldsParser {
   /** Warns about fields that were recognized by an alias; fails if the value field is ambiguous. */
   public void finish(InvalidInputHandler problems) throws MalformedHistoryException {
     String value = usedAliases.get("value");
-    if (value != null && hasValues) {
+    if (value != null && hasValueField) {
       problems.report(1, 1, ambiguousValueMessage(value), MissingEventKind.UNREADABLE);
     }
     if (usedResultField) {
@@ -88,7 +88,8 @@ public final class EventFieldsParser {
   /**
    * Converts the fields of one event to an op.
    *
-   * @throws FieldMalformed if they are not a valid event; the message says what was expected
+   * @throws MalformedFieldException if they are not a valid event; the message says what was
+   *     expected
    */
   public Op toOp(Map<String, @Nullable Object> fields) {
     boolean isStandard = names.areStandard(fields.keySet());
@@ -111,15 +112,15 @@ public final class EventFieldsParser {
         recordedNames.put(standardName, name);
       }
     }
-    hasKeys |= event.containsKey("key");
-    hasValues |=
+    hasKeyField |= event.containsKey("key");
+    hasValueField |=
         event.containsKey("value") && recordedNames.getOrDefault("value", "value").equals("value");
     Event parsed = new Event(event, recordedNames, fields.keySet());
     if (names.allowsProcessNames() && event.get("process") instanceof String name) {
       extra = extra.isEmpty() ? new TreeMap<>() : extra;
       extra.put(recordedNames.getOrDefault("process", "process"), name);
     }
-    int process = process(parsed);
+    int process = parseProcess(parsed);
     Op.Type type = type(parsed);
     if (process != Op.NEMESIS && !event.containsKey("value")) {
       rejectValueAlias(extra);
@@ -128,7 +129,7 @@ public final class EventFieldsParser {
         parsed.isMissing("index") ? numbering.nextIndex() : parsed.nonNegative("index"),
         parsed.isMissing("time")
             ? numbering.nextTime()
-            : numbering.clampTimeIfClose(parsed.nonNegative("time")),
+            : numbering.clampWithinTolerance(parsed.nonNegative("time")),
         process,
         type,
         operationName(parsed),
@@ -143,7 +144,7 @@ public final class EventFieldsParser {
       if (FieldNames.isValueAlias(field.getKey())
           && field.getValue() != null
           && !names.customNames().containsKey("value")) {
-        throw new FieldMalformed(field.getKey(), ambiguousValueMessage(field.getKey()));
+        throw new MalformedFieldException(field.getKey(), ambiguousValueMessage(field.getKey()));
       }
     }
   }
@@ -172,9 +173,9 @@ public final class EventFieldsParser {
       try {
         mapping = names.resolveFields(fields);
       } catch (IllegalArgumentException e) {
-        throw new FieldMalformed("", String.valueOf(e.getMessage()));
+        throw new MalformedFieldException("", String.valueOf(e.getMessage()));
       }
-      if (hasValues && !names.customNames().containsKey("value")) {
+      if (hasValueField && !names.customNames().containsKey("value")) {
         mapping
             .entrySet()
             .removeIf(entry -> entry.getValue().equals("value") && !entry.getKey().equals("value"));
@@ -196,7 +197,7 @@ public final class EventFieldsParser {
   /**
    * One event, keyed by standard field name.
    *
-   * @param recordedNames the recorded name by standard name
+   * @param recordedNames maps standard names to recorded names
    * @param fields all recorded names
    */
   private record Event(
@@ -209,7 +210,7 @@ public final class EventFieldsParser {
 
     @Nullable Object required(String name) {
       if (!values.containsKey(name)) {
-        throw new FieldMalformed(
+        throw new MalformedFieldException(
             "",
             "field \"%s\" is missing; name the field that has it with --fields %s=NAME (the event has %s)"
                 .formatted(name, name, String.join(", ", fields)));
@@ -226,7 +227,7 @@ public final class EventFieldsParser {
           && ((Number) value).longValue() >= 0) {
         return ((Number) value).longValue();
       }
-      // If a column has an empty cell, its integers are often written like 1.0.
+      // Exporters often write 1 as 1.0 if the column has an empty cell.
       if (value instanceof Double number
           && number >= 0
           && number < EXACT_INTEGER_LIMIT
@@ -236,25 +237,25 @@ public final class EventFieldsParser {
       throw unexpected(name, "a non-negative integer");
     }
 
-    FieldMalformed unexpected(String name, String expected) {
+    MalformedFieldException unexpected(String name, String expected) {
       String field = recordedNames.getOrDefault(name, name);
-      return new FieldMalformed(
+      return new MalformedFieldException(
           field,
           "field \"%s\" is %s, expected %s"
               .formatted(field, TextExcerpt.ofJson(values.get(name)), expected));
     }
   }
 
-  private int process(Event event) {
+  private int parseProcess(Event event) {
     Object value = event.required("process");
     if ("nemesis".equals(value) || ":nemesis".equals(value)) {
       return Op.NEMESIS;
     }
     if (value instanceof String name && names.allowsProcessNames()) {
-      return processes.computeIfAbsent(name, unused -> processes.size());
+      return processIds.computeIfAbsent(name, unused -> processIds.size());
     }
     boolean mayBeNumber = value instanceof Number || value instanceof String;
-    long process = mayBeNumber ? processOr(event, Long.MAX_VALUE) : Long.MAX_VALUE;
+    long process = mayBeNumber ? processOrDefault(event, Long.MAX_VALUE) : Long.MAX_VALUE;
     if (process > Integer.MAX_VALUE) {
       throw event.unexpected(
           "process",
@@ -267,10 +268,10 @@ public final class EventFieldsParser {
     return (int) process;
   }
 
-  private static long processOr(Event event, long fallback) {
+  private static long processOrDefault(Event event, long fallback) {
     try {
       return event.nonNegative("process");
-    } catch (FieldMalformed e) {
+    } catch (MalformedFieldException e) {
       return fallback;
     }
   }

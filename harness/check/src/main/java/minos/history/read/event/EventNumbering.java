@@ -2,14 +2,14 @@ package minos.history.read.event;
 
 import minos.history.Op;
 
-/** Assigns indices and times to events that have none, and corrects times that go back. */
+/** Fills in missing event indices and times, and keeps times monotonic. */
 public final class EventNumbering {
   /** The sentinel for a missing time. */
   public static final long NO_TIME = -1;
 
   /**
-   * How far times may go back without a warning: recorders read the clock a little before they
-   * write an event, so another event may come in between.
+   * The largest backward time jump that causes no warning. Small jumps are normal, since recorders
+   * read the clock before they write the event.
    */
   private static final long BACKWARDS_TOLERANCE_NANOS = 10_000_000;
 
@@ -54,16 +54,17 @@ public final class EventNumbering {
   }
 
   /**
-   * Like {@link #clampTime}, but keeps a time that is much too early, so that its op is rejected.
+   * Like {@link #clampTime}, but only within the tolerance. An earlier time is returned unchanged,
+   * so its op is rejected.
    */
-  public long clampTimeIfClose(long recordedTime) {
+  public long clampWithinTolerance(long recordedTime) {
     return recordedTime < lastTime - BACKWARDS_TOLERANCE_NANOS
         ? recordedTime
         : clampTime(recordedTime);
   }
 
   /** How far times went back, in milliseconds; 0 if within the tolerance. */
-  public long backwardsMillis() {
+  public long maxBackwardsMillis() {
     return maxBackwardsNanos > BACKWARDS_TOLERANCE_NANOS ? maxBackwardsNanos / 1_000_000 : 0;
   }
 }

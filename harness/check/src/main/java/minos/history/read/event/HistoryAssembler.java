@@ -18,22 +18,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryAssembler {
   /**
-   * Added to a process number to get a fresh number, since a process runs one operation at a time.
-   * Jepsen adds the number of processes instead.
+   * Added to a process number to get a fresh one when the process is still busy. Jepsen adds the
+   * concurrency instead.
    */
   private static final int PROCESS_STEP = 1_000_000;
 
   private final ColumnsBuilder builder = new ColumnsBuilder();
   private final EventNumbering numbering = new EventNumbering();
 
-  /** Maps old to new numbers for processes that continued without a completion. */
+  /** Maps old to new numbers for processes that invoked again with an operation still open. */
   private final Map<Integer, Integer> renumbered = new HashMap<>();
 
   /** The completions before the first invocation; they are kept if no invocation follows. */
   private final List<Op> earlyCompletions = new ArrayList<>();
 
-  /** The last rejected event; null if it was the nemesis's. */
-  private @Nullable Op rejected;
+  /** The last rejected event; null for a nemesis event. */
+  private @Nullable Op rejectedOp;
 
   private String rejectReason = "";
 
@@ -74,14 +74,14 @@ public final class HistoryAssembler {
     hasKeys |= hasKeyField;
   }
 
-  /** Adds an op; returns false if it violates a rule. */
+  /** Adds an op; returns false if it contradicts earlier events. */
   boolean add(Op op) {
     Optional<String> problem =
         op.isByNemesis()
             ? builder.add(op)
             : lateInvocationProblem(op.type()).or(() -> builder.add(withCurrentProcess(op)));
     if (problem.isPresent()) {
-      rejected = op.isByNemesis() ? null : op;
+      rejectedOp = op.isByNemesis() ? null : op;
       rejectReason = problem.get();
       return false;
     }
@@ -104,7 +104,7 @@ public final class HistoryAssembler {
     Values values = values();
     Map<String, Object> extraFields =
         values.get(extra) instanceof Map<?, ?> fields ? (Map<String, Object>) fields : Map.of();
-    rejected =
+    rejectedOp =
         new Op(
             index,
             time,
@@ -123,7 +123,7 @@ public final class HistoryAssembler {
     return rejectReason;
   }
 
-  /** Adds an op that the caller has put in a valid order. */
+  /** Adds an op that is known to be in order; throws if it is rejected. */
   public void addInOrder(Op op) {
     if (!add(op)) {
       throw new IllegalStateException(op + " " + rejectReason);
@@ -137,8 +137,8 @@ public final class HistoryAssembler {
   }
 
   /** The last rejected event of a client. */
-  Optional<Op> rejected() {
-    return Optional.ofNullable(rejected);
+  Optional<Op> rejectedOp() {
+    return Optional.ofNullable(rejectedOp);
   }
 
   /**
@@ -147,50 +147,49 @@ public final class HistoryAssembler {
    * operations are kept, and the first has an unknown outcome.
    */
   MissingEventKind recoverFromRejection() {
-    Op op = rejected;
-    if (op == null || isRepeated(op)) {
+    Op op = rejectedOp;
+    if (op == null || isDuplicate(op)) {
       return MissingEventKind.NOTHING;
     }
-    boolean isOpen = builder.hasOpenOperation(currentProcess(op.process()));
+    boolean hasOpenOp = builder.hasOpenOperation(currentProcess(op.process()));
     if (op.type() == Op.Type.INVOKE) {
       if (!numbering.isInOrder(op)) {
         return MissingEventKind.INVOCATION;
       }
       renumber(op.process());
       addInOrder(op);
-      return isOpen ? MissingEventKind.MISSING_COMPLETION : MissingEventKind.NOTHING;
+      return hasOpenOp ? MissingEventKind.MISSING_COMPLETION : MissingEventKind.NOTHING;
     }
     boolean matchesInvocation = builder.mayComplete(withCurrentProcess(op));
-    if (isOpen) {
+    if (hasOpenOp) {
       renumber(op.process());
     }
     if (matchesInvocation) {
       return MissingEventKind.of(op.type());
     }
-    boolean neverHappened = op.type() == Op.Type.FAIL;
-    return !neverHappened
+    boolean failed = op.type() == Op.Type.FAIL;
+    return !failed
         ? MissingEventKind.ORPHAN
-        : isOpen ? MissingEventKind.COMPLETION : MissingEventKind.NOTHING;
+        : hasOpenOp ? MissingEventKind.COMPLETION : MissingEventKind.NOTHING;
   }
 
   /**
-   * Keeps the rejected op if it is a completion before any invocation.
+   * Saves the rejected op if it is a completion that precedes all invocations.
    *
-   * @return the kind of event to report as missing if an invocation follows; empty if the op was
-   *     not kept
+   * @return the error kind to report if an invocation appears later; empty if the op was not saved
    */
   Optional<MissingEventKind> keepEarlyCompletion() {
-    if (builder.columns().size() > 0 || rejected == null || rejected.type() == Op.Type.INVOKE) {
+    if (builder.columns().size() > 0 || rejectedOp == null || rejectedOp.type() == Op.Type.INVOKE) {
       return Optional.empty();
     }
-    earlyCompletions.add(rejected);
+    earlyCompletions.add(rejectedOp);
     return Optional.of(
-        rejected.type() == Op.Type.FAIL ? MissingEventKind.NOTHING : MissingEventKind.ORPHAN);
+        rejectedOp.type() == Op.Type.FAIL ? MissingEventKind.NOTHING : MissingEventKind.ORPHAN);
   }
 
-  /** Whether the rejected event is the first invocation, after completions. */
+  /** Whether the event was rejected because early completions precede it. */
   boolean followsEarlyCompletions() {
-    return rejected != null && hasEarlyCompletions();
+    return rejectedOp != null && hasEarlyCompletions();
   }
 
   /**
@@ -198,7 +197,7 @@ public final class HistoryAssembler {
    */
   boolean dropEarlyCompletions() {
     earlyCompletions.clear();
-    return add(Objects.requireNonNull(rejected));
+    return add(Objects.requireNonNull(rejectedOp));
   }
 
   /** Adds the operations of a file that has only completions; returns whether there were any. */
@@ -230,7 +229,7 @@ public final class HistoryAssembler {
   }
 
   /** Whether the history already has the same event under the same index. */
-  private boolean isRepeated(Op op) {
+  private boolean isDuplicate(Op op) {
     return builder
         .opAt(op.index())
         .filter(earlier ->

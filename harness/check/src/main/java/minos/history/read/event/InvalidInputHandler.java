@@ -22,14 +22,14 @@ public final class InvalidInputHandler {
   private final String file;
   private final boolean lenient;
   private final List<String> warnings = new ArrayList<>();
-  private final Map<MissingEventKind, Long> omissions = new EnumMap<>(MissingEventKind.class);
-  private final Set<String> remarkNames = new HashSet<>();
+  private final Map<MissingEventKind, Long> missingEvents = new EnumMap<>(MissingEventKind.class);
+  private final Set<String> logEventNames = new HashSet<>();
   private long skippedCount;
 
   /** Completions before the first invocation. They are errors only if an invocation follows. */
   private final List<EarlyCompletion> earlyCompletions = new ArrayList<>();
 
-  private record EarlyCompletion(MalformedHistoryException malformed, MissingEventKind omission) {}
+  private record EarlyCompletion(MalformedHistoryException malformed, MissingEventKind lostKind) {}
 
   /**
    * The number of skipped events that may have been completions; each suppresses one later report
@@ -56,27 +56,27 @@ public final class InvalidInputHandler {
    *
    * @param line the line number, from 1
    * @param column the column number, from 1
-   * @param omission the kind of event lost if the input is skipped
+   * @param lostKind the kind of event lost if the input is skipped
    * @throws MalformedHistoryException unless reading is lenient
    */
-  public void report(long line, long column, String message, MissingEventKind omission)
+  public void report(long line, long column, String message, MissingEventKind lostKind)
       throws MalformedHistoryException {
-    report(new MalformedHistoryException(file, line, column, message), omission);
+    report(new MalformedHistoryException(file, line, column, message), lostKind);
   }
 
   /** Reports input that is not an op, with its position. */
-  public void report(MalformedHistoryException malformed, MissingEventKind omission)
+  public void report(MalformedHistoryException malformed, MissingEventKind lostKind)
       throws MalformedHistoryException {
     if (!lenient) {
       throw malformed;
     }
-    omissions.merge(omission, 1L, Long::sum);
+    missingEvents.merge(lostKind, 1L, Long::sum);
     skippedCompletions +=
-        omission == MissingEventKind.COMPLETION || omission == MissingEventKind.UNREADABLE ? 1 : 0;
+        lostKind == MissingEventKind.COMPLETION || lostKind == MissingEventKind.UNREADABLE ? 1 : 0;
     skippedCount++;
     if (skippedCount <= SKIP_WARNINGS_MAX) {
       String prefix =
-          omission == MissingEventKind.MISSING_COMPLETION ? "continued: " : "left out: ";
+          lostKind == MissingEventKind.MISSING_COMPLETION ? "continued: " : "left out: ";
       warnings.add(prefix + malformed.getMessage());
     }
   }
@@ -96,7 +96,7 @@ public final class InvalidInputHandler {
    */
   public void reportOutOfOrder(long line, long column, HistoryAssembler assembler)
       throws MalformedHistoryException {
-    if (skipIfRemark(assembler)) {
+    if (skipIfLogEvent(assembler)) {
       return;
     }
     MalformedHistoryException malformed =
@@ -110,7 +110,7 @@ public final class InvalidInputHandler {
       List<EarlyCompletion> orphans = List.copyOf(earlyCompletions);
       earlyCompletions.clear();
       for (EarlyCompletion orphan : orphans) {
-        report(orphan.malformed(), orphan.omission());
+        report(orphan.malformed(), orphan.lostKind());
       }
       if (!assembler.dropEarlyCompletions()) {
         reportOutOfOrder(line, column, assembler);
@@ -120,11 +120,11 @@ public final class InvalidInputHandler {
     if (!lenient) {
       throw malformed;
     }
-    MissingEventKind omission = assembler.recoverFromRejection();
-    if (omission == MissingEventKind.MISSING_COMPLETION && skippedCompletions > 0) {
+    MissingEventKind lostKind = assembler.recoverFromRejection();
+    if (lostKind == MissingEventKind.MISSING_COMPLETION && skippedCompletions > 0) {
       skippedCompletions--;
     } else {
-      report(malformed, omission);
+      report(malformed, lostKind);
     }
   }
 
@@ -132,27 +132,27 @@ public final class InvalidInputHandler {
    * Returns whether the rejected event is just a client's log message: an {@code info} with no
    * value and an unknown {@code f}. Warns once per {@code f}.
    */
-  private boolean skipIfRemark(HistoryAssembler assembler) {
-    Optional<String> remarkName =
+  private boolean skipIfLogEvent(HistoryAssembler assembler) {
+    Optional<String> logEventName =
         assembler
-            .rejected()
+            .rejectedOp()
             .filter(op -> op.type() == Op.Type.INFO && op.value() == null)
             .map(Op::f)
             .filter(name ->
                 !FieldNames.OPERATIONS.contains(name) && !assembler.builder().hasOperation(name));
-    if (remarkName.isPresent() && remarkNames.add(remarkName.get())) {
+    if (logEventName.isPresent() && logEventNames.add(logEventName.get())) {
       warn(
           "the info events of %s have no invocation and no value, so they were left out"
-              .formatted(TextExcerpt.of(remarkName.get())));
+              .formatted(TextExcerpt.of(logEventName.get())));
     }
-    return remarkName.isPresent();
+    return logEventName.isPresent();
   }
 
   /**
-   * Reports that the file ends too early; skips nothing. If the file has events, its writer was
-   * probably killed, so this only adds a warning.
+   * Reports an unexpected EOF, without counting a skipped line. Only warns if the file has events,
+   * since its writer was probably killed.
    */
-  public void reportEarlyEnd(MalformedHistoryException malformed, boolean hasEvents)
+  public void reportUnexpectedEof(MalformedHistoryException malformed, boolean hasEvents)
       throws MalformedHistoryException {
     if (!lenient && !hasEvents) {
       throw malformed;
@@ -166,7 +166,7 @@ public final class InvalidInputHandler {
   }
 
   /**
-   * Warns that the last line has no newline; for formats in which a truncated value still parses.
+   * Warns that the last line has no newline. In some formats, a truncated value would still parse.
    */
   public void warnPossiblyTruncated(long line) {
     warnings.add(
@@ -183,8 +183,8 @@ public final class InvalidInputHandler {
     return skippedCount;
   }
 
-  public MissingEventCounts omissions() {
-    return new MissingEventCounts(omissions);
+  public MissingEventCounts missingEvents() {
+    return new MissingEventCounts(missingEvents);
   }
 
   public List<String> warnings() {

@@ -33,8 +33,8 @@ public record MissingEventCounts(Map<MissingEventKind, Long> counts) {
    * Whether skipping the lines may have caused a false violation, so an invalid verdict is not
    * certain.
    */
-  public boolean mayExplainViolation() {
-    return counts.keySet().stream().anyMatch(MissingEventKind::hidesOperation);
+  public boolean mayCauseFalseAlarm() {
+    return counts.keySet().stream().anyMatch(MissingEventKind::mayLoseOperation);
   }
 
   /**
@@ -48,7 +48,9 @@ public record MissingEventCounts(Map<MissingEventKind, Long> counts) {
     return all;
   }
 
-  /** Describes the important kinds for users: {@code 2 completions, 1 invocation}; may be empty. */
+  /**
+   * Formats the counts, except {@code NOTHING}: {@code 2 completions, 1 invocation}. May be empty.
+   */
   public String describe() {
     return Arrays.stream(MissingEventKind.values())
         .filter(kind -> kind != MissingEventKind.NOTHING && counts.containsKey(kind))

@@ -7,11 +7,11 @@ import minos.history.Op;
 
 /** Kinds of events that a history lacks because a malformed line was skipped. */
 public enum MissingEventKind {
-  /** The history lacks nothing: the line was a duplicate, an info, or not an event. */
+  /** No event was lost: the line was a duplicate, an {@code info} event, or not an event. */
   NOTHING("line without information", "lines without information"),
   /** A completion was skipped, so the outcome of an operation is unknown. */
   COMPLETION("completion", "completions"),
-  /** The file lacks a completion: the process continued without it. */
+  /** A completion was never recorded: the process invoked again without it. */
   MISSING_COMPLETION("missing completion", "missing completions"),
   /** An invocation was skipped, so an operation that may have happened is missing. */
   INVOCATION("invocation", "invocations"),
@@ -23,7 +23,7 @@ public enum MissingEventKind {
   private static final Pattern TYPE = Pattern.compile("[:\"](invoke|ok|fail|info)(?![\\w-])");
 
   /** Matches fragments that identify an unreadable line as an event. */
-  private static final Pattern PART_OF_EVENT =
+  private static final Pattern EVENT_FRAGMENT =
       Pattern.compile("[{}]|(^|\\s):\\w|\"(index|time|process|type|f|key|value)\"");
 
   private final String singular;
@@ -34,13 +34,13 @@ public enum MissingEventKind {
     this.plural = plural;
   }
 
-  /** Formats a number of omissions, such as {@code 2 completions}. */
+  /** Formats a count, such as {@code 2 completions}. */
   String formatCount(long number) {
     return "%,d %s".formatted(number, number == 1 ? singular : plural);
   }
 
   /** Whether a whole operation may be lost, such as a write that a read saw. */
-  boolean hidesOperation() {
+  boolean mayLoseOperation() {
     return this == INVOCATION || this == ORPHAN || this == UNREADABLE;
   }
 
@@ -61,6 +61,6 @@ public enum MissingEventKind {
         .results()
         .map(match -> of(Op.Type.valueOf(match.group(1).toUpperCase(Locale.ROOT))))
         .max(Comparator.naturalOrder())
-        .orElse(PART_OF_EVENT.matcher(line).find() ? UNREADABLE : NOTHING);
+        .orElse(EVENT_FRAGMENT.matcher(line).find() ? UNREADABLE : NOTHING);
   }
 }

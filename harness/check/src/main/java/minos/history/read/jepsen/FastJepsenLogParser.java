@@ -3,7 +3,7 @@ package minos.history.read.jepsen;
 import minos.history.Op;
 import minos.history.Values;
 import minos.history.read.edn.EdnValueConverter;
-import minos.history.read.edn.FastEdnValues;
+import minos.history.read.edn.FastEdnValueReader;
 import minos.history.read.event.HistoryAssembler;
 import minos.history.read.text.FastScanner;
 import minos.history.read.text.FastScanner.Outcome;
@@ -15,35 +15,35 @@ import minos.history.read.text.FastScanner.Outcome;
 final class FastJepsenLogParser {
   private final HistoryAssembler assembler;
   private final FastScanner scanner;
-  private final FastEdnValues values;
+  private final FastEdnValueReader valueReader;
 
   FastJepsenLogParser(HistoryAssembler assembler, EdnValueConverter converter) {
     this.assembler = assembler;
     this.scanner = new FastScanner(assembler.values());
-    this.values = new FastEdnValues(assembler.values(), converter, scanner, true);
+    this.valueReader = new FastEdnValueReader(assembler.values(), converter, scanner, true);
   }
 
   /**
-   * Parses the event in a part of a line; adds nothing if it is not in the usual form.
+   * Parses and adds the event in a byte range, unless it needs the slow parser.
    *
    * @param time in nanoseconds
    */
   Outcome parse(byte[] bytes, int from, int length, long time) {
     scanner.reset(bytes, from, from + length);
     long process = scanner.readUnsigned();
-    values.requireDelimiter();
-    values.skipBlanks();
-    Op.Type type = values.readType();
-    values.skipBlanks();
-    int f = values.readName();
-    values.skipBlanks();
-    int value = values.readValue();
-    values.skipBlanks();
-    if (!scanner.isPlain || scanner.at != scanner.end || process > Integer.MAX_VALUE) {
-      return values.finishOp(Outcome.NOT_PLAIN);
+    valueReader.requireDelimiter();
+    valueReader.skipBlanks();
+    Op.Type type = valueReader.readType();
+    valueReader.skipBlanks();
+    int f = valueReader.readName();
+    valueReader.skipBlanks();
+    int value = valueReader.readValue();
+    valueReader.skipBlanks();
+    if (!scanner.isPlain || scanner.position != scanner.end || process > Integer.MAX_VALUE) {
+      return valueReader.finishOp(Outcome.NOT_PLAIN);
     }
     long index = assembler.numbering().nextIndex();
-    return values.finishOp(
+    return valueReader.finishOp(
         assembler.add(index, time, (int) process, type, f, Values.NIL, value, Values.NIL));
   }
 }

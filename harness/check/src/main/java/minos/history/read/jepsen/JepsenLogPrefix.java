@@ -24,7 +24,7 @@ record JepsenLogPrefix(int length, long nanos) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** Finds the prefix of a line that this logger wrote. */
+  /** Finds the line's prefix, which ends with the given logger name. */
   static JepsenLogPrefix of(byte[] bytes, int from, int length, byte[] logger) {
     int end = from + length;
     int at = from;
@@ -50,7 +50,9 @@ record JepsenLogPrefix(int length, long nanos) {
     return new JepsenLogPrefix(skipTimestamp(bytes, after, end) - from, nanos(bytes, from, at));
   }
 
-  /** Skips a time that some forks put before the event: {@code [ 7379171909 ] 3 :ok}. */
+  /**
+   * Skips the timestamp that some Jepsen forks put before the event: {@code [ 7379171909 ] 3 :ok}.
+   */
   private static int skipTimestamp(byte[] bytes, int from, int end) {
     int at = from + 1;
     while (at < end && bytes[from] == '[' && (isDigit(bytes[at]) || isBlank(bytes[at]))) {
@@ -88,8 +90,8 @@ record JepsenLogPrefix(int length, long nanos) {
   }
 
   /**
-   * The date, such as {@code 2021-02-26 23:39:01,300}, as a number of nanoseconds. All lines have
-   * the same time zone, so it is ignored.
+   * Parses a date such as {@code 2021-02-26 23:39:01,300} to nanoseconds. Ignores the time zone,
+   * which all lines share.
    */
   private static long nanos(byte[] bytes, int from, int end) {
     for (int at = from; at + DATE_TEMPLATE.length() <= end; at++) {
@@ -119,18 +121,22 @@ record JepsenLogPrefix(int length, long nanos) {
   private static long nanos(byte[] bytes, int at, int after, int end) {
     try {
       long day =
-          LocalDate.of(number(bytes, at, 4), number(bytes, at + 5, 2), number(bytes, at + 8, 2))
+          LocalDate.of(
+                  parseDigits(bytes, at, 4),
+                  parseDigits(bytes, at + 5, 2),
+                  parseDigits(bytes, at + 8, 2))
               .toEpochDay();
       long seconds =
-          ((day * 24 + number(bytes, at + 11, 2)) * 60 + number(bytes, at + 14, 2)) * 60
-              + number(bytes, at + 17, 2);
+          ((day * 24 + parseDigits(bytes, at + 11, 2)) * 60 + parseDigits(bytes, at + 14, 2)) * 60
+              + parseDigits(bytes, at + 17, 2);
       boolean hasMillis =
           after + 3 < end
               && (bytes[after] == ',' || bytes[after] == '.')
               && isDigit(bytes[after + 1])
               && isDigit(bytes[after + 2])
               && isDigit(bytes[after + 3]);
-      return (1000 * seconds + (hasMillis ? number(bytes, after + 1, 3) : 0)) * NANOS_PER_MILLI;
+      return (1000 * seconds + (hasMillis ? parseDigits(bytes, after + 1, 3) : 0))
+          * NANOS_PER_MILLI;
     } catch (DateTimeException e) {
       return UNDATED;
     }
@@ -140,7 +146,7 @@ record JepsenLogPrefix(int length, long nanos) {
     return c >= '0' && c <= '9';
   }
 
-  private static int number(byte[] bytes, int at, int digits) {
+  private static int parseDigits(byte[] bytes, int at, int digits) {
     int number = 0;
     for (int i = at; i < at + digits; i++) {
       number = 10 * number + bytes[i] - '0';

@@ -21,10 +21,9 @@ import minos.history.read.text.TextInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code history.txt} and {@code jepsen.log} of a Jepsen run: one event per line, such as
- * {@code 3 :invoke :write 4}, with tabs between its parts; a failed operation ends with its error.
- * In a log each event follows a {@link JepsenLogPrefix}, and other lines may appear between events.
- * Any lines may precede the first event.
+ * Reads Jepsen's {@code history.txt} and {@code jepsen.log}. Each event is one tab-separated line,
+ * such as {@code 3 :invoke :write 4}; a failed operation ends with its error. In a log, events have
+ * a {@link JepsenLogPrefix} and are mixed with other lines. Text before the first event is ignored.
  */
 public final class JepsenLogReader implements LineReader.LineConsumer {
   private static final Pattern TYPE = Pattern.compile("^\\S+\\s+:(invoke|ok|fail|info)(\\s|$)");
@@ -73,12 +72,12 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   /** Whether Jepsen itself has logged a line before the first event. */
   private boolean sawJepsenLogger;
 
-  /** Whether the last event had the prefix of a log. */
+  /** Whether the last event had a log prefix. */
   private boolean hadPrefix;
 
   /**
-   * Whether non-event text followed the last prefixed event. Unprefixed events are then treated as
-   * quotes in a report, such as a test failure.
+   * Whether the reader is inside other log output, such as a failure report. Events without a
+   * prefix are only quoted there, and are skipped.
    */
   private boolean inReport;
 
@@ -90,10 +89,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   /** Whether the current line lacks its newline and follows at least one event. */
   private boolean mayBeTruncated;
 
-  /**
-   * The number of the first skipped line that is not an event; reported only if the whole file has
-   * no event.
-   */
+  /** The first non-event line's number; reported only if the file has no events. */
   private long firstNonEventLine;
 
   private JepsenLogReader(InvalidInputHandler problems, FieldNames names) {
@@ -122,7 +118,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
           "%,d events without a log prefix were skipped; they seem to be quoted in a report"
               .formatted(log.quotedEventCount));
     }
-    log.converter.addNote(notes);
+    log.converter.addKeywordNote(notes);
     return log.assembler;
   }
 
@@ -167,7 +163,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       from++;
     }
     int length = lineLength - (from - start);
-    if (isBeforeEvents()) {
+    if (hasNoEventsYet()) {
       Matcher event = EVENT.matcher(new String(bytes, from, length, StandardCharsets.UTF_8));
       if (event.find() && event.group("logger") != null) {
         logger = event.group("logger").getBytes(StandardCharsets.US_ASCII);
@@ -188,7 +184,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     inReport = !isEvent && hadPrefix && isLog;
   }
 
-  private boolean isBeforeEvents() {
+  private boolean hasNoEventsYet() {
     return assembler.isEmpty() && !assembler.hasEarlyCompletions();
   }
 
@@ -216,22 +212,22 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     }
     String wholeLine = new String(bytes, from, length, StandardCharsets.UTF_8);
     isLog |= (prefix.length() == 0 || assembler.isEmpty()) && LOG_LEVEL.matcher(wholeLine).find();
-    sawJepsenLogger |= isBeforeEvents() && JEPSEN_LOGGER.matcher(wholeLine).find();
+    sawJepsenLogger |= hasNoEventsYet() && JEPSEN_LOGGER.matcher(wholeLine).find();
     // A log starts with Jepsen's test map, which has a :nemesis key.
     boolean isInTestMap =
-        isBeforeEvents() && prefix.length() == 0 && (isLog || !text.matches("\\S+\\s+:\\w.*"));
+        hasNoEventsYet() && prefix.length() == 0 && (isLog || !text.matches("\\S+\\s+:\\w.*"));
     boolean looksLikeEvent =
         !isInTestMap && (text.startsWith(":nemesis") || text.matches("\\d+\\s+:\\w.*"));
     quotedEventCount += isLog && EVENT.matcher(text).find() ? 1 : 0;
     if (looksLikeEvent
-        || !(isLog || hadError || isBeforeEvents() || COMMENT.matcher(text).lookingAt())) {
-      malformed(new MalformedHistoryException(problems.file(), line, 1, NOT_AN_EVENT), text);
+        || !(isLog || hadError || hasNoEventsYet() || COMMENT.matcher(text).lookingAt())) {
+      reportMalformed(new MalformedHistoryException(problems.file(), line, 1, NOT_AN_EVENT), text);
     } else if (firstNonEventLine == 0) {
       firstNonEventLine = line;
     }
   }
 
-  private void malformed(MalformedHistoryException malformed, String text)
+  private void reportMalformed(MalformedHistoryException malformed, String text)
       throws MalformedHistoryException {
     if (mayBeTruncated) {
       problems.warnTruncated(line);
@@ -252,16 +248,16 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
             1L + new String(bytes, from, prefix.length(), StandardCharsets.UTF_8).length());
     Op op;
     try {
-      op = op(in, prefix);
+      op = toOp(in, prefix);
     } catch (MalformedHistoryException e) {
-      malformed(e, text);
+      reportMalformed(e, text);
       return;
     }
     hadError = op.extra().containsKey("error");
     problems.addOrReport(line, 1, op, assembler);
   }
 
-  private Op op(TextInput in, JepsenLogPrefix prefix)
+  private Op toOp(TextInput in, JepsenLogPrefix prefix)
       throws IOException, MalformedHistoryException {
     EdnReader edn = new EdnReader(in);
     Object processForm = edn.readForm();
@@ -270,16 +266,16 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
       throw malformed(1, NOT_AN_EVENT);
     }
     long column = in.column();
-    Object f = form(edn, column);
-    int process = process(processForm);
+    Object f = readForm(edn, column);
+    int process = parseProcess(processForm);
     if (process != Op.NEMESIS && (!(f instanceof Word) || !edn.skipToNextForm())) {
       throw malformed(1, NOT_AN_EVENT);
     }
     column = in.column();
     if (process == Op.NEMESIS) {
-      return op(prefix, process, type, f, nemesisValue(in.readRest().strip()), null);
+      return toOp(prefix, process, type, f, nemesisValue(in.readRest().strip()), null);
     }
-    Object value = value(edn, type, column);
+    Object value = readValue(edn, type, column);
     column = in.column();
     String rest = in.readRest();
     boolean isError = type != Op.Type.INVOKE && (type != Op.Type.OK || rest.startsWith("\t"));
@@ -288,10 +284,10 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
           column + rest.length() - rest.stripLeading().length(),
           "more than one value, expected the end of the line");
     }
-    return op(prefix, process, type, f, value, rest.isBlank() ? null : rest.strip());
+    return toOp(prefix, process, type, f, value, rest.isBlank() ? null : rest.strip());
   }
 
-  private Op op(
+  private Op toOp(
       JepsenLogPrefix prefix,
       int process,
       Op.Type type,
@@ -312,12 +308,12 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
   }
 
   /**
-   * The value of a client's operation. If there is no result, Jepsen may have logged the reason as
-   * a keyword instead.
+   * Reads a client op's value. For fail and info, Jepsen may log an error keyword instead, which
+   * becomes null.
    */
-  private @Nullable Object value(EdnReader edn, Op.Type type, long column)
+  private @Nullable Object readValue(EdnReader edn, Op.Type type, long column)
       throws IOException, MalformedHistoryException {
-    Object form = form(edn, column);
+    Object form = readForm(edn, column);
     boolean hasResult = type == Op.Type.INVOKE || type == Op.Type.OK;
     if (!hasResult && (form instanceof Word || form instanceof EdnReader.UnsupportedForm)) {
       return null;
@@ -329,10 +325,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     }
   }
 
-  /**
-   * Parses the value of a fault, which may be of any kind; returns the text itself if it is not
-   * EDN.
-   */
+  /** Parses a nemesis op's value; returns the raw text if it is not EDN. */
   private @Nullable Object nemesisValue(String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     EdnReader edn = new EdnReader(new TextInput(bytes, 0, bytes.length, problems.file(), line, 1));
@@ -343,7 +336,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     }
   }
 
-  private @Nullable Object form(EdnReader edn, long column)
+  private @Nullable Object readForm(EdnReader edn, long column)
       throws IOException, MalformedHistoryException {
     try {
       return edn.readForm();
@@ -367,7 +360,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     return FieldNames.DEFAULT.parseType(word).orElseThrow(() -> malformed(1, NOT_AN_EVENT));
   }
 
-  private int process(@Nullable Object form) throws MalformedHistoryException {
+  private int parseProcess(@Nullable Object form) throws MalformedHistoryException {
     if (new Word("nemesis").equals(form)) {
       return Op.NEMESIS;
     }
@@ -377,7 +370,7 @@ public final class JepsenLogReader implements LineReader.LineConsumer {
     throw malformed(1, NOT_AN_EVENT);
   }
 
-  private MalformedHistoryException malformed(long column, String what) {
-    return new MalformedHistoryException(problems.file(), line, column, what);
+  private MalformedHistoryException malformed(long column, String problem) {
+    return new MalformedHistoryException(problems.file(), line, column, problem);
   }
 }

@@ -19,15 +19,15 @@ import minos.history.read.text.TextInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdict that Jepsen stored in {@code results.edn} of a run.
+ * The verdict in a Jepsen run's {@code results.edn}.
  *
  * @param validity {@code valid}, {@code invalid} or {@code unknown}
- * @param checkers the checkers that reached this verdict, unless it is valid
- * @param workloadValidity the verdict ignoring plots, statistics and other checkers that are not
- *     about consistency
- * @param fields the field names in the checkers' results, which show what kind of checker ran
- * @param hasStatelessModel whether Knossos had a model without fields, such as Jepsen's default,
- *     which accepts every history
+ * @param checkers the checkers that caused an invalid or unknown verdict
+ * @param workloadValidity the verdict of the consistency checkers alone, without plots or
+ *     statistics
+ * @param fields the field names in the results, which show what kind of checker ran
+ * @param hasStatelessModel whether Knossos used a model without fields, such as Jepsen's default
+ *     model that accepts every history
  */
 public record JepsenResults(
     String validity,

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The folder in which Jepsen stores a run. It has the same history several times: in several
- * formats, and once more for each key.
+ * The folder in which Jepsen stores a run. It holds copies of the history in several formats, and a
+ * subhistory per key.
  */
 public final class JepsenRunFolder {
   /** The files with the whole history, the most detailed one first. */
@@ -47,7 +47,7 @@ public final class JepsenRunFolder {
         : HISTORY_FILES.stream().map(folder::resolve).filter(Files::isRegularFile).findFirst();
   }
 
-  /** The verdict that Jepsen stored beside a history; empty without one, or if no checker ran. */
+  /** The verdict that Jepsen stored next to a history; empty if there is none or no checker ran. */
   public static Optional<JepsenResults> results(Path history) {
     return Optional.ofNullable(history.toAbsolutePath().getParent())
         .flatMap(folder -> JepsenResults.read(folder.resolve("results.edn")))

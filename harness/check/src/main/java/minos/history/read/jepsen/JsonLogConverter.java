@@ -8,9 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import minos.history.read.json.JsonOpParser;
 
-/**
- * Turns the log that Jepsen writes with {@code --logging-json} into its usual form, line for line.
- */
+/** Converts Jepsen's {@code --logging-json} output to the plain log format, line by line. */
 public final class JsonLogConverter extends InputStream {
   private static final String DAMAGED_EVENT = "jepsen.util: 0 :damaged";
 
@@ -66,8 +64,7 @@ public final class JsonLogConverter extends InputStream {
       }
       return json + end;
     } catch (IOException e) {
-      // The line may have been an event, so the reader must report it, and not skip it as other
-      // output.
+      // The line may have been an event. Emit a malformed event, so that the reader reports it.
       return DAMAGED_EVENT + end;
     }
   }

@@ -1,6 +1,6 @@
 /**
- * Parses the other files of a Jepsen run: {@code history.txt}, {@code jepsen.log} and {@code
- * results.edn}. Read {@link minos.history.read.jepsen.JepsenLogReader} first.
+ * Parses a Jepsen run's {@code history.txt}, {@code jepsen.log} and {@code results.edn}. Read
+ * {@link minos.history.read.jepsen.JepsenLogReader} first.
  */
 @NullMarked
 package minos.history.read.jepsen;

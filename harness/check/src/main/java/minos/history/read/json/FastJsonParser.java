@@ -55,31 +55,32 @@ final class FastJsonParser {
     int key = Values.NIL;
     int value = Values.NIL;
     int extra = Values.NIL;
-    int present = 0;
+    int presentFields = 0;
     scanner.expect('{');
     do {
       int field = readFieldName();
-      scanner.isPlain &= (present & field) == 0;
-      present |= field;
+      scanner.isPlain &= (presentFields & field) == 0;
+      presentFields |= field;
       switch (field) {
         case FastScanner.INDEX -> index = scanner.readUnsigned();
         case FastScanner.TIME ->
-            time = assembler.numbering().clampTimeIfClose(scanner.readUnsigned());
+            time = assembler.numbering().clampWithinTolerance(scanner.readUnsigned());
         case FastScanner.PROCESS -> process = scanner.readUnsigned();
-        case FastScanner.TYPE -> type = type();
+        case FastScanner.TYPE -> type = readType();
         case FastScanner.F -> f = operationName();
-        case FastScanner.KEY -> key = value(FastScanner.DEPTH_MAX);
-        case FastScanner.VALUE -> value = value(FastScanner.DEPTH_MAX);
+        case FastScanner.KEY -> key = readValue(FastScanner.DEPTH_MAX);
+        case FastScanner.VALUE -> value = readValue(FastScanner.DEPTH_MAX);
         case EXTRA_FIELD -> extra = extraFieldMap();
         default -> scanner.isPlain = false;
       }
     } while (scanner.isPlain && readCommaOrClose());
     boolean isComplete =
-        scanner.at == scanner.end && (present & FastScanner.REQUIRED) == FastScanner.REQUIRED;
+        scanner.position == scanner.end
+            && (presentFields & FastScanner.REQUIRED) == FastScanner.REQUIRED;
     if (!scanner.isPlain || !isComplete || process > Integer.MAX_VALUE) {
       return Outcome.NOT_PLAIN;
     }
-    seenFields |= present;
+    seenFields |= presentFields;
     return assembler.add(index, time, (int) process, type, f, key, value, extra);
   }
 
@@ -96,7 +97,7 @@ final class FastJsonParser {
     if (!scanner.nextIs(',')) {
       return false;
     }
-    scanner.at++;
+    scanner.position++;
     scanner.skipBlanks();
     return true;
   }
@@ -114,7 +115,7 @@ final class FastJsonParser {
     if (!scanner.isPlain) {
       return 0;
     }
-    int start = scanner.at;
+    int start = scanner.position;
     scanner.expect('"');
     int field = scanner.readFieldBit();
     scanner.expect('"');
@@ -122,16 +123,16 @@ final class FastJsonParser {
     if (scanner.isPlain && field != 0) {
       return field;
     }
-    scanner.at = start;
+    scanner.position = start;
     scanner.isPlain = true;
     return EXTRA_FIELD;
   }
 
-  /** Reads an extra field; returns the id of the map that has only this field. */
+  /** Reads an extra field; returns the value id of a single-entry map. */
   private int extraFieldMap() {
     int name = scanner.readString();
     expectColon();
-    int value = scanner.isPlain ? value(0) : Values.NIL;
+    int value = scanner.isPlain ? readValue(0) : Values.NIL;
     if (!scanner.isPlain || value == Values.NIL) {
       scanner.isPlain = false;
       return FastScanner.NOT_PLAIN;
@@ -151,7 +152,7 @@ final class FastJsonParser {
         : FastScanner.NOT_PLAIN;
   }
 
-  private Op.Type type() {
+  private Op.Type readType() {
     scanner.expect('"');
     Op.Type type = scanner.readType();
     scanner.expect('"');
@@ -161,28 +162,28 @@ final class FastJsonParser {
   /**
    * @param depthLeft how deep lists may be nested
    */
-  private int value(int depthLeft) {
-    if (scanner.at >= scanner.end) {
+  private int readValue(int depthLeft) {
+    if (scanner.position >= scanner.end) {
       scanner.isPlain = false;
       return FastScanner.NOT_PLAIN;
     }
-    return switch (scanner.bytes[scanner.at]) {
+    return switch (scanner.bytes[scanner.position]) {
       case '"' -> scanner.readString();
       case 'n' -> scanner.readLiteral("null", Values.NIL);
       case 't' -> scanner.readLiteral("true", assembler.values().of(true));
       case 'f' -> scanner.readLiteral("false", assembler.values().of(false));
-      case '[' -> list(depthLeft);
+      case '[' -> readList(depthLeft);
       default -> scanner.readNumber();
     };
   }
 
-  private int list(int depthLeft) {
+  private int readList(int depthLeft) {
     scanner.isPlain &= depthLeft > 0;
     scanner.expect('[');
     int start = scanner.beginList();
     boolean more = scanner.isPlain && !scanner.nextIs(']');
     while (more) {
-      scanner.addElement(value(depthLeft - 1));
+      scanner.addElement(readValue(depthLeft - 1));
       more = scanner.isPlain && tryComma();
     }
     scanner.expect(']');
@@ -191,9 +192,9 @@ final class FastJsonParser {
 
   /** Reads {@code f}. Empty names and keywords such as {@code ":read"} need the slow parser. */
   private int operationName() {
-    int start = scanner.at;
+    int start = scanner.position;
     int valueId = scanner.readString();
-    scanner.isPlain &= scanner.at > start + 2 && scanner.bytes[start + 1] != ':';
+    scanner.isPlain &= scanner.position > start + 2 && scanner.bytes[start + 1] != ':';
     return valueId;
   }
 }

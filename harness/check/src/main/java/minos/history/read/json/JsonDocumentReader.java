@@ -12,7 +12,7 @@ import java.util.Map;
 import minos.history.format.FieldNames;
 import minos.history.format.MalformedHistoryException;
 import minos.history.read.event.EventFieldsParser;
-import minos.history.read.event.EventFieldsParser.FieldMalformed;
+import minos.history.read.event.EventFieldsParser.MalformedFieldException;
 import minos.history.read.event.EventNumbering;
 import minos.history.read.event.HistoryAssembler;
 import minos.history.read.event.InvalidInputHandler;
@@ -49,7 +49,7 @@ public final class JsonDocumentReader {
     this.elementReader = elementReader;
   }
 
-  /** Reads events; each is an object. */
+  /** Reads one event per JSON object. */
   public static HistoryAssembler readEvents(
       InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
@@ -59,18 +59,21 @@ public final class JsonDocumentReader {
     new JsonDocumentReader(
             problems,
             json -> {
-              JsonLocation at = json.currentTokenLocation();
+              JsonLocation location = json.currentTokenLocation();
               Map<String, @Nullable Object> fields = parser.parseObject(json);
               problems.addOrReport(
-                  at.getLineNr(), at.getColumnNr(), eventParser.toOp(fields), assembler);
+                  location.getLineNr(),
+                  location.getColumnNr(),
+                  eventParser.toOp(fields),
+                  assembler);
             })
         .read(in, shape.containerField());
-    assembler.noteKeyField(eventParser.hasKeys);
+    assembler.noteKeyField(eventParser.hasKeyField);
     eventParser.finish(problems);
     return assembler;
   }
 
-  /** Reads whole operations; each is an object. */
+  /** Reads one whole operation per JSON object. */
   public static HistoryAssembler readOperations(
       InputStream in, JsonShape shape, InvalidInputHandler problems, FieldNames names)
       throws IOException, MalformedHistoryException {
@@ -119,7 +122,7 @@ public final class JsonDocumentReader {
     return builder.build();
   }
 
-  /** Reads sessions of transactions; each is an array. */
+  /** Reads one session of transactions per JSON array. */
   public static HistoryAssembler readSessions(
       InputStream in, JsonShape shape, InvalidInputHandler problems)
       throws IOException, MalformedHistoryException {
@@ -151,7 +154,7 @@ public final class JsonDocumentReader {
       }
     } catch (JsonEOFException e) {
       String message = "the file ends too early; its last event is skipped if it is incomplete";
-      problems.reportEarlyEnd(malformed(e, message), elementCount > 0);
+      problems.reportUnexpectedEof(malformed(e, message), elementCount > 0);
     } catch (JsonProcessingException e) {
       problems.report(
           malformed(e, "not JSON: " + JsonOpParser.describeError(e)), MissingEventKind.UNREADABLE);
@@ -159,11 +162,11 @@ public final class JsonDocumentReader {
   }
 
   private MalformedHistoryException malformed(JsonProcessingException e, String message) {
-    JsonLocation at = e.getLocation();
+    JsonLocation location = e.getLocation();
     return new MalformedHistoryException(
         problems.file(),
-        at == null ? 1 : at.getLineNr(),
-        at == null ? 1 : Math.max(1, at.getColumnNr()),
+        location == null ? 1 : location.getLineNr(),
+        location == null ? 1 : Math.max(1, location.getColumnNr()),
         message);
   }
 
@@ -185,7 +188,7 @@ public final class JsonDocumentReader {
   }
 
   private void readElement(JsonParser json) throws IOException, MalformedHistoryException {
-    JsonLocation at = json.currentTokenLocation();
+    JsonLocation location = json.currentTokenLocation();
     int depth = json.getParsingContext().getNestingDepth();
     boolean isObjectOrArray = json.currentToken().isStructStart();
     try {
@@ -195,9 +198,12 @@ public final class JsonDocumentReader {
       elementReader.read(json);
       elementCount++;
     } catch (IllegalArgumentException e) {
-      MissingEventKind omission =
-          e instanceof FieldMalformed ? MissingEventKind.UNREADABLE : MissingEventKind.INVOCATION;
-      problems.report(at.getLineNr(), at.getColumnNr(), String.valueOf(e.getMessage()), omission);
+      MissingEventKind lostKind =
+          e instanceof MalformedFieldException
+              ? MissingEventKind.UNREADABLE
+              : MissingEventKind.INVOCATION;
+      problems.report(
+          location.getLineNr(), location.getColumnNr(), String.valueOf(e.getMessage()), lostKind);
       // Skip the rest of the rejected element.
       while (isObjectOrArray && json.getParsingContext().getNestingDepth() >= depth) {
         json.nextToken();

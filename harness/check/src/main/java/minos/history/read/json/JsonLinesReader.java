@@ -23,7 +23,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
    * The length of the longest JSON literal, {@code false}; a truncated line may end within a
    * literal.
    */
-  private static final int LITERAL_MAX = 5;
+  private static final int LITERAL_CHARS_MAX = 5;
 
   private final HistoryAssembler assembler;
   private final InvalidInputHandler problems;
@@ -65,8 +65,8 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   }
 
   private void finish() throws MalformedHistoryException {
-    eventParser.hasValues |= fastParser.hasValues();
-    assembler.noteKeyField(eventParser.hasKeys || fastParser.hasKeys());
+    eventParser.hasValueField |= fastParser.hasValues();
+    assembler.noteKeyField(eventParser.hasKeyField || fastParser.hasKeys());
     eventParser.finish(problems);
   }
 
@@ -95,12 +95,12 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
     }
   }
 
-  /** Whether the error is at the end of the line, as if the rest of it were missing. */
+  /** Whether the error is at the end of the line, which suggests truncation. */
   private static boolean isTruncated(JsonProcessingException e, int length) {
     return e instanceof JsonEOFException
         || (e instanceof JsonParseException
             && e.getLocation() != null
-            && e.getLocation().getColumnNr() > length - LITERAL_MAX);
+            && e.getLocation().getColumnNr() > length - LITERAL_CHARS_MAX);
   }
 
   /** Whether the error is only trailing text after a whole event, such as a comma or Ctrl-Z. */
@@ -113,7 +113,7 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   private void parseSlowly(byte[] bytes, int from, int length, boolean isLast)
       throws IOException, MalformedHistoryException {
     try {
-      eventParser.hasValues |= fastParser.hasValues();
+      eventParser.hasValueField |= fastParser.hasValues();
       Op op = parser.parse(bytes, from, length);
       problems.addOrReport(line, 1, op, assembler);
     } catch (JsonProcessingException e) {
@@ -134,8 +134,8 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   }
 
   /**
-   * Infers which kind of event is lost if a line is skipped; lines without a process, such as log
-   * messages, are not events.
+   * Guesses which kind of event a skipped line held. Lines without a process, such as log messages,
+   * are not events.
    */
   private static MissingEventKind missingKind(String line) {
     return line.contains("\"process\"") ? MissingEventKind.of(line) : MissingEventKind.NOTHING;
@@ -146,13 +146,13 @@ public final class JsonLinesReader implements LineReader.LineConsumer {
   }
 
   public static void reportInvalidJson(
-      InvalidInputHandler problems, long line, JsonProcessingException e, MissingEventKind omission)
+      InvalidInputHandler problems, long line, JsonProcessingException e, MissingEventKind lostKind)
       throws MalformedHistoryException {
     long column = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getColumnNr());
     problems.report(
         line,
         column,
         "not JSON, expected one JSON object per line: " + JsonOpParser.describeError(e),
-        omission);
+        lostKind);
   }
 }

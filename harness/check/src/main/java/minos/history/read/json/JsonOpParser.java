@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import minos.history.Op;
 import minos.history.read.event.EventFieldsParser;
-import minos.history.read.event.EventFieldsParser.FieldMalformed;
+import minos.history.read.event.EventFieldsParser.MalformedFieldException;
 import minos.history.read.text.InputLimits;
 import minos.history.read.text.TextExcerpt;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ public final class JsonOpParser {
     }
     try {
       return eventParser.toOp(fields);
-    } catch (FieldMalformed e) {
+    } catch (MalformedFieldException e) {
       errorColumn = columnOf(e.field, bytes, from, length);
       throw e;
     }

@@ -19,13 +19,13 @@ import minos.history.format.FieldNames;
  * @param containerField the top-level field that holds all events; empty if there is none
  */
 public record JsonShape(Kind kind, String containerField) {
-  private static final List<String> CONTAINERS =
+  private static final List<String> CONTAINER_FIELDS =
       List.of("history", "operations", "ops", "events", "data");
 
   public enum Kind {
     /** The file has one event per line. */
     LINES,
-    /** The events are in an array, or have several lines each. */
+    /** The events are in an array, or span several lines each. */
     EVENTS,
     /**
      * The file has whole operations with the times of their call and return, as porcupine writes
@@ -47,7 +47,7 @@ public record JsonShape(Kind kind, String containerField) {
    * @param firstBytes the first bytes of the file
    */
   public static JsonShape of(byte[] firstBytes, FieldNames names) {
-    List<String> containers = isEvent(firstBytes, names) ? List.of() : CONTAINERS;
+    List<String> containers = isEvent(firstBytes, names) ? List.of() : CONTAINER_FIELDS;
     Set<String> fields = new HashSet<>();
     long line = 1;
     boolean isArray = false;
@@ -83,11 +83,10 @@ public record JsonShape(Kind kind, String containerField) {
       // The first object is longer than the given bytes, or the file ends within it.
       isSingleLine = e.getLocation() == null || e.getLocation().getLineNr() <= line;
     } catch (JsonProcessingException e) {
-      // The reader reports the error later: at its position in a document, or as a bad first line
-      // of JSON lines.
+      // Only guess the shape here; the chosen reader reports the syntax error later.
       JsonLocation at = e.getLocation();
-      boolean isNextLine = at != null && at.getLineNr() == line + 1 && at.getColumnNr() <= 2;
-      isSingleLine = at == null || at.getLineNr() <= line || isNextLine;
+      boolean failsAtNextLine = at != null && at.getLineNr() == line + 1 && at.getColumnNr() <= 2;
+      isSingleLine = at == null || at.getLineNr() <= line || failsAtNextLine;
       return isSingleLine && !isArray ? LINES : new JsonShape(Kind.EVENTS, "");
     } catch (IOException e) {
       return LINES;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import minos.history.Op;
-import minos.history.read.operation.OperationHistoryBuilder.Exchange;
+import minos.history.read.operation.OperationHistoryBuilder.RequestOutcome;
 import minos.history.read.text.TextExcerpt;
 import org.jspecify.annotations.Nullable;
 
@@ -39,16 +39,16 @@ final class EtcdRequestTranslator {
   }
 
   /** Returns the operation; empty if it neither reads nor writes. */
-  Optional<Exchange> translate(@Nullable Object input, @Nullable Object output) {
+  Optional<RequestOutcome> translate(@Nullable Object input, @Nullable Object output) {
     Map<?, ?> request = asMap(input);
     Map<?, ?> response = asMap(output);
-    boolean isKnown =
+    boolean isOutcomeKnown =
         !response.isEmpty()
             && isBlank(response.get("Error"))
             && isBlank(response.get("ClientError"))
             && !isTrue(response.get("Persisted"))
             && !isTrue(response.get("PartialResponse"));
-    Op.Type type = isKnown ? Op.Type.OK : Op.Type.INFO;
+    Op.Type type = isOutcomeKnown ? Op.Type.OK : Op.Type.INFO;
     Long revision = positiveOrNull(response.get("Revision"));
     return switch (String.valueOf(request.get("Type"))) {
       case "range" -> {
@@ -57,12 +57,13 @@ final class EtcdRequestTranslator {
         boolean keysOnly = isTrue(asMap(request.get("Range")).get("KeysOnly"));
         Map<String, @Nullable Object> result = rangeResult(asMap(response.get("Range")), keysOnly);
         result.put("revision", revision);
-        yield Optional.of(new Exchange("range", range, isKnown ? result : null, type));
+        yield Optional.of(new RequestOutcome("range", range, isOutcomeKnown ? result : null, type));
       }
       case "txn" -> {
         Map<?, ?> txn = asMap(request.get("Txn"));
-        Object result = isKnown ? txnResult(txn, asMap(response.get("Txn")), revision) : null;
-        yield Optional.of(new Exchange("txn", transaction(txn), result, type));
+        Object result =
+            isOutcomeKnown ? txnResult(txn, asMap(response.get("Txn")), revision) : null;
+        yield Optional.of(new RequestOutcome("txn", transaction(txn), result, type));
       }
       case "leaseGrant" ->
           leaseOperation("grant", asMap(request.get("LeaseGrant")), revision, type);
@@ -76,21 +77,21 @@ final class EtcdRequestTranslator {
   }
 
   /**
-   * Returns the operation on a lease; empty if no lease id was returned, since no client can use
-   * that lease.
+   * Translates a lease grant or revoke; empty if it has no lease id, since no client can use that
+   * lease.
    */
-  private static Optional<Exchange> leaseOperation(
+  private static Optional<RequestOutcome> leaseOperation(
       String f, Map<?, ?> request, @Nullable Long revision, Op.Type type) {
     long lease = asLong(request.get("LeaseID"));
     return lease == 0
         ? Optional.empty()
-        : Optional.of(new Exchange(f, lease, type == Op.Type.OK ? revision : null, type));
+        : Optional.of(new RequestOutcome(f, lease, type == Op.Type.OK ? revision : null, type));
   }
 
   private static Map<String, @Nullable Object> transaction(Map<?, ?> txn) {
     List<Object> conditions = new ArrayList<>();
-    for (Object each : asList(txn.get("Conditions"))) {
-      Map<?, ?> condition = asMap(each);
+    for (Object element : asList(txn.get("Conditions"))) {
+      Map<?, ?> condition = asMap(element);
       long version = asLong(condition.get("ExpectedVersion"));
       conditions.add(
           version > 0
@@ -116,8 +117,8 @@ final class EtcdRequestTranslator {
 
   private static List<Object> steps(@Nullable Object operations) {
     List<Object> steps = new ArrayList<>();
-    for (Object each : asList(operations)) {
-      Map<?, ?> operation = asMap(each);
+    for (Object element : asList(operations)) {
+      Map<?, ?> operation = asMap(element);
       steps.add(
           switch (String.valueOf(operation.get("Type"))) {
             case "put-operation" -> {
@@ -183,8 +184,8 @@ final class EtcdRequestTranslator {
 
   private static Map<String, @Nullable Object> rangeResult(Map<?, ?> answer, boolean keysOnly) {
     List<Object> entries = new ArrayList<>();
-    for (Object each : asList(answer.get("KVs"))) {
-      Map<?, ?> entry = asMap(each);
+    for (Object element : asList(answer.get("KVs"))) {
+      Map<?, ?> entry = asMap(element);
       entries.add(
           Arrays.asList(
               key(entry.get("Key")),
@@ -210,11 +211,11 @@ final class EtcdRequestTranslator {
     return hash != 0 ? (Object) hash : bytes.length < HASH_THRESHOLD_BYTES ? text : fnv(bytes);
   }
 
-  /** The hash FNV-1a, as etcd's tests use it. */
+  /** FNV-1a, as in etcd's tests. */
   private static long fnv(byte[] bytes) {
     int hash = FNV_OFFSET;
-    for (byte each : bytes) {
-      hash = (hash ^ (each & 0xff)) * FNV_PRIME;
+    for (byte element : bytes) {
+      hash = (hash ^ (element & 0xff)) * FNV_PRIME;
     }
     return Integer.toUnsignedLong(hash);
   }

@@ -18,22 +18,25 @@ final class OperationDescription {
   private static final Pattern CALL =
       Pattern.compile("(?s)\\s*(\\w[\\w-]*)\\((.*?)\\)(?:\\s*(?:->|→)\\s*(.*?))?\\s*");
 
-  /** Strings are not escaped, so only a quote next to a comma can end a string. */
+  /**
+   * Quotes inside strings are not escaped, so a string ends only at a quote before a comma or the
+   * end.
+   */
   private static final Pattern LIST_ELEMENT =
       Pattern.compile("(?s)\\s*(?:'(.*?)'|\"(.*?)\"|([^,'\"]*?))\\s*(,|\\z)");
 
-  /** The number of arguments of each operation, without a key. */
+  /** The number of arguments of each operation, not counting the key. */
   private static final Map<String, Integer> ARGUMENT_COUNTS =
       Map.of("get", 0, "read", 0, "delete", 0, "dequeue", 0, "pop", 0, "cas", 2);
 
   private OperationDescription() {}
 
   /**
-   * Returns the fields {@code Input} and {@code Output} that the operation has in JSON.
+   * Parses a description into porcupine's {@code Input} and {@code Output} fields.
    *
-   * @param defaultKey the key, unless the description names one
-   * @param toStandardName translates the recorder's name of an operation
-   * @throws IllegalArgumentException if the text has another form
+   * @param defaultKey used if the description has no key
+   * @param toStandardName maps recorded operation names to standard names
+   * @throws IllegalArgumentException if the syntax is not supported
    */
   static Map<String, @Nullable Object> parse(
       String text, @Nullable Object defaultKey, UnaryOperator<String> toStandardName) {
@@ -89,7 +92,6 @@ final class OperationDescription {
     return elements;
   }
 
-  /** The value of a word without quotes. */
   private static @Nullable Object parseUnquoted(@Nullable Object word) {
     String text = String.valueOf(word);
     return switch (text) {

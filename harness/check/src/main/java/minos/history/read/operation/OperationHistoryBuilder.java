@@ -16,26 +16,28 @@ import minos.history.read.event.HistoryAssembler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a history from operations with a start and an end time, instead of separate events. As in
- * porcupine, two operations are concurrent if one ends exactly when the other starts, unless the
- * same client ran both.
+ * Builds a history from operations with start and end times. As in porcupine, A and B are
+ * concurrent if A.end == B.start, unless the same client ran both.
  */
 public final class OperationHistoryBuilder {
-  /** As epoch nanoseconds, this is after the year 2250; recorders write about 2^63 for "never". */
-  static final long END_OF_TIME = 9_000_000_000_000_000_000L;
+  /**
+   * Times from here on mean "never returned"; recorders write about 2^63. In epoch nanoseconds,
+   * this is after the year 2250.
+   */
+  static final long NEVER_NANOS = 9_000_000_000_000_000_000L;
 
-  /** The earliest time for which {@code END_OF_TIME - time} does not overflow. */
-  private static final long TIME_MIN = END_OF_TIME - Long.MAX_VALUE;
+  /** The earliest allowed time; differences from earlier times could overflow. */
+  private static final long TIME_MIN = NEVER_NANOS - Long.MAX_VALUE;
 
   private final List<TimedOperation> operations = new ArrayList<>();
-  private boolean keepsProcesses;
+  private boolean keepsOriginalProcesses;
 
   /**
    * A client's request and its outcome.
    *
    * @param type how the operation ended; for {@link Op.Type#INFO} the end is unknown
    */
-  public record Exchange(
+  public record RequestOutcome(
       String f, @Nullable Object argument, @Nullable Object result, Op.Type type) {}
 
   /**
@@ -46,28 +48,28 @@ public final class OperationHistoryBuilder {
   record TimedOperation(
       int process,
       @Nullable Object key,
-      Exchange exchange,
+      RequestOutcome request,
       long start,
       long end,
       Map<String, Object> extraFields) {
     TimedOperation {
-      String f = exchange.f();
-      if (exchange.type() != Op.Type.INFO && end < start) {
+      String f = request.f();
+      if (request.type() != Op.Type.INFO && end < start) {
         throw new IllegalArgumentException(
             "%s ends at %d, before it begins at %d".formatted(f, end, start));
       }
-      if (start < TIME_MIN || Math.max(start, end) > END_OF_TIME) {
+      if (start < TIME_MIN || Math.max(start, end) > NEVER_NANOS) {
         throw new IllegalArgumentException(
             "%s has the times %d and %d, which are out of range".formatted(f, start, end));
       }
       // Normalize now, so that an error is reported with its position in the file.
       key = JsonValueNormalizer.canonical(key);
-      exchange =
-          new Exchange(
+      request =
+          new RequestOutcome(
               f,
-              JsonValueNormalizer.canonical(exchange.argument()),
-              JsonValueNormalizer.canonical(exchange.result()),
-              exchange.type());
+              JsonValueNormalizer.canonical(request.argument()),
+              JsonValueNormalizer.canonical(request.result()),
+              request.type());
       extraFields = JsonValueNormalizer.canonicalFields(extraFields);
     }
   }
@@ -83,13 +85,13 @@ public final class OperationHistoryBuilder {
    *
    * @throws IllegalArgumentException if it ends before it begins, or a value is not a JSON value
    */
-  public void add(int client, @Nullable Object key, Exchange exchange, long start, long end) {
-    add(new TimedOperation(client, key, exchange, start, end, Map.of()));
+  public void add(int client, @Nullable Object key, RequestOutcome request, long start, long end) {
+    add(new TimedOperation(client, key, request, start, end, Map.of()));
   }
 
   /** Stores the original process of each renumbered operation as a {@link RecordedProcess}. */
-  public void keepProcesses() {
-    keepsProcesses = true;
+  public void keepOriginalProcesses() {
+    keepsOriginalProcesses = true;
   }
 
   int size() {
@@ -104,24 +106,24 @@ public final class OperationHistoryBuilder {
         new TimedOperation(
             original.process(),
             original.key(),
-            new Exchange(
-                original.exchange().f(), original.exchange().argument(), null, Op.Type.INFO),
+            new RequestOutcome(
+                original.request().f(), original.request().argument(), null, Op.Type.INFO),
             original.start(),
             original.start(),
             original.extraFields()));
   }
 
   /**
-   * Multiplies all times so far.
+   * Multiplies the times of all operations added so far.
    *
-   * @throws ArithmeticException if they become too large
+   * @throws ArithmeticException on overflow
    */
   void scaleTimes(long factor) {
     operations.replaceAll(operation ->
         new TimedOperation(
             operation.process(),
             operation.key(),
-            operation.exchange(),
+            operation.request(),
             Math.multiplyExact(operation.start(), factor),
             Math.multiplyExact(operation.end(), factor),
             operation.extraFields()));
@@ -133,7 +135,7 @@ public final class OperationHistoryBuilder {
     for (int i = 0; i < operations.size(); i++) {
       TimedOperation operation = operations.get(i);
       events.add(new Event(operation.start(), false, i));
-      if (operation.exchange().type() != Op.Type.INFO) {
+      if (operation.request().type() != Op.Type.INFO) {
         events.add(new Event(operation.end(), true, i));
       }
     }
@@ -149,12 +151,10 @@ public final class OperationHistoryBuilder {
               assembler.numbering().nextIndex(),
               event.time() - startTime,
               processes[event.operation()],
-              event.isCompletion() ? operation.exchange().type() : Op.Type.INVOKE,
-              operation.exchange().f(),
+              event.isCompletion() ? operation.request().type() : Op.Type.INVOKE,
+              operation.request().f(),
               operation.key(),
-              event.isCompletion()
-                  ? operation.exchange().result()
-                  : operation.exchange().argument(),
+              event.isCompletion() ? operation.request().result() : operation.request().argument(),
               event.isCompletion()
                   ? Map.of()
                   : extraFields(operation, processes[event.operation()])));
@@ -163,7 +163,7 @@ public final class OperationHistoryBuilder {
   }
 
   private Map<String, Object> extraFields(TimedOperation operation, int process) {
-    if (!keepsProcesses || process == operation.process()) {
+    if (!keepsOriginalProcesses || process == operation.process()) {
       return operation.extraFields();
     }
     Map<String, Object> extraFields = new TreeMap<>(operation.extraFields());
@@ -172,26 +172,28 @@ public final class OperationHistoryBuilder {
   }
 
   private Comparator<Event> eventOrder() {
-    TouchingOperations touching = TouchingOperations.of(operations);
+    TimestampTies ties = TimestampTies.of(operations);
     ToIntFunction<Event> tieRank =
         event ->
-            touching.keepsOrder(operations.get(event.operation()), event.time())
+            ties.keepsOrder(operations.get(event.operation()), event.time())
                 ? 0
                 : event.isCompletion() ? 1 : -1;
     return Comparator.comparingLong(Event::time)
         .thenComparingInt(tieRank)
         .thenComparing((one, other) ->
             tieRank.applyAsInt(one) == 0
-                ? TouchingOperations.BY_TIME.compare(
+                ? TimestampTies.BY_TIME.compare(
                     operations.get(one.operation()), operations.get(other.operation()))
                 : 0)
         .thenComparingInt(Event::operation)
         .thenComparing(Event::isCompletion);
   }
 
-  /** See {@link TouchingOperations#unorderedPairs}. */
+  /**
+   * The number of same-client operation pairs that lose their order because of equal timestamps.
+   */
   int unorderedTies() {
-    return TouchingOperations.of(operations).unorderedPairs();
+    return TimestampTies.of(operations).unorderedPairs();
   }
 
   /**
@@ -199,17 +201,19 @@ public final class OperationHistoryBuilder {
    */
   private int[] assignProcesses(List<Event> events) {
     int[] processes = new int[operations.size()];
-    Set<Integer> busy = new HashSet<>();
+    Set<Integer> busyProcesses = new HashSet<>();
     Map<Integer, Integer> lastProcessByClient = new HashMap<>();
     for (Event event : events) {
       int client = operations.get(event.operation()).process();
       if (event.isCompletion()) {
-        busy.remove(processes[event.operation()]);
+        busyProcesses.remove(processes[event.operation()]);
         continue;
       }
       int process =
-          busy.contains(client) ? lastProcessByClient.getOrDefault(client, client) : client;
-      while (!busy.add(process)) {
+          busyProcesses.contains(client)
+              ? lastProcessByClient.getOrDefault(client, client)
+              : client;
+      while (!busyProcesses.add(process)) {
         process = HistoryAssembler.nextProcess(process);
       }
       lastProcessByClient.put(client, process);

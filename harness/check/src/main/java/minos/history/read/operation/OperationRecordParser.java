@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import minos.history.Op;
 import minos.history.format.FieldNames;
 import minos.history.read.event.InvalidInputHandler;
-import minos.history.read.operation.OperationHistoryBuilder.Exchange;
+import minos.history.read.operation.OperationHistoryBuilder.RequestOutcome;
 import minos.history.read.operation.OperationHistoryBuilder.TimedOperation;
 import minos.history.read.text.TextExcerpt;
 import org.jspecify.annotations.Nullable;
@@ -40,21 +40,21 @@ public final class OperationRecordParser {
   private static final Pattern KEY_NOT_FOUND =
       Pattern.compile("(?i)(err)?(no ?(such)? ?key|(key)? ?not ?found)");
 
-  /** The errors that a versioned put may return as its regular result. */
+  /** The errors of a versioned put that count as results, not as unknown outcomes. */
   private static final Set<String> VERSIONED_PUT_ERRORS =
       Set.of("", "ErrNoKey", "ErrVersion", "ErrMaybe");
 
   private final FieldNames names;
   private final OperationHistoryBuilder historyBuilder;
-  private final Map<String, Integer> processes = new HashMap<>();
+  private final Map<String, Integer> processIds = new HashMap<>();
   private final EtcdRequestTranslator etcd = new EtcdRequestTranslator();
   private final TimestampParser timeParser = new TimestampParser();
 
   /** The indexes of non-cas operations with {@code ok: false}, keyed by operation name. */
-  private final Map<String, List<Integer>> notOkByName = new TreeMap<>();
+  private final Map<String, List<Integer>> okFalseByName = new TreeMap<>();
 
   /** The operation names that have {@code ok: true} in at least one output. */
-  private final Set<String> okNames = new HashSet<>();
+  private final Set<String> namesWithOkTrue = new HashSet<>();
 
   private long errorCount;
   private String firstError = "";
@@ -63,16 +63,16 @@ public final class OperationRecordParser {
     this.names = names;
     this.historyBuilder = historyBuilder;
     if (names.isForCustomModel()) {
-      historyBuilder.keepProcesses();
+      historyBuilder.keepOriginalProcesses();
     }
   }
 
   /** Decides the outcomes that depend on other records, and warns about assumptions made. */
   public void finish(InvalidInputHandler problems) {
-    notOkByName.forEach((f, operations) -> {
-      // If the recorder sometimes sets the flag to true, false may mean failed, timed out or not
-      // found.
-      boolean recorderUsesFlag = okNames.contains(f);
+    okFalseByName.forEach((f, operations) -> {
+      // If "ok" is ever true, the recorder uses the flag. False is then ambiguous: failed, timed
+      // out or not found.
+      boolean recorderUsesFlag = namesWithOkTrue.contains(f);
       if (recorderUsesFlag) {
         operations.forEach(historyBuilder::markUnknown);
       }
@@ -112,37 +112,39 @@ public final class OperationRecordParser {
   public void add(Map<String, @Nullable Object> record) {
     Map<String, @Nullable Object> extraFields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     Map<String, @Nullable Object> knownFields = splitFields(record, extraFields);
-    int process = process(knownFields.get("process"));
+    int process = parseProcess(knownFields.get("process"));
     Object returnTime = isMissing(knownFields.get("return")) ? null : knownFields.get("return");
     if (timeParser.switchToSecondsIfFractional(knownFields.get("call"), returnTime)) {
       scaleTimes();
     }
-    long start = time("call", knownFields.get("call"));
-    long end = returnTime == null ? start : time("return", returnTime);
+    long start = parseTime("call", knownFields.get("call"));
+    long end = returnTime == null ? start : parseTime("return", returnTime);
     if (!EtcdRequestTranslator.isRequest(knownFields.get("input"))) {
       Op.Type type = type(knownFields.get("type"), returnTime != null);
-      Exchange exchange =
-          toExchange(name(knownFields.get("f"), record), knownFields, extraFields, type);
+      RequestOutcome request =
+          toRequestOutcome(
+              operationName(knownFields.get("f"), record), knownFields, extraFields, type);
       historyBuilder.add(
           new TimedOperation(
               process,
               knownFields.get("key"),
-              exchange,
+              request,
               start,
               end,
               RecordedOutput.withoutZeros(extraFields)));
       return;
     }
     etcd.translate(knownFields.get("input"), knownFields.get("output"))
-        .map(exchange ->
+        .map(request ->
             returnTime == null
-                ? new Exchange(exchange.f(), exchange.argument(), exchange.result(), Op.Type.INFO)
-                : exchange)
-        .ifPresent(exchange ->
-            historyBuilder.add(new TimedOperation(process, null, exchange, start, end, Map.of())));
+                ? new RequestOutcome(
+                    request.f(), request.argument(), request.result(), Op.Type.INFO)
+                : request)
+        .ifPresent(request ->
+            historyBuilder.add(new TimedOperation(process, null, request, start, end, Map.of())));
   }
 
-  private String name(@Nullable Object f, Map<String, @Nullable Object> record) {
+  private String operationName(@Nullable Object f, Map<String, @Nullable Object> record) {
     return names
         .operationName(f)
         .orElseThrow(() ->
@@ -157,11 +159,11 @@ public final class OperationRecordParser {
   /**
    * Interprets input and output.
    *
-   * @param extraFields modified in place: used fields are removed, and unused fields of the output
-   *     are added
+   * @param extraFields modified in place: loses the interpreted fields, and gains the output's
+   *     extra fields
    * @param recordedType the outcome according to the record's type and times
    */
-  private Exchange toExchange(
+  private RequestOutcome toRequestOutcome(
       String f,
       Map<String, @Nullable Object> knownFields,
       Map<String, @Nullable Object> extraFields,
@@ -201,7 +203,7 @@ public final class OperationRecordParser {
         input.keySet().forEach(name -> extraFields.remove(String.valueOf(name)));
       }
       output.extraFields().keySet().forEach(extraFields::remove);
-      return new Exchange(
+      return new RequestOutcome(
           f,
           keepsRawInput ? knownFields.get("input") : argument,
           rawResult(knownFields, outcomeFields, result),
@@ -210,26 +212,26 @@ public final class OperationRecordParser {
     if (hasVersion) {
       Object returnedVersion = Objects.requireNonNullElse(extraFields.remove("version"), 0);
       return f.equals("put")
-          ? new Exchange(
+          ? new RequestOutcome(
               f,
               Arrays.asList(expectedVersion, argument),
               output.error().isEmpty() ? "OK" : output.error(),
               type)
-          : new Exchange(f, null, Arrays.asList(returnedVersion, result), type);
+          : new RequestOutcome(f, null, Arrays.asList(returnedVersion, result), type);
     }
     if (f.equals("cas")) {
       boolean isRefused = !output.successFlag().orElse(!Boolean.FALSE.equals(result));
-      return new Exchange(
+      return new RequestOutcome(
           f, argument, argument, type == Op.Type.OK && isRefused ? Op.Type.FAIL : type);
     }
     if (type == Op.Type.OK && output.successFlag().isPresent()) {
       if (output.successFlag().get()) {
-        okNames.add(f);
+        namesWithOkTrue.add(f);
       } else {
-        notOkByName.computeIfAbsent(f, unused -> new ArrayList<>()).add(historyBuilder.size());
+        okFalseByName.computeIfAbsent(f, unused -> new ArrayList<>()).add(historyBuilder.size());
       }
     }
-    return new Exchange(f, argument, result, type);
+    return new RequestOutcome(f, argument, result, type);
   }
 
   private static boolean hasExtraFields(
@@ -239,8 +241,8 @@ public final class OperationRecordParser {
   }
 
   /**
-   * Returns the output as recorded, merged with the record's own flags such as {@code ok}. A single
-   * field is returned as its bare value.
+   * Returns the raw output for a custom model, plus top-level flags such as {@code ok}. A single
+   * field is unwrapped.
    *
    * @param builtInResult the result for built-in models
    */
@@ -271,30 +273,30 @@ public final class OperationRecordParser {
     }
     for (List<String> namePair :
         value instanceof List ? List.<List<String>>of() : CAS_ARGUMENT_NAMES) {
-      boolean newIsInValue = namePair.getLast().equals("value");
+      boolean usesValueField = namePair.getLast().equals("value");
       if (extraFields.containsKey(namePair.getFirst())
-          && (newIsInValue || extraFields.containsKey(namePair.getLast()))) {
+          && (usesValueField || extraFields.containsKey(namePair.getLast()))) {
         return Arrays.asList(
             extraFields.remove(namePair.getFirst()),
-            newIsInValue ? value : extraFields.remove(namePair.getLast()));
+            usesValueField ? value : extraFields.remove(namePair.getLast()));
       }
     }
     return value;
   }
 
-  private Op.Type type(@Nullable Object word, boolean hasEnd) {
-    if (word == null) {
+  private Op.Type type(@Nullable Object typeName, boolean hasEnd) {
+    if (typeName == null) {
       return hasEnd ? Op.Type.OK : Op.Type.INFO;
     }
     return names
-        .parseType(word)
+        .parseType(typeName)
         .filter(type -> type != Op.Type.INVOKE)
         .map(type -> hasEnd ? type : Op.Type.INFO)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 ("the outcome is %s, expected \"ok\", \"fail\" or \"info\"; say which of them it"
                         + " means, for example with --fields ok=%s")
-                    .formatted(TextExcerpt.ofJson(word), word)));
+                    .formatted(TextExcerpt.ofJson(typeName), typeName)));
   }
 
   private void scaleTimes() {
@@ -307,18 +309,15 @@ public final class OperationRecordParser {
     }
   }
 
-  /**
-   * Whether the time is absent, or is the huge value that recorders write for an operation that
-   * never returned.
-   */
+  /** Whether the time is absent, or a huge sentinel for "never returned". */
   private static boolean isMissing(@Nullable Object time) {
     return time == null
         || (time instanceof String text && (text.isBlank() || text.equals("" + Long.MAX_VALUE)))
         || (time instanceof Number number
-            && number.doubleValue() >= OperationHistoryBuilder.END_OF_TIME);
+            && number.doubleValue() >= OperationHistoryBuilder.NEVER_NANOS);
   }
 
-  private long time(String field, @Nullable Object value) {
+  private long parseTime(String field, @Nullable Object value) {
     return timeParser
         .nanos(value)
         .orElseThrow(() ->
@@ -327,7 +326,7 @@ public final class OperationRecordParser {
                     .formatted(field, TextExcerpt.ofJson(value))));
   }
 
-  private int process(@Nullable Object value) {
+  private int parseProcess(@Nullable Object value) {
     // Some recorders write all numbers with a decimal point.
     boolean isInteger =
         value instanceof Integer
@@ -340,7 +339,7 @@ public final class OperationRecordParser {
       }
     }
     if (value == null || value instanceof String) {
-      return processes.computeIfAbsent(String.valueOf(value), unused -> processes.size());
+      return processIds.computeIfAbsent(String.valueOf(value), unused -> processIds.size());
     }
     throw new IllegalArgumentException(
         "the process is %s, expected a whole number or a name"
@@ -355,22 +354,22 @@ public final class OperationRecordParser {
   private Map<String, @Nullable Object> splitFields(
       Map<String, @Nullable Object> record, Map<String, @Nullable Object> extraFields) {
     Map<String, @Nullable Object> knownFields = new HashMap<>();
-    Map<String, @Nullable Object> flat = new LinkedHashMap<>();
+    Map<String, @Nullable Object> flatFields = new LinkedHashMap<>();
     record.forEach((name, value) -> {
-      switch (names.operationFieldOf(name)) {
+      switch (names.normalizeFieldName(name)) {
         case "input" -> {
           knownFields.put("input", value);
           putAllAbsent(
               value instanceof Map<?, ?> map ? map : Map.of("value", value == null ? "" : value),
-              flat);
+              flatFields);
         }
         case "output", "call", "return", "result" ->
-            knownFields.put(names.operationFieldOf(name), value);
-        default -> flat.put(name, value);
+            knownFields.put(names.normalizeFieldName(name), value);
+        default -> flatFields.put(name, value);
       }
     });
-    Map<String, String> fieldByName = names.resolveFields(new ArrayList<>(flat.keySet()));
-    flat.forEach((name, value) -> {
+    Map<String, String> fieldByName = names.resolveFields(new ArrayList<>(flatFields.keySet()));
+    flatFields.forEach((name, value) -> {
       String field = fieldByName.get(name);
       if (field != null) {
         knownFields.put(field, value);

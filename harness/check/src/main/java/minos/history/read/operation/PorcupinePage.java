@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the operations in porcupine's HTML visualization. The page's script holds JSON with the
- * times and description of each operation, by partition of the history.
+ * Finds the operations in porcupine's HTML visualization. The page embeds JSON with each
+ * operation's times and description, grouped by history partition.
  */
 public final class PorcupinePage {
   private static final Pattern DATA = Pattern.compile("const\\s+data\\s*=\\s*(?=[\\[{])");

@@ -10,15 +10,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interpreted output of a recorded operation. Go writes every field of a struct, even if the
- * operation does not use it, so a zero value means nothing by itself: many successful writes have
- * {@code "Ok": false}.
+ * The parsed output of a recorded operation. Go serializes unused struct fields too, so zero values
+ * are unreliable: many successful writes have {@code "Ok": false}.
  *
  * @param result null if the operation found or returned nothing
  * @param successFlag the field {@code ok} or {@code success}
  * @param error empty if there was none
  * @param isUnknown whether the recorder marked the outcome as unknown
- * @param extraFields all other fields, except those with a zero value
+ * @param extraFields all other non-zero fields
  */
 record RecordedOutput(
     @Nullable Object result,
@@ -47,9 +46,9 @@ record RecordedOutput(
   }
 
   /**
-   * Interprets an output.
+   * Parses an output.
    *
-   * @param outcomeFields fields of the record itself for which {@link #isOutcomeField} is true
+   * @param outcomeFields the record's top-level {@link #isOutcomeField outcome fields}
    */
   static RecordedOutput of(@Nullable Object output, Map<String, @Nullable Object> outcomeFields) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(outcomeFields);
@@ -72,8 +71,8 @@ record RecordedOutput(
   }
 
   /**
-   * Removes and returns the result: the field {@code value}, or the output's only field, or else
-   * all fields of the output.
+   * Removes and returns the result. Prefers the field {@code value}, then the output's only field,
+   * then a map of all its fields.
    */
   private static @Nullable Object removeResult(
       Map<String, @Nullable Object> fields, Map<?, ?> output) {

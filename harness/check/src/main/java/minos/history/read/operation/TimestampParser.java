@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses recorded times: numbers, and dates such as {@code 2024-05-01T12:00:00.5Z}. Numbers are
- * nanoseconds by default. If any number has a fraction, all are seconds. 13.0 counts as 13, since
- * recorders and spreadsheets mix the two.
+ * nanoseconds by default. If any number has a fraction, all are seconds. 13.0 has no fraction:
+ * recorders and spreadsheets often write 13 that way.
  */
 final class TimestampParser {
   static final long NANOS_PER_SECOND = 1_000_000_000;

@@ -15,13 +15,13 @@ import minos.history.read.event.InvalidInputHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the logs of Cobra, one for each client. A record is a letter followed by big-endian 64-bit
- * numbers. {@code S} and {@code C} start and commit a transaction; {@code W} is a write (write id,
- * key, value), and {@code R} is a read (the ids of the transaction and write that it read from,
- * key, value). Every write has a unique id, which this reader uses as its value.
+ * Reads Cobra's per-client logs. A record is a letter followed by big-endian 64-bit numbers. {@code
+ * S} starts a transaction and {@code C} commits it. {@code W} is a write (write id, key, value).
+ * {@code R} is a read (source transaction id, source write id, key, value). This reader uses the
+ * unique write id as the written value.
  */
 public final class CobraLogReader {
-  /** The transaction and write ids that mark a read of the initial value, or of nothing. */
+  /** Sentinel transaction and write ids for a read of an initial or missing value. */
   private static final List<Long> INITIAL_VALUE_IDS = List.of(0xbebeebeeL, 0xdeadbeefL);
 
   private static final char LOG_SEPARATOR = '\n';
@@ -38,7 +38,7 @@ public final class CobraLogReader {
   }
 
   /** Whether a file begins with a whole transaction. */
-  public static boolean isFormat(byte[] firstBytes) {
+  public static boolean matchesFormat(byte[] firstBytes) {
     if (firstBytes.length == 0 || firstBytes[0] != 'S') {
       return false;
     }
@@ -62,7 +62,7 @@ public final class CobraLogReader {
     try {
       reader.read();
     } catch (EOFException e) {
-      problems.reportEarlyEnd(
+      problems.reportUnexpectedEof(
           reader.malformed("the file ends too early; its last record is left out"),
           reader.transactions.size() > 0);
     }
@@ -82,14 +82,14 @@ public final class CobraLogReader {
         }
         case 'C' -> {
           long unused = in.readLong();
-          transactions.add(session, openSteps(), true);
+          transactions.add(session, currentSteps(), true);
           openTransaction = null;
         }
         case 'W' -> {
           long writeId = in.readLong();
           long key = in.readLong();
           long unused = in.readLong();
-          openSteps().add(Arrays.asList("w", key, writeId));
+          currentSteps().add(Arrays.asList("w", key, writeId));
         }
         case 'R' -> {
           long transaction = in.readLong();
@@ -98,7 +98,7 @@ public final class CobraLogReader {
           long unused = in.readLong();
           boolean isInitial =
               INITIAL_VALUE_IDS.contains(transaction) && INITIAL_VALUE_IDS.contains(writeId);
-          openSteps().add(Arrays.asList("r", key, isInitial ? null : (Object) writeId));
+          currentSteps().add(Arrays.asList("r", key, isInitial ? null : (Object) writeId));
         }
         case LOG_SEPARATOR -> endSession();
         default -> throw malformed("unknown record " + letter);
@@ -115,14 +115,14 @@ public final class CobraLogReader {
     session++;
   }
 
-  private List<List<@Nullable Object>> openSteps() throws MalformedHistoryException {
+  private List<List<@Nullable Object>> currentSteps() throws MalformedHistoryException {
     if (openTransaction == null) {
       throw malformed("a record outside of a transaction");
     }
     return openTransaction;
   }
 
-  private MalformedHistoryException malformed(String what) {
-    return new MalformedHistoryException(problems.file(), 1, in.offset() + 1, what);
+  private MalformedHistoryException malformed(String problem) {
+    return new MalformedHistoryException(problems.file(), 1, in.offset() + 1, problem);
   }
 }

@@ -14,9 +14,9 @@ import minos.history.read.event.InvalidInputHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads dbcop's {@code history.bincode}: five numbers about the test, three strings (the database
- * and the time of the run), and sessions of transactions with reads and writes. All registers
- * initially hold 0. Lists and strings are length-prefixed; numbers are 64-bit little-endian.
+ * Reads dbcop's {@code history.bincode}. The header has five test parameters and three strings (the
+ * database and two dates). Sessions of read-write transactions follow. All registers start at 0.
+ * Lists and strings are length-prefixed; numbers are 64-bit little-endian.
  */
 public final class DbcopBinaryReader {
   private static final int HEADER_NUMBER_COUNT = 5;
@@ -32,7 +32,7 @@ public final class DbcopBinaryReader {
   }
 
   /** Whether a file begins with the header: numbers, then a string and two dates. */
-  public static boolean isFormat(byte[] firstBytes) {
+  public static boolean matchesFormat(byte[] firstBytes) {
     try {
       return tryReadHeader(
           new BinaryInput(new ByteArrayInputStream(firstBytes), ByteOrder.LITTLE_ENDIAN));
@@ -66,7 +66,7 @@ public final class DbcopBinaryReader {
     try {
       reader.read();
     } catch (EOFException e) {
-      problems.reportEarlyEnd(
+      problems.reportUnexpectedEof(
           new MalformedHistoryException(
               problems.file(),
               1,
@@ -116,8 +116,8 @@ public final class DbcopBinaryReader {
     return length;
   }
 
-  private MalformedHistoryException malformed(String what) {
+  private MalformedHistoryException malformed(String problem) {
     return new MalformedHistoryException(
-        problems.file(), 1, in.offset() + 1, what + "; the file is damaged");
+        problems.file(), 1, in.offset() + 1, problem + "; the file is damaged");
   }
 }

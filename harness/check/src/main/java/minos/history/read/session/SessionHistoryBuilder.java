@@ -42,17 +42,17 @@ public final class SessionHistoryBuilder {
 
   /** Treats a read of 0 as a read of the initial value, unless 0 was written to its key. */
   public void treatZeroAsInitial() {
-    List<List<@Nullable Object>> zeros =
+    List<List<@Nullable Object>> zeroSteps =
         sessions.values().stream()
             .flatMap(List::stream)
             .flatMap(txn -> txn.steps().stream())
             .filter(step -> step.get(2) instanceof Number value && value.longValue() == 0)
             .toList();
     Set<@Nullable Object> zeroedKeys = new HashSet<>();
-    zeros.stream()
+    zeroSteps.stream()
         .filter(step -> !"r".equals(step.get(0)))
         .forEach(step -> zeroedKeys.add(step.get(1)));
-    zeros.stream()
+    zeroSteps.stream()
         .filter(step -> !zeroedKeys.contains(step.get(1)))
         .forEach(step -> step.set(2, null));
   }
@@ -65,8 +65,8 @@ public final class SessionHistoryBuilder {
   public HistoryAssembler build() {
     HistoryAssembler assembler = new HistoryAssembler();
     assembler.builder().markWithoutRealTime();
-    int longest = sessions.values().stream().mapToInt(List::size).max().orElse(0);
-    for (int position = 0; position < longest; position++) {
+    int maxSessionSize = sessions.values().stream().mapToInt(List::size).max().orElse(0);
+    for (int position = 0; position < maxSessionSize; position++) {
       int process = 0;
       for (List<Transaction> session : sessions.values()) {
         if (position < session.size()) {

@@ -25,10 +25,10 @@ public final class SessionJsonReader {
     if (!(recorded instanceof List<?> session)) {
       throw unexpected(recorded);
     }
-    for (Object each : session) {
-      if (!(each instanceof Map<?, ?> transaction)
+    for (Object element : session) {
+      if (!(element instanceof Map<?, ?> transaction)
           || !(transaction.get("events") instanceof List<?> events)) {
-        throw unexpected(each);
+        throw unexpected(element);
       }
       List<List<@Nullable Object>> steps = new ArrayList<>();
       events.forEach(event -> steps.add(step(JsonValueNormalizer.canonical(event))));

@@ -43,7 +43,7 @@ public final class SessionTextReader {
   }
 
   /** Whether the first bytes of a file are in PolySI's or dbcop's format. */
-  public static boolean isFormat(byte[] firstBytes) {
+  public static boolean matchesFormat(byte[] firstBytes) {
     String first =
         new String(firstBytes, StandardCharsets.UTF_8)
             .lines()

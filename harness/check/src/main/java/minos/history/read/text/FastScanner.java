@@ -11,7 +11,7 @@ import minos.history.Values;
  * again.
  */
 public final class FastScanner {
-  /** The result for a value that could not be read; {@link #isPlain} is false then. */
+  /** Returned for a value that needs the slow parser; {@link #isPlain} is then false. */
   public static final int NOT_PLAIN = -1;
 
   /** The maximum list nesting: a transaction lists steps, and a step may contain a list. */
@@ -43,7 +43,7 @@ public final class FastScanner {
   final Values values;
   private final StringCache stringCache;
   public byte[] bytes = {};
-  public int at;
+  public int position;
   public int end;
   public boolean isPlain;
 
@@ -59,7 +59,7 @@ public final class FastScanner {
 
   public void reset(byte[] buffer, int start, int limit) {
     bytes = buffer;
-    at = start;
+    position = start;
     end = limit;
     isPlain = true;
     elementCount = 0;
@@ -67,44 +67,46 @@ public final class FastScanner {
 
   /** Whether the next byte is the expected one. */
   public boolean nextIs(char expected) {
-    return at < end && bytes[at] == expected;
+    return position < end && bytes[position] == expected;
   }
 
   public void expect(char expected) {
     isPlain &= nextIs(expected);
-    at++;
+    position++;
   }
 
   public void skipBlanks() {
     while (nextIs(' ')) {
-      at++;
+      position++;
     }
   }
 
   /** Reads a word if it comes next. */
   public boolean tryConsume(String word) {
     int length = word.length();
-    if (at + length > end) {
+    if (position + length > end) {
       return false;
     }
     for (int i = 0; i < length; i++) {
-      if (bytes[at + i] != word.charAt(i)) {
+      if (bytes[position + i] != word.charAt(i)) {
         return false;
       }
     }
-    at += length;
+    position += length;
     return true;
   }
 
   /** Reads the name of a standard field; returns its bit, or 0 if no such name comes next. */
   public int readFieldBit() {
-    if (at + 2 >= end) {
+    if (position + 2 >= end) {
       return 0;
     }
-    return switch (bytes[at]) {
+    return switch (bytes[position]) {
       case 'i' -> tryConsumeField("index", INDEX);
       case 't' ->
-          bytes[at + 1] == 'i' ? tryConsumeField("time", TIME) : tryConsumeField("type", TYPE);
+          bytes[position + 1] == 'i'
+              ? tryConsumeField("time", TIME)
+              : tryConsumeField("type", TYPE);
       case 'p' -> tryConsumeField("process", PROCESS);
       case 'f' -> tryConsumeField("f", F);
       case 'k' -> tryConsumeField("key", KEY);
@@ -136,13 +138,13 @@ public final class FastScanner {
   }
 
   public long readUnsigned() {
-    int start = at;
-    int next = at;
+    int start = position;
+    int next = position;
     long number = 0;
     while (next < end && bytes[next] >= '0' && bytes[next] <= '9') {
       number = 10 * number + (bytes[next++] - '0');
     }
-    at = next;
+    position = next;
     int digits = next - start;
     isPlain &= digits > 0 && digits <= DIGITS_MAX && (digits == 1 || bytes[start] != '0');
     return number;
@@ -153,7 +155,7 @@ public final class FastScanner {
     if (!nextIs('-')) {
       return values.ofNumber(readUnsigned());
     }
-    at++;
+    position++;
     long number = readUnsigned();
     isPlain &= number > 0;
     return values.ofNumber(-number);
@@ -172,7 +174,7 @@ public final class FastScanner {
     elements[elementCount++] = element;
   }
 
-  /** Ends the innermost list and returns its value id, if all of its elements were read. */
+  /** Ends the innermost list and returns its value id, or {@link #NOT_PLAIN}. */
   public int endList(int start) {
     int list = isPlain ? values.ofList(elements, start, elementCount) : NOT_PLAIN;
     elementCount = start;
@@ -182,12 +184,12 @@ public final class FastScanner {
   /** Reads a quoted string as a value id. */
   public int readString() {
     expect('"');
-    int start = at;
-    while (at < end && bytes[at] != '"') {
-      isPlain &= bytes[at] >= ' ' && bytes[at] != '\\';
-      at++;
+    int start = position;
+    while (position < end && bytes[position] != '"') {
+      isPlain &= bytes[position] >= ' ' && bytes[position] != '\\';
+      position++;
     }
-    int length = at - start;
+    int length = position - start;
     expect('"');
     return internString(start, length);
   }
@@ -210,8 +212,7 @@ public final class FastScanner {
     }
 
     /**
-     * Returns the value id of a string; remembers only the last string of each slot, to limit
-     * memory.
+     * Returns a string's value id. A hash collision evicts the older entry, which bounds memory.
      */
     int of(byte[] buffer, int start, int length) {
       int hash = length;

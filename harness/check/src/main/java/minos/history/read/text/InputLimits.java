@@ -24,7 +24,7 @@ public final class InputLimits {
 
   private InputLimits() {}
 
-  /** Names a limit and what exceeds it: {@code a line of more than 50 MB, the limit}. */
+  /** Formats a message such as {@code a line of more than 50 MB, the limit}. */
   static String exceededMessage(String what) {
     return what + ", the limit";
   }

@@ -18,8 +18,7 @@ public final class LineReader {
         throws IOException, MalformedHistoryException;
 
     /**
-     * Called with the text after the last newline: a line that may be truncated, because its writer
-     * was killed.
+     * Called with any text after the last newline. It may be truncated if the writer was killed.
      */
     void acceptUnterminatedLine(byte[] bytes, int from, int length)
         throws IOException, MalformedHistoryException;
@@ -33,38 +32,40 @@ public final class LineReader {
   public static void forEachLine(InputStream in, String name, LineConsumer consumer)
       throws IOException, MalformedHistoryException {
     byte[] buffer = new byte[CHUNK_BYTES];
-    int filled = 0;
+    int bufferedBytes = 0;
     long lines = 0;
     for (int read = in.read(buffer); read >= 0; ) {
-      int end = filled + read;
+      int end = bufferedBytes + read;
       int start = 0;
-      for (int i = findNewline(buffer, filled, end); i < end; i = findNewline(buffer, start, end)) {
+      for (int i = findNewline(buffer, bufferedBytes, end);
+          i < end;
+          i = findNewline(buffer, start, end)) {
         checkLength(i - start, name, lines);
         start += byteOrderMarkLength(buffer, start, i);
         consumer.acceptLine(buffer, start, i - start);
         start = i + 1;
         lines++;
       }
-      filled = end - start;
-      System.arraycopy(buffer, start, buffer, 0, filled);
-      if (filled == buffer.length) {
-        checkLength(filled, name, lines);
+      bufferedBytes = end - start;
+      System.arraycopy(buffer, start, buffer, 0, bufferedBytes);
+      if (bufferedBytes == buffer.length) {
+        checkLength(bufferedBytes, name, lines);
         buffer = Arrays.copyOf(buffer, 2 * buffer.length);
       }
-      read = in.read(buffer, filled, buffer.length - filled);
+      read = in.read(buffer, bufferedBytes, buffer.length - bufferedBytes);
     }
-    if (filled > 0) {
-      checkLength(filled, name, lines);
-      int start = byteOrderMarkLength(buffer, 0, filled);
-      if (start < filled) {
-        consumer.acceptUnterminatedLine(buffer, start, filled - start);
+    if (bufferedBytes > 0) {
+      checkLength(bufferedBytes, name, lines);
+      int start = byteOrderMarkLength(buffer, 0, bufferedBytes);
+      if (start < bufferedBytes) {
+        consumer.acceptUnterminatedLine(buffer, start, bufferedBytes - start);
       }
     }
   }
 
   /**
-   * Returns the index of the next newline, or {@code end} if there is none. This is a separate
-   * method because the JIT compiles a method much sooner than a running loop.
+   * Returns the index of the next newline, or {@code end}. Kept separate because the JIT compiles a
+   * hot method much sooner than a long-running loop (OSR).
    */
   public static int findNewline(byte[] bytes, int from, int end) {
     int at = from;

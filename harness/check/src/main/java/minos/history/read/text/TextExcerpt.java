@@ -15,8 +15,8 @@ public final class TextExcerpt {
     if (text.length() <= CHARS_MAX) {
       return text;
     }
-    boolean splitsPair = Character.isHighSurrogate(text.charAt(CHARS_MAX - 1));
-    return text.substring(0, splitsPair ? CHARS_MAX - 1 : CHARS_MAX) + "...";
+    boolean splitsSurrogates = Character.isHighSurrogate(text.charAt(CHARS_MAX - 1));
+    return text.substring(0, splitsSurrogates ? CHARS_MAX - 1 : CHARS_MAX) + "...";
   }
 
   /** Describes a JSON value: strings in quotes, lists and objects only by their type. */

@@ -142,8 +142,8 @@ public final class TextInput {
   }
 
   /**
-   * Skips a byte-order mark and returns whether there was one. Such a mark appears within a file
-   * where two files were concatenated.
+   * Skips a byte-order mark and returns whether there was one. Concatenated files can have one in
+   * the middle.
    */
   public boolean skipByteOrderMark() throws IOException {
     if (peek() != 0xef || peekSecond() != 0xbb || (at + 2 >= limit && !fill())) {

@@ -5,14 +5,14 @@ public final class FillPatterns {
   private FillPatterns() {}
 
   /** Defines the patterns for all charts of a page. */
-  public static void write(MarkupWriter markup) {
+  public static void writeForPage(MarkupWriter markup) {
     markup.open("svg", "width", 0, "height", 0, "aria-hidden", "true", "class", "fills");
-    define(markup);
+    writeDefs(markup);
     markup.close();
   }
 
   /** Defines the patterns within one SVG image. */
-  public static void define(MarkupWriter markup) {
+  public static void writeDefs(MarkupWriter markup) {
     markup.open("defs");
     pattern(markup, "unknown", "M0 6L6 0M0 0L6 6", "info");
     pattern(markup, "failed", "M-1 7L7 -1", "fail");

@@ -56,7 +56,7 @@ public final class MarkupWriter {
     return this;
   }
 
-  /** Writes a script, which is not escaped and must contain no data. */
+  /** Writes a script without escaping it, so never interpolate data into it. */
   public MarkupWriter script(String program) {
     out.append("<script>").append(program).append("</script>");
     return this;

@@ -21,13 +21,12 @@ import minos.untested.NotTested.Importance;
 import minos.untested.NotTested.Kind;
 
 /**
- * Lists the gaps in a described store's run, with reasons: too little data, too short faults, or
- * too weak checks.
+ * Lists a run's coverage gaps with reasons: too little data, short faults, or weak checks. Needs a
+ * store description.
  *
- * @param isUserWorkload whether the user wrote the workload, so that Minos knows nothing about its
- *     values
+ * @param isUserWorkload whether the user wrote the workload; its values are then opaque to Minos
  */
-record UntestedDepth(
+record CoverageGaps(
     RunPlan.BackgroundPlan plan, RunResult result, int nodeCount, boolean isUserWorkload) {
   private static final String CUSTOM_CHECKER_REMEDY = "check that with a 'checker' of your own";
   private static final String LOWER_THRESHOLD_REMEDY =
@@ -36,7 +35,7 @@ record UntestedDepth(
   Stream<NotTested> entries() {
     return Stream.of(
             dataAssumedDurable(),
-            fewChanges(),
+            writeCountGaps(),
             situationGaps(),
             maintenanceGaps(),
             ballastGaps(),
@@ -63,9 +62,9 @@ record UntestedDepth(
                 data.remedy()));
   }
 
-  private Stream<NotTested> fewChanges() {
+  private Stream<NotTested> writeCountGaps() {
     long changes = result.operations().coverage().total().changes();
-    return result.faultPlan().isDense() && changes < Coverage.ENOUGH_CHANGES
+    return result.faultPlan().isDense() && changes < Coverage.ACKED_WRITES_MIN
         ? Stream.of(
             entry(
                 Importance.HIGH,
@@ -76,7 +75,7 @@ record UntestedDepth(
   }
 
   private Stream<NotTested> situationGaps() {
-    if (!result.faultPlan().isDense() || nodeCount < 3 || !result.servers().reportLeaders()) {
+    if (!result.faultPlan().isDense() || nodeCount < 3 || !result.servers().reportsLeader()) {
       return Stream.empty();
     }
     boolean hasCallFaults =
@@ -229,26 +228,26 @@ record UntestedDepth(
   }
 
   private Stream<NotTested> checkerGaps() {
-    Stream<NotTested> owners =
+    Stream<NotTested> lockOwnerGaps =
         successfulOperations("release")
             .map(f ->
-                unchecked(
+                checkerGap(
                     "whether only the owner can release a lock",
                     "the lock models do not track owners"));
-    Stream<NotTested> refusals =
+    Stream<NotTested> refusalGaps =
         successfulOperations("cas", "acquire")
             .map(f ->
-                unchecked(
+                checkerGap(
                     "whether a refused " + f + " was rightly refused",
                     "Minos checks only that it had no effect"));
-    return isUserWorkload ? Stream.empty() : Stream.concat(owners, refusals);
+    return isUserWorkload ? Stream.empty() : Stream.concat(lockOwnerGaps, refusalGaps);
   }
 
   private Stream<String> successfulOperations(String... operations) {
     return Stream.of(operations).filter(result.operations()::hasSucceeded);
   }
 
-  private static NotTested unchecked(String what, String reason) {
+  private static NotTested checkerGap(String what, String reason) {
     return new NotTested(Kind.OPERATIONS, Importance.HIGH, what, reason, CUSTOM_CHECKER_REMEDY);
   }
 

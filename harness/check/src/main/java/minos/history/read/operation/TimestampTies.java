@@ -12,24 +12,24 @@ import minos.history.Op;
 import minos.history.read.operation.OperationHistoryBuilder.TimedOperation;
 
 /**
- * Operations that start exactly when the same client's previous operation ends, as happens with
- * millisecond timestamps.
+ * Breaks ties where an operation starts exactly when its client's previous operation ends. This
+ * happens with millisecond timestamps.
  *
- * <p>Such a pair is ordered, but concurrent with everything else at that time. A sequence of events
- * can express this for only one client: first the other clients' invocations, then this client's
- * events, then the other clients' completions.
+ * <p>The two operations should stay in order, yet overlap other clients' operations at that
+ * timestamp. A history can express this for only one client per timestamp. That client's events go
+ * after all other invocations and before all other completions.
  *
  * @param orderedClientByTime for each time, the client whose events keep their order
- * @param unorderedPairs the number of other clients' pairs that lose their order
+ * @param unorderedPairs the number of tied pairs that become concurrent
  */
-record TouchingOperations(Map<Long, Integer> orderedClientByTime, int unorderedPairs) {
+record TimestampTies(Map<Long, Integer> orderedClientByTime, int unorderedPairs) {
   static final Comparator<TimedOperation> BY_TIME =
       Comparator.comparingLong(TimedOperation::start).thenComparingLong(TimedOperation::end);
 
-  static TouchingOperations of(List<TimedOperation> operations) {
+  static TimestampTies of(List<TimedOperation> operations) {
     Map<Integer, List<TimedOperation>> byClient =
         operations.stream()
-            .filter(operation -> operation.exchange().type() != Op.Type.INFO)
+            .filter(operation -> operation.request().type() != Op.Type.INFO)
             .sorted(BY_TIME)
             .collect(
                 Collectors.groupingBy(TimedOperation::process, TreeMap::new, Collectors.toList()));
@@ -47,12 +47,12 @@ record TouchingOperations(Map<Long, Integer> orderedClientByTime, int unorderedP
         }
       }
     }
-    return new TouchingOperations(orderedClientByTime, unorderedPairs);
+    return new TimestampTies(orderedClientByTime, unorderedPairs);
   }
 
   /**
-   * Whether a client's operations never overlap. They can overlap, because some recorders give all
-   * clients the same number.
+   * Whether a client's operations never overlap. Overlaps occur if a recorder gives all clients the
+   * same id.
    */
   private static boolean isSequential(List<TimedOperation> clientOperations) {
     return IntStream.range(1, clientOperations.size())
@@ -60,7 +60,7 @@ record TouchingOperations(Map<Long, Integer> orderedClientByTime, int unorderedP
   }
 
   boolean keepsOrder(TimedOperation operation, long time) {
-    return operation.exchange().type() != Op.Type.INFO
+    return operation.request().type() != Op.Type.INFO
         && Objects.equals(orderedClientByTime.get(time), operation.process());
   }
 }

@@ -5,22 +5,22 @@ import minos.history.Values;
 import minos.history.read.text.FastScanner;
 import minos.history.read.text.FastScanner.Outcome;
 
-/** Reads the common values of EDN: numbers, strings, lists, and keywords in lists or as names. */
-public final class FastEdnValues {
+/**
+ * Reads common EDN values: numbers, strings and lists. Reads keywords only inside lists or as
+ * operation names.
+ */
+public final class FastEdnValueReader {
   private final Values values;
   private final EdnValueConverter converter;
   private final FastScanner in;
 
-  /**
-   * Whether the buffer is a whole line, so that its end also ends a value; otherwise more bytes may
-   * follow.
-   */
+  /** Whether the buffer is a whole line. If so, the end of the buffer counts as a delimiter. */
   private final boolean isWholeLine;
 
   /** The number of keywords in the values of the current op. */
   private long keywordCount;
 
-  public FastEdnValues(
+  public FastEdnValueReader(
       Values values, EdnValueConverter converter, FastScanner in, boolean isWholeLine) {
     this.values = values;
     this.converter = converter;
@@ -29,8 +29,8 @@ public final class FastEdnValues {
   }
 
   public void skipBlanks() {
-    while (in.at < in.end && isBlank(in.bytes[in.at])) {
-      in.at++;
+    while (in.position < in.end && isBlank(in.bytes[in.position])) {
+      in.position++;
     }
   }
 
@@ -41,12 +41,14 @@ public final class FastEdnValues {
   /** Requires a delimiter after a number or word. */
   public void requireDelimiter() {
     in.isPlain &=
-        in.at < in.end
-            ? isBlank(in.bytes[in.at]) || in.bytes[in.at] == '}' || in.bytes[in.at] == ']'
+        in.position < in.end
+            ? isBlank(in.bytes[in.position])
+                || in.bytes[in.position] == '}'
+                || in.bytes[in.position] == ']'
             : isWholeLine;
   }
 
-  /** Ends an op; counts its keywords, unless a slower parser has to read it again. */
+  /** Adds the op's keyword count to the total, unless the slow parser will reread the op. */
   public Outcome finishOp(Outcome outcome) {
     converter.keywordCount += outcome == Outcome.NOT_PLAIN ? 0 : keywordCount;
     keywordCount = 0;
@@ -63,13 +65,13 @@ public final class FastEdnValues {
   /** Reads a keyword as a value id. */
   public int readName() {
     in.expect(':');
-    int start = in.at;
-    while (in.at < in.end && isKeywordChar(in.bytes[in.at])) {
-      in.at++;
+    int start = in.position;
+    while (in.position < in.end && isKeywordChar(in.bytes[in.position])) {
+      in.position++;
     }
-    in.isPlain &= in.at > start;
+    in.isPlain &= in.position > start;
     requireDelimiter();
-    return in.internString(start, in.at - start);
+    return in.internString(start, in.position - start);
   }
 
   private static boolean isKeywordChar(byte c) {
@@ -87,27 +89,27 @@ public final class FastEdnValues {
    * @param depthLeft how deep lists may be nested
    */
   private int readValue(int depthLeft) {
-    if (in.at >= in.end) {
+    if (in.position >= in.end) {
       in.isPlain = false;
       return FastScanner.NOT_PLAIN;
     }
-    return switch (in.bytes[in.at]) {
-      case '"' -> string();
-      case '[' -> list(depthLeft);
-      case ':' -> keyword(depthLeft);
-      case 'n' -> delimited(in.readLiteral("nil", Values.NIL));
-      case 't' -> delimited(in.readLiteral("true", values.of(true)));
-      case 'f' -> delimited(in.readLiteral("false", values.of(false)));
-      default -> delimited(in.readNumber());
+    return switch (in.bytes[in.position]) {
+      case '"' -> readString();
+      case '[' -> readList(depthLeft);
+      case ':' -> readKeyword(depthLeft);
+      case 'n' -> checkDelimited(in.readLiteral("nil", Values.NIL));
+      case 't' -> checkDelimited(in.readLiteral("true", values.of(true)));
+      case 'f' -> checkDelimited(in.readLiteral("false", values.of(false)));
+      default -> checkDelimited(in.readNumber());
     };
   }
 
-  private int delimited(int value) {
+  private int checkDelimited(int value) {
     requireDelimiter();
     return value;
   }
 
-  private int string() {
+  private int readString() {
     int valueId = in.readString();
     in.isPlain &= valueId >= 0 && converter.recordOccurrence(valueId, false);
     return valueId;
@@ -117,7 +119,7 @@ public final class FastEdnValues {
    * Reads a keyword within a list. A top-level keyword is left to the slow parser, since it may be
    * an operation's error.
    */
-  private int keyword(int depthLeft) {
+  private int readKeyword(int depthLeft) {
     in.isPlain &= depthLeft < FastScanner.DEPTH_MAX;
     int valueId = readName();
     in.isPlain &= valueId >= 0 && converter.recordOccurrence(valueId, true);
@@ -125,7 +127,7 @@ public final class FastEdnValues {
     return valueId;
   }
 
-  private int list(int depthLeft) {
+  private int readList(int depthLeft) {
     in.isPlain &= depthLeft > 0;
     in.expect('[');
     skipBlanks();

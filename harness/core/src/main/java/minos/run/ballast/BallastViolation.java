@@ -14,21 +14,21 @@ import minos.run.Depth;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ballast read that returned a value that its key cannot have.
+ * A ballast (background load) read that returned an impossible value.
  *
- * @param changes the write of the returned value and the last acknowledged change, if they exist,
- *     ordered by time
+ * @param changes up to two changes, in time order: the write of the returned value, and the last
+ *     acknowledged change
  * @param readValue the returned value, shortened by {@link BallastValue#abbreviate}
- * @param evidence the part of the message that follows the name of the rule
+ * @param evidence the message, without the rule's name
  */
-record WrongBallast(
+record BallastViolation(
     Rule rule,
     long key,
     List<BallastLedger.Change> changes,
     BallastCall read,
     @Nullable Object readValue,
     String evidence,
-    List<Depth.Answer> answers) {
+    List<Depth.Answer> timedOps) {
   /**
    * Reports identify operations by index, so ballast indices start above the indices of any
    * history.
@@ -60,8 +60,9 @@ record WrongBallast(
     return rule == Rule.LOST;
   }
 
-  WrongBallast withRemark(String remark) {
-    return new WrongBallast(rule, key, changes, read, readValue, evidence + " " + remark, answers);
+  BallastViolation withRemark(String remark) {
+    return new BallastViolation(
+        rule, key, changes, read, readValue, evidence + " " + remark, timedOps);
   }
 
   Verdict verdict() {

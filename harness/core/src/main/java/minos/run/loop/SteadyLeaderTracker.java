@@ -5,15 +5,15 @@ import minos.cluster.Cluster;
 import minos.fault.schedule.StoreView;
 
 /**
- * Tells the leader's syscall supervisor when its calls are routine: from an acknowledged write
- * until the next fault begins or ends. See {@link SystemCalls#setSteadyLeader}.
+ * Marks the leader's system calls as routine, from an acknowledged write until the next fault
+ * begins or ends. See {@link SystemCalls#setSteadyLeader}.
  */
-final class SteadyLeader {
+final class SteadyLeaderTracker {
   private final Cluster cluster;
   private String steadyNode = "";
   private long faultNanos;
 
-  SteadyLeader(Cluster cluster) {
+  SteadyLeaderTracker(Cluster cluster) {
     this.cluster = cluster;
   }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * timeout. If there are too many, the oldest is closed, so that new connections always get a
  * chance.
  */
-final class UnidentifiedConnections {
+final class PendingHandshakes {
   static final int MAX_CONNECTIONS = 1024;
   private static final long HELLO_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final long CHECK_INTERVAL_MILLIS = 250;
@@ -22,7 +22,7 @@ final class UnidentifiedConnections {
 
   private final Thread timeoutThread;
 
-  UnidentifiedConnections(String name) {
+  PendingHandshakes(String name) {
     this.timeoutThread =
         Thread.ofPlatform().daemon().name(name + "-doorman").unstarted(this::evictLoop);
   }
@@ -40,10 +40,10 @@ final class UnidentifiedConnections {
     synchronized (arrivalNanos) {
       arrivalNanos.put(socket, System.nanoTime());
     }
-    evictOldest();
+    evictStaleOrExcess();
   }
 
-  /** Removes a connection whose other side has identified itself, or that is closed. */
+  /** Stops tracking a connection whose handshake has succeeded or failed. */
   void remove(Socket socket) {
     synchronized (arrivalNanos) {
       arrivalNanos.remove(socket);
@@ -54,7 +54,7 @@ final class UnidentifiedConnections {
     try {
       while (true) {
         Thread.sleep(CHECK_INTERVAL_MILLIS);
-        evictOldest();
+        evictStaleOrExcess();
       }
     } catch (InterruptedException e) {
       // Closed while waiting.
@@ -62,7 +62,7 @@ final class UnidentifiedConnections {
   }
 
   /** Closes excess and timed-out connections. */
-  private void evictOldest() {
+  private void evictStaleOrExcess() {
     List<Socket> evicted = new ArrayList<>();
     long oldestAllowed = System.nanoTime() - HELLO_TIMEOUT_NANOS;
     synchronized (arrivalNanos) {
@@ -72,7 +72,7 @@ final class UnidentifiedConnections {
         evicted.add(arrivalNanos.pollFirstEntry().getKey());
       }
     }
-    evicted.forEach(UnidentifiedConnections::closeQuietly);
+    evicted.forEach(PendingHandshakes::closeQuietly);
   }
 
   static void closeQuietly(Socket connection) {

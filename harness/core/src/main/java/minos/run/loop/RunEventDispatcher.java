@@ -14,16 +14,16 @@ import minos.run.FaultPlan;
  * Forwards faults and store events to the components that react to them. Used on the run's event
  * loop.
  */
-final class StoreReactions {
+final class RunEventDispatcher {
   private final HistoryRecorder recorder;
   private final LeaderRecorder leaders;
   private final Optional<ClientRouter> router;
   private final Optional<Rereads> rereads;
   private final SituationCounter situations;
-  private final SteadyLeader steadyLeader;
+  private final SteadyLeaderTracker steadyLeader;
   private final boolean isReactive;
 
-  StoreReactions(
+  RunEventDispatcher(
       FaultPlan plan,
       Cluster cluster,
       HistoryRecorder recorder,
@@ -34,8 +34,8 @@ final class StoreReactions {
     this.leaders = leaders;
     this.router = router;
     this.rereads = rereads;
-    this.situations = new SituationCounter(cluster.roles().main().nodes(), plan.memory());
-    this.steadyLeader = new SteadyLeader(cluster);
+    this.situations = new SituationCounter(cluster.roles().mainRole().nodes(), plan.storeMemory());
+    this.steadyLeader = new SteadyLeaderTracker(cluster);
     this.isReactive = plan.schedule().isReactive();
   }
 
@@ -50,11 +50,11 @@ final class StoreReactions {
   }
 
   /** Called with all faults whenever a fault begins or ends. */
-  void onFaults(List<FaultRecord> faults) {
+  void onFaultsChanged(List<FaultRecord> faults) {
     router.ifPresent(ClientRouter::probeAllNodes);
     rereads.ifPresent(Rereads::afterFault);
     if (isReactive) {
-      situations.onFaults(faults, recorder.nanos());
+      situations.onFaultsChanged(faults, recorder.nanos());
       steadyLeader.onFault(recorder.nanos());
     }
   }
