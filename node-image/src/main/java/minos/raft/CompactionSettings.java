@@ -4,7 +4,7 @@ package minos.raft;
  * When a server takes a snapshot, and how much of the log before the snapshot it keeps (§7). An
  * entry's size is its payload plus 32 bytes.
  *
- * @param thresholdBytes take a snapshot once newly applied bytes reach max(logBytes, last
+ * @param thresholdBytes take a snapshot once newly applied bytes reach max(thresholdBytes, last
  *     snapshot's size), so that snapshots do not dominate the work (dissertation §5.1.2)
  * @param retainedBytes log to keep before a snapshot, so that slightly lagging followers need no
  *     snapshot

@@ -233,7 +233,10 @@ final class SuiteRunner {
     return config.cases().get(index).replay().isPresent();
   }
 
-  /** Quarantined findings get shrinking time only if most cases are optional. */
+  /**
+   * Quarantined findings must not take time from must-run cases. They get shrinking time only if
+   * less than half of the cases must run.
+   */
   private void reserveTimeToShrink(SuiteCase testCase, CaseRunResult attempt) {
     boolean hasSpareTime = config.suite().mustRun().minFraction() < 0.5;
     FindingMatcher.occurrences(testCase, attempt).stream()

@@ -64,7 +64,7 @@ public final class CoverageText {
         .collect(Collectors.joining(" · "));
   }
 
-  /** Lists what the run did not test. Empty for a failed run, where coverage gaps do not matter. */
+  /** Lists what the run did not test. Empty if it has a finding, which no gap invalidates. */
   public static List<String> notTested(RunReport run) {
     List<NotTested> entries = run.finished().coverage().notTested();
     return !run.outcome().findings().isEmpty()

@@ -6,8 +6,8 @@ import java.util.SortedSet;
 
 /**
  * A folder of files for a server's persistent state. In every implementation, a crash may lose any
- * writes since the last {@link File#fsync}. It may also undo any create, rename or delete since the
- * last {@link #fsyncFolder}.
+ * part of the writes since the last {@link File#fsync}. It may also undo any create, rename or
+ * delete since the last {@link #fsyncFolder}.
  */
 public interface Disk {
   /**

@@ -31,7 +31,7 @@ public final class JsonReader {
    * @param inputName the name of the input, for error messages
    * @return a map, list, string, boolean or {@link Literal}; nested values are wrapped in {@link
    *     Located}
-   * @throws IllegalArgumentException with the message {@code name:line:column: expected ...}
+   * @throws IllegalArgumentException with the message {@code name:line:column: problem}
    */
   public static Located read(String inputName, String text) {
     JsonReader reader = new JsonReader(inputName, text);

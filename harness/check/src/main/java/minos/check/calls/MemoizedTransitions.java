@@ -190,6 +190,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
         };
   }
 
+  /** Meant for models in which only reads with a result depend on the state. */
   private boolean isReadWithResult(int kind) {
     return onlyReads[kind] && kinds.get(kind).result() != null;
   }

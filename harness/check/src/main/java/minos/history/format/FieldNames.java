@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Maps a recorder's names for fields, op types and operations to the standard names. A recorder is
  * a program that writes a history.
  *
- * @param customNames standard name to recorded name, such as {@code process} to {@code client}
+ * @param customNames standard name to recorded name, such as {@code process} to {@code client};
+ *     anything unmapped has its standard name or a known alias
  * @param isForCustomModel whether the model is user-defined; arguments and results are then not
  *     converted
  */
