@@ -88,20 +88,18 @@ public record FaultPeriod(
     List<FaultPeriod> merged = new ArrayList<>();
     for (FaultPeriod next :
         faults.stream().sorted(Comparator.comparingLong(FaultPeriod::from)).toList()) {
-      FaultPeriod first =
-          !merged.isEmpty() && merged.getLast().to > next.from ? merged.removeLast() : next;
-      long to = Math.max(first.to, next.to);
-      merged.add(
-          new FaultPeriod(
-              first.kind,
-              first.label,
-              first.requestedNanos,
-              first.from,
-              to,
-              first.proof,
-              first.exposure));
+      if (merged.isEmpty() || merged.getLast().to <= next.from) {
+        merged.add(next);
+      } else {
+        FaultPeriod previous = merged.removeLast();
+        merged.add(previous.extendedTo(next.to));
+      }
     }
     return merged;
+  }
+
+  private FaultPeriod extendedTo(long end) {
+    return new FaultPeriod(kind, label, requestedNanos, from, Math.max(to, end), proof, exposure);
   }
 
   @Override

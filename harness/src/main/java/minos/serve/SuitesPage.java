@@ -24,20 +24,11 @@ final class SuitesPage {
   static String of(SuiteResults results, QueryString query) {
     MarkupWriter markup = PageLayout.begin("Suites");
     String nameFilter = query.getString("q");
-    results
-        .bySuite()
-        .forEach((suite, suiteRuns) -> {
-          if (suite.contains(nameFilter)) {
-            markup.textTag("h2", suite);
-            suiteRuns.stream()
-                .filter(run -> !run.verdict().isEmpty())
-                .findFirst()
-                .map(SuiteResults.SuiteRun::findings)
-                .filter(all -> !all.isEmpty())
-                .ifPresent(all -> writeFindings(markup, all));
-            writeGrid(markup, suiteRuns);
-          }
-        });
+    for (var suite : results.bySuite().entrySet()) {
+      if (suite.getKey().contains(nameFilter)) {
+        writeSuite(markup, suite.getKey(), suite.getValue());
+      }
+    }
     if (results.bySuite().isEmpty()) {
       markup.textTag(
           "p", "No suite has run yet. Run one with: " + MinosCommandName.get() + " suite FILE");
@@ -54,6 +45,16 @@ final class SuitesPage {
         "class",
         "note");
     return PageLayout.end(markup);
+  }
+
+  private static void writeSuite(
+      MarkupWriter markup, String suite, List<SuiteResults.SuiteRun> runs) {
+    markup.textTag("h2", suite);
+    var latestFinished = runs.stream().filter(run -> !run.verdict().isEmpty()).findFirst();
+    if (latestFinished.isPresent() && !latestFinished.get().findings().isEmpty()) {
+      writeFindings(markup, latestFinished.get().findings());
+    }
+    writeGrid(markup, runs);
   }
 
   /**

@@ -58,7 +58,10 @@ public final class StoreCodecs {
   private static final Codec<OptionalLong> OPTIONAL_LONG =
       new Codec<>(
           OptionalLong.class,
-          (to, value) -> value.ifPresent(to.flag(value.isPresent())::varint),
+          (to, value) -> {
+            to.flag(value.isPresent());
+            value.ifPresent(to::varint);
+          },
           from -> from.flag() ? OptionalLong.of(from.varint()) : OptionalLong.empty());
 
   public static final Codec<Reply> REPLY =

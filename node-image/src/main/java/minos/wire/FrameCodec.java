@@ -99,12 +99,13 @@ public final class FrameCodec {
   }
 
   private static void encodeRead(Encoder to, ClientRequest.Read read) {
-    QUERY.encode(
-        read.query(), to.octet(read.anywhere() ? FOLLOWER_READ_TAG : READ_TAG).varint(read.id()));
+    to.octet(read.anywhere() ? FOLLOWER_READ_TAG : READ_TAG).varint(read.id());
+    QUERY.encode(read.query(), to);
   }
 
   private static void encodeHello(Encoder to, Frame.Hello hello) {
-    OPTIONAL_NODE_ID.encode(hello.to(), to.octet(HELLO_TAG).string(PROTOCOL));
+    to.octet(HELLO_TAG).string(PROTOCOL);
+    OPTIONAL_NODE_ID.encode(hello.to(), to);
     to.optional(hello.server(), caller -> CALLER.encode(caller, to)).string(hello.token());
   }
 

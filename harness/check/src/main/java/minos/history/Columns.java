@@ -188,10 +188,11 @@ public final class Columns {
         }
         consumer.take(op);
       }
-      int operation = event(event) >> 1;
-      Operation recorded = operation(operation);
+      Operation recorded = operation(Events.operationOf(events[event]));
       consumer.take(
-          (event(event) & 1) == 0 ? recorded.invocation() : recorded.completion().orElseThrow());
+          Events.isInvocation(events[event])
+              ? recorded.invocation()
+              : recorded.completion().orElseThrow());
     }
     for (Op op : builder.nemesisOps.subList(nextNemesisOp, builder.nemesisOps.size())) {
       consumer.take(op);
@@ -248,7 +249,8 @@ public final class Columns {
     int[] movedEvents = new int[events()];
     int movedCount = 0;
     for (int event = 0; event < isMoved.length; event++) {
-      isMoved[event] = (events[event] & 1) == 0 && moved.test(events[event] >> 1);
+      isMoved[event] =
+          Events.isInvocation(events[event]) && moved.test(Events.operationOf(events[event]));
       if (isMoved[event]) {
         movedEvents[movedCount++] = events[event];
       }
@@ -258,7 +260,8 @@ public final class Columns {
     int placed = 0;
     for (int event = 0; event < isMoved.length; event++) {
       while (next < movedCount
-          && invocationTime.applyAsLong(movedEvents[next] >> 1) <= builder.times[event]) {
+          && invocationTime.applyAsLong(Events.operationOf(movedEvents[next]))
+              <= builder.times[event]) {
         order[placed++] = movedEvents[next++];
       }
       if (!isMoved[event]) {
@@ -298,7 +301,8 @@ public final class Columns {
     int[] ends = starts.clone();
     int[] sorted = new int[events()];
     for (int event = 0; event < sorted.length; event++) {
-      sorted[ends[builder.key[events[event] >> 1]]++] = events[event];
+      int key = builder.key[Events.operationOf(events[event])];
+      sorted[ends[key]++] = events[event];
     }
     return new ByKey(starts, sorted);
   }

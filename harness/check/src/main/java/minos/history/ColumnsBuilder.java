@@ -206,15 +206,17 @@ public final class ColumnsBuilder {
     if (at < 0 || at >= eventCount) {
       return Optional.empty();
     }
-    Operation operation = columns().operation(events[(int) at] >> 1);
-    return (events[(int) at] & 1) == 0
+    int event = events[(int) at];
+    Operation operation = columns().operation(Events.operationOf(event));
+    return Events.isInvocation(event)
         ? Optional.of(operation.invocation())
         : operation.completion();
   }
 
   /** Sets an event's value id. */
   public void setValue(int event, int value) {
-    ((events[event] & 1) == 0 ? argument : result)[events[event] >> 1] = value;
+    int[] column = Events.isInvocation(events[event]) ? argument : result;
+    column[Events.operationOf(events[event])] = value;
   }
 
   /** Changes the outcome of a completed operation to failed. */

@@ -89,16 +89,17 @@ public final class Histories {
 
   /** Resolves a path to a history file, or to a folder with one file per client. */
   static Path locate(Path path) throws IOException {
-    return !Files.isDirectory(path) || !FilePerClientFolder.clientFiles(path).isEmpty()
-        ? path
-        : JepsenRunFolder.historyFile(path)
-            .or(() ->
-                Stream.of("history.edn", "jepsen.log")
-                    .map(path::resolve)
-                    .filter(Files::exists)
-                    .findFirst())
-            .orElseThrow(
-                () -> new IOException(path + " is not a Jepsen run folder; pass the history file"));
+    if (!Files.isDirectory(path) || !FilePerClientFolder.clientFiles(path).isEmpty()) {
+      return path;
+    }
+    return JepsenRunFolder.historyFile(path)
+        .or(() ->
+            Stream.of("history.edn", "jepsen.log")
+                .map(path::resolve)
+                .filter(Files::exists)
+                .findFirst())
+        .orElseThrow(
+            () -> new IOException(path + " is not a Jepsen run folder; pass the history file"));
   }
 
   static LoadedHistory load(Path file, FieldNames names) throws IOException {

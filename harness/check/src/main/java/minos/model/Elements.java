@@ -102,13 +102,14 @@ public record Elements() implements Model<Set<Object>> {
   @Override
   public boolean onlyReads(Call call) {
     return switch (call.f()) {
-      case "add", "remove" ->
-          call.known()
-              && !truth(
-                      call.f(), CollectionModelFunctions.requireElement(this, call), call.result())
-                  .orElse(true);
+      case "add", "remove" -> call.known() && reportsNoChange(call);
       default -> true;
     };
+  }
+
+  private boolean reportsNoChange(Call call) {
+    Object element = CollectionModelFunctions.requireElement(this, call);
+    return !truth(call.f(), element, call.result()).orElse(true);
   }
 
   @Override

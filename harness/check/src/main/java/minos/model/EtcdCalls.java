@@ -59,10 +59,9 @@ public final class EtcdCalls {
    * revision.
    */
   public static Optional<Long> readRevision(Call call) {
-    return Optional.<Object>ofNullable(map(call.argument()).get("at"))
-        .or(() -> Optional.ofNullable(result(call).get("at")))
-        .map(EtcdCalls::number)
-        .or(() -> revision(call));
+    Object requested = map(call.argument()).get("at");
+    Object at = requested != null ? requested : result(call).get("at");
+    return at != null ? Optional.of(number(at)) : revision(call);
   }
 
   /** The keys and values that a transaction may put, in either branch. */
@@ -155,8 +154,11 @@ public final class EtcdCalls {
   }
 
   static List<?> list(@Nullable Object value) {
-    if (value == null || value instanceof List) {
-      return value == null ? List.of() : (List<?>) value;
+    if (value == null) {
+      return List.of();
+    }
+    if (value instanceof List<?> list) {
+      return list;
     }
     throw unexpected("a list", value);
   }

@@ -140,12 +140,13 @@ public final class EtcdStore implements Model<EtcdStore.State> {
     Map<?, ?> range = map(call.argument());
     Map<?, ?> result = result(call);
     long readRevision = range.get("at") == null ? state.revision() : number(range.get("at"));
+    if (!call.known()) {
+      return Optional.of(state);
+    }
     boolean isLegal =
-        !call.known()
-            || (readRevision <= state.revision()
-                && matchesIfReported(result.get("revision"), state.revision())
-                && (readRevision < state.revision()
-                    || rangeMatches(state.entries(), range, result)));
+        readRevision <= state.revision()
+            && matchesIfReported(result.get("revision"), state.revision())
+            && (readRevision < state.revision() || rangeMatches(state.entries(), range, result));
     return isLegal ? Optional.of(state) : Optional.empty();
   }
 

@@ -107,9 +107,11 @@ public final class GuidedEtcdStore implements DerivedModel<EtcdStore.State> {
     if (previousRange != null && previousRange.getValue() >= revision) {
       return false;
     }
-    Map.Entry<String, Object> put = newEntry == null ? null : Map.entry(key, newEntry.value());
-    return put == null
-        || putCounts.getOrDefault(put, 0) > 1
+    if (newEntry == null) {
+      return true;
+    }
+    Map.Entry<String, Object> put = Map.entry(key, newEntry.value());
+    return putCounts.getOrDefault(put, 0) > 1
         || observedPutRevisions.getOrDefault(put, revision) == revision;
   }
 

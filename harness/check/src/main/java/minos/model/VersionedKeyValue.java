@@ -47,10 +47,11 @@ public record VersionedKeyValue() implements Model<VersionedRegister.State> {
                   "a put with a version returns OK, ErrVersion, ErrNoKey or ErrMaybe, not "
                       + call.result());
         };
-    return isPossible
-        ? Optional.of(
-            matches ? new VersionedRegister.State(state.version() + 1, requested.value()) : state)
-        : Optional.empty();
+    if (!isPossible) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        matches ? new VersionedRegister.State(state.version() + 1, requested.value()) : state);
   }
 
   private static VersionedRegister.State parseVersionedValue(Call call, @Nullable Object value) {

@@ -68,23 +68,7 @@ public final class AmbiguousModelCheck {
     IgnoredResults ignored = new IgnoredResults(columns);
     boolean isValid = validity(result) == Validity.VALID;
     Optional<String> doubt =
-        !isValid
-            ? violationDoubt(result, ignored)
-            : switch (model.source()) {
-              case ASKED, JEPSEN, RUN -> Optional.empty();
-              case WORKLOAD ->
-                  ignored
-                      .findForCheck(model.name())
-                      .or(() -> AggregateCheckInference.missingEvidence(columns, model.name()));
-              case OPERATIONS ->
-                  ignored
-                      .findForModel(model.name())
-                      .filter(first ->
-                          choices.stream()
-                              .skip(1)
-                              .allMatch(
-                                  other -> ignored.findForModel(other.model().name()).isPresent()));
-            };
+        isValid ? passDoubt(model, ignored, choices) : violationDoubt(result, ignored);
     if (doubt.isEmpty()) {
       return result;
     }
@@ -92,6 +76,26 @@ public final class AmbiguousModelCheck {
         "Minos inferred %s, which found %s violation, but %s. If that model is correct, add %s %1$s; see minos list for others."
             .formatted(model.name(), isValid ? "no" : "a", doubt.get(), model.option());
     return new Result(result.choice(), Verdict.unknown(result.verdict().checker(), reason), false);
+  }
+
+  private static Optional<String> passDoubt(
+      AssumedModel model, IgnoredResults ignored, List<ChosenChecker> choices) {
+    return switch (model.source()) {
+      case ASKED, JEPSEN, RUN -> Optional.empty();
+      case WORKLOAD ->
+          ignored
+              .findForCheck(model.name())
+              .or(() -> AggregateCheckInference.missingEvidence(ignored.columns(), model.name()));
+      case OPERATIONS -> {
+        Optional<String> doubt = ignored.findForModel(model.name());
+        boolean allModelsIgnoreResults =
+            doubt.isPresent()
+                && choices.stream()
+                    .skip(1)
+                    .allMatch(other -> ignored.findForModel(other.model().name()).isPresent());
+        yield allModelsIgnoreResults ? doubt : Optional.empty();
+      }
+    };
   }
 
   private static Optional<String> violationDoubt(Result result, IgnoredResults ignored) {

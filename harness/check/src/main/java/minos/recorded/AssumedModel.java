@@ -41,9 +41,10 @@ public record AssumedModel(String name, @Nullable Object initial, Source source)
 
   /** The option with which the user can choose another model or check. */
   public String option() {
-    return name.equals(TRANSACTIONS)
-        ? "--consistency"
-        : source == Source.WORKLOAD ? "--checks" : "--model";
+    if (name.equals(TRANSACTIONS)) {
+      return "--consistency";
+    }
+    return source == Source.WORKLOAD ? "--checks" : "--model";
   }
 
   private String initialNote() {

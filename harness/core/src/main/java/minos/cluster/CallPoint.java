@@ -62,15 +62,17 @@ public record CallPoint(
 
   /** Parses a {@link #label}. */
   public static Optional<CallPoint> parse(String text) {
-    return Optional.of(LABEL_PATTERN.matcher(text))
-        .filter(Matcher::matches)
-        .map(parts ->
-            new CallPoint(
-                parts.group(3),
-                parts.group(2).equals("after"),
-                Long.parseLong(parts.group(4)),
-                Action.valueOf(parts.group(5).toUpperCase(Locale.ROOT).replace(' ', '_')),
-                Timing.fromPrefix(parts.group(1))));
+    Matcher parts = LABEL_PATTERN.matcher(text);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new CallPoint(
+            parts.group(3),
+            parts.group(2).equals("after"),
+            Long.parseLong(parts.group(4)),
+            Action.valueOf(parts.group(5).toUpperCase(Locale.ROOT).replace(' ', '_')),
+            Timing.fromPrefix(parts.group(1))));
   }
 
   /** Example: {@code before 'rename *.snap after fsync'; hold 40 ms; kill}. */

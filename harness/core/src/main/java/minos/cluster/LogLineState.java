@@ -21,15 +21,12 @@ public final class LogLineState {
     for (Pattern pattern : format.lines()) {
       Matcher matcher = pattern.matcher(line);
       if (state.isEmpty() && matcher.find()) {
-        pattern
-            .namedGroups()
-            .keySet()
-            .forEach(name -> {
-              String value = matcher.group(name);
-              if (value != null) {
-                state.put(name, value);
-              }
-            });
+        for (String name : pattern.namedGroups().keySet()) {
+          String value = matcher.group(name);
+          if (value != null) {
+            state.put(name, value);
+          }
+        }
       }
     }
     if (mayHaveField(format, line)) {

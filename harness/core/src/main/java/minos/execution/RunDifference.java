@@ -55,12 +55,10 @@ record RunDifference(Step firstRunStep, Step secondRunStep, boolean isReordered)
       Step left = stepAt(firstRun, at);
       Step right = stepAt(secondRun, at);
       if (!left.equals(right)) {
-        return Optional.of(
-            new RunDifference(
-                left,
-                right,
-                left.nanos == right.nanos
-                    && sortedWordsAt(firstRun, at).equals(sortedWordsAt(secondRun, at))));
+        boolean isReordered =
+            left.nanos == right.nanos
+                && sortedWordsAt(firstRun, at).equals(sortedWordsAt(secondRun, at));
+        return Optional.of(new RunDifference(left, right, isReordered));
       }
     }
     return Optional.empty();

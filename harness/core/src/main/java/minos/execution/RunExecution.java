@@ -185,15 +185,17 @@ public final class RunExecution {
       sink.throwIfFailed();
       loadResult.info().writeTo(folder);
       collectLogs(cluster, folder);
-      if (!request.keepsCluster() && !request.system().isAttached() && !aborted) {
+      if (!leavesClusterRunning() && !aborted) {
         loadResult = loadResult.withOutcome(runPostMortem(cluster, folder, loadResult.outcome()));
       }
       listener.onPhase(
-          request.keepsCluster() || request.system().isAttached()
-              ? "leaving the cluster running"
-              : "removing the cluster");
+          leavesClusterRunning() ? "leaving the cluster running" : "removing the cluster");
       return loadResult;
     }
+  }
+
+  private boolean leavesClusterRunning() {
+    return request.keepsCluster() || request.system().isAttached();
   }
 
   /** A running cluster and its limits for ballast (background writes). */
@@ -218,9 +220,7 @@ public final class RunExecution {
       cluster.close();
       throw e;
     }
-    if (!probeResult.mayHaveBrokenStore()
-        || request.keepsCluster()
-        || request.system().isAttached()) {
+    if (!probeResult.mayHaveBrokenStore() || leavesClusterRunning()) {
       return new ProbedCluster(cluster, probeResult.limits());
     }
     LOG.info("starting the cluster again: {}", probeResult.limits().reason().orElse(""));
@@ -272,7 +272,11 @@ public final class RunExecution {
       return;
     }
     try {
-      (world.keepsJournal() ? KilledRuns.find(request.resultsFolder()) : new KilledRuns(List.of()))
+      KilledRuns killedRuns =
+          world.keepsJournal()
+              ? KilledRuns.find(request.resultsFolder())
+              : new KilledRuns(List.of());
+      killedRuns
           .cleanUp(abandonedRuns -> request.system().removeLeftovers(world, abandonedRuns))
           .forEach(this::warn);
     } catch (ClusterFailed | FileAccessException e) {

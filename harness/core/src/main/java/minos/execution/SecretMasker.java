@@ -52,12 +52,8 @@ record SecretMasker(Secrets secrets) {
       return op;
     }
     Map<String, Object> extra = new LinkedHashMap<>(op.extra());
-    extra.replaceAll((name, value) ->
-        !STORE_OUTPUT_FIELDS.contains(name)
-            ? value
-            : value instanceof List<?> lines
-                ? mask(lines.stream().map(String::valueOf).toList())
-                : mask(String.valueOf(value)));
+    extra.replaceAll(
+        (name, value) -> STORE_OUTPUT_FIELDS.contains(name) ? maskOutput(value) : value);
     return new Op(
         op.index(), op.time(), op.process(), op.type(), op.f(), op.key(), op.value(), extra);
   }
@@ -139,6 +135,12 @@ record SecretMasker(Secrets secrets) {
         proof,
         counterexample.explanation(),
         counterexample.order());
+  }
+
+  private Object maskOutput(Object output) {
+    return output instanceof List<?> lines
+        ? mask(lines.stream().map(String::valueOf).toList())
+        : mask(String.valueOf(output));
   }
 
   private Op maskWithValue(Op op) {

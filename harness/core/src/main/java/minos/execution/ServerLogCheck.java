@@ -66,12 +66,9 @@ final class ServerLogCheck {
                     .orElseThrow()
                     .nodes()
                     .contains(node);
-    ServerLogCheck check =
-        new ServerLogCheck(
-            format,
-            faults,
-            outcome.findings().stream()
-                .anyMatch(it -> StoreFailure.forCheck(it.check()).isPresent()));
+    boolean maySelfRestart =
+        outcome.findings().stream().anyMatch(it -> StoreFailure.forCheck(it.check()).isPresent());
+    ServerLogCheck check = new ServerLogCheck(format, faults, maySelfRestart);
     NodeLogs.Selection selection =
         new NodeLogs.Selection(
             KeywordFilter.prefilterFor(format.lines())
@@ -129,19 +126,16 @@ final class ServerLogCheck {
     }
     String node = describedNode(line, state);
     Commit previous = commitByNode.put(node, new Commit(index.get(), line));
-    return previous == null
-            || previous.index() <= index.get()
-            || maySelfRestart
-            || faultMayHaveRestarted(node, previous.line().nanos(), line.nanos())
-        ? Optional.empty()
-        : Optional.of(
-            "The commit index of %s decreased from %d to %d: %s, and then %s."
-                .formatted(
-                    node,
-                    previous.index(),
-                    index.get(),
-                    quoteLine(previous.line()),
-                    quoteLine(line)));
+    if (previous == null || previous.index() <= index.get()) {
+      return Optional.empty();
+    }
+    if (maySelfRestart || faultMayHaveRestarted(node, previous.line().nanos(), line.nanos())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The commit index of %s decreased from %d to %d: %s, and then %s."
+            .formatted(
+                node, previous.index(), index.get(), quoteLine(previous.line()), quoteLine(line)));
   }
 
   private static String describedNode(NodeLogs.Line line, Map<String, String> state) {

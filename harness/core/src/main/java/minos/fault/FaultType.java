@@ -140,8 +140,8 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
    * leader@storage}.
    */
   default Optional<Fault> findVariant(String variant) {
-    Optional<RolePair> pair = RolePair.parse(variant).filter(any -> isNodePartition());
-    if (pair.isPresent()) {
+    Optional<RolePair> pair = RolePair.parse(variant);
+    if (pair.isPresent() && isNodePartition()) {
       return Optional.of(new Fault.BetweenRoles(this, pair.get()));
     }
     String[] parts = variant.split("@", 2);

@@ -184,12 +184,13 @@ public sealed interface FaultValue {
 
   /** The system calls that the fault targets; empty for other faults. */
   default Stream<CallPoint> callPoints() {
-    return this instanceof Changes(Map<String, NodeChange> byNode)
-        ? byNode.values().stream()
-            .flatMap(change ->
-                change instanceof NodeChange.AtCall(CallPoint point)
-                    ? Stream.of(point)
-                    : Stream.empty())
-        : Stream.empty();
+    if (!(this instanceof Changes(Map<String, NodeChange> byNode))) {
+      return Stream.empty();
+    }
+    return byNode.values().stream()
+        .flatMap(change ->
+            change instanceof NodeChange.AtCall(CallPoint point)
+                ? Stream.of(point)
+                : Stream.empty());
   }
 }

@@ -215,13 +215,16 @@ public record NamedFaults(String name, List<Fault> faults) {
    * kill-leader} does not cover {@code kill-n1}, since n1 may be a follower.
    */
   public boolean covers(Fault fault) {
-    return faults.contains(fault.unresolved())
-        || fault.type().label().equals(name)
-        || ((fault.target() instanceof ExplicitTargetNodes
-                || (fault.role().isEmpty() && faults.getFirst().role().isPresent()))
-            && faults.stream()
-                .filter(selected -> !targetsLeader(selected.target()))
-                .anyMatch(selected -> selected.type().equals(fault.type())));
+    if (faults.contains(fault.unresolved()) || fault.type().label().equals(name)) {
+      return true;
+    }
+    boolean matchesByType =
+        fault.target() instanceof ExplicitTargetNodes
+            || (fault.role().isEmpty() && faults.getFirst().role().isPresent());
+    return matchesByType
+        && faults.stream()
+            .filter(selected -> !targetsLeader(selected.target()))
+            .anyMatch(selected -> selected.type().equals(fault.type()));
   }
 
   private static boolean targetsLeader(FaultTarget target) {
@@ -266,11 +269,10 @@ public record NamedFaults(String name, List<Fault> faults) {
     }
     String[] parts = name.split("@", 2);
     if (parts.length == 2) {
-      return selectedBy(
-              parts[0],
-              new FaultSupport(
-                  support.nodeCount(), support.missingCapabilities(), support.customFaults()))
-          .stream()
+      FaultSupport withoutRoles =
+          new FaultSupport(
+              support.nodeCount(), support.missingCapabilities(), support.customFaults());
+      return selectedBy(parts[0], withoutRoles).stream()
           .filter(fault -> fault.weight() > 0)
           .<Fault>map(fault -> new Fault.InRole(fault, parts[1]))
           .toList();
@@ -285,17 +287,15 @@ public record NamedFaults(String name, List<Fault> faults) {
 
   private static IllegalArgumentException unsupportedError(
       String name, List<Fault> selectedFaults, FaultSupport support) {
-    return selectedFaults.stream()
-        .flatMap(fault -> support.whyUnsupported(fault).stream())
-        .findFirst()
-        .<IllegalArgumentException>map(reason -> new FaultUnavailableException(name, reason))
-        .orElseGet(() ->
-            new IllegalArgumentException(
-                "fault %s has no effect on %s: %s"
-                    .formatted(
-                        name,
-                        formatNodeCount(support.candidateCount(selectedFaults.getFirst())),
-                        nodeCountAdvice(selectedFaults))));
+    for (Fault fault : selectedFaults) {
+      Optional<String> reason = support.whyUnsupported(fault);
+      if (reason.isPresent()) {
+        return new FaultUnavailableException(name, reason.get());
+      }
+    }
+    String nodes = formatNodeCount(support.candidateCount(selectedFaults.getFirst()));
+    return new IllegalArgumentException(
+        "fault %s has no effect on %s: %s".formatted(name, nodes, nodeCountAdvice(selectedFaults)));
   }
 
   private static String formatNodeCount(int nodes) {

@@ -50,22 +50,21 @@ final class FlawResultBuilder {
         new ConditionsResult(conditions, outcome.caught() ? 1 : 0, 1),
         (sum, added) ->
             new ConditionsResult(conditions, sum.caught() + added.caught(), sum.trials() + 1));
-    outcome
-        .doubt()
-        .ifPresent(reason ->
-            doubts.merge(
-                VARIABLE_WORDS.matcher(reason).replaceAll(""),
-                new FlawResult.Doubt(1, test, reason),
-                (existing, next) ->
-                    new FlawResult.Doubt(
-                        existing.trials() + 1, existing.first(), existing.reason())));
-    outcome
-        .flawDeviations()
-        .ifPresent(count ->
-            triggeredTrials = OptionalLong.of(triggeredTrials.orElse(0) + (count > 0 ? 1 : 0)));
+    outcome.doubt().ifPresent(reason -> addDoubt(test, reason));
+    if (outcome.flawDeviations().isPresent()) {
+      boolean wasTriggered = outcome.flawDeviations().getAsLong() > 0;
+      triggeredTrials = OptionalLong.of(triggeredTrials.orElse(0) + (wasTriggered ? 1 : 0));
+    }
     if (outcome.caught()) {
       addCatch(conditions, test, outcome);
     }
+  }
+
+  private void addDoubt(Test test, String reason) {
+    doubts.merge(
+        VARIABLE_WORDS.matcher(reason).replaceAll(""),
+        new FlawResult.Doubt(1, test, reason),
+        (sum, added) -> new FlawResult.Doubt(sum.trials() + 1, sum.first(), sum.reason()));
   }
 
   private void addCatch(TrialConditions conditions, Test test, Trial.Result outcome) {

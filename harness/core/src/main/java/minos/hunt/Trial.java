@@ -172,20 +172,7 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
     long endNanos = observations.endNanos();
     Map<BugDetector, Detection> byDetector = new EnumMap<>(BugDetector.class);
     if (clientOutcome.validity() == Validity.INVALID) {
-      String title =
-          clientOutcome.findings().stream()
-              .filter(Finding::isViolation)
-              .map(Finding::check)
-              .min(Comparator.naturalOrder())
-              .filter(check -> check != RunCheck.HISTORY)
-              .map(check -> "the check of " + check.label() + " fails")
-              .orElse("the history violates its model");
-      List<Finding> violations =
-          clientOutcome.findings().stream()
-              .filter(Finding::isViolation)
-              .sorted(Comparator.comparing(Finding::kind))
-              .toList();
-      byDetector.put(BugDetector.HISTORY, new Detection(endNanos, title, "", violations));
+      byDetector.put(BugDetector.HISTORY, historyDetection(clientOutcome, endNanos));
     }
     Outcome nodeOutcome = observations.outcome(true);
     List<String> deaths = observations.result().servers().exitMessages();
@@ -215,6 +202,21 @@ public record Trial(Test test, Workload workload, SystemUnderTest system) {
                     it.what(),
                     nodeOutcome.findingsOf(RunCheck.INVARIANTS))));
     return byDetector;
+  }
+
+  private static Detection historyDetection(Outcome clientOutcome, long endNanos) {
+    List<Finding> violations =
+        clientOutcome.findings().stream()
+            .filter(Finding::isViolation)
+            .sorted(Comparator.comparing(Finding::kind))
+            .toList();
+    RunCheck firstCheck =
+        violations.stream().map(Finding::check).sorted().findFirst().orElse(RunCheck.HISTORY);
+    String title =
+        firstCheck == RunCheck.HISTORY
+            ? "the history violates its model"
+            : "the check of " + firstCheck.label() + " fails";
+    return new Detection(endNanos, title, "", violations);
   }
 
   private static Optional<String> doubt(Verdict verdict) {

@@ -94,11 +94,10 @@ public record Finding(
 
   /** Describes the history counterexample, if any, or returns the first reason. */
   public String summary() {
-    return evidence
-        .counterexample()
-        .filter(any -> check == RunCheck.HISTORY)
-        .map(Counterexample::sentence)
-        .orElseGet(() -> reasons.getFirst().toString());
+    if (check == RunCheck.HISTORY && evidence.counterexample().isPresent()) {
+      return evidence.counterexample().get().sentence();
+    }
+    return reasons.getFirst().toString();
   }
 
   public Finding with(Signature other, Evidence newEvidence) {

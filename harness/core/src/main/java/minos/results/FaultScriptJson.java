@@ -139,8 +139,8 @@ final class FaultScriptJson {
       return Optional.of(LEADER + " (not the name of a node)");
     }
     if (key.equals(TRIGGER_KEY) || key.equals(WAIT_KEY)) {
-      return Optional.of(key + " ('after' names no event)")
-          .filter(any -> readTrigger(fault).isEmpty());
+      boolean hasTrigger = readTrigger(fault).isPresent();
+      return hasTrigger ? Optional.empty() : Optional.of(key + " ('after' names no event)");
     }
     return isFaultKey(key) ? Optional.empty() : Optional.of(key);
   }

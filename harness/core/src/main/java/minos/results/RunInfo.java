@@ -206,10 +206,13 @@ public record RunInfo(
             requiredString(versions, "java"),
             requiredString(versions, "os")),
         stringFields(root.path("cluster")),
-        Optional.of(root.path(KNOWN_BUG))
-            .filter(JsonNode::isObject)
-            .map(bug ->
-                new KnownBug(requiredString(bug, "violation"), requiredString(bug, "report"))));
+        readKnownBug(root.path(KNOWN_BUG)));
+  }
+
+  private static Optional<KnownBug> readKnownBug(JsonNode bug) {
+    return bug.isObject()
+        ? Optional.of(new KnownBug(requiredString(bug, "violation"), requiredString(bug, "report")))
+        : Optional.empty();
   }
 
   /** Reads the limits of the check; older runs did not record them and get the defaults. */

@@ -44,7 +44,10 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
 
   private static OperationEffect ofTransaction(List<List<?>> steps) {
     long reads = steps.stream().filter(OperationEffect::isRead).count();
-    return reads == steps.size() ? READ : reads == 0 ? CHANGE : BOTH;
+    if (reads == steps.size()) {
+      return READ;
+    }
+    return reads == 0 ? CHANGE : BOTH;
   }
 
   /**

@@ -130,13 +130,13 @@ public record OptionType<T>(
     Map<String, Integer> counts = new LinkedHashMap<>();
     for (String pair : text.split(",", -1)) {
       String[] roleAndCount = pair.strip().split("=", 2);
-      if (roleAndCount.length < 2
-          || roleAndCount[0].isEmpty()
-          || !roleAndCount[1].matches("\\d{1,9}")
-          || counts.put(roleAndCount[0], Integer.valueOf(roleAndCount[1])) != null) {
+      String role = roleAndCount[0];
+      boolean hasCount = roleAndCount.length == 2 && roleAndCount[1].matches("\\d{1,9}");
+      if (role.isEmpty() || !hasCount || counts.containsKey(role)) {
         throw new IllegalArgumentException(
             "'" + text + "' is not a number, or numbers by role such as coordinator=3,storage=5");
       }
+      counts.put(role, Integer.valueOf(roleAndCount[1]));
     }
     return counts;
   }

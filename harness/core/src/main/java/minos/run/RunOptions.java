@@ -235,7 +235,7 @@ public final class RunOptions {
       add(
           flag("check-nodes")
               .withOptionalGetter(
-                  test -> Optional.of(true).filter(on -> test.faults().checksNodes()))
+                  test -> test.faults().checksNodes() ? Optional.of(true) : Optional.empty())
               .help(
                   "Also fail if a node ends by itself; with --in sim also if the nodes violate an"
                       + " invariant or do not recover, as in a hunt."));

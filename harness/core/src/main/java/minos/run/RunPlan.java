@@ -148,11 +148,12 @@ public record RunPlan(
   }
 
   private static Optional<AdaptiveLoad> adaptiveLoad(Test test) {
+    if (!test.faults().timing().isDense()) {
+      return Optional.empty();
+    }
     boolean rereads = test.clients().settings().text(WorkloadSettings.CHANGES_PER_KEY).isPresent();
-    return Optional.of(
-            new AdaptiveLoad(
-                test.clients().rate(), rereads, new Seed(test.seed(Part.OPERATIONS)).child("rate")))
-        .filter(any -> test.faults().timing().isDense());
+    Seed seed = new Seed(test.seed(Part.OPERATIONS)).child("rate");
+    return Optional.of(new AdaptiveLoad(test.clients().rate(), rereads, seed));
   }
 
   private static Operations operations(Test test, Workload workload, boolean areRouted) {
@@ -181,19 +182,14 @@ public record RunPlan(
   }
 
   private static Generator finalReads(Test test, Workload workload, Workload.Options options) {
-    Generator reads =
-        test.clients()
-            .ops()
-            // A real run that stopped at a violation recorded no final reads, so use the
-            // workload's.
-            .filter(script -> test.isSimulated() || !script.finalOps().isEmpty())
-            .map(OpScript::finalReads)
-            .orElseGet(() -> {
-              Generator workloadReads = workload.finalGenerator(options);
-              return options.settings().readsPerNode().isEmpty()
-                  ? workloadReads
-                  : NodeSwitches.atEachNode(test.roles().clientNodes(), workloadReads);
-            });
+    Optional<OpScript> script = test.clients().ops();
+    // A real run that stopped at a violation recorded no final reads, so use the workload's.
+    boolean isScripted =
+        script.isPresent() && (test.isSimulated() || !script.get().finalOps().isEmpty());
+    Generator reads = isScripted ? script.get().finalReads() : workload.finalGenerator(options);
+    if (!isScripted && options.settings().readsPerNode().isPresent()) {
+      reads = NodeSwitches.atEachNode(test.roles().clientNodes(), reads);
+    }
     long pause = workload.pauseBeforeFinalReads().toNanos();
     return pause == 0 ? reads : Generators.delay(pause, reads);
   }

@@ -72,8 +72,9 @@ final class NodeRemoval {
   /** The new name of a node; empty if it is removed. Clients keep their names. */
   private Optional<String> newName(String name) {
     int index = remainingNodes.indexOf(name);
-    return index >= 0
-        ? Optional.of(originalNodes.get(index))
-        : originalNodes.contains(name) ? Optional.empty() : Optional.of(name);
+    if (index >= 0) {
+      return Optional.of(originalNodes.get(index));
+    }
+    return originalNodes.contains(name) ? Optional.empty() : Optional.of(name);
   }
 }

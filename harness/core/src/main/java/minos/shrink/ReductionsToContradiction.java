@@ -68,11 +68,12 @@ final class ReductionsToContradiction {
    * contradiction.
    */
   static List<Reduction> of(FailedRun<?> run) {
+    if (run.contradiction().isEmpty()) {
+      return List.of();
+    }
+    List<Reduction> reductions = new ReductionsToContradiction(run).all();
     Set<RunSchedule> seen = new HashSet<>();
-    return run.contradiction().isEmpty()
-        ? List.of()
-        : new ReductionsToContradiction(run)
-            .all().stream().filter(it -> seen.add(it.schedule())).toList();
+    return reductions.stream().filter(it -> seen.add(it.schedule())).toList();
   }
 
   private List<Reduction> all() {

@@ -86,15 +86,10 @@ public record RunSchedule(
             .withIsolation(baseClients.isolation())
             .with(baseClients.settings());
     Optional<Latency> baseLatency = baseTest.deployment().latency();
+    Optional<Latency> latency =
+        messageFaults.map(each -> Latency.quiet(baseLatency, each)).or(() -> baseLatency);
     return baseTest
-        .with(
-            baseTest
-                .deployment()
-                .withNodes(nodeCount)
-                .apart(
-                    messageFaults
-                        .map(each -> Latency.quiet(baseLatency, each))
-                        .or(() -> baseLatency)))
+        .with(baseTest.deployment().withNodes(nodeCount).apart(latency))
         .with(
             generatedLoad.isPresent()
                 ? clientPlan

@@ -127,18 +127,17 @@ public final class WeakerFaults {
         Collections.max(
             schedule.faults(),
             Comparator.comparingLong(it -> it.endNanos().orElseThrow() - it.startNanos()));
-    return others.stream()
-        .filter(type ->
-            !FaultGroups.selfAndWeaker(FaultGroups.of(type)).containsAll(groups(schedule.faults())))
-        .map(type ->
-            new Reduction(
-                FaultGroups.of(type),
-                schedule.withFaults(
-                    List.of(
-                        longest
-                            .with(type.findVariant("one").orElseThrow())
-                            .withLeader(Optional.empty())))))
-        .toList();
+    List<Reduction> variants = new ArrayList<>();
+    for (FaultType type : others) {
+      String group = FaultGroups.of(type);
+      boolean isStronger = FaultGroups.selfAndWeaker(group).containsAll(groups(schedule.faults()));
+      if (!isStronger) {
+        FaultScript.Entry swapped =
+            longest.with(type.findVariant("one").orElseThrow()).withLeader(Optional.empty());
+        variants.add(new Reduction(group, schedule.withFaults(List.of(swapped))));
+      }
+    }
+    return List.copyOf(variants);
   }
 
   private static List<String> groups(List<FaultScript.Entry> faults) {

@@ -39,15 +39,16 @@ final class StreamChecker {
       watchForEmptyString(op);
     }
     Optional<LinearizabilityViolation> violation = mainMonitor.violation();
-    return emptyStringMonitor.isEmpty()
-        ? violation
-        : violation.flatMap(any -> emptyStringMonitor.get().violation());
+    boolean needsConfirmation = violation.isPresent() && emptyStringMonitor.isPresent();
+    return needsConfirmation ? emptyStringMonitor.get().violation() : violation;
   }
 
   private void watchForEmptyString(Op op) {
     boolean isRead = READS.contains(op.f());
     boolean isOk = op.type() == Op.Type.OK;
-    if (isRead ? isOk && op.value() == null : "".equals(op.value())) {
+    boolean readsNil = isRead && isOk && op.value() == null;
+    boolean writesEmptyString = !isRead && "".equals(op.value());
+    if (readsNil || writesEmptyString) {
       emptyStringMonitor = Optional.empty();
     }
     hasReadEmptyString |= isRead && isOk && "".equals(op.value());
@@ -59,6 +60,9 @@ final class StreamChecker {
 
   /** Ends the stream and returns the verdict. */
   Verdict finish() {
-    return emptyStringMonitor.filter(any -> hasReadEmptyString).orElse(mainMonitor).close();
+    if (hasReadEmptyString && emptyStringMonitor.isPresent()) {
+      return emptyStringMonitor.get().close();
+    }
+    return mainMonitor.close();
   }
 }

@@ -130,10 +130,9 @@ public final class CaseRunResultFactory {
       return new CaseRunResult.Finding(
           anomaly, Paint.harmless(detail), fingerprint, Optional.empty(), knownBug, occurrences);
     }
-    anomaly =
-        anomaly.equals(CheckFindings.DEFAULT_ANOMALY)
-            ? anomaly + " in " + workload(finished)
-            : anomaly;
+    if (anomaly.equals(CheckFindings.DEFAULT_ANOMALY)) {
+      anomaly += " in " + workload(finished);
+    }
     String circumstances =
         report
             .contradiction()
@@ -168,11 +167,10 @@ public final class CaseRunResultFactory {
 
   /** When the finding appeared; later faults cannot have caused it. */
   private static long seenAtNanos(Finding finding) {
-    return finding
-        .evidence()
-        .counterexample()
-        .filter(any -> finding.check() == RunCheck.HISTORY)
-        .stream()
+    if (finding.check() != RunCheck.HISTORY) {
+      return Long.MAX_VALUE;
+    }
+    return finding.evidence().counterexample().stream()
         .flatMap(it -> it.core().stream())
         .mapToLong(it -> it.completion().orElse(it.invocation()).time())
         .max()

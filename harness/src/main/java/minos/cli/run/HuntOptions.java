@@ -97,15 +97,15 @@ final class HuntOptions {
     boolean clientsOnly = detectors().equals(EnumSet.of(BugDetector.HISTORY));
     InstalledExtensions.requireFlaws(
         flaws.stream().filter(flaw -> !flaw.equals(Hunt.NO_FLAW)).toList(), system);
-    return flaws.isEmpty()
-        ? Stream.concat(
-                Stream.of(Hunt.NO_FLAW),
-                system.flaws().keySet().stream()
-                    .sorted()
-                    .filter(flaw -> !isUnitTestOnly(system, flaw))
-                    .filter(flaw -> !clientsOnly || isSeenByClients(system, flaw)))
-            .toList()
-        : flaws.stream().distinct().toList();
+    if (!flaws.isEmpty()) {
+      return flaws.stream().distinct().toList();
+    }
+    Stream<String> detectable =
+        system.flaws().keySet().stream()
+            .sorted()
+            .filter(flaw -> !isUnitTestOnly(system, flaw))
+            .filter(flaw -> !clientsOnly || isSeenByClients(system, flaw));
+    return Stream.concat(Stream.of(Hunt.NO_FLAW), detectable).toList();
   }
 
   /** The flaws that a default hunt skips; empty if the user chose the flaws. */
@@ -160,9 +160,10 @@ final class HuntOptions {
     if (!faults.isEmpty()) {
       return faults;
     }
-    return !scheduleFaults.isEmpty()
-        ? List.of(String.join(",", scheduleFaults))
-        : List.of(hasTimingOption ? options.get(RunOptions.FAULTS) : TrialConditions.SWARM);
+    if (!scheduleFaults.isEmpty()) {
+      return List.of(String.join(",", scheduleFaults));
+    }
+    return List.of(hasTimingOption ? options.get(RunOptions.FAULTS) : TrialConditions.SWARM);
   }
 
   Set<BugDetector> detectors() throws BadArguments {

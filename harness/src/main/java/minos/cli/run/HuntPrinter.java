@@ -209,12 +209,11 @@ final class HuntPrinter {
     }
     rows.stream().filter(FlawResult::isControl).forEach(this::printControl);
     List<FlawResult> caught = rows.stream().filter(row -> row.firstExample().isPresent()).toList();
-    caught.stream()
-        .filter(FlawResult::isControl)
-        .findFirst()
-        .or(() -> caught.stream().findFirst())
-        .ifPresent(
-            row -> examplesToPrint(row).forEach(example -> printExample(row.flaw(), example)));
+    if (!caught.isEmpty()) {
+      FlawResult shown =
+          caught.stream().filter(FlawResult::isControl).findFirst().orElse(caught.getFirst());
+      examplesToPrint(shown).forEach(example -> printExample(shown.flaw(), example));
+    }
   }
 
   private void printControl(FlawResult controlResult) {

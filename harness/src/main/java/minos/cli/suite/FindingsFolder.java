@@ -83,7 +83,7 @@ record FindingsFolder(Path path, boolean isExplicit) {
   SuiteReport recordNight(SuiteReport report) throws BadArguments, FileAccessException {
     FindingMemory before = read();
     Triage.Result result =
-        Triage.of(before, report, Optional.of(path.toString()).filter(any -> isExplicit));
+        Triage.of(before, report, isExplicit ? Optional.of(path.toString()) : Optional.empty());
     if (report.request().shard().isPresent()) {
       return result.report();
     }

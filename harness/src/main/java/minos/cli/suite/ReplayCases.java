@@ -82,20 +82,7 @@ record ReplayCases(
     cases.add(
         asCase(finding, scenario, templateCase, false).withAttemptLimit(replayCount(finding)));
     // Also try plain kills, to tell a missing fsync from a store that loses all data on restart.
-    FaultSelection faults = scenario.test().faults();
-    Scenario weaker =
-        scenario.with(
-            scenario
-                .test()
-                .with(
-                    faults.withScript(
-                        faults
-                            .script()
-                            .map(it ->
-                                new FaultScript(
-                                    it.source(),
-                                    WeakerFaults.withKills(it.entries()),
-                                    it.repeats())))));
+    Scenario weaker = withPlainKills(scenario);
     if (finding.isOpen()
         && finding.key().trigger().isPresent()
         && !weaker.faultGroups().equals(scenario.faultGroups())) {
@@ -110,6 +97,15 @@ record ReplayCases(
    */
   private boolean isQuarantinedByCase(TrackedFinding finding) {
     return quarantine.stream().anyMatch(finding::hasCaseQuarantine);
+  }
+
+  private static Scenario withPlainKills(Scenario scenario) {
+    FaultSelection faults = scenario.test().faults();
+    Optional<FaultScript> script = faults.script();
+    Optional<FaultScript> weaker =
+        script.map(
+            it -> new FaultScript(it.source(), WeakerFaults.withKills(it.entries()), it.repeats()));
+    return scenario.with(scenario.test().with(faults.withScript(weaker)));
   }
 
   private static int replayCount(TrackedFinding finding) {

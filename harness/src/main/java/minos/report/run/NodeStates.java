@@ -116,20 +116,18 @@ public record NodeStates(String node, List<StatePeriod> periods) {
    */
   private static StatePeriod endAtFirstSuccess(
       String node, StatePeriod period, List<OperationSpan> spans) {
+    if (period.state() == State.CUT_OFF) {
+      return period;
+    }
+    boolean isDown = period.state() == State.DOWN;
     long to =
-        period.state() == State.CUT_OFF
-            ? period.to()
-            : spans.stream()
-                .filter(span ->
-                    span.from() > period.from()
-                        && span.from() < period.to()
-                        && span.outcome() == Op.Type.OK
-                        && span.node().equals(node))
-                // A paused node delays a request, but a node that is down refuses it.
-                .mapToLong(span ->
-                    period.state() == State.DOWN ? span.from() : Math.min(span.to(), period.to()))
-                .min()
-                .orElse(period.to());
+        spans.stream()
+            .filter(span -> span.from() > period.from() && span.from() < period.to())
+            .filter(span -> span.outcome() == Op.Type.OK && span.node().equals(node))
+            // A paused node delays a request, but a node that is down refuses it.
+            .mapToLong(span -> isDown ? span.from() : Math.min(span.to(), period.to()))
+            .min()
+            .orElse(period.to());
     return new StatePeriod(period.state(), period.from(), to, period.description());
   }
 
@@ -145,18 +143,22 @@ public record NodeStates(String node, List<StatePeriod> periods) {
     if (fault.value() instanceof FaultValue.CutLinks(Grudge grudge)) {
       long reachable =
           nodes.stream().filter(it -> !grudge.cuts(node, it) && !grudge.cuts(it, node)).count();
+      if (2 * reachable > nodes.size()) {
+        return Optional.empty();
+      }
       return Optional.of(
-              new StatePeriod(State.CUT_OFF, from, to, node + " reaches no majority: " + label))
-          .filter(any -> 2 * reachable <= nodes.size());
+          new StatePeriod(State.CUT_OFF, from, to, node + " reaches no majority: " + label));
     }
     boolean isPause = fault.fault().family() == Family.PAUSE;
+    boolean stopsServer =
+        (isPause || KILLING_FAMILIES.contains(fault.fault().family()))
+            && !SURVIVABLE_TYPES.contains(fault.fault().type());
+    if (!stopsServer || !fault.nodes().contains(node)) {
+      return Optional.empty();
+    }
+    State state = isPause ? State.PAUSED : State.DOWN;
     String description = node + (isPause ? " is paused: " : " is down: ") + label;
-    return Optional.of(
-            new StatePeriod(
-                isPause ? State.PAUSED : State.DOWN, from, Math.max(to, from), description))
-        .filter(any -> isPause || KILLING_FAMILIES.contains(fault.fault().family()))
-        .filter(any -> !SURVIVABLE_TYPES.contains(fault.fault().type()))
-        .filter(any -> fault.nodes().contains(node));
+    return Optional.of(new StatePeriod(state, from, Math.max(to, from), description));
   }
 
   /** Ends a leadership when the node goes down, since a killed leader logs no step-down. */

@@ -88,7 +88,8 @@ public record OperationTimes(List<OperationSpan> spans) {
       int middle = (low + high) >>> 1;
       int event = history.event(middle);
       Operation operation = history.operation(event >> 1);
-      Op op = (event & 1) == 0 ? operation.invocation() : operation.completion().orElseThrow();
+      boolean isInvocation = (event & 1) == 0;
+      Op op = isInvocation ? operation.invocation() : operation.completion().orElseThrow();
       if (op.index() == index) {
         return Optional.of(OperationSpan.of(operation));
       }

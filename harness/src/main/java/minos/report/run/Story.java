@@ -144,8 +144,7 @@ public record Story(
 
   /** Returns a note on the omitted events; empty if there are none. */
   public Optional<String> omissionNote() {
-    return Optional.of(
-            "not shown: %d events that are further from the failure".formatted(omittedCount))
-        .filter(any -> omittedCount > 0);
+    String note = "not shown: %d events that are further from the failure".formatted(omittedCount);
+    return omittedCount > 0 ? Optional.of(note) : Optional.empty();
   }
 }

@@ -47,10 +47,7 @@ public final class ViolationCircumstances {
                 period.proven()
                     && period.overlaps(contradiction.startNanos(), contradiction.endNanos()))
             .map(FaultPeriod::family)
-            .min(
-                Comparator.comparingInt(family ->
-                    Math.floorMod(
-                        FAMILIES_BY_SEVERITY.indexOf(family), FAMILIES_BY_SEVERITY.size() + 1)))
+            .min(Comparator.comparingInt(ViolationCircumstances::severityRank))
             .map("after "::concat)
             .orElse("without a fault");
     return contradiction.operations().stream()
@@ -60,6 +57,11 @@ public final class ViolationCircumstances {
         .flatMap(operation -> role(operation.node(), operation.lastKnownTime(), nodes))
         .map(role -> fault + ", at " + role)
         .orElse(fault);
+  }
+
+  private static int severityRank(String family) {
+    int rank = FAMILIES_BY_SEVERITY.indexOf(family);
+    return rank < 0 ? FAMILIES_BY_SEVERITY.size() : rank;
   }
 
   private static Optional<String> role(String node, long nanos, List<NodeStates> nodes) {

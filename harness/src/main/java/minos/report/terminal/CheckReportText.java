@@ -46,12 +46,11 @@ public final class CheckReportText {
     public String describeCheck() {
       long skipped = omissions.lineCount();
       String omitted = omissions.describe();
+      String noun = skipped == 1 ? "line" : "lines";
       return model
           + " · "
           + counts
-          + (skipped == 0
-              ? ""
-              : " · %,d malformed %s ignored".formatted(skipped, skipped == 1 ? "line" : "lines"))
+          + (skipped == 0 ? "" : " · %,d malformed %s ignored".formatted(skipped, noun))
           + (omitted.isEmpty() ? "" : " (" + omitted + ")")
           + " · checked in "
           + Durations.readable(nanos);

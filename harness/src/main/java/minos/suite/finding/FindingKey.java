@@ -34,15 +34,14 @@ public record FindingKey(Symptom symptom, Optional<List<String>> trigger) {
 
   /** Describes the finding: {@code missing write after power-loss}. */
   public String describe() {
+    if (trigger.isEmpty()) {
+      return symptom.describe() + (isProvisional() ? ", trigger unknown" : "");
+    }
+    if (trigger.get().isEmpty()) {
+      return symptom.describe() + " without a fault";
+    }
     return symptom.describe()
-        + trigger
-            .map(groups ->
-                groups.isEmpty()
-                    ? " without a fault"
-                    : " after "
-                        + groups.stream()
-                            .map(FaultGroups::displayName)
-                            .collect(Collectors.joining(" + ")))
-            .orElse(isProvisional() ? ", trigger unknown" : "");
+        + " after "
+        + trigger.get().stream().map(FaultGroups::displayName).collect(Collectors.joining(" + "));
   }
 }

@@ -99,8 +99,10 @@ public record FindingText(TrackedFinding finding) {
   }
 
   private static Optional<String> range(Optional<String> base, Optional<String> head) {
-    return base.filter(any -> !base.equals(head))
-        .flatMap(from -> head.map(to -> abbreviated(from) + ".." + abbreviated(to)));
+    if (base.isEmpty() || head.isEmpty() || base.equals(head)) {
+      return Optional.empty();
+    }
+    return Optional.of(abbreviated(base.get()) + ".." + abbreviated(head.get()));
   }
 
   static String abbreviated(String commit) {

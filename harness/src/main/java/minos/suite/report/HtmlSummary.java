@@ -220,15 +220,15 @@ public final class HtmlSummary {
   }
 
   private static String explanation(CaseReport caseReport) {
-    boolean mayHaveFinding =
-        caseReport.status() == CaseStatus.VIOLATION || caseReport.status() == CaseStatus.UNKNOWN;
-    return storeFailure(caseReport)
-        .filter(failure -> mayHaveFinding)
-        .map(StoreFailure::explanation)
-        .orElseGet(() ->
-            mayHaveFinding && isLogReport(caseReport)
-                ? "A server logged a forbidden error."
-                : explanation(caseReport.status()));
+    CaseStatus status = caseReport.status();
+    if (status != CaseStatus.VIOLATION && status != CaseStatus.UNKNOWN) {
+      return explanation(status);
+    }
+    Optional<StoreFailure> failure = storeFailure(caseReport);
+    if (failure.isPresent()) {
+      return failure.get().explanation();
+    }
+    return isLogReport(caseReport) ? "A server logged a forbidden error." : explanation(status);
   }
 
   private static String explanation(CaseStatus status) {

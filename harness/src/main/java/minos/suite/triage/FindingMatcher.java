@@ -224,9 +224,11 @@ public final class FindingMatcher {
    */
   Optional<Quarantine> quarantineOf(FindingKey key) {
     boolean wasGone = pastFindings.find(key).filter(it -> !it.isOpen()).isPresent();
+    if (wasGone) {
+      return Optional.empty();
+    }
     return quarantine.stream()
-        .filter(it ->
-            !wasGone && !it.isExpired(today) && it.covers(key.symptom().store(), fingerprint(key)))
+        .filter(it -> !it.isExpired(today) && it.covers(key.symptom().store(), fingerprint(key)))
         .findFirst();
   }
 
@@ -247,14 +249,14 @@ public final class FindingMatcher {
     if (decisiveOccurrence == null || baseReport.status() == CaseStatus.QUARANTINED) {
       return baseReport;
     }
+    Optional<Quarantine> entry = quarantineOf(testCase, decisiveOccurrence);
+    if (entry.isPresent()) {
+      return baseReport.quarantinedBy(entry.get());
+    }
     boolean isFirst = decisiveOccurrence.equals(attempts.getLast().occurrences().getFirst());
-    return quarantineOf(testCase, decisiveOccurrence)
-        .map(baseReport::quarantinedBy)
-        .orElse(
-            isFirst
-                ? baseReport
-                : new CaseReport(
-                    testCase, baseReport.status(), decisiveOccurrence.reason(), attempts));
+    return isFirst
+        ? baseReport
+        : new CaseReport(testCase, baseReport.status(), decisiveOccurrence.reason(), attempts);
   }
 
   /**

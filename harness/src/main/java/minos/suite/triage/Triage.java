@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.quarantine.Quarantine;
@@ -50,12 +49,13 @@ public final class Triage {
     this.matcher = new FindingMatcher(memory, report);
     for (CaseReport caseReport : report.cases()) {
       SuiteCase testCase = caseReport.testCase();
-      caseReport.attempts().stream()
-          .flatMap(run -> FindingMatcher.occurrences(testCase, run).stream())
-          .forEach(it ->
-              failures
-                  .computeIfAbsent(matcher.keyOf(testCase, it), key -> new ArrayList<>())
-                  .add(new Failure(testCase, it)));
+      for (CaseRunResult run : caseReport.attempts()) {
+        for (Occurrence occurrence : FindingMatcher.occurrences(testCase, run)) {
+          failures
+              .computeIfAbsent(matcher.keyOf(testCase, occurrence), key -> new ArrayList<>())
+              .add(new Failure(testCase, occurrence));
+        }
+      }
     }
   }
 
@@ -116,10 +116,9 @@ public final class Triage {
     FindingHistory history = known.map(TrackedFinding::history).orElse(FindingHistory.EMPTY);
     FindingStatus status = history.statusIfSeen();
     Span span =
-        known
-            .filter(any -> !status.isNewOrReturned())
-            .map(TrackedFinding::span)
-            .orElse(new Span(Optional.empty(), night, night));
+        known.isEmpty() || status.isNewOrReturned()
+            ? new Span(Optional.empty(), night, night)
+            : known.get().span();
     Occurrence example = chooseExample(key, matchingFailures);
     TrackedFinding finding =
         new TrackedFinding(
@@ -145,19 +144,18 @@ public final class Triage {
   }
 
   private TrackedFinding trackNotSeen(TrackedFinding known) {
-    Function<FindingStatus, TrackedFinding> withStatus =
-        status -> known.with(known.history().plus(nightEntry(known.example(), status, List.of())));
+    TrackedFinding stillOpen = withPassingNight(known, FindingStatus.KNOWN);
+    if (stillOpen.isRuledOut()) {
+      return withPassingNight(known, FindingStatus.GONE).withQuarantine(Optional.empty());
+    }
     Optional<Quarantine> caseQuarantine =
         report.findingSummary().quarantine().stream().filter(known::hasCaseQuarantine).findFirst();
-    return withStatus.apply(FindingStatus.KNOWN).isRuledOut()
-        ? withStatus.apply(FindingStatus.GONE).withQuarantine(Optional.empty())
-        : withStatus
-            .apply(FindingStatus.KNOWN)
-            .withQuarantine(
-                matcher
-                    .quarantineOf(known.key())
-                    .or(() -> caseQuarantine)
-                    .map(Quarantine::description));
+    return stillOpen.withQuarantine(
+        matcher.quarantineOf(known.key()).or(() -> caseQuarantine).map(Quarantine::description));
+  }
+
+  private TrackedFinding withPassingNight(TrackedFinding known, FindingStatus status) {
+    return known.with(known.history().plus(nightEntry(known.example(), status, List.of())));
   }
 
   /**
@@ -165,13 +163,18 @@ public final class Triage {
    * provisional finding failed in its latest night; a rarer bug is probably unrelated.
    */
   private Optional<FindingKey> successorOf(TrackedFinding known) {
-    boolean canMerge =
-        known.key().isProvisional()
-            && known.history().sinceLastFailure().nights().isEmpty()
-            && !failures.containsKey(known.key());
+    if (!known.key().isProvisional()
+        || !failedInLatestNight(known)
+        || failures.containsKey(known.key())) {
+      return Optional.empty();
+    }
     return failures.keySet().stream()
-        .filter(key -> canMerge && matcher.canCause(key, known.example()))
+        .filter(key -> matcher.canCause(key, known.example()))
         .findFirst();
+  }
+
+  private static boolean failedInLatestNight(TrackedFinding finding) {
+    return finding.history().sinceLastFailure().nights().isEmpty();
   }
 
   /**
@@ -188,20 +191,20 @@ public final class Triage {
                     .thenComparing(it -> it.scenario().isPresent()))
             .orElseThrow();
     boolean isShrunk = best.key().equals(key) && best.scenarioRate().failed() > 0;
-    return previousMemory
-        .find(key)
-        .map(TrackedFinding::example)
-        .filter(stored -> stored.scenario().isPresent() && !isShrunk)
-        .orElse(
-            best.key().equals(key)
-                ? best
-                : new Occurrence(
-                    key.symptom(),
-                    best.reason(),
-                    key.trigger().orElse(best.faultGroups()),
-                    key.trigger().isPresent(),
-                    List.of(),
-                    best.scenario()));
+    Optional<Occurrence> stored = previousMemory.find(key).map(TrackedFinding::example);
+    if (!isShrunk && stored.isPresent() && stored.get().scenario().isPresent()) {
+      return stored.get();
+    }
+    if (best.key().equals(key)) {
+      return best;
+    }
+    return new Occurrence(
+        key.symptom(),
+        best.reason(),
+        key.trigger().orElse(best.faultGroups()),
+        key.trigger().isPresent(),
+        List.of(),
+        best.scenario());
   }
 
   private FindingHistory.Entry nightEntry(
@@ -296,9 +299,11 @@ public final class Triage {
         caseReport.attempts().stream()
             .sorted(Comparator.comparing(run -> hasUnquarantinedFailure(testCase, run)))
             .toList();
-    return attempts.reversed().stream()
-        .findFirst()
-        .flatMap(run -> matcher.decisiveOccurrence(testCase, run))
+    if (attempts.isEmpty()) {
+      return caseReport;
+    }
+    return matcher
+        .decisiveOccurrence(testCase, attempts.getLast())
         .flatMap(
             occurrence -> summary.find(matcher.fingerprint(matcher.keyOf(testCase, occurrence))))
         .map(tracked ->

@@ -105,12 +105,12 @@ final class GeneratedBatches {
                 return true;
               });
     }
-    if (batch.load.isEmpty() || (batchNumber == 0 && batch.finalReads.isEmpty())) {
+    if (batch.load.isEmpty()) {
+      throw program.failure("wrote no operation");
+    }
+    if (batchNumber == 0 && batch.finalReads.isEmpty()) {
       throw program.failure(
-          batch.load.isEmpty()
-              ? "wrote no operation"
-              : "wrote no operation with \"final\": true; add reads that show the state at the"
-                  + " end");
+          "wrote no operation with \"final\": true; add reads that show the state at the end");
     }
     return batch;
   }
@@ -133,13 +133,13 @@ final class GeneratedBatches {
             "wrote far more than the requested \"count\" operations; it must exit after writing"
                 + " them");
       }
-      (fields.path("final").asBoolean() ? batch.finalReads : batch.load)
-          .add(
-              new Invocation(
-                  fields.get("f").asText(),
-                  UserProgram.toValue(fields.path("key")),
-                  UserProgram.toValue(fields.path("value")),
-                  Map.of("object", fields.path("object").asText(workload))));
+      List<Invocation> target = fields.path("final").asBoolean() ? batch.finalReads : batch.load;
+      target.add(
+          new Invocation(
+              fields.get("f").asText(),
+              UserProgram.toValue(fields.path("key")),
+              UserProgram.toValue(fields.path("value")),
+              Map.of("object", fields.path("object").asText(workload))));
     }
     running.awaitSuccess();
   }

@@ -119,11 +119,10 @@ public record StoreTrial(StoreDescription store) {
                   .formatted(
                       world.label(), store.source().file(), StoreWorld.of(world).neededKeys()));
     }
-    system
-        .unavailable(world)
-        .ifPresent(why -> {
-          throw new IllegalArgumentException("cannot run in " + world.label() + ": " + why);
-        });
+    Optional<String> obstacle = system.unavailable(world);
+    if (obstacle.isPresent()) {
+      throw new IllegalArgumentException("cannot run in " + world.label() + ": " + obstacle.get());
+    }
     return world;
   }
 

@@ -102,18 +102,15 @@ record StoreTrialStep(Op op, Set<Op.Type> expectedOutcomes, @Nullable Object exp
     List<Op> sample = workloads.sampleOps(workload);
     Set<String> covered =
         steps.stream().map(step -> StoreOperations.name(step.op)).collect(Collectors.toSet());
-    if (workloads.userDefined(workload).isPresent()
-        || !sample.stream().map(StoreOperations::name).allMatch(covered::contains)) {
-      sample.forEach(op ->
-          steps.add(
-              new StoreTrialStep(
-                  op,
-                  StoreOperations.mayChangeState(op.f())
-                          && (workloads.userDefined(workload).isPresent()
-                              || List.of("acquire", "release").contains(op.f()))
-                      ? Set.of(Op.Type.OK, Op.Type.FAIL)
-                      : Set.of(Op.Type.OK),
-                  ANY)));
+    boolean isUserDefined = workloads.userDefined(workload).isPresent();
+    if (!isUserDefined && sample.stream().map(StoreOperations::name).allMatch(covered::contains)) {
+      return;
+    }
+    for (Op op : sample) {
+      boolean isLockOp = List.of("acquire", "release").contains(op.f());
+      boolean mayFail = StoreOperations.mayChangeState(op.f()) && (isUserDefined || isLockOp);
+      Set<Op.Type> outcomes = mayFail ? Set.of(Op.Type.OK, Op.Type.FAIL) : Set.of(Op.Type.OK);
+      steps.add(new StoreTrialStep(op, outcomes, ANY));
     }
   }
 

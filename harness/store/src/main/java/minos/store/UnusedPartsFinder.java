@@ -92,16 +92,17 @@ record UnusedPartsFinder(StoreDescription store, String workload) {
   }
 
   private Stream<NotTested> lateRetries() {
-    return store.clients().requests().values().stream()
-            .noneMatch(call -> call.request().isRetryable())
-        ? Stream.empty()
-        : Stream.of(
-            new NotTested(
-                Kind.OPERATIONS,
-                Importance.HIGH,
-                "a request that is repeated after a restart",
-                "Minos repeats a {request-id} only at once",
-                "repeat it later in a client program"));
+    if (store.clients().requests().values().stream()
+        .noneMatch(call -> call.request().isRetryable())) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        new NotTested(
+            Kind.OPERATIONS,
+            Importance.HIGH,
+            "a request that is repeated after a restart",
+            "Minos repeats a {request-id} only at once",
+            "repeat it later in a client program"));
   }
 
   /** Returns one entry per unused value, so that a suite can intersect the entries of its runs. */

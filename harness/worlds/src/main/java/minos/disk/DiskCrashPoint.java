@@ -49,12 +49,11 @@ public enum DiskCrashPoint {
   }
 
   static Optional<DiskCrashPoint> ofFsync(FileRole file, boolean before) {
-    if (file == FileRole.LOG) {
-      return Optional.of(before ? BEFORE_LOG_FORCE : AFTER_LOG_FORCE);
-    }
-    return file == FileRole.VOTE
-        ? Optional.of(before ? BEFORE_BALLOT_FORCE : AFTER_BALLOT_FORCE)
-        : Optional.empty();
+    return switch (file) {
+      case LOG -> Optional.of(before ? BEFORE_LOG_FORCE : AFTER_LOG_FORCE);
+      case VOTE -> Optional.of(before ? BEFORE_BALLOT_FORCE : AFTER_BALLOT_FORCE);
+      case TAKEN_SNAPSHOT, RECEIVED_SNAPSHOT, SNAPSHOT, OTHER -> Optional.empty();
+    };
   }
 
   static Optional<DiskCrashPoint> ofWrite(FileRole file) {

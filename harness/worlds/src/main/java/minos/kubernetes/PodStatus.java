@@ -45,10 +45,12 @@ public record PodStatus(JsonNode json) {
    */
   Optional<String> whyNotDeletable() {
     // The owner of a static pod is its node, which ignores the deletion.
-    if (json.at("/metadata/ownerReferences")
-        .valueStream()
-        .noneMatch(
-            it -> it.path("controller").asBoolean() && !it.path("kind").asText().equals("Node"))) {
+    boolean hasController =
+        json.at("/metadata/ownerReferences")
+            .valueStream()
+            .anyMatch(it ->
+                it.path("controller").asBoolean() && !it.path("kind").asText().equals("Node"));
+    if (!hasController) {
       return Optional.of(
           "pod " + name() + " has no controller that would create it again; use a StatefulSet");
     }
@@ -58,11 +60,13 @@ public record PodStatus(JsonNode json) {
             .filter(volume -> PERSISTENT_VOLUME_TYPES.stream().anyMatch(volume::has))
             .map(volume -> volume.path("name"))
             .toList();
-    return json.at("/spec/containers")
+    boolean writesToPersistentVolume =
+        json.at("/spec/containers")
             .valueStream()
             .flatMap(container -> container.path("volumeMounts").valueStream())
             .anyMatch(it ->
-                persistentVolumes.contains(it.path("name")) && !it.path("readOnly").asBoolean())
+                persistentVolumes.contains(it.path("name")) && !it.path("readOnly").asBoolean());
+    return writesToPersistentVolume
         ? Optional.empty()
         : Optional.of(
             "pod "

@@ -66,7 +66,8 @@ final class PortForward implements AutoCloseable {
 
   private void keepOpen() {
     while (!isClosed) {
-      if (kubectl.filter(ProgramDialogue::isAlive).isEmpty()
+      boolean isForwarding = kubectl.filter(ProgramDialogue::isAlive).isPresent();
+      if (!isForwarding
           && host.isConnected()
           && ports.stream().anyMatch(port -> host.canConnectTo(host.address(), port))) {
         open();

@@ -129,7 +129,10 @@ final class ActiveDisturbance {
     RandomGenerator random = new SplittableRandom(nanos);
     for (int source = 0; source < nodes.size(); source++) {
       for (int target = 0; target < nodes.size(); target++) {
-        for (int i = 0; source != target && i < PROBES_PER_LINK; i++) {
+        if (source == target) {
+          continue;
+        }
+        for (int i = 0; i < PROBES_PER_LINK; i++) {
           copy.drawDelays(source, target, nanos, random);
         }
       }

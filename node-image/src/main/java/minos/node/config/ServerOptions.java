@@ -230,8 +230,8 @@ public record ServerOptions(
         throw new IllegalArgumentException(
             "--peers: '" + name + "' is longer than " + DurableLog.MAX_NAME_BYTES + " bytes");
       }
-      if (servers.put(name, CommandLineFlags.parseAddress("--peers", peer.substring(separator + 1)))
-          != null) {
+      HostPort address = CommandLineFlags.parseAddress("--peers", peer.substring(separator + 1));
+      if (servers.put(name, address) != null) {
         throw new IllegalArgumentException("--peers: " + name + " appears twice");
       }
     }

@@ -134,12 +134,13 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
   private Timing measureFastest(Check check) throws IOException, BadArguments {
     Validity validity = Validity.UNKNOWN;
     long best = Long.MAX_VALUE;
-    for (int round = 0;
-        round < ROUNDS && (round == 0 || best < CHECK_TIME_LIMIT.toNanos() / 2);
-        round++) {
+    for (int round = 0; round < ROUNDS; round++) {
       long startNanos = RealTime.systemNanos();
       validity = check.run();
       best = Math.min(best, RealTime.systemNanos() - startNanos);
+      if (best >= CHECK_TIME_LIMIT.toNanos() / 2) {
+        break;
+      }
     }
     return new Timing(validity, best);
   }
@@ -159,8 +160,9 @@ record PeerBenchmark(Console console, Optional<String> peerCommand) {
         LocalProgram.of("sh", "-c", script, "sh", file.toString())
             .runRedirected(CHECK_TIME_LIMIT, Optional.empty(), Optional.empty());
     BadArguments.unless(!result.isProgramMissing(), "--peer: the shell cannot start " + command);
-    return result.succeeded()
-        ? Validity.VALID
-        : result.exitCode() == 1 ? Validity.INVALID : Validity.UNKNOWN;
+    if (result.succeeded()) {
+      return Validity.VALID;
+    }
+    return result.exitCode() == 1 ? Validity.INVALID : Validity.UNKNOWN;
   }
 }

@@ -75,9 +75,9 @@ final class CourseTestBuilder {
     Seed requestSeed = seed;
     for (int request = 0; request < configuredLoad.requests(); request++) {
       long key = requestSeed.child("key").below(keys);
+      boolean isNewKey = writtenKeys.add(key);
       boolean isRead =
-          !writtenKeys.add(key)
-              && requestSeed.child("mix").uniform() < configuredLoad.readFraction();
+          !isNewKey && requestSeed.child("mix").uniform() < configuredLoad.readFraction();
       load.add(
           new Invocation(isRead ? "read" : "write", key, isRead ? null : (Long) (request + 1L))
               .op(

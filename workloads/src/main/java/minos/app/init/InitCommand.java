@@ -142,13 +142,12 @@ public final class InitCommand implements Callable<Integer> {
       commands.addAll(
           isProcfile ? DocumentedCommands.ofProcfile(folder.resolve(start)) : List.of(start));
     }
-    return startCommands.isEmpty()
-        ? new WatchedDescription.Result(DescriptionDraft.of(folder, console::complain), List.of())
-        : WatchedDescription.of(
-            folder,
-            commands,
-            readCommand.isEmpty() ? List.of() : List.of(writeCommand, readCommand),
-            console::say);
+    if (startCommands.isEmpty()) {
+      return new WatchedDescription.Result(
+          DescriptionDraft.of(folder, console::complain), List.of());
+    }
+    List<String> examples = readCommand.isEmpty() ? List.of() : List.of(writeCommand, readCommand);
+    return WatchedDescription.of(folder, commands, examples, console::say);
   }
 
   /**
@@ -181,7 +180,8 @@ public final class InitCommand implements Callable<Integer> {
       throws IOException {
     console.print(question);
     String answer = Objects.requireNonNullElse(in.readLine(), "").strip();
-    return Stream.of(answer.split(answer.matches("[\\d ,]+") ? "[ ,]+" : "\n"))
+    boolean isNumberList = answer.matches("[\\d ,]+");
+    return Stream.of(answer.split(isNumberList ? "[ ,]+" : "\n"))
         .filter(it -> !it.isEmpty())
         .map(it ->
             it.matches("[1-9]\\d?") && Integer.parseInt(it) <= suggestions.size()

@@ -121,10 +121,6 @@ public final class CheckFindings {
             Reason.of("A violation only with :strict%s: %s")
                 .formatted(
                     toleratedCount == 1 ? "" : " (%,d times)".formatted(toleratedCount), first)));
-    Validity validity =
-        !violations.isEmpty()
-            ? Validity.INVALID
-            : doubts.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
     // One sub-verdict per additional anomaly, so that an already known bug cannot hide a new one.
     List<Verdict> otherAnomalies =
         counterexamples.values().stream()
@@ -132,11 +128,18 @@ public final class CheckFindings {
             .map(it -> new Verdict(Validity.INVALID, name, List.of(), List.of(), Optional.of(it)))
             .toList();
     return new Verdict(
-        validity,
+        validity(),
         name,
         Reasons.of(reasons),
         otherAnomalies,
         counterexamples.values().stream().findFirst());
+  }
+
+  private Validity validity() {
+    if (!violations.isEmpty()) {
+      return Validity.INVALID;
+    }
+    return doubts.isEmpty() ? Validity.VALID : Validity.UNKNOWN;
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minos.check.proof.Reason;
+import minos.history.Events;
 import minos.model.Counter;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ final class CounterCheck {
     history.validateEach("counter", OPERATIONS, operation -> {});
     CounterCheck check = new CounterCheck(history);
     for (int event : history.events()) {
-      check.onEvent(event >> 1, (event & 1) == 1);
+      check.onEvent(Events.operationOf(event), Events.isCompletion(event));
     }
     if (check.checkedReads == 0) {
       check.findings.addDoubt("Not checked: no read completed.");

@@ -3,6 +3,7 @@ package minos.check.aggregate;
 import java.util.List;
 import java.util.Optional;
 import minos.check.proof.Reason;
+import minos.history.Events;
 import minos.model.Counter;
 
 /**
@@ -33,8 +34,8 @@ final class EventualCounterCheck {
     history.validateEach("eventual-counter", OPERATIONS, counter::addToFinalSum);
 
     for (int event : history.events()) {
-      int operation = event >> 1;
-      boolean isCompletion = (event & 1) == 1;
+      int operation = Events.operationOf(event);
+      boolean isCompletion = Events.isCompletion(event);
       if (history.f(operation).equals("add")) {
         counter.widenBounds(operation, isCompletion);
       } else if (isCompletion && history.isOk(operation)) {

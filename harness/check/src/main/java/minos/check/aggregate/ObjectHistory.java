@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import minos.check.proof.Reason;
 import minos.history.Columns;
+import minos.history.Events;
 import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public record ObjectHistory(Columns columns, int[] events) {
 
   /** All operations in order of invocation. */
   public IntStream operations() {
-    return Arrays.stream(events).filter(event -> (event & 1) == 0).map(event -> event >> 1);
+    return Arrays.stream(events).filter(Events::isInvocation).map(Events::operationOf);
   }
 
   /** The operations with this name, in order of invocation. */
@@ -68,8 +69,8 @@ public record ObjectHistory(Columns columns, int[] events) {
   /** The successful operations with this name, in order of completion. */
   public List<Integer> okByCompletion(String f) {
     return Arrays.stream(events)
-        .filter(event -> (event & 1) == 1)
-        .map(event -> event >> 1)
+        .filter(Events::isCompletion)
+        .map(Events::operationOf)
         .filter(operation -> isOk(operation) && f(operation).equals(f))
         .boxed()
         .toList();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import minos.check.proof.Reason;
+import minos.history.Events;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,8 +87,8 @@ final class QueueChecks {
   private void replayEvents() {
     history.validateEach(isTotalQueue ? "total-queue" : "queue", OPERATIONS, this::recordEnqueue);
     for (int event : history.events()) {
-      int operation = event >> 1;
-      boolean isCompletion = (event & 1) == 1;
+      int operation = Events.operationOf(event);
+      boolean isCompletion = Events.isCompletion(event);
       if (history.f(operation).equals("enqueue")) {
         if (!isCompletion) {
           allowedDequeues.merge(history.element(operation), 1, Integer::sum);
@@ -177,10 +178,9 @@ final class QueueChecks {
           history.f(operation).equals("drain")
               && history.isUnknown(operation)
               && history.hasCompletion(operation);
-      lastEmptyAt =
-          maySeeEmpty(operation)
-              ? Math.max(lastEmptyAt, history.invokedAt(operation))
-              : lastEmptyAt;
+      if (maySeeEmpty(operation)) {
+        lastEmptyAt = Math.max(lastEmptyAt, history.invokedAt(operation));
+      }
     }
     List<Object> lost = new ArrayList<>();
     for (Object element : lastEnqueue.keySet()) {
@@ -189,36 +189,35 @@ final class QueueChecks {
     if (crashedDrain) {
       findings.addDoubt("A drain has an unknown outcome, so it is unknown which elements it took.");
     } else if (provenLossOnly && !lost.isEmpty()) {
-      int end = lastEmptyAt;
-      List<Object> missingWhenEmpty =
-          lost.stream()
-              .filter(element ->
-                  history.completedAt(Objects.requireNonNull(lastEnqueue.get(element))) < end)
-              .toList();
-      if (missingWhenEmpty.size() > unknownDequeues) {
-        reportLost(
-            missingWhenEmpty,
-            Objects.requireNonNull(lastEnqueue.get(missingWhenEmpty.getFirst())),
-            lastEmptyAt,
-            unknownDequeues);
-      } else if (!missingWhenEmpty.isEmpty()) {
-        findings.addDoubt(
-            "Never dequeued: %s. Dequeues of unknown outcome (%,d) may have taken them; have the client report 'fail' when a dequeue definitely failed."
-                .formatted(ObjectHistory.summarize(missingWhenEmpty), unknownDequeues));
-      } else {
-        findings.addDoubt(
-            "Not checked: the queue was not drained, and may still have "
-                + ObjectHistory.summarize(lost)
-                + ".");
-      }
+      reportProvenLoss(lost, lastEnqueue, lastEmptyAt, unknownDequeues);
     } else if (!lost.isEmpty()) {
-      reportLost(
-          lost,
-          Objects.requireNonNull(lastEnqueue.get(lost.getFirst())),
-          lastEmptyAt,
-          unknownDequeues);
+      int lostEnqueue = Objects.requireNonNull(lastEnqueue.get(lost.getFirst()));
+      reportLost(lost, lostEnqueue, lastEmptyAt, unknownDequeues);
     } else if (lastEnqueue.isEmpty() && !anyDequeueSucceeded) {
       findings.addDoubt("Not checked: no enqueue was acknowledged, and no dequeue completed.");
+    }
+  }
+
+  private void reportProvenLoss(
+      List<Object> lost, Map<Object, Integer> lastEnqueue, int lastEmptyAt, int unknownDequeues) {
+    List<Object> missingWhenEmpty = new ArrayList<>();
+    for (Object element : lost) {
+      if (history.completedAt(Objects.requireNonNull(lastEnqueue.get(element))) < lastEmptyAt) {
+        missingWhenEmpty.add(element);
+      }
+    }
+    if (missingWhenEmpty.size() > unknownDequeues) {
+      int lostEnqueue = Objects.requireNonNull(lastEnqueue.get(missingWhenEmpty.getFirst()));
+      reportLost(missingWhenEmpty, lostEnqueue, lastEmptyAt, unknownDequeues);
+    } else if (!missingWhenEmpty.isEmpty()) {
+      findings.addDoubt(
+          "Never dequeued: %s. Dequeues of unknown outcome (%,d) may have taken them; have the client report 'fail' when a dequeue definitely failed."
+              .formatted(ObjectHistory.summarize(missingWhenEmpty), unknownDequeues));
+    } else {
+      findings.addDoubt(
+          "Not checked: the queue was not drained, and may still have "
+              + ObjectHistory.summarize(lost)
+              + ".");
     }
   }
 
@@ -241,13 +240,12 @@ final class QueueChecks {
    */
   private void reportLost(
       List<Object> lost, int lostEnqueue, int lastEmptyAt, int unknownDequeues) {
-    String hint =
-        history.completedAt(lostEnqueue) > lastEmptyAt
-            ? " It may still be in the queue: end the test by draining it."
-            : unknownDequeues > 0
-                ? " Dequeues of unknown outcome (%,d) may have taken some."
-                    .formatted(unknownDequeues)
-                : "";
+    String hint = "";
+    if (history.completedAt(lostEnqueue) > lastEmptyAt) {
+      hint = " It may still be in the queue: end the test by draining it.";
+    } else if (unknownDequeues > 0) {
+      hint = " Dequeues of unknown outcome (%,d) may have taken some.".formatted(unknownDequeues);
+    }
     findings.addViolation(
         Reason.of("Never dequeued: %s. The first was enqueued by %s.%s")
             .formatted(ObjectHistory.summarize(lost), history.describe(lostEnqueue), hint),

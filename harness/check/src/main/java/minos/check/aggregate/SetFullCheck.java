@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import minos.check.proof.Reason;
+import minos.history.Events;
 
 /**
  * Jepsen's {@code set-full} checker: checks that added elements appear in later reads. An element
@@ -86,7 +87,7 @@ final class SetFullCheck {
     history.validateEach("set-full", OPERATIONS, operation -> {});
     SetFullCheck set = new SetFullCheck(history, strict);
     for (int event : history.events()) {
-      set.onEvent(event >> 1, (event & 1) == 1);
+      set.onEvent(Events.operationOf(event), Events.isCompletion(event));
     }
     set.reads.forEach(read -> set.additions.checkRead(read, set.elementsRead(read), set.findings));
     set.indexLatestReads();

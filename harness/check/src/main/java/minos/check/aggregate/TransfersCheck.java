@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import minos.check.proof.Reason;
+import minos.history.Events;
 
 /**
  * Checks a bank whose accounts start at 0. The total reveals partly applied transfers; the balances
@@ -45,13 +46,7 @@ final class TransfersCheck {
     transfers.forEach(it -> depositsByAccount.remove(check.field(it, "from")));
     List<Integer> finalReads =
         history.okByCompletion("read").stream()
-            .filter(read ->
-                transfers.isEmpty()
-                    || (read > transfers.getLast()
-                        && (inRealTime
-                            || check.invocationNanos(read)
-                                    - check.invocationNanos(transfers.getLast())
-                                >= LAG_NANOS)))
+            .filter(read -> check.isFinalRead(read, transfers, inRealTime))
             .toList();
     if (finalReads.isEmpty()) {
       check.findings.addDoubt(
@@ -69,12 +64,21 @@ final class TransfersCheck {
     return check.findings;
   }
 
+  private boolean isFinalRead(int read, List<Integer> transfers, boolean inRealTime) {
+    if (transfers.isEmpty()) {
+      return true;
+    }
+    int lastTransfer = transfers.getLast();
+    return read > lastTransfer
+        && (inRealTime || invocationNanos(read) - invocationNanos(lastTransfer) >= LAG_NANOS);
+  }
+
   private void checkEachRead(Set<Long> receiveOnly) {
     Map<Long, Long> acknowledged = new TreeMap<>();
     Map<Long, Integer> lastDeposit = new TreeMap<>();
     for (int event : history.events()) {
-      int operation = event >> 1;
-      boolean isCompletion = (event & 1) == 1;
+      int operation = Events.operationOf(event);
+      boolean isCompletion = Events.isCompletion(event);
       if (!history.isOk(operation) || isCompletion == history.f(operation).equals("read")) {
         continue;
       }

@@ -39,8 +39,8 @@ public record Calls(
     int[] returned = new int[op.length];
     Arrays.fill(returned, NEVER);
     for (int rank = 0; rank < events.length; rank++) {
-      int[] ranks = (events[rank] & 1) == 1 ? returned : invoked;
-      ranks[events[rank] >> 1] = rank;
+      int[] ranks = isReturn(events[rank]) ? returned : invoked;
+      ranks[callOf(events[rank])] = rank;
     }
     return new Calls(columns, op, kind, kindCount, invoked, returned, events);
   }
@@ -84,8 +84,8 @@ public record Calls(
     }
     int[] remaining =
         Arrays.stream(events)
-            .filter(event -> kept.get(event >> 1))
-            .map(event -> 2 * newNumbers[event >> 1] + (event & 1))
+            .filter(event -> kept.get(callOf(event)))
+            .map(event -> 2 * newNumbers[callOf(event)] + (event & 1))
             .toArray();
     return new Calls(
         columns,
@@ -114,7 +114,9 @@ public record Calls(
 
   /** The position of one of the {@link #events} among all events of the columns. */
   public int positionInColumns(int event) {
-    return (event & 1) == 1 ? columns.completed(op[event >> 1]) : columns.invoked(op[event >> 1]);
+    return isReturn(event)
+        ? columns.completed(op[callOf(event)])
+        : columns.invoked(op[callOf(event)]);
   }
 
   private Calls withEvents(IntPredicate kept) {
@@ -123,7 +125,28 @@ public record Calls(
   }
 
   private int rank(int event) {
-    return (event & 1) == 1 ? returned[event >> 1] : invoked[event >> 1];
+    return isReturn(event) ? returned[callOf(event)] : invoked[callOf(event)];
+  }
+
+  /** The call of the event with this rank. */
+  public int callAt(int rank) {
+    return callOf(events[rank]);
+  }
+
+  public boolean isInvocationAt(int rank) {
+    return !isReturnAt(rank);
+  }
+
+  public boolean isReturnAt(int rank) {
+    return isReturn(events[rank]);
+  }
+
+  public static int callOf(int event) {
+    return event >> 1;
+  }
+
+  public static boolean isReturn(int event) {
+    return (event & 1) == 1;
   }
 
   private static int[] pick(int[] from, int[] indices) {

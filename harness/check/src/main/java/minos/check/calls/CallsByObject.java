@@ -8,6 +8,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
+import minos.history.Events;
 import minos.history.RecordedProcess;
 import minos.model.Call;
 import minos.model.ExternalModel;
@@ -57,8 +58,8 @@ public final class CallsByObject {
   /** All operations on the object, including failed ones and reads of unknown outcome. */
   public IntStream operations(int key) {
     return Arrays.stream(byKey.events(), byKey.starts()[key], byKey.starts()[key + 1])
-        .filter(event -> (event & 1) == 0)
-        .map(event -> event >> 1);
+        .filter(Events::isInvocation)
+        .map(Events::operationOf);
   }
 
   /**
@@ -159,8 +160,8 @@ public final class CallsByObject {
     int ranks = 0;
     for (int at = from; at < to; at++) {
       int event = byKey.events()[at];
-      int operation = event >> 1;
-      if ((event & 1) == 0) {
+      int operation = Events.operationOf(event);
+      if (Events.isInvocation(event)) {
         boolean dropped = columns.isFailed(operation) || isIgnorable.test(operation);
         callOf[operation] = dropped ? -1 : size;
         if (!dropped) {

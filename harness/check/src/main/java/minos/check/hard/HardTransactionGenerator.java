@@ -159,7 +159,10 @@ public final class HardTransactionGenerator {
   }
 
   private @Nullable Object read(List<Object> current) {
-    return kind == Kind.LISTS ? current : current.isEmpty() ? null : current.getLast();
+    if (kind == Kind.LISTS) {
+      return current;
+    }
+    return current.isEmpty() ? null : current.getLast();
   }
 
   private List<Object> afterWrite(List<Object> current, Object value) {
@@ -172,7 +175,9 @@ public final class HardTransactionGenerator {
     boolean crashes = random.nextDouble() < CRASH_PROBABILITY;
     addEvent(
         worker, crashes ? Op.Type.INFO : Op.Type.OK, crashes ? worker.invokedSteps : worker.steps);
-    worker.process = crashes ? nextProcess++ : worker.process;
+    if (crashes) {
+      worker.process = nextProcess++;
+    }
     worker.invokedSteps = List.of();
     worker.steps = List.of();
   }

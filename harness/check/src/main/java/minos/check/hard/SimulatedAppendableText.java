@@ -21,8 +21,10 @@ final class SimulatedAppendableText extends SimulatedObject {
   void begin(OpenOperation op) {
     int choice = random.nextInt(10);
     op.knownAtInvocation = acknowledged.size();
-    op.f = choice < 5 ? "get" : hasPuts && choice == 9 ? "put" : "append";
-    if (!op.f.equals("get")) {
+    if (choice < 5) {
+      op.f = "get";
+    } else {
+      op.f = hasPuts && choice == 9 ? "put" : "append";
       op.argument = "x " + op.process + " " + nextValue() + " y";
     }
   }

@@ -22,8 +22,10 @@ final class SimulatedCollection extends SimulatedObject {
   void begin(OpenOperation op) {
     op.knownAtInvocation = acknowledged.size();
     boolean isRead = random.nextInt(Math.max(READS, shape.operations() / shape.keyCount())) < READS;
-    op.f = isRead ? "read" : isList ? "append" : "add";
-    if (!isRead) {
+    if (isRead) {
+      op.f = "read";
+    } else {
+      op.f = isList ? "append" : "add";
       op.argument = nextValue();
     }
   }

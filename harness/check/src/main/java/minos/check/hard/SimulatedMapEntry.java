@@ -23,9 +23,13 @@ final class SimulatedMapEntry extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    int choice = random.nextInt(6);
     op.knownAtInvocation = lastWriteInvocation;
-    op.f = choice < 3 ? "get" : choice < 5 ? "put" : "delete";
+    op.f =
+        switch (random.nextInt(6)) {
+          case 0, 1, 2 -> "get";
+          case 3, 4 -> "put";
+          default -> "delete";
+        };
     op.argument = op.f.equals("put") ? nextValue() : null;
   }
 

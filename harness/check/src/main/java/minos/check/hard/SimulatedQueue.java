@@ -67,7 +67,12 @@ final class SimulatedQueue extends SimulatedObject {
       op.result = value;
       Item item = new Item(op.invokedAt, value);
       itemByOperation.put(op, item);
-      content.put(hasPriorities ? value : isStack ? -addedCount++ : addedCount++, item);
+      if (hasPriorities) {
+        content.put(value, item);
+      } else {
+        content.put(isStack ? -addedCount : addedCount, item);
+        addedCount++;
+      }
       return;
     }
     pendingRemovals--;

@@ -108,7 +108,7 @@ record ObjectCheck(
       return search(input);
     }
     int event = FirstContradictionFinder.firstWhere(last, probe -> finder.order(probe).isEmpty());
-    int op = finder.calls().op()[finder.calls().events()[event] >> 1];
+    int op = finder.calls().op()[finder.calls().callAt(event)];
     int refused = Arrays.binarySearch(input.calls().op(), op);
     return invalid(refutation(input, new SearchResult.Refused(refused, List.of())).explain(budget));
   }
@@ -191,11 +191,12 @@ record ObjectCheck(
   private Verdict byElements(ElementwiseSetSearch search) {
 
     ElementwiseSetSearch.Result answer = search.check(budget);
-    return answer
-        .counterexample()
-        .map(this::invalid)
-        .or(() -> answer.unknownReason().map(why -> Verdict.unknown(name, why)))
-        .orElseGet(() -> Verdict.valid(name));
+    if (answer.counterexample().isPresent()) {
+      return invalid(answer.counterexample().get());
+    }
+    return answer.unknownReason().isPresent()
+        ? Verdict.unknown(name, answer.unknownReason().get())
+        : Verdict.valid(name);
   }
 
   private Verdict bySpecialized(SpecializedAlgorithm algorithm) {
@@ -214,8 +215,7 @@ record ObjectCheck(
     List<String> possible =
         List.of(ObjectStateText.after(callsByObject.model(), calls, algorithm.order(event - 1)));
     return invalid(
-        new Counterexample(
-            calls.operation(calls.events()[event] >> 1), possible, first.certificate()));
+        new Counterexample(calls.operation(calls.callAt(event)), possible, first.certificate()));
   }
 
   /**

@@ -201,13 +201,14 @@ public final class LinearizabilityMonitor {
   }
 
   private Verdict verdict(String name, AdaptiveObjectMonitor object) {
-    Optional<Verdict> refuted =
-        object.violation().map(found -> Verdicts.invalid(name, found.reason()));
-    return refuted
-        .or(() -> object.uncheckedReason().map(why -> Verdict.unknown(name, why)))
-        .orElseGet(() ->
-            object.observesState() || acceptsUnread
-                ? Verdict.valid(name)
-                : Verdict.unknown(name, "Not checked: no completed operation observed the state."));
+    if (object.violation().isPresent()) {
+      return Verdicts.invalid(name, object.violation().get().reason());
+    }
+    if (object.uncheckedReason().isPresent()) {
+      return Verdict.unknown(name, object.uncheckedReason().get());
+    }
+    return object.observesState() || acceptsUnread
+        ? Verdict.valid(name)
+        : Verdict.unknown(name, "Not checked: no completed operation observed the state.");
   }
 }

@@ -13,6 +13,7 @@ import minos.check.linear.Linearizability;
 import minos.check.special.SpecializedAlgorithm;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
+import minos.history.Events;
 import minos.history.Op;
 import minos.history.Operation;
 
@@ -190,10 +191,10 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
     Optional<DiscardedOperationEffects> newEffects =
         discardable.resultingState().flatMap(discardedEffects::plusReadResult);
     boolean losesEffects = newEffects.isEmpty();
-    if (discardable.calls().isEmpty()
-        || (losesEffects
-            && (discardable.resultingState().isPresent()
-                || keptEvents.size() < RETENTION_FACTOR * limits.eventsMin()))) {
+    boolean mustKeepEffects =
+        discardable.resultingState().isPresent()
+            || keptEvents.size() < RETENTION_FACTOR * limits.eventsMin();
+    if (discardable.calls().isEmpty() || (losesEffects && mustKeepEffects)) {
       return;
     }
     BitSet retained = new BitSet();
@@ -213,7 +214,7 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   private void retainOnly(Columns columns, BitSet retained, DiscardedOperationEffects newEffects) {
     List<Op> rest = new ArrayList<>();
     for (int at = 0; at < keptEvents.size(); at++) {
-      int operation = columns.event(at) >> 1;
+      int operation = Events.operationOf(columns.event(at));
       Op op = keptEvents.get(at);
       boolean isOpen = columns.outcome(operation) == Columns.OPEN && !newEffects.isRedundantAdd(op);
       if (retained.get(operation) || isOpen) {
@@ -244,12 +245,12 @@ final class RecheckingObjectMonitor extends ObjectMonitor {
   }
 
   private static Operation lastSuccessful(Columns columns) {
-    int event = columns.events() - 1;
-    while (columns.completed(columns.event(event) >> 1) != event
-        || !columns.isOk(columns.event(event) >> 1)) {
-      event--;
+    for (int event = columns.events() - 1; ; event--) {
+      int operation = Events.operationOf(columns.event(event));
+      if (columns.completed(operation) == event && columns.isOk(operation)) {
+        return columns.operation(operation);
+      }
     }
-    return columns.operation(columns.event(event) >> 1);
   }
 
   @Override

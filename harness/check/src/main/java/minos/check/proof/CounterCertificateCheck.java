@@ -33,15 +33,13 @@ record CounterCertificateCheck(Model<?> model, List<Operation> history) {
     }
     long sign = hasSign(-1) ? -1 : 1;
     long observedChange = sign * Math.subtractExact(count.getAsLong(), base.getAsLong());
-    return certificate.isTooMany()
-        ? errorUnless(
-            observedChange > sign * sum(possibleAdditions(certificate))
+    boolean isImpossible =
+        certificate.isTooMany()
+            ? observedChange > sign * sum(possibleAdditions(certificate))
                 || (certificate.since().isEmpty() && observedChange < 0)
-                || isNotMultiple(observedChange),
-            "The additions may explain the count.")
-        : errorUnless(
-            observedChange < sign * sum(certainAdditions(certificate)),
-            "The additions may explain the count.");
+                || isNotMultiple(observedChange)
+            : observedChange < sign * sum(certainAdditions(certificate));
+    return errorUnless(isImpossible, "The additions may explain the count.");
   }
 
   private Stream<Operation> certainAdditions(Certificate.Miscounted certificate) {

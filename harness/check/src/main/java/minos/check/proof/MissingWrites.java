@@ -47,14 +47,15 @@ public final class MissingWrites {
    * argument.
    */
   private static Stream<Object> values(Operation operation) {
-    return !operation.isFailed()
-        ? Stream.of(
-                Optional.ofNullable(operation.invocation().value()),
-                Optional.ofNullable(operation.result()))
-            .flatMap(Optional::stream)
-            .flatMap(value -> value instanceof List<?> many ? many.stream() : Stream.of(value))
-            .filter(Objects::nonNull)
-            .map(Object.class::cast)
-        : Stream.empty();
+    if (operation.isFailed()) {
+      return Stream.empty();
+    }
+    return Stream.of(
+            Optional.ofNullable(operation.invocation().value()),
+            Optional.ofNullable(operation.result()))
+        .flatMap(Optional::stream)
+        .flatMap(value -> value instanceof List<?> many ? many.stream() : Stream.of(value))
+        .filter(Objects::nonNull)
+        .map(Object.class::cast);
   }
 }

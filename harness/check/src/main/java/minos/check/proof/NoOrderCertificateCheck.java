@@ -49,13 +49,15 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
           "The %s at index %d may explain the listed operations."
               .formatted(missingOp.get().f(), invokedAt(missingOp.get())));
     }
-    return ExhaustiveOrderSearch.of(model, certificate.operations(), until, CONFIGURATIONS_MAX)
-        .hasLegalOrder()
-        .map(hasLegalOrder ->
-            hasLegalOrder
-                ? Optional.of("The listed operations have a legal order.")
-                : CertificateCheck.CONFIRMED)
-        .orElse(Optional.of("The listed operations have too many orders to try them all again."));
+    Optional<Boolean> hasLegalOrder =
+        ExhaustiveOrderSearch.of(model, certificate.operations(), until, CONFIGURATIONS_MAX)
+            .hasLegalOrder();
+    if (hasLegalOrder.isEmpty()) {
+      return Optional.of("The listed operations have too many orders to try them all again.");
+    }
+    return hasLegalOrder.get()
+        ? Optional.of("The listed operations have a legal order.")
+        : CertificateCheck.CONFIRMED;
   }
 
   private boolean canBeLeftOut(Operation operation, List<Operation> listed, long until) {
@@ -109,15 +111,20 @@ record NoOrderCertificateCheck(Model<?> model, List<Operation> history) {
   }
 
   private boolean cannotBeSource(Operation operation, List<Operation> listed, long until) {
-    Optional<LocatedAccess> locatedAccess = locatedAccess(operation);
-    return locatedAccess.isPresent()
-        && listed.stream()
-            .filter(reader ->
-                completedAt(reader) <= until || !model.onlyReads(Call.forModel(model, reader)))
-            .allMatch(reader ->
-                locatedAccess(reader)
-                    .map(found -> !mayBeSource(operation, locatedAccess.get(), reader, found))
-                    .orElse(false));
+    Optional<LocatedAccess> write = locatedAccess(operation);
+    if (write.isEmpty()) {
+      return false;
+    }
+    for (Operation reader : listed) {
+      if (completedAt(reader) > until && model.onlyReads(Call.forModel(model, reader))) {
+        continue;
+      }
+      Optional<LocatedAccess> read = locatedAccess(reader);
+      if (read.isEmpty() || mayBeSource(operation, write.get(), reader, read.get())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private boolean mayBeSource(

@@ -24,12 +24,13 @@ record OperationEffects(Model<?> model) {
     if (operation.isFailed()) {
       return false;
     }
-    return access(operation)
-        .map(access -> access.leaves() && Objects.equals(access.left(), value))
-        .orElseGet(() ->
-            model instanceof OneValue
-                || (ADD_NAMES.contains(operation.f())
-                    && Objects.equals(operation.invocation().value(), value)));
+    Optional<Access> access = access(operation);
+    if (access.isPresent()) {
+      return access.get().leaves() && Objects.equals(access.get().left(), value);
+    }
+    return model instanceof OneValue
+        || (ADD_NAMES.contains(operation.f())
+            && Objects.equals(operation.invocation().value(), value));
   }
 
   /** The value that an operation adds, whether or not it took effect. */
@@ -62,13 +63,15 @@ record OperationEffects(Model<?> model) {
     return elements.stream()
         .filter(Objects::nonNull)
         .filter(each -> Collections.frequency(elements, each) > 1)
-        .filter(each ->
-            Collections.frequency(elements, each)
-                > all.stream()
-                    .filter(put -> ADD_NAMES.contains(put.f()) && each.equals(writtenValue(put)))
-                    .count())
+        .filter(each -> Collections.frequency(elements, each) > timesAdded(each, all))
         .map(Object.class::cast)
         .findFirst();
+  }
+
+  private static long timesAdded(Object element, List<Operation> all) {
+    return all.stream()
+        .filter(put -> ADD_NAMES.contains(put.f()) && element.equals(writtenValue(put)))
+        .count();
   }
 
   /** Whether two reads found the same elements in any order. */

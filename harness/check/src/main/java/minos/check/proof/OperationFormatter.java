@@ -256,10 +256,10 @@ public final class OperationFormatter {
   }
 
   private static Reference position(Operation operation, boolean inParentheses) {
-    String remark =
-        operation.completion().isEmpty()
-            ? Reference.Position.NEVER_COMPLETED
-            : operation.isUnknown() ? "outcome unknown" : "";
+    if (operation.completion().isEmpty()) {
+      return Reference.Position.of(operation, Reference.Position.NEVER_COMPLETED, inParentheses);
+    }
+    String remark = operation.isUnknown() ? "outcome unknown" : "";
     return Reference.Position.of(operation, remark, inParentheses);
   }
 }

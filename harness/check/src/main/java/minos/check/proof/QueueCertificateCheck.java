@@ -120,9 +120,9 @@ record QueueCertificateCheck(OperationEffects effects, List<Operation> history) 
 
   /** Whether no other operation can have added the same value. */
   private boolean isOnlyPut(Operation put) {
-    return history.stream().filter(operation -> effects.mayHaveAdded(operation, value(put))).count()
-            == 1
-        && effects.mayHaveAdded(put, value(put));
+    long putCount =
+        history.stream().filter(operation -> effects.mayHaveAdded(operation, value(put))).count();
+    return putCount == 1 && effects.mayHaveAdded(put, value(put));
   }
 
   /** The earliest event at which the value may have been removed. */

@@ -70,11 +70,10 @@ public final class Reason {
       nested.parts.forEach(this::add);
     } else if (part instanceof Reference) {
       parts.add(part);
+    } else if (!parts.isEmpty() && parts.getLast() instanceof String last) {
+      parts.set(parts.size() - 1, last + part);
     } else {
-      parts.add(
-          !parts.isEmpty() && parts.getLast() instanceof String
-              ? parts.removeLast() + part.toString()
-              : part.toString());
+      parts.add(part.toString());
     }
   }
 

@@ -34,10 +34,9 @@ record ValueCertificateCheck(OperationEffects effects, List<Operation> history) 
       return Optional.of(
           "The value may have been replaced only after the operation that found it had begun.");
     }
-    return sources(certificate.value(), certificate.finder()).stream()
-        .filter(source -> !precedes(source, certificate.since()))
-        .map(source -> "The value may have been written again after it was replaced.")
-        .findFirst();
+    return errorUnless(
+        sourcesPrecede(certificate.value(), certificate.finder(), certificate.since()),
+        "The value may have been written again after it was replaced.");
   }
 
   Optional<String> check(Certificate.CameBack certificate) {
@@ -57,15 +56,14 @@ record ValueCertificateCheck(OperationEffects effects, List<Operation> history) 
   }
 
   Optional<String> check(Certificate.Disagreement certificate) {
+    Operation one = certificate.one();
+    Operation other = certificate.other();
     return errorUnless(
-        effects.isPureRead(certificate.one())
-            && effects.isPureRead(certificate.other())
-            && !Objects.equals(
-                effects.readValue(certificate.one()), effects.readValue(certificate.other()))
-            && sourcesPrecede(
-                effects.readValue(certificate.one()), certificate.one(), certificate.other())
-            && sourcesPrecede(
-                effects.readValue(certificate.other()), certificate.other(), certificate.one()),
+        effects.isPureRead(one)
+            && effects.isPureRead(other)
+            && !Objects.equals(effects.readValue(one), effects.readValue(other))
+            && sourcesPrecede(effects.readValue(one), one, other)
+            && sourcesPrecede(effects.readValue(other), other, one),
         "One of the values may have been written between the reads.");
   }
 

@@ -92,12 +92,13 @@ final class ElementContradictionFinder {
   /** The elements that the refused operation found. */
   private List<?> observedElements() {
     Object result = refused.result();
-    if (isSet) {
-      return refused.f().equals("read")
-          ? (result instanceof List<?> elements ? elements : List.of())
-          : wasPresent().orElse(false) ? List.of(argument(refusedCall)) : List.of();
+    if (!isSet) {
+      return result == null || ADD_NAMES.contains(refused.f()) ? List.of() : List.of(result);
     }
-    return result == null || ADD_NAMES.contains(refused.f()) ? List.of() : List.of(result);
+    if (refused.f().equals("read")) {
+      return result instanceof List<?> elements ? elements : List.of();
+    }
+    return wasPresent().orElse(false) ? List.of(argument(refusedCall)) : List.of();
   }
 
   private boolean observedAbsent(Object element) {

@@ -62,12 +62,13 @@ record LockContradictionFinder(Calls calls, int refusedCall) {
     if (token.isEmpty()) {
       return false;
     }
-    return calls.precedes(call, refusedCall)
-        ? token.get() > refusedToken || (mustGrow && token.get() == refusedToken)
-        : token.get() == refusedToken
-            && mustGrow
-            && calls.f(call).equals("acquire")
-            && calls.returned()[call] < calls.returned()[refusedCall];
+    boolean reusesToken = mustGrow && token.get() == refusedToken;
+    if (calls.precedes(call, refusedCall)) {
+      return token.get() > refusedToken || reusesToken;
+    }
+    return reusesToken
+        && calls.f(call).equals("acquire")
+        && calls.returned()[call] < calls.returned()[refusedCall];
   }
 
   private IntStream callsNamed(String f) {

@@ -109,7 +109,8 @@ public final class OpaqueRefutation {
             .cardinality();
     for (int at = refusedReturn - 1; at >= 0; at--) {
       int event = calls.events()[at];
-      if (((event & 1) == 1 || calls.isCrashed(event >> 1)) && ++listed > WINDOW_CALLS) {
+      if ((Calls.isReturn(event) || calls.isCrashed(Calls.callOf(event)))
+          && ++listed > WINDOW_CALLS) {
         return at + 1;
       }
     }

@@ -116,11 +116,8 @@ final class BestFirstSearch {
       if (!budget.spendStep()
           || !budget.checkMemory(seen.bytes() + moves.bytes() + TASK_BYTES * tasks.size())) {
         int returned =
-            (int)
-                Arrays.stream(calls.events(), 0, furthestReturn)
-                    .filter(event -> (event & 1) == 1)
-                    .count();
-        return new SearchResult.Exhausted(calls.events()[furthestReturn] >> 1, returned);
+            (int) Arrays.stream(calls.events(), 0, furthestReturn).filter(Calls::isReturn).count();
+        return new SearchResult.Exhausted(calls.callAt(furthestReturn), returned);
       }
       Task task = tasks.remove();
       if (seen.isLive(task.entry())
@@ -130,7 +127,7 @@ final class BestFirstSearch {
       }
     }
     return new SearchResult.Refused(
-        calls.events()[furthestReturn] >> 1,
+        calls.callAt(furthestReturn),
         statesAtFurthest.stream()
             .boxed()
             .flatMap(transitions::describeAlternatives)
@@ -245,7 +242,7 @@ final class BestFirstSearch {
 
   private int nextReturn(int from) {
     int at = from;
-    while (at < calls.events().length && (calls.events()[at] & 1) == 0) {
+    while (at < calls.events().length && calls.isInvocationAt(at)) {
       at++;
     }
     return at;
@@ -257,14 +254,14 @@ final class BestFirstSearch {
       moves.rewind(position, target);
     }
     for (int at = position; at < target; at++) {
-      if ((calls.events()[at] & 1) == 0) {
-        moves.invoke(calls.events()[at] >> 1);
+      if (calls.isInvocationAt(at)) {
+        moves.invoke(calls.callAt(at));
       } else {
         moves.open().removeFirst();
       }
     }
     if (target != position) {
-      moves.prepareReturn(calls.events()[target] >> 1);
+      moves.prepareReturn(calls.callAt(target));
       position = target;
     }
   }

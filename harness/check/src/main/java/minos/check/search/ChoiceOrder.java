@@ -69,7 +69,7 @@ final class ChoiceOrder {
    * @param position the position of the return
    */
   void addChoices(long[] configuration, int position) {
-    int call = calls.events()[position] >> 1;
+    int call = calls.callAt(position);
     goalValue =
         style == Style.AS_FOUND
             ? nextNeededValue(configuration, position)
@@ -132,9 +132,9 @@ final class ChoiceOrder {
     }
     int end = Math.min(calls.events().length, position + LOOKAHEAD_EVENTS);
     for (int at = position; at < end; at++) {
-      int call = calls.events()[at] >> 1;
+      int call = calls.callAt(at);
       int expected = expected(calls.kind()[call]);
-      if ((calls.events()[at] & 1) == 1
+      if (calls.isReturnAt(at)
           && expected != ANY
           && expected != SearchMoves.state(configuration)
           && !isSettled(configuration, call)) {

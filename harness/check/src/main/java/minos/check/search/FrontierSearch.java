@@ -104,9 +104,9 @@ final class FrontierSearch {
         search.evictOldStates();
       }
       int event = calls.events()[at];
-      if ((event & 1) == 0) {
-        moves.invoke(event >> 1);
-      } else if (at < last && !search.advanceOverReturn(event >> 1)) {
+      if (!Calls.isReturn(event)) {
+        moves.invoke(Calls.callOf(event));
+      } else if (at < last && !search.advanceOverReturn(Calls.callOf(event))) {
         break;
       }
     }
@@ -133,9 +133,9 @@ final class FrontierSearch {
     search.frontier.add(start);
     for (int at = from; at < to; at++) {
       int event = moves.calls().events()[at];
-      if ((event & 1) == 0) {
-        moves.invoke(event >> 1);
-      } else if (!search.advanceOverReturn(event >> 1)) {
+      if (!Calls.isReturn(event)) {
+        moves.invoke(Calls.callOf(event));
+      } else if (!search.advanceOverReturn(Calls.callOf(event))) {
         return new Window(at, Optional.empty(), true);
       } else if (search.frontier.size() == 0) {
         return new Window(at + 1, Optional.empty(), false);
@@ -162,8 +162,8 @@ final class FrontierSearch {
 
     int returnedCount = 0;
     for (int event : calls.events()) {
-      int call = event >> 1;
-      if ((event & 1) == 0) {
+      int call = Calls.callOf(event);
+      if (!Calls.isReturn(event)) {
         moves.invoke(call);
         continue;
       }

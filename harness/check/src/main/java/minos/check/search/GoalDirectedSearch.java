@@ -225,13 +225,13 @@ final class GoalDirectedSearch {
     return isWholeHistory
         && transitions instanceof RegisterTransitions values
         && SingleValueRefutation.refutes(
-            calls, values, Math.max(0, since), calls.events()[furthestReturn] >> 1, budget);
+            calls, values, Math.max(0, since), calls.callAt(furthestReturn), budget);
   }
 
   /** The position of a return shortly after the stall, or the end of the history. */
   private int windowEnd(int stuckAt) {
     int to = Math.min(stuckAt + stallLimits.events() / 2, calls.events().length);
-    while (to < calls.events().length && (calls.events()[to] & 1) == 0) {
+    while (to < calls.events().length && calls.isInvocationAt(to)) {
       to++;
     }
     return to;
@@ -257,8 +257,8 @@ final class GoalDirectedSearch {
    */
   private void advance() {
     for (; position < calls.events().length; position++) {
-      int call = calls.events()[position] >> 1;
-      if ((calls.events()[position] & 1) == 0) {
+      int call = calls.callAt(position);
+      if (calls.isInvocationAt(position)) {
         moves.invoke(call);
         continue;
       }
@@ -338,7 +338,7 @@ final class GoalDirectedSearch {
 
   /** Reports the call at {@link #furthestReturn} as non-linearizable. */
   private SearchResult refused(List<String> possible) {
-    return new SearchResult.Refused(calls.events()[furthestReturn] >> 1, possible);
+    return new SearchResult.Refused(calls.callAt(furthestReturn), possible);
   }
 
   /** The possible states before {@link #furthestReturn}; may be incomplete after pruning. */

@@ -43,8 +43,8 @@ final class OpenCalls {
     int poolSize = 0;
     int slots = 0;
     for (int event : allCalls.events()) {
-      int call = event >> 1;
-      if ((event & 1) == 1) {
+      int call = Calls.callOf(event);
+      if (Calls.isReturn(event)) {
         slotPool[poolSize++] = slotOf[call];
       } else if (!allCalls.isCrashed(call)) {
         slotOf[call] = poolSize > 0 ? slotPool[--poolSize] : slots++;

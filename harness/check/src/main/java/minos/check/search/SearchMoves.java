@@ -204,8 +204,8 @@ final class SearchMoves {
   /** Undoes the events in {@code [to, from)}; the event at {@code to} must be a return. */
   void rewind(int from, int to) {
     for (int at = from - 1; at >= to; at--) {
-      int call = calls.events()[at] >> 1;
-      if ((calls.events()[at] & 1) == 1) {
+      int call = calls.callAt(at);
+      if (calls.isReturnAt(at)) {
         open.addFirst(call);
       } else if (calls.isCrashed(call)) {
         crashed.undoInvoke(call, calls.kind()[call]);
@@ -213,7 +213,7 @@ final class SearchMoves {
         open.remove(call);
       }
     }
-    rank = calls.returned()[calls.events()[to] >> 1];
+    rank = calls.returned()[calls.callAt(to)];
     crashed.rewind(rank);
   }
 

@@ -40,8 +40,8 @@ record SingleValueRefutation(
       int from,
       int suspectCall,
       SearchBudget budget) {
-    int first = calls.events()[from] >> 1;
-    int since = (calls.events()[from] & 1) == 0 ? calls.invoked()[first] : calls.returned()[first];
+    int first = calls.callAt(from);
+    int since = calls.isInvocationAt(from) ? calls.invoked()[first] : calls.returned()[first];
     BitSet kept = new BitSet();
     BitSet openAtStart = new BitSet();
     for (int call = 0; call < calls.size(); call++) {
@@ -66,29 +66,32 @@ record SingleValueRefutation(
     int[] expected = new int[calls.size()];
     int[] written = new int[calls.size()];
     for (int call = 0; call < expected.length; call++) {
-      expected[call] = merged(transitions.expected(calls.kind()[call]), value);
-      int writtenValue = merged(transitions.written(calls.kind()[call]), value);
+      expected[call] = reduce(transitions.expected(calls.kind()[call]), value);
+      int writtenValue = reduce(transitions.written(calls.kind()[call]), value);
       written[call] = writtenValue == expected[call] ? RegisterTransitions.ANY : writtenValue;
     }
-    int initial = merged(transitions.initial(), value);
-    CallsByObject.SearchInput merged =
+    int initial = reduce(transitions.initial(), value);
+    CallsByObject.SearchInput reduced =
         new RegisterTransitions(expected, written, 2, String::valueOf, initial).searchInput(calls);
     List<ResumeState> starts =
         isWholeHistory
             ? List.of(ResumeState.quiescent(initial))
-            : starts(merged.calls().kind(), merged.transitions());
-    return !starts.isEmpty()
-        && FrontierSearch.search(
-                merged.calls(),
-                merged.transitions(),
-                budget,
-                SearchOptimizations.ALL,
-                starts,
-                Long.MAX_VALUE)
-            instanceof SearchResult.Refused;
+            : starts(reduced.calls().kind(), reduced.transitions());
+    if (starts.isEmpty()) {
+      return false;
+    }
+    SearchResult result =
+        FrontierSearch.search(
+            reduced.calls(),
+            reduced.transitions(),
+            budget,
+            SearchOptimizations.ALL,
+            starts,
+            Long.MAX_VALUE);
+    return result instanceof SearchResult.Refused;
   }
 
-  private static int merged(int value, int kept) {
+  private static int reduce(int value, int kept) {
     if (value == RegisterTransitions.ANY) {
       return value;
     }
@@ -99,14 +102,14 @@ record SingleValueRefutation(
    * Returns the most permissive start states; empty if there are too many. Open reads count as
    * linearized. Open writes may return or still take effect.
    */
-  private List<ResumeState> starts(int[] kind, StateTransitions merged) {
+  private List<ResumeState> starts(int[] kind, StateTransitions twoStates) {
     BitSet settled = new BitSet();
     BitSet linearized = new BitSet();
     int openCasCount = 0;
     for (int call = openAtStart.nextSetBit(0); call >= 0; call = openAtStart.nextSetBit(call + 1)) {
       settled.set(call);
-      linearized.set(call, merged.onlyReads(kind[call]));
-      boolean isCas = !merged.onlyReads(kind[call]) && !merged.overwrites(kind[call]);
+      linearized.set(call, twoStates.onlyReads(kind[call]));
+      boolean isCas = !twoStates.onlyReads(kind[call]) && !twoStates.overwrites(kind[call]);
       openCasCount += isCas ? 1 : 0;
     }
     return openCasCount > OPEN_CAS_MAX

@@ -45,7 +45,8 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
       boolean isKnown = isPut || !calls.isCrashed(call);
       value[call] = isKnown && content != Values.NIL ? numbers.intern(content) : NONE;
       putCalls.set(call, isPut);
-      if (isPut ? value[call] == NONE : !f.equals(takeName)) {
+      boolean isSupported = isPut ? value[call] != NONE : f.equals(takeName);
+      if (!isSupported) {
         return Optional.empty();
       }
     }
@@ -82,15 +83,19 @@ public record DistinctValueCalls(Calls calls, int[] value, int[] putByValue, Bit
     int size = 0;
     int lastEmptyRank = 0;
     for (int at = 0; at < rank; at++) {
-      int call = calls.events()[at] >> 1;
+      int call = calls.callAt(at);
       if (calls.isCrashed(call)) {
         break;
       }
-      if ((calls.events()[at] & 1) == 0) {
+      if (calls.isInvocationAt(at)) {
         open++;
       } else {
         open--;
-        size += putCalls.get(call) ? 1 : value[call] == NONE ? 0 : -1;
+        if (putCalls.get(call)) {
+          size++;
+        } else if (value[call] != NONE) {
+          size--;
+        }
         lastEmptyRank = open == 0 && size == 0 ? at : lastEmptyRank;
       }
     }

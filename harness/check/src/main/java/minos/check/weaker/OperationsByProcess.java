@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.IntStream;
 import minos.check.calls.CallsByObject;
 import minos.history.Columns;
 import minos.model.Access;
@@ -135,23 +134,24 @@ final class OperationsByProcess<S> {
                 .filter(Access::leaves)
                 .ifPresent(write -> written.add(valueKey(op, write.left()))));
     return sequences.stream()
-        .flatMapToInt(sequence -> {
-          Set<Integer> changedObjects = new HashSet<>();
-          for (int op : sequence) {
-            Access access = access(op).filter(unused -> isOk(op)).orElse(Access.NONE);
-            boolean isInitial = Optional.ofNullable(access.found()).equals(model.initial());
-            if (access.finds()
-                && !written.contains(valueKey(op, access.found()))
-                && (!isInitial || changedObjects.contains(object(op)))) {
-              return IntStream.of(op);
-            }
-            if (access.leaves() || (access.finds() && !isInitial)) {
-              changedObjects.add(object(op));
-            }
-          }
-          return IntStream.empty();
-        })
+        .flatMapToInt(sequence -> firstImpossibleReadIn(sequence, written).stream())
         .min();
+  }
+
+  private OptionalInt firstImpossibleReadIn(int[] sequence, Set<List<Object>> written) {
+    Set<Integer> changedObjects = new HashSet<>();
+    for (int op : sequence) {
+      Access access = isOk(op) ? access(op).orElse(Access.NONE) : Access.NONE;
+      boolean isInitial = Optional.ofNullable(access.found()).equals(model.initial());
+      boolean findsUnwritten = access.finds() && !written.contains(valueKey(op, access.found()));
+      if (findsUnwritten && (!isInitial || changedObjects.contains(object(op)))) {
+        return OptionalInt.of(op);
+      }
+      if (access.leaves() || (access.finds() && !isInitial)) {
+        changedObjects.add(object(op));
+      }
+    }
+    return OptionalInt.empty();
   }
 
   /** The pair (operation's object, value), for use as a map key. */

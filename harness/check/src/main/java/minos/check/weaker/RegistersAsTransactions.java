@@ -24,6 +24,7 @@ import minos.check.anomaly.transaction.Transactions;
 import minos.check.proof.Reason;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
+import minos.history.Events;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.model.Access;
@@ -79,16 +80,23 @@ final class RegistersAsTransactions {
   }
 
   private static boolean areWritesUnique(OperationsByProcess<?> byProcess, OneValue model) {
+    if (model.initial().orElse(null) instanceof Map) {
+      return false;
+    }
     Set<List<Object>> written = new HashSet<>();
-    return !(model.initial().orElse(null) instanceof Map)
-        && operations(byProcess)
-            .allMatch(operation -> {
-              Access access = byProcess.access(operation).orElseThrow();
-              return !(access.found() instanceof List)
-                  && (!access.leaves()
-                      || (!Optional.ofNullable(access.left()).equals(model.initial())
-                          && written.add(byProcess.valueKey(operation, access.left()))));
-            });
+    for (int operation : operations(byProcess).toArray()) {
+      Access access = byProcess.access(operation).orElseThrow();
+      if (access.found() instanceof List) {
+        return false;
+      }
+      if (access.leaves()) {
+        boolean writesInitial = Optional.ofNullable(access.left()).equals(model.initial());
+        if (writesInitial || !written.add(byProcess.valueKey(operation, access.left()))) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /**
@@ -118,19 +126,13 @@ final class RegistersAsTransactions {
     BitSet effectiveOps = effectiveOps(byProcess);
     ColumnsBuilder transactions = new ColumnsBuilder();
     for (int event = 0; event < history.events(); event++) {
-      int number = history.event(event) >> 1;
+      int number = Events.operationOf(history.event(event));
       if (effectiveOps.get(number)) {
         Operation operation = history.operation(number);
-        Op op =
-            (history.event(event) & 1) == 0
-                ? operation.invocation()
-                : operation.completion().orElseThrow();
-        transactions.add(
-            transaction(
-                op,
-                op.index(),
-                op.type() == Op.Type.INVOKE,
-                byProcess.access(number).orElseThrow()));
+        boolean isInvocation = Events.isInvocation(history.event(event));
+        Op op = isInvocation ? operation.invocation() : operation.completion().orElseThrow();
+        Access access = byProcess.access(number).orElseThrow();
+        transactions.add(transaction(op, op.index(), op.type() == Op.Type.INVOKE, access));
       }
     }
     effectiveOps.stream()

@@ -113,11 +113,12 @@ final class SessionOrder {
     }
     Span older = writeSpans.get(new State(key, readValue));
     Span newer = writeSpans.get(new State(key, state(earlierOp)));
-    return older != null
-        && newer != null
-        && (isRead.test(earlierOp) || setsRegister(earlierOp))
-        && older.lastCompletion
-            < (isRead.test(earlierOp) ? newer.firstInvocation : history.invoked(earlierOp));
+    if (older == null || newer == null) {
+      return false;
+    }
+    return isRead.test(earlierOp)
+        ? older.lastCompletion < newer.firstInvocation
+        : setsRegister(earlierOp) && older.lastCompletion < history.invoked(earlierOp);
   }
 
   private boolean setsRegister(int op) {
@@ -129,9 +130,10 @@ final class SessionOrder {
     if (isRead.test(op)) {
       return history.values().get(history.result(op));
     }
-    return f(op).equals("cas") && argument(op) instanceof List<?> pair
-        ? pair.getLast()
-        : WRITES.contains(f(op)) ? argument(op) : null;
+    if (f(op).equals("cas") && argument(op) instanceof List<?> pair) {
+      return pair.getLast();
+    }
+    return WRITES.contains(f(op)) ? argument(op) : null;
   }
 
   private @Nullable Object argument(int op) {

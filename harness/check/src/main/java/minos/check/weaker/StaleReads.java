@@ -44,12 +44,13 @@ public record StaleReads(Linearizability baseChecker, boolean checksSessions) im
                       .model()
                       .onlyReads(CallsByObject.call(baseChecker.model(), history, op));
       Verdict stateVerdict = checkStates(history, isRead, budget);
-      return checksSessions && stateVerdict.validity() != Validity.INVALID
-          ? new SessionOrder(history, isRead, initialValue())
-              .violation()
-              .map(why -> Verdicts.invalid(name(), why))
-              .orElse(stateVerdict)
-          : stateVerdict;
+      if (!checksSessions || stateVerdict.validity() == Validity.INVALID) {
+        return stateVerdict;
+      }
+      return new SessionOrder(history, isRead, initialValue())
+          .violation()
+          .map(why -> Verdicts.invalid(name(), why))
+          .orElse(stateVerdict);
     } catch (IllegalArgumentException e) {
       return Verdict.unknown(name(), "Not checked: %s.".formatted(e.getMessage()));
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import minos.history.Columns;
+import minos.history.Events;
 import minos.history.Op;
 import minos.history.Operation;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +35,16 @@ final class KnossosObjectWriter {
   KnossosObjectWriter(Columns columns, int[] events, boolean beginsEmpty) {
     this.columns = columns;
     this.events = events;
-    this.initial = beginsEmpty ? EdnText.value("") : hasNilRead() ? NIL : "";
+    if (beginsEmpty) {
+      this.initial = EdnText.value("");
+    } else {
+      this.initial = hasNilRead() ? NIL : "";
+    }
   }
 
   private boolean hasNilRead() {
     return Arrays.stream(events)
-        .map(event -> event >> 1)
+        .map(Events::operationOf)
         .mapToObj(columns::operation)
         .anyMatch(operation ->
             isRead(operation.f())
@@ -55,16 +60,17 @@ final class KnossosObjectWriter {
   List<String> lines(int unusedProcess, ConversionLosses losses) throws NotRepresentableException {
     List<String> lines = new ArrayList<>();
     if (!initial.isEmpty()) {
-      long startTime = columns.time(columns.invoked(events[0] >> 1));
+      long startTime = columns.time(columns.invoked(Events.operationOf(events[0])));
       lines.add(line(startTime, unusedProcess, "invoke", "write", initial));
       lines.add(line(startTime, unusedProcess, "ok", "write", initial));
     }
     for (int event : events) {
-      Operation operation = columns.operation(event >> 1);
+      Operation operation = columns.operation(Events.operationOf(event));
       if (operation.isFailed() || (isRead(operation.f()) && !operation.isOk())) {
         losses.add("omits failed operations and reads of unknown outcome");
       } else {
-        lines.add(line(operation, (event & 1) == 0));
+        boolean isInvocation = Events.isInvocation(event);
+        lines.add(line(operation, isInvocation));
       }
     }
     return lines;
@@ -73,7 +79,8 @@ final class KnossosObjectWriter {
   private String line(Operation operation, boolean isInvocation) throws NotRepresentableException {
     Op invocation = operation.invocation();
     Op op = isInvocation ? invocation : operation.completion().orElseThrow();
-    String type = isInvocation ? "invoke" : operation.isOk() ? "ok" : "info";
+    String completionType = operation.isOk() ? "ok" : "info";
+    String type = isInvocation ? "invoke" : completionType;
     Object argument = invocation.value();
     return switch (op.f()) {
       case "read", "get" ->

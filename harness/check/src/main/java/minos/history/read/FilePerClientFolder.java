@@ -41,7 +41,10 @@ public final class FilePerClientFolder {
               .filter(log ->
                   log.getFileName().toString().endsWith(LOG_SUFFIX) && Files.isRegularFile(log))
               .toList();
-      return !reports.isEmpty() ? reports : areCobraLogs(logs) ? logs : List.of();
+      if (!reports.isEmpty()) {
+        return reports;
+      }
+      return areCobraLogs(logs) ? logs : List.of();
     }
   }
 

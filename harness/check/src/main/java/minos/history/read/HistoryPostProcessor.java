@@ -53,15 +53,18 @@ public final class HistoryPostProcessor {
   public static void markRefusedAsFailed(ColumnsBuilder builder, Consumer<String> warnings) {
     Columns columns = builder.columns();
     int falseId = columns.values().find(false);
+    if (falseId == Values.NONE) {
+      return;
+    }
     Map<String, Integer> counts = new TreeMap<>();
     int trueId = columns.values().find(true);
     Set<String> namesReturningTrue =
-        IntStream.range(0, falseId == Values.NONE ? 0 : columns.size())
+        IntStream.range(0, columns.size())
             .filter(operation -> columns.isOk(operation) && columns.result(operation) == trueId)
             .mapToObj(operation -> columns.fAt(columns.f(operation)))
             .filter(REFUSABLE_OPS::contains)
             .collect(Collectors.toSet());
-    for (int operation = 0; falseId != Values.NONE && operation < columns.size(); operation++) {
+    for (int operation = 0; operation < columns.size(); operation++) {
       String f = columns.fAt(columns.f(operation));
       if (columns.isOk(operation)
           && columns.result(operation) == falseId

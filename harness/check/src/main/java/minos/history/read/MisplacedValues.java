@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import minos.history.Columns;
 import minos.history.ColumnsBuilder;
+import minos.history.Events;
 import minos.history.Values;
 
 /**
@@ -71,7 +72,7 @@ final class MisplacedValues {
     }
     String name = names.iterator().next();
     for (int event = 0; event < columns.events(); event++) {
-      int operation = columns.event(event) >> 1;
+      int operation = Events.operationOf(columns.event(event));
       int value =
           event == columns.invoked(operation)
               ? columns.argument(operation)

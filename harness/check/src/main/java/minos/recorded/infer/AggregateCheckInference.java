@@ -132,11 +132,11 @@ public final class AggregateCheckInference {
     return IntStream.range(0, Math.min(SAMPLE_SIZE, columns.size()))
         .anyMatch(operation ->
             columns.values().get(columns.argument(operation)) instanceof List<?> steps
-                && steps.stream()
-                    .anyMatch(step ->
-                        step instanceof List<?> parts
-                            && !parts.isEmpty()
-                            && "send".equals(parts.getFirst())));
+                && steps.stream().anyMatch(AggregateCheckInference::isSend));
+  }
+
+  private static boolean isSend(@Nullable Object step) {
+    return step instanceof List<?> parts && !parts.isEmpty() && "send".equals(parts.getFirst());
   }
 
   /** The first non-nil results of an operation. */
@@ -184,9 +184,10 @@ public final class AggregateCheckInference {
     if (!endsWithFinalRead) {
       return null;
     }
-    return allResultsMatch("read", Long.class::isInstance)
-        ? "eventual-counter"
-        : allResultsMatch("read", Collection.class::isInstance) ? "set-full" : null;
+    if (allResultsMatch("read", Long.class::isInstance)) {
+      return "eventual-counter";
+    }
+    return allResultsMatch("read", Collection.class::isInstance) ? "set-full" : null;
   }
 
   /** Infers the check for workloads that write scalars and read lists. */
@@ -207,10 +208,11 @@ public final class AggregateCheckInference {
     }
     Set<@Nullable Object> written = new HashSet<>(sampleResults("write"));
     boolean readsWrittenValues = reads.stream().flatMap(List::stream).anyMatch(written::contains);
+    if (!readsWrittenValues) {
+      return null;
+    }
     // Reading a failed write is a violation in all of these workloads.
-    return !readsWrittenValues
-        ? null
-        : hasFailedWrite() ? "causal-reverse:strict" : "causal-reverse";
+    return hasFailedWrite() ? "causal-reverse:strict" : "causal-reverse";
   }
 
   /** Whether each transaction writes 1 to a unique key, or reads several keys. */

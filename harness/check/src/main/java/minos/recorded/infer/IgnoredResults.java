@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minos.check.proof.OperationFormatter;
 import minos.history.Columns;
+import minos.history.Events;
 import minos.history.Values;
 import minos.model.AddAndGetCounter;
 import minos.model.Call;
@@ -59,12 +60,12 @@ public record IgnoredResults(Columns columns) {
    * options.
    */
   public Optional<String> findForCheck(String name) {
-    return findUnusedUpdateResult(call -> name.equals("monotonic"))
-        .or(() -> name.matches("dirty-read|sequential") ? findUnwrittenValue() : Optional.empty())
-        .or(() ->
-            name.equals("unique-ids")
-                ? findSuccessfulCall(call -> call.result() == null)
-                : Optional.empty());
+    Optional<String> unusedResult = findUnusedUpdateResult(call -> name.equals("monotonic"));
+    return switch (name) {
+      case "dirty-read", "sequential" -> unusedResult.or(this::findUnwrittenValue);
+      case "unique-ids" -> unusedResult.or(() -> findSuccessfulCall(call -> call.result() == null));
+      default -> unusedResult;
+    };
   }
 
   /**
@@ -74,10 +75,12 @@ public record IgnoredResults(Columns columns) {
     Predicate<Call> isCas = call -> call.f().equals("cas");
     Predicate<Call> returnsZero = call -> Long.valueOf(0).equals(call.result());
     Predicate<Call> returnsOne = call -> Long.valueOf(1).equals(call.result());
-    return findUnusedUpdateResult(isCas.and(returnsZero).negate())
-        .filter(
-            message -> findSuccessfulCall(isCas.and(returnsZero.or(returnsOne).negate())).isEmpty())
-        .map(message -> message + ", which may mean that it was refused: record that as fail");
+    Predicate<Call> returnsOther = returnsZero.or(returnsOne).negate();
+    Optional<String> zeroCas = findUnusedUpdateResult(isCas.and(returnsZero).negate());
+    if (zeroCas.isEmpty() || findSuccessfulCall(isCas.and(returnsOther)).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(zeroCas.get() + ", which may mean that it was refused: record that as fail");
   }
 
   private Optional<String> findSuccessfulCall(Predicate<Call> isIgnored) {
@@ -101,16 +104,17 @@ public record IgnoredResults(Columns columns) {
   private Optional<String> findNilRead() {
     BitSet nonEmptyKeys = new BitSet();
     for (int event = 0; event < columns.events(); event++) {
-      int operation = columns.event(event) >> 1;
+      int operation = Events.operationOf(columns.event(event));
+      if (!columns.isOk(operation)) {
+        continue;
+      }
       boolean isRead = columns.fAt(columns.f(operation)).equals("read");
       boolean isNil = isRead && columns.result(operation) == Values.NIL;
-      if (columns.isOk(operation)
-          && isNil
+      if (isNil
           && event == columns.invoked(operation)
           && nonEmptyKeys.get(columns.key(operation))) {
         return describeFirst(Stream.of(operation));
-      } else if (columns.isOk(operation)
-          && !isNil
+      } else if (!isNil
           && event == columns.completed(operation)
           && !(isRead && isEmptyRead(operation))) {
         nonEmptyKeys.set(columns.key(operation));

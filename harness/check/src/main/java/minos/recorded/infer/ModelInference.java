@@ -215,14 +215,8 @@ public final class ModelInference {
         Models.all().stream()
             .filter(model -> !(model instanceof MultiRegister))
             .max(
-                Comparator.<Model<?>>comparingLong(model ->
-                        inference.calls.stream()
-                            .filter(call -> !isUnknownName(model, call))
-                            .count())
-                    .thenComparingLong(model ->
-                        inference.calls.stream()
-                            .filter(call -> stepError(model, call).isEmpty())
-                            .count()))
+                Comparator.<Model<?>>comparingLong(inference::countRecognizedCalls)
+                    .thenComparingLong(inference::countAcceptedCalls))
             .orElseThrow();
     String names =
         inference.calls.stream().map(Call::f).distinct().sorted().collect(Collectors.joining(", "));
@@ -241,6 +235,14 @@ public final class ModelInference {
                  + " with --fields, such as enqueue=offer, or use a --consistency or --checks that"
                  + " needs no model")
                 .formatted(names));
+  }
+
+  private long countRecognizedCalls(Model<?> model) {
+    return calls.stream().filter(call -> !isUnknownName(model, call)).count();
+  }
+
+  private long countAcceptedCalls(Model<?> model) {
+    return calls.stream().filter(call -> stepError(model, call).isEmpty()).count();
   }
 
   private static boolean isUnknownName(Model<?> model, Call call) {
@@ -276,12 +278,14 @@ public final class ModelInference {
   private static boolean isTransaction(Call call) {
     return call.argument() instanceof List<?> steps
         && (!steps.isEmpty() || call.f().equals("txn"))
-        && steps.stream()
-            .allMatch(step ->
-                step instanceof List<?> parts
-                    && (parts.size() == 3 || (parts.size() == 2 && "r".equals(parts.getFirst())))
-                    && parts.getFirst() instanceof String verb
-                    && STEP_NAMES.contains(verb));
+        && steps.stream().allMatch(ModelInference::isStep);
+  }
+
+  private static boolean isStep(@Nullable Object step) {
+    return step instanceof List<?> parts
+        && (parts.size() == 3 || (parts.size() == 2 && "r".equals(parts.getFirst())))
+        && parts.getFirst() instanceof String verb
+        && STEP_NAMES.contains(verb);
   }
 
   private static Stream<?> unknownSteps(Call call) {
@@ -299,12 +303,16 @@ public final class ModelInference {
    * have a separate quota.
    */
   private static List<Call> sample(Columns columns) {
-    int[] sampleCounts = new int[3 * columns.fs()];
+    int[] notOkCounts = new int[columns.fs()];
+    int[] nilCounts = new int[columns.fs()];
+    int[] nonNilCounts = new int[columns.fs()];
     List<Call> calls = new ArrayList<>();
     for (int operation = 0; operation < columns.size(); operation++) {
-      boolean ok = columns.isOk(operation);
-      int kind = !ok ? 0 : columns.result(operation) == Values.NIL ? 1 : 2;
-      if (sampleCounts[3 * columns.f(operation) + kind]++ < SAMPLE_SIZE) {
+      int[] counts = notOkCounts;
+      if (columns.isOk(operation)) {
+        counts = columns.result(operation) == Values.NIL ? nilCounts : nonNilCounts;
+      }
+      if (counts[columns.f(operation)]++ < SAMPLE_SIZE) {
         calls.add(CallsByObject.call(columns, operation));
       }
     }

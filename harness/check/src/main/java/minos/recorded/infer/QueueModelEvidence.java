@@ -3,6 +3,7 @@ package minos.recorded.infer;
 import java.util.Arrays;
 import minos.history.Columns;
 import minos.history.DenseNumbering;
+import minos.history.Events;
 
 /**
  * Guesses whether a queue is FIFO or a priority queue. Compares consecutive dequeues whose elements
@@ -40,9 +41,9 @@ record QueueModelEvidence(int fifoViolations, int priorityViolations, boolean or
     int fifoViolations = 0;
     int priorityViolations = 0;
     for (int event = 0; event < columns.events(); event++) {
-      int operation = columns.event(event) >> 1;
+      int operation = Events.operationOf(columns.event(event));
       int key = columns.key(operation);
-      if ((columns.event(event) & 1) == 0) {
+      if (Events.isInvocation(columns.event(event))) {
         previousDequeue[operation] = lastDequeue[key];
       } else if (enqueueOf[operation] != NONE) {
         lastDequeue[key] = operation;

@@ -12,6 +12,7 @@ import minos.check.aggregate.FinalReads;
 import minos.check.aggregate.kafka.KafkaCheck;
 import minos.check.aggregate.visibility.CausalRegisterCheck;
 import minos.history.Columns;
+import minos.history.Events;
 import minos.history.Indices;
 import minos.history.Op;
 import minos.history.RecordedProcess;
@@ -73,9 +74,9 @@ public final class UnusedInput {
       if (fields.isEmpty()) {
         continue;
       }
-      int operation = columns.event(event) >> 1;
-      int value =
-          (columns.event(event) & 1) == 0 ? columns.argument(operation) : columns.result(operation);
+      int operation = Events.operationOf(columns.event(event));
+      boolean isInvocation = Events.isInvocation(columns.event(event));
+      int value = isInvocation ? columns.argument(operation) : columns.result(operation);
       fields.forEach((name, fieldValue) -> {
         // An error is expected if the operation failed or timed out.
         boolean isKnown =

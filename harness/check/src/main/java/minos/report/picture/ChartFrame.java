@@ -2,7 +2,6 @@ package minos.report.picture;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import minos.report.html.markup.MarkupWriter;
 
 /** Draws what all timeline charts share: fault bands and the time axis. */
@@ -27,11 +26,10 @@ public final class ChartFrame {
     List<Long> rowEnds = new ArrayList<>();
     List<Integer> rows = new ArrayList<>();
     for (Band fault : faults) {
-      int row =
-          IntStream.range(0, rowEnds.size())
-              .filter(it -> rowEnds.get(it) <= fault.from())
-              .findFirst()
-              .orElse(rowEnds.size());
+      int row = 0;
+      while (row < rowEnds.size() && rowEnds.get(row) > fault.from()) {
+        row++;
+      }
       if (row == rowEnds.size()) {
         rowEnds.add(fault.to());
       }
@@ -42,7 +40,10 @@ public final class ChartFrame {
   }
 
   public static String cssClass(Band fault, List<Integer> rows) {
-    return !fault.proven() ? "band unproven" : rows.isEmpty() ? "band" : "band strip";
+    if (!fault.proven()) {
+      return "band unproven";
+    }
+    return rows.isEmpty() ? "band" : "band strip";
   }
 
   /** The period of a fault, in nanoseconds. */

@@ -131,8 +131,16 @@ public record TimeAxis(List<Segment> segments) {
     for (int i = 1; i < ticks.size(); i++) {
       step = Math.min(step, ticks.get(i) - ticks.get(i - 1));
     }
-    int decimals = step >= 1_000_000_000 ? 0 : step >= 100_000_000 ? 1 : step >= 1_000_000 ? 3 : 6;
-    return String.format(Locale.ROOT, "%." + decimals + "f s", time / 1e9);
+    return String.format(Locale.ROOT, "%." + decimalsFor(step) + "f s", time / 1e9);
+  }
+
+  private static int decimalsFor(long stepNanos) {
+    if (stepNanos >= 1_000_000_000) {
+      return 0;
+    } else if (stepNanos >= 100_000_000) {
+      return 1;
+    }
+    return stepNanos >= 1_000_000 ? 3 : 6;
   }
 
   private static long tickStep(long span, double tickCount) {

@@ -110,7 +110,8 @@ final class KnossosRequest {
       return;
     }
     boolean isInvocation = (event & 1) == 0;
-    String type = isInvocation ? "invoke" : operation.isOk() ? "ok" : "info";
+    String completionType = operation.isOk() ? "ok" : "info";
+    String type = isInvocation ? "invoke" : completionType;
     KnossosOperation translated = translateOperation(operation, type.equals("ok"));
     history.append(history.isEmpty() ? "" : " ");
     history.append(

@@ -209,11 +209,12 @@ final class FaultLog {
     Fault original = entry.fault.unresolved();
     Set<String> nodes = isProcessFault(original) ? FaultFootprint.nodes(entry.fault) : Set.of();
     FaultValue value = entry.record.value();
-    return value != null && !entry.record.nodes().isEmpty()
-        ? Optional.of(new Fault.Resolved(original, value))
-        : nodes.isEmpty()
-            ? Optional.empty()
-            : Optional.of(new Fault.Resolved(original, new FaultValue.Nodes(List.copyOf(nodes))));
+    if (value != null && !entry.record.nodes().isEmpty()) {
+      return Optional.of(new Fault.Resolved(original, value));
+    }
+    return nodes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Fault.Resolved(original, new FaultValue.Nodes(List.copyOf(nodes))));
   }
 
   /** Records whether faults were healed. */

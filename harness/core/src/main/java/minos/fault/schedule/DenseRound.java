@@ -150,22 +150,20 @@ final class DenseRound {
     if (!faults.hasUntested(filter) && canIsolate() && !steps.percentChance(percent)) {
       return;
     }
-    faults
-        .draw(filter)
-        .ifPresent(type -> {
-          Seed faultSeed = steps.nextSeed();
-          roundHeals.add(
-              type == BuiltInFaultType.PACKETS_DELAY
-                  ? steps.inject(
-                      type,
-                      new RoundStep.Inject(
-                          (latestView, electionNanos) ->
-                              targets
-                                  .withView(latestView, faultSeed)
-                                  .delayPackets(type, electionNanos),
-                          true))
-                  : steps.inject(type, DenseTargets::onAnyTarget));
-        });
+    faults.draw(filter).ifPresent(type -> roundHeals.add(injectBackground(type)));
+  }
+
+  private RoundStep injectBackground(FaultType type) {
+    Seed faultSeed = steps.nextSeed();
+    if (type != BuiltInFaultType.PACKETS_DELAY) {
+      return steps.inject(type, DenseTargets::onAnyTarget);
+    }
+    return steps.inject(
+        type,
+        new RoundStep.Inject(
+            (latestView, electionNanos) ->
+                targets.withView(latestView, faultSeed).delayPackets(type, electionNanos),
+            true));
   }
 
   /**
@@ -176,13 +174,10 @@ final class DenseRound {
     List<RoundStep> earlierHeals = List.copyOf(moveHeals);
     moveHeals.clear();
     boolean losesLeader = isolate(target);
+    boolean followsEarlierMove = !earlierHeals.isEmpty();
     boolean damagesFile =
         faults.has(hasDenseUse(DenseUse.DAMAGE))
-            && (!canIsolate()
-                || (losesLeader
-                    && !earlierHeals.isEmpty()
-                    && (faults.hasUntested(hasDenseUse(DenseUse.DAMAGE))
-                        || steps.percentChance(style.restartPercent() / 2))));
+            && (!canIsolate() || (losesLeader && followsEarlierMove && drawWhetherToDamage()));
     if (damagesFile) {
       roundHeals.addFirst(
           steps.inject(
@@ -202,6 +197,11 @@ final class DenseRound {
       awaitNextMove(losesLeader);
     }
     return !damagesFile;
+  }
+
+  private boolean drawWhetherToDamage() {
+    return faults.hasUntested(hasDenseUse(DenseUse.DAMAGE))
+        || steps.percentChance(style.restartPercent() / 2);
   }
 
   private boolean canPauseAndIsolate() {
@@ -278,7 +278,9 @@ final class DenseRound {
       restartAfter(Kind.LOG_LINE);
     }
     // Without this wait, the next move directly follows the election or heal.
-    if (losesLeader ? steps.nextSeed().flip() : !steps.percentChance(RARE_PERCENT)) {
+    boolean awaitsWrite =
+        losesLeader ? steps.nextSeed().flip() : !steps.percentChance(RARE_PERCENT);
+    if (awaitsWrite) {
       steps.await(Kind.WRITE, Purpose.TRIGGER);
     }
     if (steps.percentChance(style.quietPercent())) {

@@ -135,14 +135,13 @@ record DenseRounds(
 
   /** The selected fault types that are still untested. */
   private List<FaultType> untestedTypes(StoreView view) {
-    return types(
-        view.coverage().untestedKinds().stream()
-            .filter(kind ->
-                types(List.of(kind)).stream()
-                        .mapToInt(type -> triesByType.getOrDefault(type, 0))
-                        .sum()
-                    < TRIES_MAX)
-            .toList());
+    return types(view.coverage().untestedKinds().stream().filter(this::hasTriesLeft).toList());
+  }
+
+  private boolean hasTriesLeft(NamedFaults kind) {
+    int tries =
+        types(List.of(kind)).stream().mapToInt(type -> triesByType.getOrDefault(type, 0)).sum();
+    return tries < TRIES_MAX;
   }
 
   @Override
@@ -189,22 +188,24 @@ record DenseRounds(
       return targeted.get();
     }
 
-    boolean isLong = round.canIsolate() && isLongRoundDue(view, nanos);
-    List<FaultType> soloTypes =
-        types.stream().filter(type -> type.denseUse() == DenseUse.ALONE).toList();
+    if (round.canIsolate() && isLongRoundDue(view, nanos)) {
+      return new DrawnRound(round.longIsolation(), afterRound(steps, RoundKind.LONG, lag));
+    }
     boolean isSolo =
-        !soloTypes.isEmpty()
-            && (customUntested
-                || !Collections.disjoint(soloTypes, overdue)
-                || types.stream()
-                    .allMatch(
-                        type -> soloTypes.contains(type) || type.denseUse() == DenseUse.AT_CALL)
-                || seed.child("alone")
-                        .below(Collections.disjoint(soloTypes, untested) ? SOLO_ROUND_ONE_IN : 2)
-                    == 0);
+        types.stream().anyMatch(DenseRound.hasDenseUse(DenseUse.ALONE))
+            && (customUntested || isSoloRoundDue(types, untested, overdue));
     return new DrawnRound(
-        isLong ? round.longIsolation() : isSolo ? round.singleFault() : round.randomWalk(),
-        afterRound(steps, isLong ? RoundKind.LONG : RoundKind.OTHER, lag));
+        isSolo ? round.singleFault() : round.randomWalk(), afterRound(steps, RoundKind.OTHER, lag));
+  }
+
+  private boolean isSoloRoundDue(
+      List<FaultType> types, List<FaultType> untested, List<FaultType> overdue) {
+    List<FaultType> solo = types.stream().filter(DenseRound.hasDenseUse(DenseUse.ALONE)).toList();
+    boolean isOverdue = !Collections.disjoint(solo, overdue);
+    boolean isUntested = !Collections.disjoint(solo, untested);
+    boolean isOnlyChoice =
+        types.stream().allMatch(type -> solo.contains(type) || type.denseUse() == DenseUse.AT_CALL);
+    return isOverdue || isOnlyChoice || oneIn(isUntested ? 2 : SOLO_ROUND_ONE_IN, "alone");
   }
 
   private List<FaultType> typesToDraw(StoreView view) {
@@ -271,21 +272,26 @@ record DenseRounds(
       return Optional.of(
           new DrawnRound(round.drawInterruptedFault(), afterRound(steps, RoundKind.OTHER, lag)));
     }
-    boolean hasNonCallFaults =
-        selectedFaults.stream().anyMatch(fault -> fault.type().denseUse() != DenseUse.AT_CALL);
-    // Most bugs of a single server are in its file handling.
-    boolean nonCallUntested =
-        untestedTypes(view).stream().anyMatch(type -> type.denseUse() != DenseUse.AT_CALL);
-    boolean onlyCallsUntested = !nonCallUntested && !untestedTypes(view).isEmpty();
-    boolean isDue =
-        roles.nodeCount() == 1
-            ? oneIn(4, "calls") == nonCallUntested
-            : onlyCallsUntested || oneIn(hasBallast ? 2 : 8, "calls");
-    return round.hasCallFaults() && (isDue || !hasNonCallFaults)
-        ? Optional.of(
-            new DrawnRound(
-                round.drawCallFaults(succession), afterRound(steps, RoundKind.OTHER, lag)))
-        : Optional.empty();
+    if (round.hasCallFaults() && isCallRoundDue(view)) {
+      return Optional.of(
+          new DrawnRound(
+              round.drawCallFaults(succession), afterRound(steps, RoundKind.OTHER, lag)));
+    }
+    return Optional.empty();
+  }
+
+  private boolean isCallRoundDue(StoreView view) {
+    if (selectedFaults.stream().allMatch(fault -> fault.type().denseUse() == DenseUse.AT_CALL)) {
+      return true;
+    }
+    List<FaultType> untested = untestedTypes(view);
+    boolean othersTested = untested.stream().allMatch(DenseRound.hasDenseUse(DenseUse.AT_CALL));
+    if (roles.nodeCount() == 1) {
+      // Most bugs of a single server are in its file handling.
+      return othersTested ? !oneIn(4, "calls") : oneIn(4, "calls");
+    }
+    boolean onlyCallsUntested = othersTested && !untested.isEmpty();
+    return onlyCallsUntested || oneIn(view.hasBallast() ? 2 : 8, "calls");
   }
 
   private boolean oneIn(int draws, String name) {

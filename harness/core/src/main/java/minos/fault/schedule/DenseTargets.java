@@ -154,13 +154,11 @@ record DenseTargets(Roles roles, List<Fault> selectedFaults, StoreView view, See
   }
 
   private Optional<Fault> drawMatching(FaultType type, Predicate<Fault> filter) {
-    return Optional.of(
-            selectedFaults.stream()
-                .filter(fault -> fault.type().equals(type))
-                .filter(filter)
-                .toList())
-        .filter(faults -> !faults.isEmpty())
-        .map(faults -> new NamedFaults(type.label(), faults).draw(seed));
+    List<Fault> matching =
+        selectedFaults.stream().filter(fault -> fault.type().equals(type)).filter(filter).toList();
+    return matching.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new NamedFaults(type.label(), matching).draw(seed));
   }
 
   /**

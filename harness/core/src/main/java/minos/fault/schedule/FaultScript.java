@@ -204,11 +204,9 @@ public record FaultScript(String source, List<Entry> entries, boolean repeats) {
     List<Entry> kept = new ArrayList<>();
     for (Entry next : inOrder()) {
       kept.add(next);
-      if (FaultScriptConflicts.findFirst(
-              kept.stream()
-                  .filter(it -> it.equals(next) || it.isActiveAt(next.startNanos()))
-                  .toList())
-          .isPresent()) {
+      List<Entry> active =
+          kept.stream().filter(it -> it.equals(next) || it.isActiveAt(next.startNanos())).toList();
+      if (FaultScriptConflicts.findFirst(active).isPresent()) {
         kept.removeLast();
       }
     }

@@ -92,7 +92,12 @@ public record KnownSequences(List<Sequence> sequences, int roundsNeeded, Pace pa
     List<Sequence> others = new ArrayList<>();
     List<NamedFaults> uncovered = new ArrayList<>(coveredKinds(selected, nodes));
     for (Sequence sequence : seed.shuffle(possibleSequences(selected, nodes))) {
-      (uncovered.removeIf(kind -> usesKind(sequence, kind)) ? covering : others).add(sequence);
+      boolean coversNewKind = uncovered.removeIf(kind -> usesKind(sequence, kind));
+      if (coversNewKind) {
+        covering.add(sequence);
+      } else {
+        others.add(sequence);
+      }
     }
     return new KnownSequences(
         Stream.concat(covering.stream(), others.stream()).toList(), covering.size(), pace);

@@ -2,7 +2,6 @@ package minos.fault.schedule;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import minos.cluster.StoreEvent.Kind;
 import minos.fault.BuiltInFaultType;
@@ -99,20 +98,15 @@ final class MaintenanceRound {
   private void injectAndHeal(Predicate<FaultType> filter, String node) {
     FaultType type = faults.draw(filter).orElseThrow();
     RoundStep heal = steps.inject(type, (chooser, any) -> Fault.onNodes(type, List.of(node)));
+    List<RoundStep> heals = new ArrayList<>(List.of(heal));
     if (type == BuiltInFaultType.STALL_AT_CALL) {
-      Optional<RoundStep> reconnect =
-          faults
-              .draw(FaultType::isNodePartition)
-              .filter(any -> steps.percentChance(EVEN_ODDS))
-              .map(partition ->
-                  steps.inject(
-                      partition, (chooser, any) -> chooser.isolate(partition, List.of(node))));
+      FaultType partition = faults.draw(FaultType::isNodePartition).orElse(null);
+      if (partition != null && steps.percentChance(EVEN_ODDS)) {
+        heals.add(steps.inject(partition, (chooser, it) -> chooser.isolate(it, List.of(node))));
+      }
       steps.sleepUpTo(3_000);
-      steps.add(heal);
-      reconnect.ifPresent(steps::add);
-    } else {
-      steps.add(heal);
     }
+    heals.forEach(steps::add);
   }
 
   /** Runs a custom fault on a random node, and crashes the node during or just after it. */

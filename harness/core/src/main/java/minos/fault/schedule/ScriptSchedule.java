@@ -101,7 +101,7 @@ record ScriptSchedule(
     }
     return begin(
         step,
-        Optional.of(new FaultTrigger(event, nanos - from)).filter(any -> occurred),
+        occurred ? Optional.of(new FaultTrigger(event, nanos - from)) : Optional.empty(),
         nanos - step.nanos());
   }
 
@@ -113,13 +113,11 @@ record ScriptSchedule(
           shift,
           mapping);
     }
+    Optional<String> scriptedLeader = step.entry().leader();
     NodeMapping newMapping =
-        step.entry()
-            .leader()
-            .flatMap(scripted ->
-                view.leader()
-                    .map(leader -> mapping.withLeader(scripted, leader, view.activeFaults())))
-            .orElse(mapping);
+        scriptedLeader.isPresent() && view.leader().isPresent()
+            ? mapping.withLeader(scriptedLeader.get(), view.leader().get(), view.activeFaults())
+            : mapping;
     FaultScript.Entry entry =
         step.entry()
             .renameNodes(name -> Optional.of(newMapping.resolve(name)))

@@ -30,21 +30,14 @@ public final class ScriptText {
     List<String> lines = new ArrayList<>();
     long previousStart = 0;
     for (FaultScript.Entry entry : script.inOrder()) {
-      lines.add(
-          "%s%s: %s%s"
-              .formatted(
-                  lines.isEmpty()
-                      ? "first"
-                      : Durations.readable(entry.startNanos() - previousStart) + " later",
-                  entry
-                      .trigger()
-                      .map(trigger -> ", " + describeTrigger(trigger.event()))
-                      .orElse(""),
-                  describeFault(entry),
-                  entry.endNanos().stream()
-                      .mapToObj(end -> ", for " + Durations.readable(end - entry.startNanos()))
-                      .findFirst()
-                      .orElse(", until the end")));
+      long gapNanos = entry.startNanos() - previousStart;
+      String start = lines.isEmpty() ? "first" : Durations.readable(gapNanos) + " later";
+      String trigger = entry.trigger().map(it -> ", " + describeTrigger(it.event())).orElse("");
+      String duration =
+          entry.endNanos().isPresent()
+              ? "for " + Durations.readable(entry.endNanos().getAsLong() - entry.startNanos())
+              : "until the end";
+      lines.add("%s%s: %s, %s".formatted(start, trigger, describeFault(entry), duration));
       previousStart = entry.startNanos();
     }
     if (script.repeats()) {

@@ -71,28 +71,27 @@ public record ErrorReport(Signature signature, String text) {
     }
     String report = crash.map(CrashReasonFinder.Crash::report).orElse("");
     // A C assertion message already names its function, so ignore the core dump.
-    boolean isAssertion =
-        crash.filter(it -> it.reason().matches("(?s).*: Assertion `.*")).isPresent();
+    boolean isAssertion = crash.filter(it -> it.reason().contains(": Assertion `")).isPresent();
     List<String> frames =
         Stream.of(rootCause(report), report, isAssertion ? "" : coreStack)
             .map(text -> topFrames(StackFrames.splitStacks(text)))
             .filter(found -> !found.isEmpty())
             .findFirst()
             .orElse(List.of());
+    Optional<String> message = crash.map(it -> withoutVaryingDetails(it.reason()));
     // If a signal killed the server, its last line is arbitrary.
-    Optional<String> message =
-        crash
-            .map(it -> withoutVaryingDetails(it.reason()))
-            .or(() ->
-                status.contains("SIG") ? Optional.empty() : CrashReasonFinder.lastMessage(output));
-    String text =
-        crash.isPresent()
-            ? report
-            : String.join(
-                "\n", output.lines().toList().reversed().stream().limit(5).toList().reversed());
+    if (message.isEmpty() && !status.contains("SIG")) {
+      message = CrashReasonFinder.lastMessage(output);
+    }
+    String text = crash.isPresent() ? report : lastLines(output, 5);
     return new ErrorReport(
         message.map(it -> Signature.of(it, frames)).orElse(new Signature(status, frames)),
         excerpt((text + "\n" + coreStack).strip()));
+  }
+
+  private static String lastLines(String text, int count) {
+    List<String> lines = text.lines().toList();
+    return String.join("\n", lines.subList(Math.max(0, lines.size() - count), lines.size()));
   }
 
   /** Extracts the root cause, which Java prints last and Python first. */

@@ -125,9 +125,10 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
             lastNanos =
                 correction.toRunTime(
                     node, Duration.between(runStart, timestamp).toNanos(), lastNanos);
-            Optional.of(new Traced.Noted(lastNanos, node, line))
-                .filter(eventFilter)
-                .ifPresent(events::add);
+            Traced noted = new Traced.Noted(lastNanos, node, line);
+            if (eventFilter.test(noted)) {
+              events.add(noted);
+            }
           }
         }
       } catch (IOException e) {
@@ -218,17 +219,18 @@ public record NodeLogs(RunFolder folder, RunInfo info, ClockOffsetCorrection cor
         }
         lastArrival = arrival;
         if (selection.prefilter().test(line)) {
-          String shown =
-              !isVerbatim && text.length() > LINE_LENGTH_MAX
-                  ? text.substring(0, LINE_LENGTH_MAX) + "…"
-                  : text;
-          Optional.of(new Line(lastNanos, node, shown))
-              .filter(selection.filter())
-              .ifPresent(selected::add);
+          Line candidate = new Line(lastNanos, node, isVerbatim ? text : truncate(text));
+          if (selection.filter().test(candidate)) {
+            selected.add(candidate);
+          }
         }
       }
     }
     return selected;
+  }
+
+  private static String truncate(String text) {
+    return text.length() > LINE_LENGTH_MAX ? text.substring(0, LINE_LENGTH_MAX) + "…" : text;
   }
 
   /**

@@ -86,10 +86,10 @@ final class BallastChanges {
   private Optional<BallastLedger.Key> pickKeyToOverwrite(boolean isLarge) {
     List<BallastLedger.Key> keys = ledger.keys();
     int rewritable = keys.size() / 2;
-    int first =
-        rewritable == 0
-            ? 0
-            : nextSeed().below(isLarge ? Math.min(rewritable, LARGE_KEYS) : rewritable);
+    if (rewritable == 0) {
+      return Optional.empty();
+    }
+    int first = nextSeed().below(isLarge ? Math.min(rewritable, LARGE_KEYS) : rewritable);
     return IntStream.range(first, rewritable)
         .mapToObj(index -> keys.get(1 + 2 * index))
         .filter(BallastLedger.Key::mayChange)

@@ -147,19 +147,12 @@ final class BallastLedger {
   /** Checks a read against the key's possible values; empty if it matches. */
   Optional<BallastViolation> check(Key key, @Nullable Object readValue, BallastCall read) {
     Change lastAcknowledged = key.lastAcked;
-    if ((lastAcknowledged == null ? readValue == null : lastAcknowledged.matchesRead(readValue))
-        || (key.pending != null && key.pending.matchesRead(readValue))) {
+    if (isPossibleValue(key, readValue)) {
       return Optional.empty();
     }
     key.hadWrongRead = true;
     Optional<Change> sourceWrite = sourceWrite(key, readValue);
-    boolean wasRefused =
-        sourceWrite.filter(write -> write.call.outcome() == Op.Type.FAIL).isPresent();
-    String origin =
-        sourceWrite
-            .map(write ->
-                wasRefused ? ", which " + write.call.node() + " had refused" : ", an older value")
-            .orElse(readValue == null ? "" : ", which nobody wrote there");
+    String origin = describeOrigin(sourceWrite, readValue);
     String sentence =
         String.format(
             Locale.ROOT,
@@ -174,13 +167,14 @@ final class BallastLedger {
                     + " had acknowledged "
                     + lastAcknowledged.describe());
     List<Depth.Answer> timedOps = new ArrayList<>();
-    Optional.ofNullable(lastAcknowledged).ifPresent(it -> timedOps.add(it.toTimedOp()));
+    if (lastAcknowledged != null) {
+      timedOps.add(lastAcknowledged.toTimedOp());
+    }
     timedOps.add(
         new Depth.Answer(
             read.endNanos(),
             "read of ballast at " + read.node() + ": " + BallastValue.describe(readValue)));
-    boolean isDamaged = readValue != null && sourceWrite.isEmpty();
-    Rule rule = isDamaged ? Rule.DAMAGED : wasRefused ? Rule.REFUSED : Rule.LOST;
+    Rule rule = violatedRule(sourceWrite, readValue);
     List<Change> changes =
         Stream.concat(sourceWrite.stream(), Stream.ofNullable(lastAcknowledged))
             .sorted(Comparator.comparingLong(change -> change.call.startNanos()))
@@ -196,11 +190,35 @@ final class BallastLedger {
             timedOps));
   }
 
+  private static boolean isPossibleValue(Key key, @Nullable Object readValue) {
+    boolean matchesAcknowledged =
+        key.lastAcked == null ? readValue == null : key.lastAcked.matchesRead(readValue);
+    return matchesAcknowledged || (key.pending != null && key.pending.matchesRead(readValue));
+  }
+
+  private static Rule violatedRule(Optional<Change> sourceWrite, @Nullable Object readValue) {
+    if (sourceWrite.isEmpty()) {
+      return readValue == null ? Rule.LOST : Rule.DAMAGED;
+    }
+    return sourceWrite.get().call.outcome() == Op.Type.FAIL ? Rule.REFUSED : Rule.LOST;
+  }
+
+  private static String describeOrigin(Optional<Change> sourceWrite, @Nullable Object readValue) {
+    if (sourceWrite.isEmpty()) {
+      return readValue == null ? "" : ", which nobody wrote there";
+    }
+    BallastCall write = sourceWrite.get().call;
+    boolean wasRefused = write.outcome() == Op.Type.FAIL;
+    return wasRefused ? ", which " + write.node() + " had refused" : ", an older value";
+  }
+
   private Optional<Change> sourceWrite(Key key, @Nullable Object readValue) {
     int version = readValue == null ? 0 : BallastValue.versionOf(readValue).orElse(0);
-    return version < 1 || version > writes.size()
-        ? Optional.empty()
-        : Optional.of(writes.get(version - 1))
-            .filter(write -> write.key.number == key.number && write.matchesRead(readValue));
+    if (version < 1 || version > writes.size()) {
+      return Optional.empty();
+    }
+    Change write = writes.get(version - 1);
+    boolean isSource = write.key.number == key.number && write.matchesRead(readValue);
+    return isSource ? Optional.of(write) : Optional.empty();
   }
 }

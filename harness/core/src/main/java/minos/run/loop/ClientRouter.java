@@ -223,13 +223,12 @@ final class ClientRouter {
 
     /** Limits the requests stuck at a partitioned leader, to save clients for the next leader. */
     private boolean isBacklogged(long waitedNanos) {
-      return rate.isPresent()
-          && rate.get().latency().isOverdue(waitedNanos)
-          && pending.size()
-                  * (pending.getFirst().effect.mayWrite()
-                      ? WRITE_BACKLOG_DIVISOR
-                      : READ_BACKLOG_DIVISOR)
-              >= clientCount;
+      if (rate.isEmpty() || !rate.get().latency().isOverdue(waitedNanos)) {
+        return false;
+      }
+      boolean isWrite = pending.getFirst().effect.mayWrite();
+      int divisor = isWrite ? WRITE_BACKLOG_DIVISOR : READ_BACKLOG_DIVISOR;
+      return pending.size() * divisor >= clientCount;
     }
 
     void recordOutcome(Op.Type outcome, OperationEffect effect) {
@@ -241,10 +240,8 @@ final class ClientRouter {
       boolean isConditional = outcome == Op.Type.FAIL && effect.reads() && effect.mayWrite();
       failures = isConditional ? failures + 1 : CONDITIONAL_FAILURES_MAX;
       if (nextProbeOp > 0 && failures >= CONDITIONAL_FAILURES_MAX) {
-        nextProbeOp =
-            lastStartedOp
-                + (long) nodes.size()
-                    * (outcome == Op.Type.INFO ? PROBE_GAP_AFTER_INFO : PROBE_GAP_AFTER_FAIL);
+        int gap = outcome == Op.Type.INFO ? PROBE_GAP_AFTER_INFO : PROBE_GAP_AFTER_FAIL;
+        nextProbeOp = lastStartedOp + (long) nodes.size() * gap;
       }
     }
   }

@@ -11,7 +11,6 @@ import minos.cluster.StoreEvent;
 import minos.fault.FamilyTrait;
 import minos.fault.Fault;
 import minos.fault.FaultRecord;
-import minos.fault.FaultTrigger;
 import minos.fault.FaultType;
 import minos.fault.NamedFaults;
 import minos.fault.inject.Nemesis;
@@ -100,9 +99,8 @@ final class FaultPacer {
         && leaders.pollLeaderMissing()) {
       return new Next.Wait(nanos + POLL_NANOS, schedule); // its first fault would hit a random node
     }
-    Next next =
-        (schedule.isReactive() ? schedule.withView(view(nanos)) : schedule)
-            .next(nanos - delayNanos);
+    FaultSchedule current = schedule.isReactive() ? schedule.withView(view(nanos)) : schedule;
+    Next next = current.next(nanos - delayNanos);
     if ((next instanceof Next.Done || beginsRound(next)) && mustRepeat()) {
       Round again = round.orElseThrow();
       round = Optional.empty();
@@ -224,15 +222,11 @@ final class FaultPacer {
   }
 
   private Next.Begin retargetIfNeeded(Next.Begin begin) {
-    return !plan.faults().canTargetLeader()
-            && begin.action()
-                instanceof FaultAction.Inject(Fault fault, Optional<FaultTrigger> trigger)
-        ? new Next.Begin(
-            new FaultAction.Inject(fault.leaderlessVariant(), trigger),
-            begin.awaited(),
-            begin.deferrable(),
-            begin.remaining())
-        : begin;
+    if (plan.faults().canTargetLeader() || !(begin.action() instanceof FaultAction.Inject inject)) {
+      return begin;
+    }
+    var retargeted = new FaultAction.Inject(inject.fault().leaderlessVariant(), inject.trigger());
+    return new Next.Begin(retargeted, begin.awaited(), begin.deferrable(), begin.remaining());
   }
 
   private Next delayIfNeeded(Next.Begin begin, long nanos) {

@@ -40,14 +40,14 @@ public final class ObjectReads {
 
   /** Returns reads of the given objects; skips objects for which the workload has no template. */
   public Stream<Invocation> readsFor(Stream<ChangedObjects.ChangedObject> objects) {
-    return objects
-        .flatMap(object ->
-            templates.getOrDefault(object.kind(), Optional.empty()).stream()
-                .flatMap(template ->
-                    object.key() instanceof Long key
-                        ? Stream.of(fromTemplate(template, key))
-                        : Stream.empty()))
-        .distinct();
+    return objects.flatMap(object -> readFor(object).stream()).distinct();
+  }
+
+  private Optional<Invocation> readFor(ChangedObjects.ChangedObject object) {
+    Optional<Invocation> template = templates.getOrDefault(object.kind(), Optional.empty());
+    return object.key() instanceof Long key
+        ? template.map(it -> fromTemplate(it, key))
+        : Optional.empty();
   }
 
   /**

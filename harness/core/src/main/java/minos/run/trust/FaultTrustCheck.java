@@ -108,20 +108,20 @@ record FaultTrustCheck(RunResult result) {
   private Optional<String> whyUntested(NamedFaults kind) {
     List<Optional<String>> reasons =
         completedFaults(kind).stream().map(fault -> whyNotCounted(kind, fault)).toList();
-    return reasons.isEmpty() || reasons.contains(Optional.<String>empty())
-        ? Optional.empty()
-        : reasons.getFirst();
+    boolean anyCounted = reasons.stream().anyMatch(Optional::isEmpty);
+    return reasons.isEmpty() || anyCounted ? Optional.empty() : reasons.getFirst();
   }
 
   private Optional<String> whyNotCounted(NamedFaults kind, FaultRecord fault) {
-    return whyIneffective(kind, fault)
-        .map(why -> labelWithTime(fault) + " missed its target: " + why + ".")
-        .or(() ->
-            fault
-                .exposure()
-                .unobservedReason()
-                .filter(why -> didFinalReadsSucceed())
-                .map(why -> labelWithTime(fault) + " was not observed: " + why + "."));
+    Optional<String> ineffective = whyIneffective(kind, fault);
+    if (ineffective.isPresent()) {
+      return Optional.of(labelWithTime(fault) + " missed its target: " + ineffective.get() + ".");
+    }
+    Optional<String> unobserved = fault.exposure().unobservedReason();
+    if (unobserved.isPresent() && didFinalReadsSucceed()) {
+      return Optional.of(labelWithTime(fault) + " was not observed: " + unobserved.get() + ".");
+    }
+    return Optional.empty();
   }
 
   /** Missing the leader matters only if the user targeted it and the store reports leaders. */

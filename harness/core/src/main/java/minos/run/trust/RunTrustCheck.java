@@ -152,14 +152,15 @@ public final class RunTrustCheck {
                 && fault.availability().operations() > 0)
         .filter(fault -> fault.activeNanos() >= result.servers().failoverNanos())
         // File damage may legitimately stop a server much later, and so break the majority.
-        .filter(fault ->
-            result.faults().stream()
-                .noneMatch(it ->
-                    it.fault().type().damagesFile()
-                        && it.proven()
-                        && it.requestedNanos() < fault.requestedNanos()))
+        .filter(fault -> !hasFileDamageBefore(fault.requestedNanos(), result))
         .filter(fault ->
             result.faults().stream().noneMatch(it -> !it.equals(fault) && it.overlaps(fault)));
+  }
+
+  private static boolean hasFileDamageBefore(long nanos, RunResult result) {
+    return result.faults().stream()
+        .filter(fault -> fault.fault().type().damagesFile())
+        .anyMatch(fault -> fault.proven() && fault.requestedNanos() < nanos);
   }
 
   /**

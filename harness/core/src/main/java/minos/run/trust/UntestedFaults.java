@@ -155,9 +155,14 @@ record UntestedFaults(
   }
 
   static String whyNotCounted(FaultRecord fault) {
-    return fault.proven()
-        ? fault.exposure().ineffectiveReason().or(fault.exposure()::unobservedReason).orElseThrow()
-        : String.join("; ", fault.hitNoNode() ? fault.injection().evidence() : fault.errors());
+    if (!fault.proven()) {
+      return String.join("; ", fault.hitNoNode() ? fault.injection().evidence() : fault.errors());
+    }
+    return fault
+        .exposure()
+        .ineffectiveReason()
+        .or(fault.exposure()::unobservedReason)
+        .orElseThrow();
   }
 
   private static NotTested entry(FaultTopic topic, String reason, String remedy) {

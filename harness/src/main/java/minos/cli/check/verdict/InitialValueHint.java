@@ -54,10 +54,10 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
         mostFrequentUnexplained(verdict)
             .or(this::mostFrequentUnwritten)
             .flatMap(value -> tryInitialValue(value, verdict));
-    return sharedValueHint
-        .filter(Hint::makesValid)
-        .or(() -> perRegisterHint(verdict))
-        .or(() -> sharedValueHint);
+    if (sharedValueHint.isPresent() && sharedValueHint.get().makesValid()) {
+      return sharedValueHint;
+    }
+    return perRegisterHint(verdict).or(() -> sharedValueHint);
   }
 
   /**
@@ -65,14 +65,18 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
    * before that read.
    */
   private Optional<Hint> perRegisterHint(Verdict verdict) {
+    if (!hasRegisters()) {
+      return Optional.empty();
+    }
     Map<String, Object> values = new TreeMap<>();
     Set<String> seenRegisters = new HashSet<>();
-    for (int event = 0; event < columns.events() && hasRegisters(); event++) {
+    for (int event = 0; event < columns.events(); event++) {
       int operation = columns.event(event) >> 1;
       if (!columns.isOk(operation)) {
         continue;
       }
-      if ((columns.event(event) & 1) == 1) {
+      boolean isCompletion = (columns.event(event) & 1) == 1;
+      if (isCompletion) {
         microOps(columns.argument(operation), "w")
             .forEach(write -> seenRegisters.add(String.valueOf(write.getFirst())));
       } else {

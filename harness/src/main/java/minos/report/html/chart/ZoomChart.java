@@ -211,7 +211,10 @@ public final class ZoomChart {
    */
   private int layer(OperationSpan span) {
     String cssClass = cssClass(span);
-    return cssClass.endsWith(" refused") ? 1 : cssClass.endsWith(" core") ? 2 : 0;
+    if (cssClass.endsWith(" refused")) {
+      return 1;
+    }
+    return cssClass.endsWith(" core") ? 2 : 0;
   }
 
   private void reserveBarSpace(OperationSpan span) {
@@ -226,12 +229,12 @@ public final class ZoomChart {
       return outcome;
     }
     Contradiction contradiction = timeline.contradiction().get();
-    boolean isIllegal = contradiction.illegalIndex() == span.index();
+    if (contradiction.illegalIndex() == span.index()) {
+      return outcome + " core refused";
+    }
     boolean isInContradiction =
         contradiction.operations().stream().anyMatch(it -> it.index() == span.index());
-    return isIllegal
-        ? outcome + " core refused"
-        : isInContradiction ? outcome + " core" : outcome + " dim";
+    return outcome + (isInContradiction ? " core" : " dim");
   }
 
   /**

@@ -67,18 +67,13 @@ record TraceExcerpt(
   record Message(
       Traced.Sent sent, String type, List<Long> receiveTimes, Optional<Traced.Dropped> lost) {
     String describe() {
+      String receipt =
+          receiveTimes.isEmpty()
+              ? "never received"
+              : "received at " + formatSeconds(receiveTimes.getFirst());
+      String fate = lost.map(drop -> "lost: " + drop.why()).orElse(receipt);
       return "%s from %s to %s, sent at %s, %s%n%s"
-          .formatted(
-              type,
-              sent.from(),
-              sent.to(),
-              formatSeconds(sent.nanos()),
-              lost.map(drop -> "lost: " + drop.why())
-                  .orElseGet(() ->
-                      receiveTimes.isEmpty()
-                          ? "never received"
-                          : "received at " + formatSeconds(receiveTimes.getFirst())),
-              sent.body());
+          .formatted(type, sent.from(), sent.to(), formatSeconds(sent.nanos()), fate, sent.body());
     }
 
     Stream<Long> eventTimes() {

@@ -218,14 +218,11 @@ public final class DescribedStoreAdapter implements StoreAdapter {
 
   @Override
   public Client open(int process) {
-    driver =
-        driver.or(() ->
-            store
-                .clients()
-                .driver()
-                .map(it ->
-                    it.connect(
-                        placeholders, placeholders.clientFacingServers(), keys.prefix(), time)));
+    if (driver.isEmpty() && store.clients().driver().isPresent()) {
+      var builtIn = store.clients().driver().get();
+      var targets = placeholders.clientFacingServers();
+      driver = Optional.of(builtIn.connect(placeholders, targets, keys.prefix(), time));
+    }
     Client client =
         driver
             .map(it -> it.open(process))
@@ -340,7 +337,9 @@ public final class DescribedStoreAdapter implements StoreAdapter {
    */
   @Override
   public void expectElection() {
-    mainLeaderWatch().filter(any -> !outputWatch.showsLeader()).ifPresent(LeaderWatch::pollFaster);
+    if (!outputWatch.showsLeader()) {
+      mainLeaderWatch().ifPresent(LeaderWatch::pollFaster);
+    }
   }
 
   @Override

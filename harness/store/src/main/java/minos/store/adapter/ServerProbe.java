@@ -112,10 +112,8 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
           : "%s: the health check of %s does not succeed"
               .formatted(role.serverSourceLine(node), node);
     }
-    return servers
-            .host(node)
-            .filter(host -> listensOnLoopback(host, placeholders.internal(node)))
-            .isPresent()
+    Optional<Host> host = servers.host(node);
+    return host.isPresent() && listensOnLoopback(host.get(), placeholders.internal(node))
         ? "%s: %s listens only at 127.0.0.1, which no other node reaches; let the server listen on 0.0.0.0 or {address}"
             .formatted(role.serverSourceLine(node), node)
         : "%s: nothing in %s listens on port %s; correct the port"
@@ -178,19 +176,18 @@ record ServerProbe(ClusterPlaceholders placeholders, Servers servers, RequestSen
 
   /** Sends a request that changes nothing, so that the server does some work. */
   void sendNoOpRequest(String node) {
-    Optional<RequestDescription> read =
-        Optional.ofNullable(placeholders.store().clients().requests().get("read"))
-            .filter(any -> role(node).role().servesClients())
-            .filter(any -> placeholders.store().attachment().isEmpty()); // Key 0 may be real data.
-    role(node)
-        .requests()
-        .readyCheck()
-        .or(() -> read)
-        .ifPresent(call -> {
-          Map<String, String> values = values(call.request(), node);
-          values.putAll(Map.of("key", "0", "value", "null", Placeholders.REQUEST_ID, "-1"));
-          RequestResult ignored = sender.sendOnce(call.request(), values, TIMEOUT);
-        });
+    RequestDescription call = role(node).requests().readyCheck().orElse(null);
+    // In an attached store, key 0 may be real data.
+    boolean mayRead =
+        role(node).role().servesClients() && placeholders.store().attachment().isEmpty();
+    if (call == null && mayRead) {
+      call = placeholders.store().clients().requests().get("read");
+    }
+    if (call != null) {
+      Map<String, String> values = values(call.request(), node);
+      values.putAll(Map.of("key", "0", "value", "null", Placeholders.REQUEST_ID, "-1"));
+      RequestResult ignored = sender.sendOnce(call.request(), values, TIMEOUT);
+    }
   }
 
   private static Duration startTimeout(RequestDescription call) {

@@ -67,12 +67,13 @@ public final class RunKeys {
 
   /** Tells the user where the data of the run is; empty if the store is not attached. */
   public Optional<String> notice() {
-    return store
-        .attachment()
-        .map(any ->
-            offset == 0
-                ? "the keys and tables of this run begin with " + prefix
-                : "the keys of this run are " + offset + " to " + (offset + KEYS_PER_RUN - 1));
+    if (store.attachment().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        offset == 0
+            ? "the keys and tables of this run begin with " + prefix
+            : "the keys of this run are " + offset + " to " + (offset + KEYS_PER_RUN - 1));
   }
 
   /** The operation that deletes a register. */
@@ -91,24 +92,25 @@ public final class RunKeys {
   }
 
   public Client wrap(Client client) {
-    return offset == 0
-        ? client
-        : new Client() {
-          @Override
-          public void invoke(Op op, Consumer<Completion> done) {
-            client.invoke(toStore(op), completion -> done.accept(fromStore(op, completion)));
-          }
+    if (offset == 0) {
+      return client;
+    }
+    return new Client() {
+      @Override
+      public void invoke(Op op, Consumer<Completion> done) {
+        client.invoke(toStore(op), completion -> done.accept(fromStore(op, completion)));
+      }
 
-          @Override
-          public void prepare(Op read, Runnable ready) {
-            client.prepare(toStore(read), ready);
-          }
+      @Override
+      public void prepare(Op read, Runnable ready) {
+        client.prepare(toStore(read), ready);
+      }
 
-          @Override
-          public void close() {
-            client.close();
-          }
-        };
+      @Override
+      public void close() {
+        client.close();
+      }
+    };
   }
 
   /**
@@ -193,10 +195,11 @@ public final class RunKeys {
 
   private synchronized Object toStoreKey(Object key) {
     if (key instanceof Long number) {
-      return number >= 0 && number < DIRECT_KEY_LIMIT
-          ? offset + number
-          : offset
-              + slotsByKey.computeIfAbsent(number, any -> DIRECT_KEY_LIMIT + slotsByKey.size());
+      if (number >= 0 && number < DIRECT_KEY_LIMIT) {
+        return offset + number;
+      }
+      return offset
+          + slotsByKey.computeIfAbsent(number, any -> DIRECT_KEY_LIMIT + slotsByKey.size());
     }
     String name = key.toString();
     return NUMBER.matcher(name).matches()

@@ -127,31 +127,36 @@ public record ComposeFile(
       services.put(name, parser.parse());
       networks.add(parser.networks());
     }
-    List<ComposeService> built =
-        services.values().stream()
-            .filter(it -> it.image().build().isPresent() && it.image().name().isPresent())
-            .toList();
-    // One service may build an image that other services use.
-    services.replaceAll((name, service) ->
-        built.stream()
-            .map(ComposeService::image)
-            .filter(image ->
-                service.image().build().isEmpty() && image.name().equals(service.image().name()))
-            .findFirst()
-            .map(service::with)
-            .orElse(service));
+    shareBuiltImages(services);
     boolean hasDisjointNetworks =
         networks.stream()
             .anyMatch(one -> networks.stream().anyMatch(other -> Collections.disjoint(one, other)));
+    List<String> allIgnored = new ArrayList<>(ignoredFeatures);
+    if (hasDisjointNetworks) {
+      allIgnored.add("separate networks");
+    }
     return new ComposeFile(
         path.toString(),
         project(path, root),
         services,
         List.of(variables.getOrDefault("COMPOSE_PROFILES", "").split(",", -1)),
-        Stream.concat(
-                ignoredFeatures.stream(),
-                Stream.of("separate networks").filter(any -> hasDisjointNetworks))
-            .toList());
+        List.copyOf(allIgnored));
+  }
+
+  /** One service may build an image that other services use. */
+  private static void shareBuiltImages(Map<String, ComposeService> services) {
+    var builtImages =
+        services.values().stream()
+            .map(ComposeService::image)
+            .filter(image -> image.build().isPresent() && image.name().isPresent())
+            .toList();
+    services.replaceAll((name, service) ->
+        builtImages.stream()
+            .filter(image ->
+                service.image().build().isEmpty() && image.name().equals(service.image().name()))
+            .findFirst()
+            .map(service::with)
+            .orElse(service));
   }
 
   /** Restores the source file's order and line numbers on the resolved services. */
@@ -159,11 +164,13 @@ public record ComposeFile(
     Map<String, YamlNode.Entry> model = new LinkedHashMap<>(entries(resolved));
     Map<String, YamlNode.Entry> unordered = entriesUnder(resolved, SERVICES);
     Map<String, YamlNode.Entry> services = new LinkedHashMap<>();
-    entriesUnder(sourceTree, SERVICES)
-        .forEach((name, entry) ->
-            Optional.ofNullable(unordered.get(name))
-                .ifPresent(service ->
-                    services.put(name, new YamlNode.Entry(entry.line(), service.value()))));
+    for (var source : entriesUnder(sourceTree, SERVICES).entrySet()) {
+      YamlNode.Entry service = unordered.get(source.getKey());
+      if (service != null) {
+        services.put(
+            source.getKey(), new YamlNode.Entry(source.getValue().line(), service.value()));
+      }
+    }
     unordered.forEach(
         (name, entry) -> services.putIfAbsent(name, new YamlNode.Entry(1, entry.value())));
     model.put(SERVICES, new YamlNode.Entry(1, new YamlNode.Mapping(1, services)));

@@ -42,15 +42,18 @@ public record BuiltInClientDescription(
    */
   public void requireAvailable() throws ClusterFailed {
     Map<String, String> example = new HashMap<>();
-    address.placeholders().forEach(name -> example.put(name, "1"));
-    example.replaceAll((name, defaultValue) ->
-        name.endsWith(Placeholders.ALL_SUFFIX)
-            ? "127.0.0.1:1"
-            : name.matches("address|ip") ? "127.0.0.1" : defaultValue);
+    address.placeholders().forEach(name -> example.put(name, exampleValue(name)));
     Optional<String> obstacle = protocol.addressProblem(address.fill(example));
     if (obstacle.isPresent()) {
       throw new ClusterFailed(location + ": " + obstacle.get());
     }
+  }
+
+  private static String exampleValue(String placeholder) {
+    if (placeholder.endsWith(Placeholders.ALL_SUFFIX)) {
+      return "127.0.0.1:1";
+    }
+    return placeholder.matches("address|ip") ? "127.0.0.1" : "1";
   }
 
   /**

@@ -62,13 +62,13 @@ public record StoreClients(
    * @throws IllegalArgumentException if the description defines none
    */
   public RequestDescription requestFor(Op op) {
-    return (op.f().equals(Client.STATE)
-            ? state
-            : Optional.ofNullable(requests.get(StoreOperations.name(op))))
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "the description has no request for '%s'; add it below 'operations'"
-                    .formatted(op.f())));
+    RequestDescription request =
+        op.f().equals(Client.STATE) ? state.orElse(null) : requests.get(StoreOperations.name(op));
+    if (request == null) {
+      throw new IllegalArgumentException(
+          "the description has no request for '%s'; add it below 'operations'".formatted(op.f()));
+    }
+    return request;
   }
 
   /** Checks that the operation's keys reach the store. Returns the reason if they do not. */

@@ -84,12 +84,14 @@ public record StoreDescription(
 
   /** Why an operation could touch existing data in an attached store; empty if it is safe. */
   public Optional<String> whyUnsafe(Op op) {
-    return attachment()
-        .flatMap(any ->
-            op.f().equals("compact")
-                ? Optional.of("it compacts the whole store")
-                : clients.whyKeyNotSent(op))
-        .map(why -> why + ", so it could touch the data of others in the attached store");
+    if (attachment().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<String> reason =
+        op.f().equals("compact")
+            ? Optional.of("it compacts the whole store")
+            : clients.whyKeyNotSent(op);
+    return reason.map(why -> why + ", so it could touch the data of others in the attached store");
   }
 
   /**
@@ -130,13 +132,13 @@ public record StoreDescription(
 
   /** Whether the servers are configured to form a cluster. */
   public boolean hasPeers() {
-    return hasRoles()
-        ? nodeRoles().nodeCount() > 1
-        : mainRole().hasPeers()
-            || setup.stream()
-                .anyMatch(step ->
-                    step.request().request().templates().stream()
-                        .anyMatch(mainRole().server()::refersToPeers));
+    if (hasRoles()) {
+      return nodeRoles().nodeCount() > 1;
+    }
+    return mainRole().hasPeers()
+        || setup.stream()
+            .flatMap(step -> step.request().request().templates().stream())
+            .anyMatch(mainRole().server()::refersToPeers);
   }
 
   /** A copy in which all roles except helpers use the given image. */

@@ -115,11 +115,10 @@ final class RedisConnection implements StoreConnection {
   }
 
   private @Nullable Object roleInHello() throws IOException {
-    return resp.send(List.of(List.of("HELLO", "2"))).getFirst() instanceof List<?> fields
-            && fields.contains("role")
-            && fields.indexOf("role") + 1 < fields.size()
-        ? fields.get(fields.indexOf("role") + 1)
-        : null;
+    Object reply = resp.send(List.of(List.of("HELLO", "2"))).getFirst();
+    List<?> fields = reply instanceof List<?> list ? list : List.of();
+    int nameIndex = fields.indexOf("role");
+    return nameIndex >= 0 && nameIndex + 1 < fields.size() ? fields.get(nameIndex + 1) : null;
   }
 
   /**
@@ -298,10 +297,11 @@ final class RedisConnection implements StoreConnection {
     List<Object> completedSteps = new ArrayList<>();
     for (int i = 0; i < steps.size(); i++) {
       TransactionStep step = steps.get(i);
-      Object reply = replies.get(i);
-      completedSteps.add(
-          step.withResult(
-              step.isRead() ? usesLists ? parseValues(reply) : parseValue(reply) : step.value()));
+      Object result = step.value();
+      if (step.isRead()) {
+        result = usesLists ? parseValues(replies.get(i)) : parseValue(replies.get(i));
+      }
+      completedSteps.add(step.withResult(result));
     }
     return completedSteps;
   }

@@ -58,16 +58,18 @@ public enum StoreProtocol {
     return switch (this) {
       case REDIS -> Optional.empty();
       case ETCD ->
-          Optional.of("needs an address that begins with https in 'client'")
-              .filter(any -> !address.startsWith("https"));
-      case JDBC ->
-          Optional.of(
-                  "can give only 'ca' to the JDBC drivers of PostgreSQL and MariaDB; put anything"
-                      + " else into the URL")
-              .filter(any ->
-                  SqlConnection.tlsProperties(address, tls).isEmpty()
-                      || tls.hasClientCertificate()
-                      || tls.serverName().isPresent());
+          address.startsWith("https")
+              ? Optional.empty()
+              : Optional.of("needs an address that begins with https in 'client'");
+      case JDBC -> {
+        boolean hasOnlyCa = !tls.hasClientCertificate() && tls.serverName().isEmpty();
+        if (!SqlConnection.tlsProperties(address, tls).isEmpty() && hasOnlyCa) {
+          yield Optional.empty();
+        }
+        yield Optional.of(
+            "can give only 'ca' to the JDBC drivers of PostgreSQL and MariaDB; put anything"
+                + " else into the URL");
+      }
     };
   }
 

@@ -79,7 +79,8 @@ final class HttpServerConnection implements AutoCloseable {
    */
   static HttpServerConnection open(URI uri, Optional<TlsSettings> tls) throws ConnectException {
     boolean isSecure = uri.getScheme().equals("https");
-    int port = uri.getPort() >= 0 ? uri.getPort() : isSecure ? 443 : 80;
+    int defaultPort = isSecure ? 443 : 80;
+    int port = uri.getPort() >= 0 ? uri.getPort() : defaultPort;
     Socket tcpSocket = new Socket();
     try {
       tcpSocket.setTcpNoDelay(true);
@@ -89,12 +90,9 @@ final class HttpServerConnection implements AutoCloseable {
           tcpSocket, isSecure ? TlsSettings.handshake(tls, tcpSocket, uri.getHost()) : tcpSocket);
     } catch (IOException e) {
       Closer.closeQuietly(tcpSocket);
-      throw (ConnectException)
-          new ConnectException(
-                  e instanceof ConnectException
-                      ? "connection refused"
-                      : "no connection: " + e.getMessage())
-              .initCause(e);
+      String message =
+          e instanceof ConnectException ? "connection refused" : "no connection: " + e.getMessage();
+      throw (ConnectException) new ConnectException(message).initCause(e);
     }
   }
 

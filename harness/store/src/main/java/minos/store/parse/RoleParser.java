@@ -86,20 +86,8 @@ record RoleParser(
       }
     }
     List<String> clientRoles = clientRoles(drafts, roleNames);
-    List<String> rolePlaceholders = new ArrayList<>();
-    int nodesSoFar = 0;
-    for (Draft draft : roleNames.isEmpty() ? List.<Draft>of() : drafts) {
-      Placeholders placeholders =
-          new ServerDescriptionParser(draft.fields, draft.services, List.of()).placeholders();
-      rolePlaceholders.addAll(placeholders.ofRole(draft.name, draft.fields.has("member")));
-      int count =
-          nodeCount(draft, draft.name.equals(clientRoles.getFirst()))
-              .orElse(Math.max(1, compose.instances(draft.services, OptionalInt.empty()).size()));
-      Deployment.nodeNames(nodesSoFar + 1, count).stream()
-          .flatMap(placeholders::ofNode)
-          .forEach(rolePlaceholders::add);
-      nodesSoFar += count;
-    }
+    List<String> rolePlaceholders =
+        roleNames.isEmpty() ? List.of() : rolePlaceholders(drafts, clientRoles.getFirst());
     List<RoleDescription> roles = new ArrayList<>();
     int firstNodeNumber = 1;
     for (Draft draft : drafts) {
@@ -128,6 +116,24 @@ record RoleParser(
       firstNodeNumber += count;
     }
     return roles;
+  }
+
+  private List<String> rolePlaceholders(List<Draft> drafts, String defaultRole) {
+    List<String> names = new ArrayList<>();
+    int nodesSoFar = 0;
+    for (Draft draft : drafts) {
+      Placeholders placeholders =
+          new ServerDescriptionParser(draft.fields, draft.services, List.of()).placeholders();
+      names.addAll(placeholders.ofRole(draft.name, draft.fields.has("member")));
+      int count =
+          nodeCount(draft, draft.name.equals(defaultRole))
+              .orElse(Math.max(1, compose.instances(draft.services, OptionalInt.empty()).size()));
+      Deployment.nodeNames(nodesSoFar + 1, count).stream()
+          .flatMap(placeholders::ofNode)
+          .forEach(names::add);
+      nodesSoFar += count;
+    }
+    return names;
   }
 
   private List<Draft> drafts() {
@@ -179,19 +185,15 @@ record RoleParser(
                     instanceof YamlNode.Scalar faults
                 && faults.text().equals("none"));
     YamlFields inherited = withOnlyKeys(root, isHelper ? HELPER_INHERITED_KEYS : SERVER_KEYS);
+    NodeRole.Use use = isHelper ? NodeRole.Use.HELPER : NodeRole.Use.SERVER;
     if (spareFor.isPresent()) {
+      use = NodeRole.Use.SPARE;
       inherited =
           StoreVersionParser.merge(
               inherited, withOnlyKeys(ownFields(rolesSection, spareFor.get()), SERVER_KEYS));
     }
     YamlFields merged = StoreVersionParser.merge(inherited, roleFields);
-    return new Draft(
-        name,
-        merged,
-        spareFor.isPresent()
-            ? NodeRole.Use.SPARE
-            : isHelper ? NodeRole.Use.HELPER : NodeRole.Use.SERVER,
-        compose.services(merged, name));
+    return new Draft(name, merged, use, compose.services(merged, name));
   }
 
   /** A role's own, non-inherited keys. May be empty if a compose service has the role's name. */
@@ -249,21 +251,23 @@ record RoleParser(
     }
     Optional<String> countInFile =
         draft.fields.stringMatching(COUNT, "\\d{1,2}", "use a number up to " + NODES_MAX);
-    Optional<Integer> count =
-        Optional.ofNullable(nodeCounts.get(draft.name))
-            .or(() -> Optional.ofNullable(nodeCounts.get("")).filter(any -> isDefault))
-            .or(() -> countInFile.map(Integer::valueOf));
-    if (draft.name.isEmpty() || count.isEmpty()) {
+    Integer count = nodeCounts.get(draft.name);
+    if (count == null && isDefault) {
+      count = nodeCounts.get("");
+    }
+    if (count == null && countInFile.isPresent()) {
+      count = Integer.valueOf(countInFile.get());
+    }
+    if (draft.name.isEmpty() || count == null) {
       return OptionalInt.empty();
     }
     int minCount = draft.use == NodeRole.Use.SPARE ? 0 : 1;
-    if (count.get() < minCount || count.get() > NODES_MAX) {
+    if (count < minCount || count > NODES_MAX) {
       throw new IllegalArgumentException(
           "%s: the role %s needs %d to %d nodes, not %d"
-              .formatted(
-                  draft.fields.location(COUNT), draft.name, minCount, NODES_MAX, count.get()));
+              .formatted(draft.fields.location(COUNT), draft.name, minCount, NODES_MAX, count));
     }
-    return OptionalInt.of(count.get());
+    return OptionalInt.of(count);
   }
 
   /**

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minos.cluster.Cluster;
@@ -107,7 +106,7 @@ public final class StoreDescriptionParser {
     boolean changesCounts =
         store.hasRoles()
             ? !choices.counts().isEmpty() && !choices.counts().equals(store.nodeRoles().counts())
-            : !Set.of("").containsAll(choices.counts().keySet());
+            : choices.counts().keySet().stream().anyMatch(role -> !role.isEmpty());
     if (!changesCounts
         && source.variables().entrySet().containsAll(choices.variables().entrySet())) {
       return store;
@@ -178,15 +177,15 @@ public final class StoreDescriptionParser {
             .toList(),
         roles.stream()
             .filter(role -> !role.name().isEmpty())
-            .flatMap(role -> {
-              Placeholders rolePlaceholders = new Placeholders(ports(role), List.of());
-              return Stream.concat(
-                  rolePlaceholders
-                      .ofRole(role.name(), role.server().memberTemplate().isPresent())
-                      .stream(),
-                  role.nodes().stream().flatMap(rolePlaceholders::ofNode));
-            })
+            .flatMap(StoreDescriptionParser::rolePlaceholders)
             .toList());
+  }
+
+  private static Stream<String> rolePlaceholders(RoleDescription role) {
+    Placeholders placeholders = new Placeholders(ports(role), List.of());
+    return Stream.concat(
+        placeholders.ofRole(role.name(), role.server().memberTemplate().isPresent()).stream(),
+        role.nodes().stream().flatMap(placeholders::ofNode));
   }
 
   private static List<String> ports(RoleDescription role) {
@@ -261,11 +260,12 @@ public final class StoreDescriptionParser {
   }
 
   private void requireConsistentRoles() {
-    if (roles.stream()
+    long attachmentKinds =
+        roles.stream()
             .map(role -> role.startup().attached().map(Object::getClass))
             .distinct()
-            .count()
-        > 1) {
+            .count();
+    if (attachmentKinds > 1) {
       throw root.error(
           RoleParser.KEY,
           "has only some roles with 'attach', or with different kinds of it; attach all in the same"

@@ -212,15 +212,16 @@ public record RequestDescription(
     if (located.isMissingNode() || located.isContainerNode()) {
       throw new IllegalArgumentException("no value");
     }
-    return located.isNull()
-        ? null
-        : tryParseNumber(
-            valueLocator.get().base64() ? Base64Text.decode(located.asText()) : located.asText());
+    if (located.isNull()) {
+      return null;
+    }
+    return tryParseNumber(
+        valueLocator.get().base64() ? Base64Text.decode(located.asText()) : located.asText());
   }
 
   /** The term in the answer to a {@code leads} request; empty if the server is not the leader. */
   public OptionalLong leaderTerm(RequestResult response) {
-    return isOk(response) ? OptionalLong.of(tryParseNumber(response)) : OptionalLong.empty();
+    return isOk(response) ? OptionalLong.of(parseTerm(response)) : OptionalLong.empty();
   }
 
   /** Whether the outcome of an operation depends on more than the status of the answer. */
@@ -230,13 +231,12 @@ public record RequestDescription(
   }
 
   /** Returns the number at {@code value} in the answer; 0 if there is none. */
-  private long tryParseNumber(RequestResult response) {
+  private long parseTerm(RequestResult response) {
+    if (!(response instanceof RequestResult.Answer answer) || valueLocator.isEmpty()) {
+      return 0;
+    }
     try {
-      return response instanceof RequestResult.Answer answer
-              && valueLocator.isPresent()
-              && parseScalar(null, answer.text()) instanceof Long number
-          ? number
-          : 0;
+      return parseScalar(null, answer.text()) instanceof Long term ? term : 0;
     } catch (JsonProcessingException | IllegalArgumentException e) {
       return 0;
     }

@@ -112,14 +112,19 @@ public final class RequestSender implements AutoCloseable {
         call.request() instanceof RequestTemplate.Command
             && !call.mayChangeState()
             && answer.text().isBlank();
-    if ((answer.unframedUri().isEmpty() && !isEmptyCommandRead) || !call.needsBody(answer)) {
+    boolean mayBeCutOff = answer.unframedUri().isPresent() || isEmptyCommandRead;
+    if (!mayBeCutOff || !call.needsBody(answer)) {
       return result;
     }
-    boolean isComplete =
-        call.mayChangeState()
-            ? staysUp(answer.unframedUri().orElseThrow())
-            : sendOnce(call.request(), placeholders, timeout) instanceof RequestResult.Answer retry
-                && (!isEmptyCommandRead || call.isOkOrAbsent(retry));
+    boolean isComplete;
+    if (call.mayChangeState()) {
+      isComplete = staysUp(answer.unframedUri().orElseThrow());
+    } else {
+      RequestResult secondRead = sendOnce(call.request(), placeholders, timeout);
+      isComplete =
+          secondRead instanceof RequestResult.Answer retry
+              && (!isEmptyCommandRead || call.isOkOrAbsent(retry));
+    }
     return isComplete
         ? answer
         : new RequestResult.NoAnswer("the response states no length, and may have been cut off");
@@ -127,8 +132,8 @@ public final class RequestSender implements AutoCloseable {
 
   private static boolean staysUp(URI server) {
     Polling.pause(SERVER_EXIT_TIME);
-    int port =
-        server.getPort() >= 0 ? server.getPort() : server.getScheme().equals("https") ? 443 : 80;
+    int defaultPort = server.getScheme().equals("https") ? 443 : 80;
+    int port = server.getPort() >= 0 ? server.getPort() : defaultPort;
     try (Socket socket = new Socket()) {
       socket.connect(
           new InetSocketAddress(server.getHost(), port), (int) CONNECT_TIMEOUT.toMillis());

@@ -36,12 +36,11 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
 
   ContainerLayout layout() {
     Map<String, String> fixedAddresses = new TreeMap<>();
-    setup
-        .nodes()
-        .forEach(node ->
-            service(node)
-                .flatMap(it -> it.network().address())
-                .ifPresent(address -> fixedAddresses.put(node, address)));
+    for (String node : setup.nodes()) {
+      service(node)
+          .flatMap(it -> it.network().address())
+          .ifPresent(address -> fixedAddresses.put(node, address));
+    }
     String firstNode = store.mainRole().nodes().getFirst();
     return new ContainerLayout(
         new ContainerSpec(
@@ -150,13 +149,12 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
       return description.argv(values);
     }
     List<String> arguments = values.fillArgv(description.program().arguments());
-    return composeContainer
-        .filter(ComposeContainer::hasOwnCommand)
-        .map(it -> Stream.concat(it.command().stream(), arguments.stream()).toList())
-        .orElseGet(() ->
-            image.startsServer()
-                ? image.withArguments(arguments).command()
-                : description.argv(values));
+    if (composeContainer.isPresent() && composeContainer.get().hasOwnCommand()) {
+      return Stream.concat(composeContainer.get().command().stream(), arguments.stream()).toList();
+    }
+    return image.startsServer()
+        ? image.withArguments(arguments).command()
+        : description.argv(values);
   }
 
   private Optional<ComposeService> service(String node) {

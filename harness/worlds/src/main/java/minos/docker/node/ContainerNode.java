@@ -160,8 +160,11 @@ public final class ContainerNode extends HostNode {
   @Override
   public List<Long> localPids() throws FaultNotInjected {
     long pid = processes.pid();
-    return ProcessHandle.of(pid).filter(any -> NodeShell.ownsLocalPid(id(), pid)).stream()
-        .flatMap(first -> Stream.concat(Stream.of(first), first.descendants()))
+    ProcessHandle process = ProcessHandle.of(pid).orElse(null);
+    if (process == null || !NodeShell.ownsLocalPid(id(), pid)) {
+      return List.of();
+    }
+    return Stream.concat(Stream.of(process), process.descendants())
         .map(ProcessHandle::pid)
         .toList();
   }

@@ -109,7 +109,7 @@ public record Doctor(Consumer<DoctorFinding> listener, Cleanup cleanup) {
                 "node image", "not built", "the first " + MinosCommandName.get() + " run builds it")
             : DoctorFinding.ok("node image", String.join(", ", builtImages)));
     List<String> probeImages =
-        builtImages.isEmpty() ? base.map(id -> Images.BASE).stream().toList() : builtImages;
+        builtImages.isEmpty() && base.isPresent() ? List.of(Images.BASE) : builtImages;
     DoctorFinding reachability = checkReachability(engine);
     listener.accept(reachability);
     if (probeImages.isEmpty()) {

@@ -37,7 +37,7 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
   Optional<String> attachForPause() throws FaultNotInjected {
     Optional<Listener> listener = attachToListener();
     // PID 1 ignores SIGSTOP.
-    if (listener.filter(it -> !it.pid.equals("1")).isEmpty()) {
+    if (listener.isEmpty() || listener.get().pid.equals("1")) {
       return Optional.of(
           "Minos does not see the process at port %d of %s, or that is process 1; a pod needs shareProcessNamespace"
               .formatted(port, host.name()));
@@ -69,11 +69,13 @@ record AttachedServer(RemoteHost host, Optional<String> address, int port) {
   }
 
   private boolean isDnatFor(String rule, int targetPort) {
-    return rule.contains(" --dport " + targetPort + " ")
-        && rule.contains(" -j DNAT")
-        && (!rule.matches(".*[^!] -d \\S+/32 .*")
-            || Stream.concat(address.stream(), Stream.of(host.address()))
-                .anyMatch(ip -> rule.contains(" -d " + ip + "/32 ")));
+    if (!rule.contains(" --dport " + targetPort + " ") || !rule.contains(" -j DNAT")) {
+      return false;
+    }
+    boolean isForOneAddress = rule.matches(".*[^!] -d \\S+/32 .*");
+    return !isForOneAddress
+        || Stream.concat(address.stream(), Stream.of(host.address()))
+            .anyMatch(ip -> rule.contains(" -d " + ip + "/32 "));
   }
 
   private String forwardedPortMessage(int forwardedPort, String reason) {

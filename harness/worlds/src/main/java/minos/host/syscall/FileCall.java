@@ -69,8 +69,8 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
       Path file =
           usesDescriptor ? Files.readSymbolicLink(descriptorPath) : path(call, 0, isInContainer);
       boolean hasTwoPaths = syscall.effect == Effect.RENAME || syscall.effect == Effect.LINK;
-      Path secondPath =
-          hasTwoPaths ? path(call, 1, isInContainer) : usesDescriptor ? descriptorPath : file;
+      Path stablePath = usesDescriptor ? descriptorPath : file;
+      Path secondPath = hasTwoPaths ? path(call, 1, isInContainer) : stablePath;
       if (!file.startsWith(folder) && !secondPath.startsWith(folder)) {
         return Optional.empty();
       }
@@ -206,7 +206,12 @@ record FileCall(Effect effect, Path file, Path secondPath, long sizeOrFlags, Pat
   /** The call's name as it appears in a call kind; empty if the call is not a crash point. */
   String kindName() {
     return switch (effect) {
-      case OPEN -> createsFile() ? "create" : hasOpenFlag(O_TRUNC) ? "truncate" : "";
+      case OPEN -> {
+        if (createsFile()) {
+          yield "create";
+        }
+        yield hasOpenFlag(O_TRUNC) ? "truncate" : "";
+      }
       case SYNC_ALL, ASYNCHRONOUS, CONNECT, MAP, DUPLICATE, MKDIR, SYMLINK -> "";
       case SYNCHRONOUS_WRITE -> "write";
       case SYNC_RANGE -> "fsync";

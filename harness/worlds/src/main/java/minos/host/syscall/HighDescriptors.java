@@ -56,16 +56,17 @@ final class HighDescriptors {
   static boolean open(CallListener.Call call, FileCall openCall) throws IOException {
     OptionalInt fd = findFreeFd(call);
     // Only regular files: opening a pipe would block.
-    if (fd.isEmpty()
-        || !(openCall.createsFile()
-            || openCall.hasOpenFlag(FileCall.O_TMPFILE)
-            || Files.isRegularFile(openCall.file(), LinkOption.NOFOLLOW_LINKS))) {
+    if (fd.isEmpty() || !opensRegularFile(openCall)) {
       call.proceed();
       return false;
     }
     int flags = (int) openCall.sizeOrFlags();
     int modeArgument =
-        call.syscall == SystemCall.CREAT ? 1 : call.syscall == SystemCall.OPEN ? 2 : 3;
+        switch (call.syscall) {
+          case CREAT -> 1;
+          case OPEN -> 2;
+          default -> 3;
+        };
     int mode = (int) call.argument(modeArgument) & ~umask(status(call.procFile("")));
     int localDescriptor = Libc.open(FileCall.rawPath(call), flags | O_CLOEXEC, mode);
     if (localDescriptor < 0) {
@@ -73,6 +74,12 @@ final class HighDescriptors {
       return true;
     }
     return call.completeWithFd(localDescriptor, fd.getAsInt(), flags & O_CLOEXEC);
+  }
+
+  private static boolean opensRegularFile(FileCall openCall) {
+    return openCall.createsFile()
+        || openCall.hasOpenFlag(FileCall.O_TMPFILE)
+        || Files.isRegularFile(openCall.file(), LinkOption.NOFOLLOW_LINKS);
   }
 
   /**

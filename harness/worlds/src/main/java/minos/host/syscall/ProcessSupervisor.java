@@ -104,11 +104,12 @@ public final class ProcessSupervisor extends Supervisor {
   /** The command that runs a program under this supervisor. */
   public synchronized LocalProgram prepareLaunch(LocalProgram program) throws IOException {
     String name = program.commandLine().getFirst();
+    Optional<Path> candidate =
+        name.contains("/")
+            ? Optional.of(program.folder().toAbsolutePath().resolve(name))
+            : LocalProgram.find(name);
     Optional<Path> executable =
-        (name.contains("/")
-                ? Optional.of(program.folder().toAbsolutePath().resolve(name))
-                : LocalProgram.find(name))
-            .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file));
+        candidate.filter(file -> Files.isRegularFile(file) && Files.isExecutable(file));
     if (executable.isEmpty()) {
       return program; // so that its start fails with the usual message
     }

@@ -89,9 +89,11 @@ public final class ServerSupervisors implements AutoCloseable {
             && (usesRelayPorts ? watchesFiles : needsRelay)
             && SupervisorProbe.local().whyCannotRedirect().isEmpty();
     markUnavailableFaults(supervision, usesRelayPorts);
+    if (!watchesFiles && !shouldRedirect) {
+      return;
+    }
     CallKinds kinds = new CallKinds();
-    for (ServerLocation server :
-        watchesFiles || shouldRedirect ? servers : List.<ServerLocation>of()) {
+    for (ServerLocation server : servers) {
       List<PathMatcher> logs =
           plans.apply(server.node()).logs().apply(server).stream().map(FileGlob::matcher).toList();
       ProcessSupervisor.WatchOptions options =
@@ -159,7 +161,7 @@ public final class ServerSupervisors implements AutoCloseable {
   }
 
   Optional<ProcessSupervisor> fileSupervisor(String node) {
-    return Optional.ofNullable(byNode.get(node)).filter(any -> watchesFiles);
+    return watchesFiles ? Optional.ofNullable(byNode.get(node)) : Optional.empty();
   }
 
   void syncAll() {

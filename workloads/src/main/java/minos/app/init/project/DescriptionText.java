@@ -26,11 +26,8 @@ public final class DescriptionText {
     String name = String.valueOf(folder.getFileName()).replaceAll("[^\\p{L}\\p{N} ._-]", "-");
     line("# How Minos starts the servers of this store, and how it reads and writes there.");
     line("# Test it: minos try. Every key: docs/reference/store-descriptions.md of Minos.");
-    line(
-        "name: "
-            + quoted(
-                name.replaceFirst("^[^\\p{L}\\p{N}]*(.{0,60}).*", "$1")
-                    .replaceFirst("^$", "store")));
+    String trimmed = name.replaceFirst("^[^\\p{L}\\p{N}]*(.{0,60}).*", "$1");
+    line("name: " + quoted(trimmed.isEmpty() ? "store" : trimmed));
   }
 
   public void line(String line) {
@@ -53,12 +50,16 @@ public final class DescriptionText {
 
   /** Quotes a value unless it is safe as a plain YAML scalar. */
   public static String quoted(String value) {
-    if (value.matches("(?!null$|.*(: | #))[\\p{L}./].*[^ :]")) {
+    if (isPlainYamlScalar(value)) {
       return value;
     }
     return value.contains("\n")
         ? JsonTrees.toTree(value).toString()
         : "'" + value.replace("'", "''") + "'";
+  }
+
+  private static boolean isPlainYamlScalar(String value) {
+    return value.matches("(?!null$|.*(: | #))[\\p{L}./].*[^ :]");
   }
 
   @Override

@@ -94,7 +94,8 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
     // An empty value means "absent" anyway.
     if (!isEmpty && absentAnswer.status() != RequestProbe.NO_ANSWER_STATUS) {
       String rule =
-          absenceRule(absentAnswer, valueAnswer, sameStatusRefusal.filter(any -> !isAmbiguous));
+          absenceRule(
+              absentAnswer, valueAnswer, isAmbiguous ? Optional.empty() : sameStatusRefusal);
       String question =
           rule.matches(NOT_FOUND_REGEX) ? "" : OPEN_PREFIX + "does an error never look like this? ";
       text.line("  absent: " + rule, question + "For an absent key, the store " + absentAnswer);
@@ -246,13 +247,11 @@ record AnswerRules(ExampleRequest request, DescriptionText text) {
                 refusal.isEmpty() && json(absentAnswer).isObject() && !json(absentAnswer).has(it))
             .findFirst()
             .map(it -> "{status: %s, lacks: '\"%s\"'}".formatted(status, it));
-    Optional<String> emptyList =
-        Optional.of(rule(absentAnswer, "\\[]"))
-            .filter(any ->
-                absentAnswer.text().contains("[]")
-                    && otherAnswers.stream().noneMatch(it -> it.text().contains("[]")));
+    boolean hasUniqueEmptyList =
+        absentAnswer.text().contains("[]")
+            && otherAnswers.stream().noneMatch(it -> it.text().contains("[]"));
     return distinguishingRule(absentAnswer, otherAnswers)
-        .or(() -> emptyList)
+        .or(() -> hasUniqueEmptyList ? Optional.of(rule(absentAnswer, "\\[]")) : Optional.empty())
         .or(() -> withoutField)
         .or(() -> keyLineRule(absentAnswer))
         .orElse(exactRule(absentAnswer));

@@ -157,7 +157,7 @@ record GrpcurlCommand(
         new TextTemplate(PROBE_ADDRESS),
         method,
         definition,
-        Optional.of(body).filter(it -> !it.isEmpty()).map(TextTemplate::new),
+        body.isEmpty() ? Optional.empty() : Optional.of(new TextTemplate(body)),
         ExampleRequest.headersByName(headers),
         false);
   }

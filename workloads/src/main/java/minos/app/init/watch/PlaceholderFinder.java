@@ -123,9 +123,8 @@ final class PlaceholderFinder {
         Optional<String> candidate =
             commonTemplate(elements, listedServers, true)
                 .filter(it -> !it.contains("{n1.") && elements.size() == listedServers.size());
-        if (replaced.size() == serverIndex
-            && candidate.isPresent()
-            && candidate.equals(elementTemplate.or(() -> candidate))) {
+        boolean fitsEarlierLists = elementTemplate.isEmpty() || elementTemplate.equals(candidate);
+        if (replaced.size() == serverIndex && candidate.isPresent() && fitsEarlierLists) {
           elementTemplate = candidate;
           replaced.add(text.replace(String.join(separator, elements), placeholder));
         }
@@ -194,14 +193,7 @@ final class PlaceholderFinder {
     }
     String first = column.getFirst();
     if (Set.copyOf(column).size() == 1) {
-      return IntStream.range(0, ports.size())
-          .boxed()
-          .flatMap(i ->
-              ports.get(i).entrySet().stream()
-                  .filter(port -> first.equals(port.getValue().toString()))
-                  .map(port -> "{n%d.%s}".formatted(i + 1, port.getKey())))
-          .findFirst()
-          .or(() -> Optional.of(first));
+      return Optional.of(nodePortPlaceholder(first).orElse(first));
     }
     if (column.stream().allMatch(it -> it.matches("\\d{1,5}") && !it.matches(anyPort))) {
       return offsetPlaceholder(
@@ -209,9 +201,20 @@ final class PlaceholderFinder {
           column.stream().map(Integer::valueOf).toList(),
           servers.stream().map(i -> i + 1).toList());
     }
-    return Optional.of("{id}")
-        .filter(any ->
-            mayRename && Set.copyOf(column).size() == column.size() && first.matches("[A-Za-z]+"));
+    boolean areDistinctNames =
+        Set.copyOf(column).size() == column.size() && first.matches("[A-Za-z]+");
+    return mayRename && areDistinctNames ? Optional.of("{id}") : Optional.empty();
+  }
+
+  private Optional<String> nodePortPlaceholder(String token) {
+    for (int i = 0; i < ports.size(); i++) {
+      for (Map.Entry<String, Integer> port : ports.get(i).entrySet()) {
+        if (token.equals(port.getValue().toString())) {
+          return Optional.of("{n%d.%s}".formatted(i + 1, port.getKey()));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns a placeholder such as {@code {number|-1}}, if values[i] - bases[i] is constant. */
@@ -222,8 +225,10 @@ final class PlaceholderFinder {
             .mapToObj(i -> values.get(i) - bases.get(i))
             .distinct()
             .toList();
-    return Optional.of(offsets.getFirst())
-        .filter(any -> offsets.size() == 1)
-        .map(offset -> offset == 0 ? "{" + base + "}" : "{%s|%+d}".formatted(base, offset));
+    if (offsets.size() > 1) {
+      return Optional.empty();
+    }
+    int offset = offsets.getFirst();
+    return Optional.of(offset == 0 ? "{" + base + "}" : "{%s|%+d}".formatted(base, offset));
   }
 }

@@ -37,7 +37,8 @@ final class ServerCommand {
    */
   static List<String> preferUserCommand(String userCommand, List<String> observedCommand) {
     String bareCommand = userCommand.strip().replaceAll(SHELL_AFFIX_REGEX, "");
-    if (bareCommand.replaceAll("'[^']*'", "").matches("(?s).*[|&;<>$`*~#(].*")) {
+    boolean needsShell = bareCommand.replaceAll("'[^']*'", "").matches("(?s).*[|&;<>$`*~#(].*");
+    if (needsShell) {
       return observedCommand;
     }
     List<String> argv = CommandSplitter.split(bareCommand);
@@ -45,10 +46,9 @@ final class ServerCommand {
     boolean hasAllArguments =
         argv.size() > arguments.size()
             && argv.subList(argv.size() - arguments.size(), argv.size()).equals(arguments);
-    return argv.getFirst().matches("mvn|\\./mvnw")
-            || (hasAllArguments && !argv.getFirst().matches(WRAPPER_REGEX))
-        ? argv
-        : observedCommand;
+    boolean isMaven = argv.getFirst().matches("mvn|\\./mvnw");
+    boolean isWrapper = argv.getFirst().matches(WRAPPER_REGEX);
+    return isMaven || (hasAllArguments && !isWrapper) ? argv : observedCommand;
   }
 
   /**

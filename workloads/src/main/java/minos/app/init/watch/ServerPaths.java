@@ -50,19 +50,21 @@ final class ServerPaths {
         .matcher(text)
         .results()
         .map(MatchResult::group)
-        .filter(name -> {
-          File file = resolve(name).toFile();
-          boolean isSmall =
-              file.isFile()
-                  && file.length() < CONFIGURATION_BYTES_MAX
-                  && !name.matches(NON_CONFIG_FILES);
-          String content = isSmall ? content(name) : "";
-          return !content.contains("\0")
-              && !content.startsWith("#!")
-              && server.ports().stream().anyMatch(port -> content.contains(port.toString()));
-        })
+        .filter(this::isConfigFile)
         .distinct()
         .toList();
+  }
+
+  private boolean isConfigFile(String name) {
+    File file = resolve(name).toFile();
+    boolean isSmall = file.isFile() && file.length() < CONFIGURATION_BYTES_MAX;
+    if (!isSmall || name.matches(NON_CONFIG_FILES)) {
+      return false;
+    }
+    String content = content(name);
+    return !content.contains("\0")
+        && !content.startsWith("#!")
+        && server.ports().stream().anyMatch(port -> content.contains(port.toString()));
   }
 
   String content(String name) {
@@ -78,33 +80,33 @@ final class ServerPaths {
   String replaceDataPaths(String text, List<String> otherServersTexts) {
     return pathPattern
         .matcher(text)
-        .replaceAll(match -> {
-          String name = match.group();
-          String prefix = text.substring(0, match.start());
-          // Redis changes its working directory to the --dir folder.
-          boolean isWorkingDirectory =
-              prefix.matches("(?is).*dir\\W+")
-                  && server.folder().endsWith(Path.of(name).normalize());
-          Path path = isWorkingDirectory ? server.folder() : resolve(name);
-          boolean isFolder = Files.isDirectory(path);
-          boolean isId = !Files.isRegularFile(path) && prefix.matches("(?is).*(id|name)\\W+");
-          boolean isExclusive =
-              !otherServersTexts.isEmpty()
-                  && otherServersTexts.stream().noneMatch(other -> other.contains(name))
-                  && (isFolder || (!Files.exists(path) && name.matches(".*(/.+|\\.[a-z]{2,4})")));
-          if (isId
-              || isProgram(name)
-              || (server.folder().startsWith(path) && !isWorkingDirectory)
-              || (!isExclusive && filesWrittenUnder(path).isEmpty())) {
-            return Matcher.quoteReplacement(name);
-          }
-          return dataPlaceholders.computeIfAbsent(
-              path,
-              any ->
-                  isFolder && !dataPlaceholders.containsValue("{data}")
-                      ? "{data}"
-                      : "{data}/" + path.getFileName());
-        });
+        .replaceAll(match ->
+            replacementFor(match.group(), text.substring(0, match.start()), otherServersTexts));
+  }
+
+  private String replacementFor(String name, String prefix, List<String> otherServersTexts) {
+    // Redis changes its working directory to the --dir folder.
+    boolean isWorkingDirectory =
+        prefix.matches("(?is).*dir\\W+") && server.folder().endsWith(Path.of(name).normalize());
+    Path path = isWorkingDirectory ? server.folder() : resolve(name);
+    boolean isFolder = Files.isDirectory(path);
+    boolean isId = !Files.isRegularFile(path) && prefix.matches("(?is).*(id|name)\\W+");
+    boolean isExclusive =
+        !otherServersTexts.isEmpty()
+            && otherServersTexts.stream().noneMatch(other -> other.contains(name))
+            && (isFolder || (!Files.exists(path) && name.matches(".*(/.+|\\.[a-z]{2,4})")));
+    if (isId
+        || isProgram(name)
+        || (server.folder().startsWith(path) && !isWorkingDirectory)
+        || (!isExclusive && filesWrittenUnder(path).isEmpty())) {
+      return Matcher.quoteReplacement(name);
+    }
+    return dataPlaceholders.computeIfAbsent(
+        path,
+        any ->
+            isFolder && !dataPlaceholders.containsValue("{data}")
+                ? "{data}"
+                : "{data}/" + path.getFileName());
   }
 
   /**

@@ -102,18 +102,16 @@ final class LogReplay {
                   : new EtcdStore.Entry(value, revision, old == null ? 1 : old.version() + 1, 0));
     }
     entries = after;
+    if (log.transactionAt(revision).isPresent()) {
+      return;
+    }
     EtcdStore.State state = new EtcdStore.State(revision - 1, before, Set.of());
-    for (Change change :
-        log.transactionAt(revision).isPresent() ? List.<Change>of() : log.changesAt(revision)) {
+    for (Change change : log.changesAt(revision)) {
+      Integer writer = log.writer(change).orElse(null);
       boolean matchesModel =
-          log.writer(change)
-              .filter(writer -> history.f(writer).equals("txn"))
-              .map(writer ->
-                  MODEL
-                      .step(state, Call.of(history.operation(writer)))
-                      .filter(it -> it.entries().equals(after))
-                      .isPresent())
-              .orElse(change.value() != null || before.containsKey(change.key()));
+          writer != null && history.f(writer).equals("txn")
+              ? produces(writer, state, after)
+              : change.value() != null || before.containsKey(change.key());
       if (!matchesModel) {
         violations.add(
             Violations.Rule.RESULTS,
@@ -122,6 +120,11 @@ final class LogReplay {
             change.observer());
       }
     }
+  }
+
+  private boolean produces(int txn, EtcdStore.State before, Map<String, EtcdStore.Entry> after) {
+    EtcdStore.State next = MODEL.step(before, Call.of(history.operation(txn))).orElse(null);
+    return next != null && next.entries().equals(after);
   }
 
   private void checkResult(int operation, long revision) {

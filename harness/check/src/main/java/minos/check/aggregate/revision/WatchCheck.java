@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
+import minos.history.Events;
 import minos.model.Call;
 import minos.model.EtcdCalls;
 import minos.model.EtcdStore;
@@ -119,15 +120,17 @@ public final class WatchCheck {
     }
     int highestOperation = -1;
     for (int event : history.events()) {
-      int operation = event >> 1;
+      int operation = Events.operationOf(event);
       Long revision = revisionByOp.get(operation);
       long highestRevision = revisionByOp.getOrDefault(highestOperation, Long.MIN_VALUE);
       if (revision == null) {
         continue;
       }
-      if ((event & 1) == 1) {
-        highestOperation =
-            history.isOk(operation) && revision > highestRevision ? operation : highestOperation;
+      boolean isCompletion = Events.isCompletion(event);
+      if (isCompletion) {
+        if (history.isOk(operation) && revision > highestRevision) {
+          highestOperation = operation;
+        }
       } else if (revision < highestRevision
           || (revision == highestRevision && writers.contains(operation))) {
         violations.add(
@@ -233,13 +236,12 @@ public final class WatchCheck {
 
   private void checkLostWrites() {
     List<Integer> finalWatches = history.okByCompletion(WATCH_ALL);
-    if (finalWatches.isEmpty()
-        || (history.okByCompletion(WRITE).isEmpty() && history.okByCompletion("txn").isEmpty())) {
-      findings.addDoubt(
-          "Not checked for lost changes: "
-              + (finalWatches.isEmpty()
-                  ? "no final watch of all changes completed."
-                  : "no write was acknowledged."));
+    if (finalWatches.isEmpty()) {
+      findings.addDoubt("Not checked for lost changes: no final watch of all changes completed.");
+      return;
+    }
+    if (history.okByCompletion(WRITE).isEmpty() && history.okByCompletion("txn").isEmpty()) {
+      findings.addDoubt("Not checked for lost changes: no write was acknowledged.");
       return;
     }
     int finalWatch = Collections.max(finalWatches);

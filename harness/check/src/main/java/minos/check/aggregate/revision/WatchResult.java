@@ -43,22 +43,16 @@ record WatchResult(
     List<Progress> notifications = new ArrayList<>();
     for (Object each : entries) {
       if (!(each instanceof List<?> entry
-              && !entry.isEmpty()
-              && entry.getFirst() instanceof Long revision)
-          || (entry.size() == 2 && entry.getLast() == null)
-          || entry.size() > 3) {
+          && hasEntryShape(entry)
+          && entry.getFirst() instanceof Long revision)) {
         throw history.badInput(
             operation, "a change is [revision, value] or [revision, value, key], not " + each);
       }
       if (entry.size() == 1) {
         notifications.add(new Progress(revision, changes.size()));
       } else {
-        changes.add(
-            new Change(
-                operation,
-                revision,
-                entry.size() == 3 ? String.valueOf(entry.getLast()) : "",
-                entry.get(1)));
+        String key = entry.size() == 3 ? String.valueOf(entry.getLast()) : "";
+        changes.add(new Change(operation, revision, key, entry.get(1)));
       }
     }
     return new WatchResult(
@@ -67,6 +61,11 @@ record WatchResult(
         after,
         changes,
         notifications);
+  }
+
+  private static boolean hasEntryShape(List<?> entry) {
+    boolean isDeletionWithoutKey = entry.size() == 2 && entry.getLast() == null;
+    return !entry.isEmpty() && entry.size() <= 3 && !isDeletionWithoutKey;
   }
 
   /** The revision that the watch had reached after its first {@code count} changes. */

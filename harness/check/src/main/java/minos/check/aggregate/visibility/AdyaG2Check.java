@@ -34,9 +34,10 @@ public final class AdyaG2Check {
               .formatted(history.describe(inserts.get(0)), history.describe(inserts.get(1))),
           inserts.get(1),
           inserts.get(0));
+      return findings;
     }
     history.okByCompletion("read").stream()
-        .filter(read -> inserts.size() < 2 && history.resultList(read).orElse(List.of()).size() > 1)
+        .filter(read -> history.resultList(read).orElse(List.of()).size() > 1)
         .findFirst()
         .ifPresent(read ->
             findings.addViolation(

@@ -12,6 +12,7 @@ import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
 import minos.check.anomaly.graph.DependencyGraph;
 import minos.check.proof.Reason;
+import minos.history.Events;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +57,8 @@ public final class MonotonicCheck {
     Map<Object, TreeMap<Long, List<Integer>>> byKey = new LinkedHashMap<>();
     int realTimeNode = graph.addAuxiliaryNode();
     for (int event : history.events()) {
-      int operation = event >> 1;
-      if (history.isOk(operation) && (event & 1) == 0) {
+      int operation = Events.operationOf(event);
+      if (history.isOk(operation) && Events.isInvocation(event)) {
         graph.addEdge(realTimeNode, operation, DependencyGraph.WR, 0);
       } else if (history.isOk(operation)) {
         int next = graph.addAuxiliaryNode();
@@ -123,22 +124,19 @@ public final class MonotonicCheck {
     }
     Set<BigDecimal> valuesRead =
         rows.stream().map(row -> numberField(read, row, VALUE_FIELD)).collect(Collectors.toSet());
-    history
-        .operationsNamed("add")
-        .filter(add -> !history.isUnknown(add) && history.result(add) != null)
-        .filter(add -> history.isFailed(add) || history.completedAt(add) < history.invokedAt(read))
-        .filter(add ->
-            history.isOk(add)
-                != valuesRead.contains(numberField(add, history.result(add), VALUE_FIELD)))
-        .forEach(add ->
-            findings.addViolation(
-                Reason.of(
-                        history.isOk(add)
-                            ? "%s lacks the row of %s."
-                            : "%s found the row of %s, which had failed.")
-                    .formatted(history.describe(read), history.describe(add)),
-                read,
-                add));
+    for (int add : history.operationsNamed("add").toArray()) {
+      boolean mustBeRead = history.isOk(add) && history.completedAt(add) < history.invokedAt(read);
+      if (!mustBeRead && !history.isFailed(add)) {
+        continue;
+      }
+      Object row = history.result(add);
+      if (row != null && valuesRead.contains(numberField(add, row, VALUE_FIELD)) != mustBeRead) {
+        String format =
+            mustBeRead ? "%s lacks the row of %s." : "%s found the row of %s, which had failed.";
+        findings.addViolation(
+            Reason.of(format).formatted(history.describe(read), history.describe(add)), read, add);
+      }
+    }
   }
 
   private BigDecimal numberField(int operation, @Nullable Object row, String field) {

@@ -95,8 +95,8 @@ final class CausalPast {
     int begin = order.length;
     int end = 0;
     for (long write : writes) {
-      begin = Math.min(begin, positions[steps.transaction((int) write)]);
-      end = Math.max(end, lastReadPositions[(int) (write >>> 32)] + 1);
+      begin = Math.min(begin, positions[steps.transaction(stepOf(write))]);
+      end = Math.max(end, lastReadPositions[keyOf(write)] + 1);
     }
     int process = transactions.process(lastTxn);
     for (int position = begin; position < end; position++) {
@@ -109,7 +109,7 @@ final class CausalPast {
     for (int position = begin; position < end; position++) {
       clearLastSeen(order[position]);
     }
-    Arrays.stream(writes).forEach(write -> writeEnds[(int) (write >>> 32)] = 0);
+    Arrays.stream(writes).forEach(write -> writeEnds[keyOf(write)] = 0);
   }
 
   private void clearLastSeen(int transaction) {
@@ -132,14 +132,26 @@ final class CausalPast {
         IntStream.iterate(lastTxn, txn -> txn >= 0, txn -> previousInProcess[txn])
             .flatMap(txn -> IntStream.range(steps.firstStep(txn), steps.firstStep(txn + 1)))
             .filter(step -> !steps.isRead(step))
-            .mapToLong(step -> (long) steps.key(step) << 32 | step)
+            .mapToLong(step -> pack(steps.key(step), step))
             .sorted()
             .toArray();
     for (int at = 0; at < writes.length; at++) {
-      int key = (int) (writes[at] >>> 32);
+      int key = keyOf(writes[at]);
       writeStarts[key] = writeEnds[key] == 0 ? at : writeStarts[key];
       writeEnds[key] = at + 1;
     }
+  }
+
+  private static long pack(int key, int step) {
+    return (long) key << 32 | step;
+  }
+
+  private static int keyOf(long write) {
+    return (int) (write >>> 32);
+  }
+
+  private static int stepOf(long write) {
+    return (int) write;
   }
 
   private int lastSeenBy(int transaction) {
@@ -155,11 +167,12 @@ final class CausalPast {
 
   private int seenBySource(int read) {
     int source = readSources.source(read);
-    return source < 0
-        ? NO_TRANSACTION
-        : transactions.areLists()
-            ? lastSeenByVersion[readSources.version(read) - 1]
-            : lastSeen[source];
+    if (source < 0) {
+      return NO_TRANSACTION;
+    }
+    return transactions.areLists()
+        ? lastSeenByVersion[readSources.version(read) - 1]
+        : lastSeen[source];
   }
 
   private void visit(int transaction, int lastSeenTxn, Visitor visitor) {
@@ -168,15 +181,11 @@ final class CausalPast {
       if (readSources.source(step) != ReadSources.NONE
           && writeEnds[key] > 0
           && lastSeenTxn > seenBySource(step)) {
-        int found =
-            Arrays.binarySearch(
-                writes,
-                writeStarts[key],
-                writeEnds[key],
-                (long) key << 32 | steps.firstStep(lastSeenTxn + 1));
+        long firstUnseen = pack(key, steps.firstStep(lastSeenTxn + 1));
+        int found = Arrays.binarySearch(writes, writeStarts[key], writeEnds[key], firstUnseen);
         int at = (found < 0 ? -found - 1 : found) - 1;
-        if (at >= writeStarts[key] && steps.transaction((int) writes[at]) > seenBySource(step)) {
-          visitor.visit(step, (int) writes[at]);
+        if (at >= writeStarts[key] && steps.transaction(stepOf(writes[at])) > seenBySource(step)) {
+          visitor.visit(step, stepOf(writes[at]));
         }
       } else if (isObservedAppend(step)) {
         int version = readSources.version(step);

@@ -21,6 +21,7 @@ import minos.check.proof.Certificate;
 import minos.check.proof.Reason;
 import minos.check.proof.Reasons;
 import minos.history.Columns;
+import minos.history.Events;
 import minos.history.Operation;
 import minos.model.NilReads;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +71,8 @@ public final class IsolationChecker implements Checker {
       IntStream operations =
           IntStream.range(byKey.starts()[key], byKey.starts()[key + 1])
               .map(at -> byKey.events()[at])
-              .filter(event -> (event & 1) == 0)
-              .map(event -> event >> 1);
+              .filter(Events::isInvocation)
+              .map(Events::operationOf);
       String checkerName = name == null ? name() : name() + " key " + name;
       parts.add(
           isTimedOut.getAsBoolean()

@@ -60,12 +60,12 @@ final class ReadToWriteAssignments {
     /** Chooses the next possible write for a read; returns false if there is none. */
     boolean advance() {
       reset(chosenIndex);
-      do {
-        chosenIndex++;
-      } while (chosenIndex < candidates.size()
-          && (!isCompatible.test(candidates.get(chosenIndex))
-              || !assignedWrites.add(candidates.get(chosenIndex))));
-      return chosenIndex < candidates.size();
+      for (chosenIndex++; chosenIndex < candidates.size(); chosenIndex++) {
+        if (isCompatible.test(chosenWrite()) && assignedWrites.add(chosenWrite())) {
+          return true;
+        }
+      }
+      return false;
     }
 
     void reset(int to) {
@@ -200,13 +200,9 @@ final class ReadToWriteAssignments {
                           ? null
                           : chosenWrite(read, slotByPosition, slotPosition - 1),
                       write);
-      slotByPosition.put(
-          position,
-          addSlot(
-              new Slot(
-                  candidates,
-                  assignedWrites.computeIfAbsent(element, none -> new HashSet<>()),
-                  isCompatible)));
+      Set<@Nullable Object> assigned =
+          assignedWrites.computeIfAbsent(element, none -> new HashSet<>());
+      slotByPosition.put(position, addSlot(new Slot(candidates, assigned, isCompatible)));
     }
     return slotByPosition;
   }

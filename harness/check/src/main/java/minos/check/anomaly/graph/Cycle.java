@@ -70,11 +70,14 @@ public record Cycle(List<Link> links) {
 
   public AnomalyType anomalyType() {
     int allKinds = links.stream().mapToInt(Link::kinds).reduce(0, (a, b) -> a | b);
-    Order order =
-        (allKinds & DependencyGraph.REALTIME) != 0
-            ? Order.REALTIME
-            : (allKinds & DependencyGraph.PROCESS) != 0 ? Order.SESSION : Order.NONE;
-    return new AnomalyType(kind(allKinds), order);
+    return new AnomalyType(kind(allKinds), order(allKinds));
+  }
+
+  private static Order order(int allKinds) {
+    if ((allKinds & DependencyGraph.REALTIME) != 0) {
+      return Order.REALTIME;
+    }
+    return (allKinds & DependencyGraph.PROCESS) != 0 ? Order.SESSION : Order.NONE;
   }
 
   private AnomalyType.Kind kind(int allKinds) {

@@ -127,9 +127,10 @@ final class ListStoreState implements SerialOrderSearch.StoreState {
   private int blockerOfRead(int step) {
     int currentVersion = currentVersions[steps.key(step)];
     int version = versions[step];
-    return currentVersion == version
-        ? READY
-        : currentVersion > version ? IMPOSSIBLE : writers[version];
+    if (currentVersion == version) {
+      return READY;
+    }
+    return currentVersion > version ? IMPOSSIBLE : writers[version];
   }
 
   private int blockerOfAppend(int step, int transaction) {

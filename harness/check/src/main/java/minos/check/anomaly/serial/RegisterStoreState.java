@@ -180,8 +180,10 @@ final class RegisterStoreState implements SerialOrderSearch.StoreState {
    */
   private int blockerOfRead(int step) {
     int version = versions[step];
-    boolean isCurrent = currentVersions[steps.key(step)] == version;
-    return isCurrent ? READY : writers[version] == Values.NONE ? IMPOSSIBLE : writers[version];
+    if (currentVersions[steps.key(step)] == version) {
+      return READY;
+    }
+    return writers[version] == Values.NONE ? IMPOSSIBLE : writers[version];
   }
 
   private int blockerOfWrite(int step, int transaction, int now) {

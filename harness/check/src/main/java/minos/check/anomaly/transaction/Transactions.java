@@ -237,7 +237,10 @@ public final class Transactions {
 
   /** Formats a transaction, such as {@code process 3's txn (ops 12-17)}. */
   public Reason describe(int number) {
-    String outcome = isCommitted(number) ? "" : isAborted(number) ? "aborted" : "outcome unknown";
+    String outcome = "";
+    if (!isCommitted(number)) {
+      outcome = isAborted(number) ? "aborted" : "outcome unknown";
+    }
     return Reason.ofOperation(operation(number), source.noun(), outcome);
   }
 

@@ -47,7 +47,9 @@ public final class ElementwiseSetSearch {
     indexInElement = new int[calls.size()];
     callsOf = Indices.grouped(element.length, elements, call -> element[call]).toArrays();
     int[] events = calls.events();
-    ranks = Indices.grouped(events.length, elements, rank -> element[events[rank] >> 1]).toArrays();
+    ranks =
+        Indices.grouped(events.length, elements, rank -> element[Calls.callOf(events[rank])])
+            .toArrays();
   }
 
   /** Creates the search; empty unless every call is a single-element set operation. */
@@ -120,9 +122,18 @@ public final class ElementwiseSetSearch {
     return 3 * (expected + 1) + written + 1;
   }
 
+  private static int expectedOf(int kind) {
+    return kind / 3 - 1;
+  }
+
+  private static int writtenOf(int kind) {
+    return kind % 3 - 1;
+  }
+
   public boolean observesState() {
     return IntStream.range(0, kind.length)
-        .anyMatch(call -> !calls.isCrashed(call) && kind[call] / 3 - 1 != RegisterTransitions.ANY);
+        .anyMatch(
+            call -> !calls.isCrashed(call) && expectedOf(kind[call]) != RegisterTransitions.ANY);
   }
 
   /**
@@ -197,7 +208,7 @@ public final class ElementwiseSetSearch {
     int[] events = new int[ranks[element].length];
     for (int at = 0; at < events.length; at++) {
       int event = calls.events()[ranks[element][at]];
-      events[at] = 2 * indexInElement[event >> 1] + (event & 1);
+      events[at] = 2 * indexInElement[Calls.callOf(event)] + (event & 1);
     }
     Calls elementCalls = Calls.ranked(calls.columns(), op, kinds, KINDS, events);
     return new CallsByObject.SearchInput(elementCalls, transitions(elementCalls));
@@ -207,8 +218,8 @@ public final class ElementwiseSetSearch {
     int[] expected = new int[KINDS];
     int[] written = new int[KINDS];
     for (int number = 0; number < KINDS; number++) {
-      expected[number] = number / 3 - 1;
-      written[number] = number % 3 - 1;
+      expected[number] = expectedOf(number);
+      written[number] = writtenOf(number);
     }
     Columns columns = elementCalls.columns();
     Object element = columns.values().get(columns.argument(elementCalls.op()[0]));

@@ -88,9 +88,9 @@ public record GrowingCollectionAlgorithm(
     IntStream.Builder repeatedAdds = IntStream.builder();
     for (int call = 0; call < position.length; call++) {
       boolean hasReturned = calls.returned()[call] <= lastRank;
-      if (position[call] == unreadPosition(reads)
-          ? hasReturned
-          : position[call] != NO_CALL && !isRepeatedAdd(call)) {
+      boolean isUnread = position[call] == unreadPosition(reads);
+      boolean isPlaced = isUnread ? hasReturned : position[call] != NO_CALL && !isRepeatedAdd(call);
+      if (isPlaced) {
         placed.add(call);
       } else if (hasReturned && isRepeatedAdd(call)) {
         repeatedAdds.add(call);

@@ -172,8 +172,8 @@ public record FixedIncrementCounterAlgorithm(
 
     Optional<Contradiction> findContradiction() {
       for (int rank = 0; rank < calls.events().length && rank <= lastRank; rank++) {
-        int call = calls.events()[rank] >> 1;
-        boolean isReturn = (calls.events()[rank] & 1) == 1;
+        int call = calls.callAt(rank);
+        boolean isReturn = calls.isReturnAt(rank);
         if (observedAdds[call] == ADDITION) {
           if (!isReturn) {
             openAdds.add((long) calls.returned()[call] << 32 | call);

@@ -79,8 +79,9 @@ public record FencedLockAlgorithm(FencedLockCalls lockCalls) implements OrderFin
         if (isRelease || !calls.isCrashed(call)) {
           rawTokens[call] =
               columns.values().get(isRelease ? columns.argument(op) : columns.result(op));
-          boolean mayBeNil = role[call] != Role.ACQUIRE && rawTokens[call] == null;
-          if (!mayBeNil && (!(rawTokens[call] instanceof Long token) || token == Long.MIN_VALUE)) {
+          boolean isAllowedNil = role[call] != Role.ACQUIRE && rawTokens[call] == null;
+          boolean isToken = rawTokens[call] instanceof Long token && token != Long.MIN_VALUE;
+          if (!isToken && !isAllowedNil) {
             return Optional.empty();
           }
         }

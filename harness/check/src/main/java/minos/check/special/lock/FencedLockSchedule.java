@@ -91,8 +91,8 @@ final class FencedLockSchedule {
 
   private Optional<int[]> order() {
     for (int at = 0; at <= lastRank; at++) {
-      int call = calls.events()[at] >> 1;
-      if ((calls.events()[at] & 1) == 0) {
+      int call = calls.callAt(at);
+      if (calls.isInvocationAt(at)) {
         onInvoke(call);
       } else {
         at = onReturn(call, at);
@@ -175,19 +175,18 @@ final class FencedLockSchedule {
         return NONE;
       }
       for (int skipped = at + 1; skipped <= to; skipped++) {
-        int other = calls.events()[skipped] >> 1;
-        if ((calls.events()[skipped] & 1) == 0) {
+        int other = calls.callAt(skipped);
+        if (calls.isInvocationAt(skipped)) {
           onInvoke(other);
         } else if (!linearized.get(other) && !isPartOfHold(other)) {
           return NONE;
         }
       }
     }
-    return !isRelease
-            || linearized.get(call)
-            || (tokens.heldIndex[token] == currentHold && tryRelease(to))
-        ? to
-        : NONE;
+    if (!isRelease || linearized.get(call)) {
+      return to;
+    }
+    return tokens.heldIndex[token] == currentHold && tryRelease(to) ? to : NONE;
   }
 
   /** Whether a call is an acquire or read of the current token or an earlier one. */
@@ -203,9 +202,9 @@ final class FencedLockSchedule {
    */
   private boolean useReleasesEarly(int at, int to) {
     for (int skipped = at + 1; skipped <= to; skipped++) {
-      int call = calls.events()[skipped] >> 1;
+      int call = calls.callAt(skipped);
       boolean mustBeUsed =
-          (calls.events()[skipped] & 1) == 1
+          calls.isReturnAt(skipped)
               && lockCalls.role()[call] == Role.RELEASE
               && lockCalls.token()[call] == NONE
               && !linearized.get(call);
@@ -240,7 +239,9 @@ final class FencedLockSchedule {
 
   private boolean acquireNext(int now) {
     int call = tokens.acquire[tokens.heldTokens[currentHold + 1]];
-    if (call != NONE ? calls.invoked()[call] > now : unknownAcquires.isEmpty() && !isRelaxed) {
+    boolean canAcquire =
+        call == NONE ? isRelaxed || !unknownAcquires.isEmpty() : calls.invoked()[call] <= now;
+    if (!canAcquire) {
       return false;
     }
     if (call != NONE) {

@@ -78,10 +78,10 @@ record FifoMatch(
   private Optional<Contradiction> overtaken() {
     int lastDequeued = NONE;
     for (int rank = 0; rank < lifetimes.end(); rank++) {
-      int call = calls.events()[rank] >> 1;
+      int call = calls.callAt(rank);
       if (valueCalls.putCalls().get(call)) {
         int value = valueCalls.value()[call];
-        if ((calls.events()[rank] & 1) == 1) {
+        if (calls.isReturnAt(rank)) {
           lastDequeued = dequeuedLater(lastDequeued, value);
         } else if (lastDequeued != NONE
             && lifetimes.takeEnded(value) < lifetimes.takeBegan(lastDequeued)) {
@@ -171,7 +171,7 @@ record FifoMatch(
             .filter(rank -> rank != Calls.NEVER)
             .max()
             .orElseThrow();
-    return Contradiction.noOrder(calls, core, calls.events()[lastReturn] >> 1);
+    return Contradiction.noOrder(calls, core, calls.callAt(lastReturn));
   }
 
   /** The value that is in the queue at a moment and stays longest. */

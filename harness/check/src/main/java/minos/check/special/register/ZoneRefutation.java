@@ -49,7 +49,7 @@ public record ZoneRefutation(Calls calls, RegisterTransitions register, ZoneChec
                     .map(core -> lastReturn(core, probe))
                     .orElse(OptionalInt.empty()));
     BitSet core = zones.contradiction(event).orElseThrow();
-    int call = calls.events()[event] >> 1;
+    int call = calls.callAt(event);
     List<String> possible =
         zones.possibleValuesAt(call).stream()
             .limit(REPORTED_STATES_MAX)

@@ -117,6 +117,6 @@ final class UnknownTakeMatcher {
 
   /** Returns the call whose result proves that the value had been taken out. */
   private int deadlineCall(int value) {
-    return calls.events()[deadlines[value]] >> 1;
+    return calls.callAt(deadlines[value]);
   }
 }

@@ -49,13 +49,10 @@ final class FastCsvParser {
     int f = valueId(row.get(columnIndices[4]));
     int key = columnIndices[5] == NONE ? Values.NIL : valueId(row.get(columnIndices[5]));
     int value = columnIndices[6] == NONE ? Values.NIL : valueId(row.get(columnIndices[6]));
-    boolean isPlain =
-        Math.min(index, Math.min(time, process)) >= 0
-            && process <= Integer.MAX_VALUE
-            && f != Values.NIL
-            && assembler.values().get(Math.max(f, 0)) instanceof String
-            && Math.min(f, Math.min(key, value)) >= 0;
-    if (!isPlain || type == null) {
+    boolean hasPlainNumbers =
+        index >= 0 && time >= 0 && process >= 0 && process <= Integer.MAX_VALUE;
+    boolean hasPlainValues = f >= 0 && key >= 0 && value >= 0;
+    if (!hasPlainNumbers || !hasPlainValues || type == null || !isString(f)) {
       return Outcome.NOT_PLAIN;
     }
     return assembler.add(
@@ -67,6 +64,10 @@ final class FastCsvParser {
         key,
         value,
         Values.NIL);
+  }
+
+  private boolean isString(int valueId) {
+    return valueId != Values.NIL && assembler.values().get(valueId) instanceof String;
   }
 
   private static Op.@Nullable Type type(String text) {
@@ -105,8 +106,9 @@ final class FastCsvParser {
       return cell.quoted() ? NONE : Values.NIL;
     }
     long number = parseUnsigned(cell);
-    return number >= 0
-        ? assembler.values().ofNumber(number)
-        : CsvSyntax.isAmbiguous(text) ? NONE : assembler.values().of(text);
+    if (number >= 0) {
+      return assembler.values().ofNumber(number);
+    }
+    return CsvSyntax.isAmbiguous(text) ? NONE : assembler.values().of(text);
   }
 }

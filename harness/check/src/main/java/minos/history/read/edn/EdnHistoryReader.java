@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import minos.history.IndependentTuples;
 import minos.history.Op;
@@ -288,8 +289,7 @@ public final class EdnHistoryReader {
 
   private static IllegalArgumentException unexpected(
       String name, @Nullable Object value, String expected) {
-    String found =
-        value instanceof Word word ? ":" + word.name() : value == null ? "nil" : value.toString();
+    String found = value instanceof Word word ? ":" + word.name() : Objects.toString(value, "nil");
     return new IllegalArgumentException(
         "key :" + name + " is " + TextExcerpt.of(found) + ", expected " + expected);
   }

@@ -28,7 +28,11 @@ record EdnTokenizer(TextInput in) {
     int depth = 0;
     do {
       int c = in.read();
-      depth += c == '<' ? 1 : c == '>' ? -1 : 0;
+      if (c == '<') {
+        depth++;
+      } else if (c == '>') {
+        depth--;
+      }
       in.appendToToken(c, TOKEN_KIND);
     } while (depth > 0 && in.peek() != '\n' && in.peek() != END);
     return in.token();

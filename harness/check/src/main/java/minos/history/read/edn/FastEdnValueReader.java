@@ -38,14 +38,13 @@ public final class FastEdnValueReader {
     return c == ' ' || c == ',' || c == '\n' || c == '\r' || c == '\t';
   }
 
+  private static boolean isDelimiter(byte c) {
+    return isBlank(c) || c == '}' || c == ']';
+  }
+
   /** Requires a delimiter after a number or word. */
   public void requireDelimiter() {
-    in.isPlain &=
-        in.position < in.end
-            ? isBlank(in.bytes[in.position])
-                || in.bytes[in.position] == '}'
-                || in.bytes[in.position] == ']'
-            : isWholeLine;
+    in.isPlain &= in.position < in.end ? isDelimiter(in.bytes[in.position]) : isWholeLine;
   }
 
   /** Adds the op's keyword count to the total, unless the slow parser will reread the op. */

@@ -167,10 +167,10 @@ public final class HistoryAssembler {
     if (matchesInvocation) {
       return MissingEventKind.of(op.type());
     }
-    boolean failed = op.type() == Op.Type.FAIL;
-    return !failed
-        ? MissingEventKind.ORPHAN
-        : hasOpenOp ? MissingEventKind.COMPLETION : MissingEventKind.NOTHING;
+    if (op.type() != Op.Type.FAIL) {
+      return MissingEventKind.ORPHAN;
+    }
+    return hasOpenOp ? MissingEventKind.COMPLETION : MissingEventKind.NOTHING;
   }
 
   /**
@@ -230,14 +230,12 @@ public final class HistoryAssembler {
 
   /** Whether the history already has the same event under the same index. */
   private boolean isDuplicate(Op op) {
-    return builder
-        .opAt(op.index())
-        .filter(earlier ->
-            (earlier.process() == op.process() || earlier.process() == currentProcess(op.process()))
-                && earlier.type() == op.type()
-                && earlier.f().equals(op.f())
-                && Objects.equals(earlier.key(), op.key())
-                && Objects.equals(earlier.value(), op.value()))
-        .isPresent();
+    Op earlier = builder.opAt(op.index()).orElse(null);
+    return earlier != null
+        && (earlier.process() == op.process() || earlier.process() == currentProcess(op.process()))
+        && earlier.type() == op.type()
+        && earlier.f().equals(op.f())
+        && Objects.equals(earlier.key(), op.key())
+        && Objects.equals(earlier.value(), op.value());
   }
 }

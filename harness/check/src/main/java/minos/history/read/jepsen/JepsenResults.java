@@ -104,9 +104,10 @@ public record JepsenResults(
   }
 
   private static String validityName(@Nullable Object valid) {
-    return Boolean.TRUE.equals(valid)
-        ? "valid"
-        : Boolean.FALSE.equals(valid) ? "invalid" : "unknown";
+    if (valid instanceof Boolean isValid) {
+      return isValid ? "valid" : "invalid";
+    }
+    return "unknown";
   }
 
   private static String workloadValidity(Map<?, ?> results) {

@@ -206,9 +206,12 @@ final class EtcdRequestTranslator {
   private static Object valueOrHash(@Nullable Object recorded) {
     Map<?, ?> value = asMap(recorded);
     long hash = asLong(value.get("Hash"));
+    if (hash != 0) {
+      return hash;
+    }
     String text = value.get("Value") == null ? "" : String.valueOf(value.get("Value"));
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return hash != 0 ? (Object) hash : bytes.length < HASH_THRESHOLD_BYTES ? text : fnv(bytes);
+    return bytes.length < HASH_THRESHOLD_BYTES ? text : fnv(bytes);
   }
 
   /** FNV-1a, as in etcd's tests. */

@@ -66,9 +66,8 @@ final class OperationDescription {
     }
     input.put("Op", name);
     input.put("Key", arguments.size() > arity ? arguments.removeFirst() : defaultKey);
-    input.put(
-        "Value",
-        arguments.size() > 1 ? arguments : arguments.isEmpty() ? null : arguments.getFirst());
+    Object firstArgument = arguments.isEmpty() ? null : arguments.getFirst();
+    input.put("Value", arguments.size() > 1 ? arguments : firstArgument);
     switch (resultText) {
       case "unknown", "timeout" -> output.put("Unknown", true);
       case "ok", "fail" -> output.put("Ok", resultText.equals("ok"));
@@ -84,10 +83,8 @@ final class OperationDescription {
       if (!element.region(at, list.length()).lookingAt()) {
         throw unexpected(text);
       }
-      elements.add(
-          element.group(1) != null
-              ? element.group(1)
-              : element.group(2) != null ? element.group(2) : parseUnquoted(element.group(3)));
+      String quoted = element.group(1) != null ? element.group(1) : element.group(2);
+      elements.add(quoted != null ? quoted : parseUnquoted(element.group(3)));
     }
     return elements;
   }

@@ -174,10 +174,12 @@ public final class OperationHistoryBuilder {
   private Comparator<Event> eventOrder() {
     TimestampTies ties = TimestampTies.of(operations);
     ToIntFunction<Event> tieRank =
-        event ->
-            ties.keepsOrder(operations.get(event.operation()), event.time())
-                ? 0
-                : event.isCompletion() ? 1 : -1;
+        event -> {
+          if (ties.keepsOrder(operations.get(event.operation()), event.time())) {
+            return 0;
+          }
+          return event.isCompletion() ? 1 : -1;
+        };
     return Comparator.comparingLong(Event::time)
         .thenComparingInt(tieRank)
         .thenComparing((one, other) ->

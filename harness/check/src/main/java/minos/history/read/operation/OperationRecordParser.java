@@ -121,9 +121,8 @@ public final class OperationRecordParser {
     long end = returnTime == null ? start : parseTime("return", returnTime);
     if (!EtcdRequestTranslator.isRequest(knownFields.get("input"))) {
       Op.Type type = type(knownFields.get("type"), returnTime != null);
-      RequestOutcome request =
-          toRequestOutcome(
-              operationName(knownFields.get("f"), record), knownFields, extraFields, type);
+      String f = operationName(knownFields.get("f"), record);
+      RequestOutcome request = toRequestOutcome(f, knownFields, extraFields, type);
       historyBuilder.add(
           new TimedOperation(
               process,
@@ -195,7 +194,8 @@ public final class OperationRecordParser {
                 || (KEY_NOT_FOUND.matcher(output.error()).matches()
                     && (f.equals("get") || f.equals("read")));
     if (type == Op.Type.OK && !isDefinite) {
-      firstError = errorCount++ == 0 ? output.error() : firstError;
+      firstError = errorCount == 0 ? output.error() : firstError;
+      errorCount++;
       type = Op.Type.INFO;
     }
     if (names.isForCustomModel()) {
@@ -211,12 +211,9 @@ public final class OperationRecordParser {
     }
     if (hasVersion) {
       Object returnedVersion = Objects.requireNonNullElse(extraFields.remove("version"), 0);
+      String status = output.error().isEmpty() ? "OK" : output.error();
       return f.equals("put")
-          ? new RequestOutcome(
-              f,
-              Arrays.asList(expectedVersion, argument),
-              output.error().isEmpty() ? "OK" : output.error(),
-              type)
+          ? new RequestOutcome(f, Arrays.asList(expectedVersion, argument), status, type)
           : new RequestOutcome(f, null, Arrays.asList(returnedVersion, result), type);
     }
     if (f.equals("cas")) {
@@ -271,8 +268,10 @@ public final class OperationRecordParser {
     if (!f.equals("cas")) {
       return value == null ? extraFields.remove("arg1") : value;
     }
-    for (List<String> namePair :
-        value instanceof List ? List.<List<String>>of() : CAS_ARGUMENT_NAMES) {
+    if (value instanceof List) {
+      return value;
+    }
+    for (List<String> namePair : CAS_ARGUMENT_NAMES) {
       boolean usesValueField = namePair.getLast().equals("value");
       if (extraFields.containsKey(namePair.getFirst())
           && (usesValueField || extraFields.containsKey(namePair.getLast()))) {
@@ -288,15 +287,14 @@ public final class OperationRecordParser {
     if (typeName == null) {
       return hasEnd ? Op.Type.OK : Op.Type.INFO;
     }
-    return names
-        .parseType(typeName)
-        .filter(type -> type != Op.Type.INVOKE)
-        .map(type -> hasEnd ? type : Op.Type.INFO)
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                ("the outcome is %s, expected \"ok\", \"fail\" or \"info\"; say which of them it"
-                        + " means, for example with --fields ok=%s")
-                    .formatted(TextExcerpt.ofJson(typeName), typeName)));
+    Op.Type type = names.parseType(typeName).orElse(null);
+    if (type == null || type == Op.Type.INVOKE) {
+      throw new IllegalArgumentException(
+          ("the outcome is %s, expected \"ok\", \"fail\" or \"info\"; say which of them it"
+                  + " means, for example with --fields ok=%s")
+              .formatted(TextExcerpt.ofJson(typeName), typeName));
+    }
+    return hasEnd ? type : Op.Type.INFO;
   }
 
   private void scaleTimes() {
@@ -359,9 +357,8 @@ public final class OperationRecordParser {
       switch (names.normalizeFieldName(name)) {
         case "input" -> {
           knownFields.put("input", value);
-          putAllAbsent(
-              value instanceof Map<?, ?> map ? map : Map.of("value", value == null ? "" : value),
-              flatFields);
+          Object input = value == null ? "" : value;
+          putAllAbsent(input instanceof Map<?, ?> map ? map : Map.of("value", input), flatFields);
         }
         case "output", "call", "return", "result" ->
             knownFields.put(names.normalizeFieldName(name), value);

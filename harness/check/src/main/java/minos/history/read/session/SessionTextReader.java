@@ -48,7 +48,7 @@ public final class SessionTextReader {
         new String(firstBytes, StandardCharsets.UTF_8)
             .lines()
             .map(String::strip)
-            .filter(line -> !line.isEmpty() && !line.startsWith("//") && !line.startsWith("#"))
+            .filter(SessionTextReader::hasContent)
             .findFirst()
             .orElse("");
     return ACCESS.matcher(first).matches()
@@ -76,9 +76,13 @@ public final class SessionTextReader {
       session++;
     } else if (line.startsWith("[")) {
       parseTransactions(line, lineNumber);
-    } else if (!line.isEmpty() && !line.startsWith("//") && !line.startsWith("#")) {
+    } else if (hasContent(line)) {
       throw malformed(lineNumber);
     }
+  }
+
+  private static boolean hasContent(String line) {
+    return !line.isEmpty() && !line.startsWith("//") && !line.startsWith("#");
   }
 
   private void collectAccess(Matcher access) {

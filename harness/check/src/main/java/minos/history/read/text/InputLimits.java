@@ -35,12 +35,12 @@ public final class InputLimits {
       return Optional.empty();
     }
     String message = String.valueOf(e.getOriginalMessage());
-    return Optional.of(
-        exceededMessage(
-            message.contains("nesting")
-                ? "more than %,d nested brackets".formatted(JSON_DEPTH_MAX)
-                : message.startsWith("String")
-                    ? "a string of more than 50 MB"
-                    : "a number or name that is too long"));
+    String what = "a number or name that is too long";
+    if (message.contains("nesting")) {
+      what = "more than %,d nested brackets".formatted(JSON_DEPTH_MAX);
+    } else if (message.startsWith("String")) {
+      what = "a string of more than 50 MB";
+    }
+    return Optional.of(exceededMessage(what));
   }
 }
