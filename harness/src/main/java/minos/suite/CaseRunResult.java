@@ -31,7 +31,7 @@ public record CaseRunResult(
     Optional<Finding> finding,
     Optional<String> secondOpinion,
     Times times,
-    Figures figures,
+    Metrics metrics,
     List<NotTested> notTested) {
 
   /**
@@ -116,7 +116,7 @@ public record CaseRunResult(
    * @param faultGroups the groups of the faults that took effect
    * @param situations how often the run reached each {@link minos.fault.Situation}, by its label
    */
-  public record Figures(
+  public record Metrics(
       long ok,
       long fail,
       long info,
@@ -125,8 +125,8 @@ public record CaseRunResult(
       Map<String, Long> recoveryMillis,
       List<String> faultGroups,
       Map<String, Integer> situations) {
-    static final Figures NONE =
-        new Figures(0, 0, 0, OptionalLong.empty(), FaultCounts.NONE, Map.of(), List.of(), Map.of());
+    static final Metrics NONE =
+        new Metrics(0, 0, 0, OptionalLong.empty(), FaultCounts.NONE, Map.of(), List.of(), Map.of());
 
     public long ops() {
       return ok + fail + info;
@@ -159,7 +159,7 @@ public record CaseRunResult(
         Optional.empty(),
         Optional.empty(),
         new Times(ended, wallTime, Duration.ZERO),
-        Figures.NONE,
+        Metrics.NONE,
         List.of());
   }
 
@@ -181,7 +181,7 @@ public record CaseRunResult(
         Optional.of(newFinding),
         secondOpinion,
         times,
-        figures,
+        metrics,
         notTested);
   }
 
@@ -194,7 +194,7 @@ public record CaseRunResult(
         finding,
         secondOpinion,
         times,
-        figures,
+        metrics,
         notTested);
   }
 }

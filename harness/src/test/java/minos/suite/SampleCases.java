@@ -55,7 +55,7 @@ public final class SampleCases {
             : Optional.empty(),
         Optional.empty(),
         new CaseRunResult.Times(NIGHT, Duration.ofMillis(1500), Duration.ofMillis(20)),
-        new CaseRunResult.Figures(
+        new CaseRunResult.Metrics(
             90,
             8,
             2,

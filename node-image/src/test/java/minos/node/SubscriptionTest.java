@@ -35,7 +35,7 @@ class SubscriptionTest {
     List<Change> changes = new ArrayList<>();
     for (long index = from; changes.size() < count; index++) {
       DecodedLogEntry entry = subscription.take();
-      assertEquals(index, entry.lsn());
+      assertEquals(index, entry.index());
       if (entry.command().orElse(null) instanceof Command.InSession command) {
         changes.add(command.change());
       }

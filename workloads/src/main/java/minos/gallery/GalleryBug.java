@@ -15,7 +15,7 @@ import minos.cluster.ObservedViolation;
  * @param options the {@code minos run} options that find the bug, by name without dashes
  * @param attempts the maximum number of runs needed to find the bug
  * @param cleanRun a valid control run, which shows that the bug alone causes the violation
- * @param quick whether the short suite includes this bug
+ * @param isInShortSuite whether the short suite includes this bug
  */
 record GalleryBug(
     String version,
@@ -25,7 +25,7 @@ record GalleryBug(
     Map<String, String> options,
     int attempts,
     CleanRun cleanRun,
-    boolean quick) {
+    boolean isInShortSuite) {
 
   /**
    * The criteria for attributing a violation to this bug.

@@ -73,7 +73,7 @@ final class GallerySystem extends DescribedStoreSystem {
         version,
         cache,
         StoreDescriptionParser.reread(
-            storeDescription, new StoreChoices(variables, choices.counts())));
+            storeDescription, new StoreChoices(variables, choices.nodeCounts())));
   }
 
   @Override

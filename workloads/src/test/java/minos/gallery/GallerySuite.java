@@ -45,7 +45,7 @@ final class GallerySuite {
     Set<String> scenarios = new LinkedHashSet<>();
     for (GalleryStore store : gallery.stores()) {
       for (GalleryBug bug : store.bugs()) {
-        if (bug.quick() || !onlyQuick) {
+        if (bug.isInShortSuite() || !onlyQuick) {
           scenarios.add(
               scenario(
                   "known bug: " + bug.knownBug().violation(),

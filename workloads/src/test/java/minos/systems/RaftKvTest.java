@@ -92,7 +92,7 @@ class RaftKvTest {
     SimSettings slowDisks =
         new SimSettings(
             SimSettings.RELIABLE.networkDelay(),
-            SimSettings.RELIABLE.tcp(),
+            SimSettings.RELIABLE.retransmission(),
             SimSettings.RELIABLE.lossRate(),
             SimSettings.RELIABLE.resetRate(),
             SimSettings.RELIABLE.duplicationRate(),

@@ -84,10 +84,10 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
    * Explains in one sentence why too few operations succeeded; empty if enough did. Accepts a tiny
    * all-failed history, since some hand-written examples (as in Knossos) look like that.
    */
-  public Optional<String> tooFewReason() {
+  public Optional<String> lowSuccessReason() {
     Counts total = total();
-    boolean isSmallExample = total.fail() == total.begun() && total.begun() < MIN_SUCCESSES;
-    return isSmallExample ? Optional.empty() : tooFewReason(0, "");
+    boolean isSmallExample = total.fail() == total.invoked() && total.invoked() < MIN_SUCCESSES;
+    return isSmallExample ? Optional.empty() : lowSuccessReason(0, "");
   }
 
   /**
@@ -96,19 +96,19 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
    * @param ignoredSuccesses the number of successes to subtract
    * @param phase a phrase for the message, such as {@code " under load"}; may be empty
    */
-  public Optional<String> tooFewReason(long ignoredSuccesses, String phase) {
+  public Optional<String> lowSuccessReason(long ignoredSuccesses, String phase) {
     Counts total = total();
-    if (total.begun() == 0) {
+    if (total.invoked() == 0) {
       return Optional.of("No client started an operation.");
     }
     long ok = total.ok() - ignoredSuccesses;
-    String totalText = total.begun() == 1 ? "1 operation" : total.begun() + " operations";
+    String totalText = total.invoked() == 1 ? "1 operation" : total.invoked() + " operations";
     if (ok == 0) {
       return Optional.of(
           "None of %s succeeded%s%s."
               .formatted(totalText, phase, errorSuffix(firstErrors.values().stream().findFirst())));
     }
-    return total.begun() >= ATTEMPTS_PER_SUCCESS * MIN_SUCCESSES && ok < MIN_SUCCESSES
+    return total.invoked() >= ATTEMPTS_PER_SUCCESS * MIN_SUCCESSES && ok < MIN_SUCCESSES
         ? Optional.of(
             "Only %d of %s succeeded%s: at least %d are needed for a meaningful test."
                 .formatted(ok, totalText, phase, MIN_SUCCESSES))
@@ -120,7 +120,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
    */
   public Stream<String> noSuccessReasons() {
     return noSuccessReasons(
-        it -> it.begun() >= MIN_ATTEMPTS && expectedSuccesses(it) >= MIN_EXPECTED_SUCCESSES);
+        it -> it.invoked() >= MIN_ATTEMPTS && expectedSuccesses(it) >= MIN_EXPECTED_SUCCESSES);
   }
 
   public Stream<String> noSuccessReasons(Predicate<Counts> wasTriedEnough) {
@@ -129,7 +129,7 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
         .map(each ->
             "None of %d %s operations succeeded%s."
                 .formatted(
-                    each.getValue().begun(),
+                    each.getValue().invoked(),
                     each.getKey(),
                     errorSuffix(Optional.ofNullable(firstErrors.get(each.getKey())))));
   }
@@ -141,8 +141,8 @@ public record SuccessRate(Map<String, Counts> counts, Map<String, String> firstE
    */
   private double expectedSuccesses(Counts failed) {
     Counts total = total();
-    double otherRate = (double) total.ok() / Math.max(1, total.begun() - failed.begun());
-    return failed.begun() * otherRate * otherRate;
+    double otherRate = (double) total.ok() / Math.max(1, total.invoked() - failed.invoked());
+    return failed.invoked() * otherRate * otherRate;
   }
 
   private static String errorSuffix(Optional<String> error) {

@@ -26,7 +26,10 @@ public final class HistoryTrustCheck {
   public static Verdict checkSuccessRate(Verdict verdict, SuccessRate successes) {
     return verdict.validity() == Validity.INVALID
         ? verdict
-        : successes.tooFewReason().map(why -> withDoubt(verdict, Reason.of(why))).orElse(verdict);
+        : successes
+            .lowSuccessReason()
+            .map(why -> withDoubt(verdict, Reason.of(why)))
+            .orElse(verdict);
   }
 
   /**

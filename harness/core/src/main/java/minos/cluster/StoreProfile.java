@@ -9,17 +9,17 @@ import java.util.Optional;
  *
  * @param logFormat how to parse term, role and commit index from the logs of the first
  *     client-facing role
- * @param logLines required and forbidden server log lines
+ * @param logLineRules required and forbidden server log lines
  * @param clientTimeout how long clients wait for an answer, if the user set it
- * @param staleReads the store's read guarantee; empty if reads are linearizable
+ * @param weakReadGuarantee the store's read guarantee; empty if reads are linearizable
  * @param survivesEmptyDisk whether the store promises that a node may rejoin without its files
  */
 public record StoreProfile(
     Optional<ServerLogFormat> logFormat,
-    LogLineRules logLines,
+    LogLineRules logLineRules,
     Optional<Duration> clientTimeout,
     StateRequest stateRequest,
-    Optional<String> staleReads,
+    Optional<String> weakReadGuarantee,
     boolean survivesEmptyDisk) {
   /** The profile of a store without a description. */
   public static final StoreProfile NONE =

@@ -209,7 +209,7 @@ public interface SystemUnderTest extends ClientRouting, StoreVariants, Plantable
     if (!choices.variables().isEmpty()) {
       throw new IllegalArgumentException("--var: " + name() + " has no variables; drop --var");
     }
-    if (!Set.of("").containsAll(choices.counts().keySet())) {
+    if (!Set.of("").containsAll(choices.nodeCounts().keySet())) {
       throw new IllegalArgumentException("--nodes: " + name() + " has no roles; give one number");
     }
     return this;

@@ -223,7 +223,7 @@ public final class RunExecution {
     if (!probeResult.mayHaveBrokenStore() || leavesClusterRunning()) {
       return new ProbedCluster(cluster, probeResult.limits());
     }
-    LOG.info("starting the cluster again: {}", probeResult.limits().reason().orElse(""));
+    LOG.info("starting the cluster again: {}", probeResult.limits().reductionReason().orElse(""));
     cluster.close();
     return new ProbedCluster(startCluster(folder, time), probeResult.limits());
   }

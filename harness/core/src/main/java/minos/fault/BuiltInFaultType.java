@@ -81,7 +81,7 @@ public enum BuiltInFaultType implements FaultType {
               Capability.KILL_FOR_GOOD,
               "kill -9, never restarted; a majority stays up")
           .hitsMinorityOnly()
-          .denseUse(DenseUse.ALONE)),
+          .denseRole(DenseUse.ALONE)),
   PAUSE(
       define(Family.PAUSE, Capability.PAUSE, "SIGSTOP, later SIGCONT")
           .withAction(Node::pause)
@@ -120,7 +120,7 @@ public enum BuiltInFaultType implements FaultType {
               "kill -9 that also deletes the disk, then a restart under the old name, like a"
                   + " container without a volume; the reference store readmits it later")
           .notSelectedWithFamily()
-          .denseUse(DenseUse.DAMAGE)),
+          .denseRole(DenseUse.DAMAGE)),
   CRASH_BEFORE_LOG_FORCE(
       crash(CrashPoint.BEFORE_LOG_FORCE, "after appending log entries, before the fsync")),
   CRASH_AFTER_LOG_FORCE(
@@ -227,7 +227,7 @@ public enum BuiltInFaultType implements FaultType {
       define(Family.RESOURCES, Capability.CPU, "limits a node to about a tenth of a processor")
           .withChange(NodeChanges::cpuLimit)
           .operationName("throttle-cpu")
-          .denseUse(DenseUse.BACKGROUND)),
+          .denseRole(DenseUse.BACKGROUND)),
   MEMORY_LIMIT(
       define(Family.RESOURCES, Capability.MEMORY, "limits memory to just above current use")
           .withChange(NodeChanges::memoryLimit)

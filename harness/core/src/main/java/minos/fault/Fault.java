@@ -182,7 +182,7 @@ public sealed interface Fault {
 
     // The defaults for the types of this family.
     final RequiredState requiredState;
-    final DenseUse denseUse;
+    final DenseUse denseRole;
 
     private final String healOperation;
 
@@ -193,12 +193,12 @@ public sealed interface Fault {
         String injectOperation,
         String healOperation,
         RequiredState requiredState,
-        DenseUse denseUse,
+        DenseUse denseRole,
         Set<FamilyTrait> traits) {
       this.injectOperation = injectOperation;
       this.healOperation = healOperation;
       this.requiredState = requiredState;
-      this.denseUse = denseUse;
+      this.denseRole = denseRole;
       this.traits = traits;
     }
 

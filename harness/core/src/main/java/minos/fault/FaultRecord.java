@@ -30,7 +30,7 @@ public record FaultRecord(
     Proof injection,
     Proof healing,
     List<String> errors,
-    Service availability,
+    StoreAvailability availability,
     FaultExposure exposure) {
 
   /**
@@ -66,10 +66,11 @@ public record FaultRecord(
    * @param opsAfterFailover client operations started after the failover deadline, with time to
    *     finish before healing. Set when the run ends; not stored
    */
-  public record Service(long operations, long ok, boolean leavesMajority, long opsAfterFailover) {
-    public static final Service NONE = new Service(0, 0, false);
+  public record StoreAvailability(
+      long operations, long ok, boolean leavesMajority, long opsAfterFailover) {
+    public static final StoreAvailability NONE = new StoreAvailability(0, 0, false);
 
-    public Service(long operations, long ok, boolean leavesMajority) {
+    public StoreAvailability(long operations, long ok, boolean leavesMajority) {
       this(operations, ok, leavesMajority, 0);
     }
   }
@@ -124,8 +125,8 @@ public record FaultRecord(
   }
 
   public FaultRecord withOpsAfterFailover(long count) {
-    Service updated =
-        new Service(
+    StoreAvailability updated =
+        new StoreAvailability(
             availability.operations(), availability.ok(), availability.leavesMajority(), count);
     return new FaultRecord(
         fault, value, requestedNanos, injection, healing, errors, updated, exposure);
@@ -201,7 +202,7 @@ public record FaultRecord(
    * active.
    */
   public Collection<String> unavailableNodes(List<String> allNodes) {
-    if (fault.type().denseUse() != DenseUse.SEPARATE) {
+    if (fault.type().denseRole() != DenseUse.SEPARATE) {
       return List.of();
     }
     if (fault.family() != Fault.Family.PARTITION) {

@@ -74,8 +74,8 @@ public sealed interface FaultType permits BuiltInFaultType, CustomFaultType {
     return definition().isSurvivable;
   }
 
-  default DenseUse denseUse() {
-    return definition().denseUse;
+  default DenseUse denseRole() {
+    return definition().denseRole;
   }
 
   /** The type's relative probability in the dense schedule. */

@@ -131,7 +131,7 @@ public final class FaultsJson {
             JsonTrees.longOrNull(node, "healedNanos"),
             JsonTrees.strings(node.path("healEvidence"))),
         JsonTrees.strings(node.path("errors")),
-        new FaultRecord.Service(
+        new FaultRecord.StoreAvailability(
             node.path("operations").asLong(),
             node.path("ok").asLong(),
             node.path("leavesMajority").asBoolean()),

@@ -7,13 +7,13 @@ import java.util.OptionalInt;
  * A store's limits for ballast (background writes outside the history).
  *
  * @param valueBytes the maximum value size; 0 for integers only, empty for no ballast
- * @param reason why the limits are lower than requested, if they are
+ * @param reductionReason why the limits are lower than requested, if they are
  * @param suspectsCorruption whether a value of the maximum size came back altered
  */
 public record BallastLimits(
     OptionalInt valueBytes,
     boolean supportsDeletes,
-    Optional<String> reason,
+    Optional<String> reductionReason,
     boolean suspectsCorruption) {
   public static final BallastLimits OFF =
       new BallastLimits(OptionalInt.empty(), false, Optional.empty());
@@ -21,8 +21,9 @@ public record BallastLimits(
   /** The default of the setting {@link WorkloadSettings#BALLAST}. */
   public static final MemorySize DEFAULT_VALUE_SIZE = new MemorySize(1 << 20);
 
-  public BallastLimits(OptionalInt valueBytes, boolean supportsDeletes, Optional<String> reason) {
-    this(valueBytes, supportsDeletes, reason, false);
+  public BallastLimits(
+      OptionalInt valueBytes, boolean supportsDeletes, Optional<String> reductionReason) {
+    this(valueBytes, supportsDeletes, reductionReason, false);
   }
 
   public static BallastLimits none(String reason) {

@@ -57,7 +57,7 @@ public record OptionType<T>(
   static final OptionType<SchedulePattern> SCHEDULE =
       single(OptionType::parseSchedule, SchedulePattern::label);
 
-  /** As {@link StoreChoices#counts}: {@code 5}, or {@code coordinator=3,storage=5}. */
+  /** As {@link StoreChoices#nodeCounts}: {@code 5}, or {@code coordinator=3,storage=5}. */
   static final OptionType<Map<String, Integer>> NODE_COUNTS =
       single(
           OptionType::parseNodeCounts,

@@ -168,9 +168,9 @@ public record RunPlan(
             : load,
         test.clients().ops(),
         areRouted && test.clients().ops().isEmpty()
-            ? NodeSwitches.atEachNode(test.roles().clientNodes(), reads)
+            ? NodeSwitchingGenerator.atEachNode(test.roles().clientNodes(), reads)
             : reads,
-        failedRead -> NodeSwitches.routeAnywhere(workload.nextAttempt(failedRead)));
+        failedRead -> NodeSwitchingGenerator.routeAnywhere(workload.nextAttempt(failedRead)));
   }
 
   private static Generator load(Test test, Workload workload, Workload.Options options, Seed seed) {
@@ -178,7 +178,8 @@ public record RunPlan(
     OptionalInt readsPerNode = options.settings().readsPerNode();
     return readsPerNode.isEmpty()
         ? load
-        : new NodeSwitches(seed, readsPerNode.getAsInt(), test.roles().clientNodes(), load);
+        : new NodeSwitchingGenerator(
+            seed, readsPerNode.getAsInt(), test.roles().clientNodes(), load);
   }
 
   private static Generator finalReads(Test test, Workload workload, Workload.Options options) {
@@ -188,7 +189,7 @@ public record RunPlan(
         script.isPresent() && (test.isSimulated() || !script.get().finalOps().isEmpty());
     Generator reads = isScripted ? script.get().finalReads() : workload.finalGenerator(options);
     if (!isScripted && options.settings().readsPerNode().isPresent()) {
-      reads = NodeSwitches.atEachNode(test.roles().clientNodes(), reads);
+      reads = NodeSwitchingGenerator.atEachNode(test.roles().clientNodes(), reads);
     }
     long pause = workload.pauseBeforeFinalReads().toNanos();
     return pause == 0 ? reads : Generators.delay(pause, reads);

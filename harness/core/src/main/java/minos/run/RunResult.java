@@ -80,8 +80,8 @@ public record RunResult(
   /**
    * Whether the store served clients again after all faults were healed.
    *
-   * @param unanswered the last error of each operation, such as {@code write}, that kept failing
-   *     after the final reads succeeded
+   * @param persistentErrors the last error of each operation, such as {@code write}, that kept
+   *     failing after the final reads succeeded
    * @param limitNanos time limit of the final reads
    * @param isRequired whether the user requires recovery within this limit
    * @param allNodesExited whether every node exited on its own
@@ -89,12 +89,12 @@ public record RunResult(
    */
   public record Recovery(
       Reads reads,
-      Map<String, String> unanswered,
+      Map<String, String> persistentErrors,
       long limitNanos,
       boolean isRequired,
       boolean allNodesExited,
       Optional<LeaderChange> lastLeaderChange) {
-    Recovery withUnanswered(Map<String, String> operations) {
+    Recovery withPersistentErrors(Map<String, String> operations) {
       return new Recovery(
           reads, operations, limitNanos, isRequired, allNodesExited, lastLeaderChange);
     }
@@ -123,14 +123,14 @@ public record RunResult(
   public record LeaderChange(long nanos, List<String> leaders) {}
 
   /** A copy with the operations that no server answered after the final reads. */
-  public RunResult withUnanswered(Map<String, String> unanswered) {
+  public RunResult withPersistentErrors(Map<String, String> unanswered) {
     return new RunResult(
         operations,
         faultPlan,
         faults,
         servers,
         phases,
-        recovery.withUnanswered(unanswered),
+        recovery.withPersistentErrors(unanswered),
         stopped);
   }
 

@@ -43,8 +43,8 @@ final class SuspectFaults {
 
   /** Rounds are built from partitions, kills and pauses, so those are never left out. */
   private static boolean isSkippable(FaultType type) {
-    return type.denseUse() == DenseUse.ALONE
-        || type.denseUse() == DenseUse.DAMAGE
+    return type.denseRole() == DenseUse.ALONE
+        || type.denseRole() == DenseUse.DAMAGE
         || discardsUnsyncedData(type);
   }
 

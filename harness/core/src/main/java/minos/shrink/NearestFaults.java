@@ -61,7 +61,7 @@ final class NearestFaults {
    * failures.
    */
   private static long distancePenalty(FaultScript.Entry fault) {
-    return fault.fault().type().denseUse() == DenseUse.BACKGROUND ? MARGIN_NANOS : 0;
+    return fault.fault().type().denseRole() == DenseUse.BACKGROUND ? MARGIN_NANOS : 0;
   }
 
   private static long distance(FaultScript.Entry fault, FailedRun<?> run, long end) {

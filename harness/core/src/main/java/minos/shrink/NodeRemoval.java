@@ -7,7 +7,7 @@ import minos.cluster.Mishap;
 import minos.fault.schedule.FaultScript;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.OpScript;
 
 /** Removes nodes from a schedule, and renumbers the remaining nodes. */
@@ -43,9 +43,9 @@ final class NodeRemoval {
     if (!(op.extra().get(Client.CONTINUE_AT) instanceof String node)) {
       return op;
     }
-    Invocation unrouted = NodeSwitches.routeAnywhere(OpScript.invocation(op));
+    Invocation unrouted = NodeSwitchingGenerator.routeAnywhere(OpScript.invocation(op));
     return newName(node)
-        .map(name -> NodeSwitches.routeTo(name, unrouted))
+        .map(name -> NodeSwitchingGenerator.routeTo(name, unrouted))
         .orElse(unrouted)
         .op(op.index(), op.time(), op.process());
   }

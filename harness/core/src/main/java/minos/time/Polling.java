@@ -33,8 +33,8 @@ public final class Polling {
    * Like {@link #until(Duration, Condition)}, but backs off to two polls per second. Use it if each
    * poll sends a request, to avoid flooding a starting server's log.
    */
-  public static <E extends Exception> boolean untilAnswered(Duration limit, Condition<E> condition)
-      throws E {
+  public static <E extends Exception> boolean untilWithBackoff(
+      Duration limit, Condition<E> condition) throws E {
     return until(limit, condition, REQUEST_PAUSE_MAX_MILLIS);
   }
 

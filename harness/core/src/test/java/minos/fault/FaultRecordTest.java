@@ -25,7 +25,7 @@ class FaultRecordTest {
             proof,
             proof,
             List.of(),
-            FaultRecord.Service.NONE,
+            FaultRecord.StoreAvailability.NONE,
             FaultExposure.FULL);
 
     assertEquals("disk-flip-log-n1", record.label());

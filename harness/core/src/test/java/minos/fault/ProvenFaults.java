@@ -14,7 +14,7 @@ public final class ProvenFaults {
         new FaultRecord.Proof(0L, List.of("seen")),
         FaultRecord.Proof.NONE,
         List.of(),
-        FaultRecord.Service.NONE,
+        FaultRecord.StoreAvailability.NONE,
         FaultExposure.FULL);
   }
 

@@ -33,7 +33,7 @@ public final class StoredFaults {
         new FaultRecord.Proof(appliedNanos, evidence),
         new FaultRecord.Proof(healedNanos, healEvidence),
         errors,
-        new FaultRecord.Service(operations, ok, leavesMajority),
+        new FaultRecord.StoreAvailability(operations, ok, leavesMajority),
         FaultExposure.FULL);
   }
 }

@@ -24,7 +24,7 @@ import minos.fault.schedule.FaultScript;
 import minos.history.History;
 import minos.history.Op;
 import minos.history.Operation;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.OpScript;
 import minos.shrink.ScheduleExecution.Ending;
 import minos.time.RealTime;
@@ -87,7 +87,8 @@ class RealTrialsTest {
     List<Op> reads =
         Stream.of("n1", "n2", "n3")
             .map(node ->
-                NodeSwitches.routeTo(node, OpScript.invocation(WHOLE.ops().get(1))).op(0, 0, 0))
+                NodeSwitchingGenerator.routeTo(node, OpScript.invocation(WHOLE.ops().get(1)))
+                    .op(0, 0, 0))
             .toList();
 
     RunSchedule fewer =

@@ -64,7 +64,7 @@ public final class CaseRunResultFactory {
         SecondOpinion.findIn(finished.verdict()).map(opinion -> opinion.comparison().label()),
         new CaseRunResult.Times(
             WallClock.now(), Duration.ofNanos(wallNanos), Duration.ofNanos(finished.checkNanos())),
-        figures(report, finished.faults()),
+        metrics(report, finished.faults()),
         finished.coverage().notTested());
   }
 
@@ -193,7 +193,7 @@ public final class CaseRunResultFactory {
         hits.stream().filter(FaultRecord::healed).count());
   }
 
-  private static CaseRunResult.Figures figures(RunReport report, List<FaultRecord> faults) {
+  private static CaseRunResult.Metrics metrics(RunReport report, List<FaultRecord> faults) {
     Map<String, Long> recoveryMillis = new TreeMap<>();
     for (FaultPeriod period : report.faultPeriods()) {
       report
@@ -210,7 +210,7 @@ public final class CaseRunResultFactory {
         .situations()
         .forEach((situation, count) -> situations.put(situation.label(), count));
     Percentiles latencies = report.statistics().overallLatency();
-    return new CaseRunResult.Figures(
+    return new CaseRunResult.Metrics(
         report.statistics().ok(),
         report.statistics().fail(),
         report.statistics().info(),

@@ -99,7 +99,10 @@ final class SystemDefaults {
     system
         .promisedChecks(workload.name())
         .ifPresent(checks -> settings.put(RunChecker.SETTING, RunChecker.toSetting(checks)));
-    system.profile().staleReads().ifPresent(reads -> settings.put(WorkloadSettings.READS, reads));
+    system
+        .profile()
+        .weakReadGuarantee()
+        .ifPresent(reads -> settings.put(WorkloadSettings.READS, reads));
     if (!userOptions.faultTiming().isDense()) {
       return userOptions.withDefaultPairs(SET, settings);
     }

@@ -83,10 +83,10 @@ final class SuiteRunner {
 
   /**
    * @param effectiveCase the case with this run's seed, faults and duration
-   * @param replaced the indexes of the cases merged into this run; see {@link LongerRuns}
+   * @param mergedCases the indexes of the cases merged into this run; see {@link LongerRuns}
    */
   private record ActiveRun(
-      int index, SuiteCase effectiveCase, CaseRun run, List<Integer> replaced) {}
+      int index, SuiteCase effectiveCase, CaseRun run, List<Integer> mergedCases) {}
 
   SuiteRunner(Config config, CaseRunFactory runFactory, SuiteFolder folder, SuitePrinter printer) {
     this.config = config;
@@ -267,13 +267,14 @@ final class SuiteRunner {
   }
 
   private boolean isBeingReplaced(int index) {
-    return pool.activeJobs().stream().anyMatch(activeRun -> activeRun.replaced().contains(index));
+    return pool.activeJobs().stream()
+        .anyMatch(activeRun -> activeRun.mergedCases().contains(index));
   }
 
   private void skipReplacedCases(ActiveRun passed) {
-    pending.removeAll(passed.replaced());
+    pending.removeAll(passed.mergedCases());
     passed
-        .replaced()
+        .mergedCases()
         .forEach(index ->
             finish(
                 index,

@@ -52,7 +52,7 @@ public final class HtmlReport {
     if (offsets.isEmpty()) {
       return;
     }
-    TimeAxis axis = TimeAxis.uncut(0, run.end());
+    TimeAxis axis = TimeAxis.linear(0, run.end());
     markup.textTag("h2", "Clocks");
     markup.open("div", "class", "scroll");
     new ClockChart(offsets, run.faultPeriods(), axis).draw(markup);

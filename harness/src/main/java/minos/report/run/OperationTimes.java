@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import minos.check.proof.Reason;
 import minos.check.proof.Reference;
 import minos.history.Columns;
+import minos.history.Events;
 import minos.history.Op;
 import minos.history.Operation;
 import minos.report.picture.OperationSpan;
@@ -87,8 +88,8 @@ public record OperationTimes(List<OperationSpan> spans) {
     while (low <= high) {
       int middle = (low + high) >>> 1;
       int event = history.event(middle);
-      Operation operation = history.operation(event >> 1);
-      boolean isInvocation = (event & 1) == 0;
+      Operation operation = history.operation(Events.operationOf(event));
+      boolean isInvocation = Events.isInvocation(event);
       Op op = isInvocation ? operation.invocation() : operation.completion().orElseThrow();
       if (op.index() == index) {
         return Optional.of(OperationSpan.of(operation));

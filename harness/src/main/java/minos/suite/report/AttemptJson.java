@@ -81,22 +81,22 @@ public final class AttemptJson {
               .forEach(it -> FindingJson.writeFields(node.withArray(OCCURRENCES).addObject(), it));
         });
     attempt.secondOpinion().ifPresent(comparison -> node.put(SECOND_OPINION, comparison));
-    CaseRunResult.Figures figures = attempt.figures();
+    CaseRunResult.Metrics metrics = attempt.metrics();
     node.put("wallMillis", attempt.times().wallTime().toMillis())
         .put("checkMillis", attempt.times().checkTime().toMillis())
-        .put("ops", figures.ops())
-        .put("ok", figures.ok())
-        .put("fail", figures.fail())
-        .put("info", figures.info());
-    figures.p99Micros().ifPresent(micros -> node.put("p99Micros", micros));
+        .put("ops", metrics.ops())
+        .put("ok", metrics.ok())
+        .put("fail", metrics.fail())
+        .put("info", metrics.info());
+    metrics.p99Micros().ifPresent(micros -> node.put("p99Micros", micros));
     node.putObject("faults")
-        .put("begun", figures.faults().injected())
-        .put("proven", figures.faults().proven())
-        .put("healed", figures.faults().healed());
+        .put("begun", metrics.faults().injected())
+        .put("proven", metrics.faults().proven())
+        .put("healed", metrics.faults().healed());
     ObjectNode recovery = node.putObject("recoveryMillis");
-    figures.recoveryMillis().forEach(recovery::put);
-    figures.faultGroups().forEach(group -> node.withArray(FAULT_GROUPS).add(group));
-    figures
+    metrics.recoveryMillis().forEach(recovery::put);
+    metrics.faultGroups().forEach(group -> node.withArray(FAULT_GROUPS).add(group));
+    metrics
         .situations()
         .forEach((label, count) -> node.withObjectProperty(REACHED).put(label, count));
     NotTestedJson.write(attempt.notTested(), node);
@@ -128,7 +128,7 @@ public final class AttemptJson {
             Instant.parse(JsonTrees.requiredString(node, "ended")),
             Duration.ofMillis(node.path("wallMillis").asLong()),
             Duration.ofMillis(node.path("checkMillis").asLong())),
-        figures(node),
+        metrics(node),
         NotTestedJson.read(node));
   }
 
@@ -137,13 +137,13 @@ public final class AttemptJson {
         node.path("begun").asLong(), node.path("proven").asLong(), node.path("healed").asLong());
   }
 
-  private static CaseRunResult.Figures figures(JsonNode node) {
+  private static CaseRunResult.Metrics metrics(JsonNode node) {
     Map<String, Long> recovery = new TreeMap<>();
     node.path("recoveryMillis")
         .properties()
         .forEach(entry -> recovery.put(entry.getKey(), entry.getValue().asLong()));
     JsonNode p99 = node.path("p99Micros");
-    return new CaseRunResult.Figures(
+    return new CaseRunResult.Metrics(
         node.path("ok").asLong(),
         node.path("fail").asLong(),
         node.path("info").asLong(),

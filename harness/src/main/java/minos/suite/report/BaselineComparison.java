@@ -85,7 +85,7 @@ public final class BaselineComparison {
   private static Map<String, Double> medians(List<CaseRunResult> attempts) {
     Map<String, List<Double>> values = new TreeMap<>();
     for (CaseRunResult each : attempts) {
-      CaseRunResult.Figures figures = each.figures();
+      CaseRunResult.Metrics figures = each.metrics();
       if (figures.ops() > 0) {
         add(values, "availability", (double) figures.ok() / figures.ops());
       }

@@ -43,10 +43,10 @@ record CaseGroupRow(
 
   private static CaseGroupRow row(List<CaseReport> cases) {
     List<CaseStatus> statuses = cases.stream().map(CaseReport::status).toList();
-    List<CaseRunResult.Figures> figures =
+    List<CaseRunResult.Metrics> figures =
         cases.stream()
             .flatMap(each -> each.lastAttempt().stream())
-            .map(CaseRunResult::figures)
+            .map(CaseRunResult::metrics)
             .toList();
     return new CaseGroupRow(
         cases.getFirst().testCase().storeClassname(),
@@ -56,11 +56,11 @@ record CaseGroupRow(
         statuses.stream().filter(each -> !each.isSkipped()).count(),
         SuiteReport.formatCounts(statuses.stream().filter(each -> each != CaseStatus.PASSED)),
         figures.stream()
-            .map(CaseRunResult.Figures::faults)
+            .map(CaseRunResult.Metrics::faults)
             .reduce(CaseRunResult.FaultCounts.NONE, CaseRunResult.FaultCounts::plus),
         median(
             figures.stream()
-                .map(CaseRunResult.Figures::recoveryMillis)
+                .map(CaseRunResult.Metrics::recoveryMillis)
                 .filter(recovery -> !recovery.isEmpty())
                 .mapToLong(recovery -> Collections.max(recovery.values()))));
   }

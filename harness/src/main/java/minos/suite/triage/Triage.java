@@ -229,11 +229,11 @@ public final class Triage {
         validRuns(testCase -> testCase.store().equals(store) && testCase.replay().isEmpty());
     Map<String, Integer> situations = new TreeMap<>();
     valid.forEach(run ->
-        run.figures()
+        run.metrics()
             .situations()
             .forEach((label, count) -> situations.merge(label, count, Integer::sum)));
     return PassedRuns.of(
-            night, store, valid.stream().map(run -> run.figures().faultGroups()).toList())
+            night, store, valid.stream().map(run -> run.metrics().faultGroups()).toList())
         .withSituations(situations);
   }
 

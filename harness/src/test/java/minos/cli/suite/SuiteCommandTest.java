@@ -356,6 +356,6 @@ class SuiteCommandTest extends SuiteTestFolder {
         + " "
         + each.status()
         + " "
-        + each.lastAttempt().orElseThrow().figures();
+        + each.lastAttempt().orElseThrow().metrics();
   }
 }

@@ -82,7 +82,7 @@ class BaselineComparisonTest {
             Optional.empty(),
             new CaseRunResult.Times(
                 SampleCases.NIGHT, Duration.ofSeconds(1), Duration.ofMillis(check)),
-            new CaseRunResult.Figures(
+            new CaseRunResult.Metrics(
                 ok,
                 100 - ok,
                 0,

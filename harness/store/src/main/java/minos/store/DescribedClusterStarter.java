@@ -43,8 +43,8 @@ final class DescribedClusterStarter {
       store.clients().driver().get().requireAvailable();
     }
     // Print the key range up front, so that the user can clean up after a killed run.
-    keys.notice().ifPresent(line -> LOG.info("{}", line));
-    keys.notice().ifPresent(setup.progress()::notice);
+    keys.dataLocationNote().ifPresent(line -> LOG.info("{}", line));
+    keys.dataLocationNote().ifPresent(setup.progress()::notice);
     StoreWorld world = StoreWorld.of(setup.deployment().world());
     while (true) {
       Optional<ClientPrograms> programs =

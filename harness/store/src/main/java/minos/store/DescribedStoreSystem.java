@@ -29,7 +29,7 @@ import minos.store.description.StoreClients;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
 import minos.store.parse.StoreDescriptionParser;
-import minos.store.request.PositionedRequests;
+import minos.store.request.OffsetRequests;
 import minos.store.world.StoreWorld;
 import minos.time.Time;
 import minos.untested.NotTested;
@@ -86,7 +86,7 @@ public class DescribedStoreSystem extends ExecSystem implements WorkloadSource, 
       return BallastLimits.none("the description has no registers");
     }
     // No background writes: a watch would see them, and a custom workload may redefine 'write'.
-    if ((clients.driver().isEmpty() && workload.equals(PositionedRequests.WATCH_WORKLOAD))
+    if ((clients.driver().isEmpty() && workload.equals(OffsetRequests.WATCH_WORKLOAD))
         || new StoreWorkloads(store).userDefined(workload).isPresent()) {
       return BallastLimits.none("it could disturb the workload " + workload);
     }

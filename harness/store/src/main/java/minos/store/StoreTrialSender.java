@@ -27,7 +27,7 @@ record StoreTrialSender(
     listener.at("waiting for the first successful " + probe.op().f(), "");
     List<String> serving = new ArrayList<>();
     boolean unused =
-        Polling.untilAnswered(
+        Polling.untilWithBackoff(
             placeholders.store().failoverTime().multipliedBy(ELECTION_ROUNDS_MAX),
             () -> {
               for (String node : nodes) {
@@ -63,7 +63,7 @@ record StoreTrialSender(
       throws ClusterFailed {
     List<Step> retries = new ArrayList<>();
     boolean isRight =
-        Polling.untilAnswered(
+        Polling.untilWithBackoff(
             placeholders.store().failoverTime(),
             () -> {
               retries.add(attempt(client, read));
@@ -85,7 +85,7 @@ record StoreTrialSender(
     for (String node : nodes) {
       Polling.Condition<ClusterFailed> hasProbeKey =
           () -> !attemptAt(node, StoreTrialStep.PROBE_READ).isNil();
-      if (!Polling.untilAnswered(
+      if (!Polling.untilWithBackoff(
           placeholders.store().failoverTime().multipliedBy(ELECTION_ROUNDS_MAX), hasProbeKey)) {
         Step read = attemptAt(node, StoreTrialStep.PROBE_READ);
         listener.onStep(

@@ -15,7 +15,8 @@ import minos.cluster.FaultNotInjected;
  * @param specs each node's pod spec
  * @param storageClass the default storage class; if empty, data is lost with its pod
  */
-record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<JsonNode> storageClass)
+record OwnPods(
+    TemporaryNamespace namespace, Map<String, PodSpec> specs, Optional<JsonNode> storageClass)
     implements PodSource {
   static OwnPods create(List<PodSpec> specs) throws FaultNotInjected {
     Kubectl cluster = Kubectl.current();
@@ -31,7 +32,7 @@ record OwnPods(OwnNamespace namespace, Map<String, PodSpec> specs, Optional<Json
             .max(Comparator.comparing(it -> it.at("/metadata/creationTimestamp").asText()));
     OwnPods pods =
         new OwnPods(
-            OwnNamespace.create(cluster),
+            TemporaryNamespace.create(cluster),
             specs.stream().collect(Collectors.toMap(PodSpec::node, spec -> spec)),
             storageClass);
     try {

@@ -101,7 +101,7 @@ final class PodManifests {
             .put("restartPolicy", "Never")
             .put("shareProcessNamespace", true)
             .put("terminationGracePeriodSeconds", 1)
-            .put("serviceAccountName", OwnNamespace.SERVICE_ACCOUNT)
+            .put("serviceAccountName", TemporaryNamespace.SERVICE_ACCOUNT)
             .put("automountServiceAccountToken", false)
             .put("enableServiceLinks", false)
             .putPOJO("initContainers", List.of(initContainer))

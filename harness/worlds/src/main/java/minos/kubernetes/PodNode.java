@@ -89,7 +89,7 @@ public final class PodNode extends RemoteNode {
       stop();
     }
     source.kubectl().run("", "delete", "pod", access.podName(), "--wait=false");
-    if (!Polling.untilAnswered(
+    if (!Polling.untilWithBackoff(
         DELETION_TIMEOUT,
         () ->
             PodStatus.list(source.kubectl(), "").stream()

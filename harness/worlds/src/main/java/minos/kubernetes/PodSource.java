@@ -53,7 +53,7 @@ interface PodSource extends AutoCloseable {
                 || !statuses.get(name).isUp()
                 || !statuses.get(name).runningContainers().containsAll(containers);
     boolean areUp =
-        Polling.untilAnswered(
+        Polling.untilWithBackoff(
             START_TIMEOUT,
             () -> {
               for (PodStatus pod : PodStatus.list(kubectl(), selector)) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import minos.cluster.FaultNotInjected;
-import minos.host.remote.ProgramDialogue;
+import minos.host.remote.InteractiveProcess;
 import minos.host.remote.RemoteHost;
 import minos.local.FreePorts;
 import minos.local.LocalProgram;
@@ -33,7 +33,7 @@ final class PortForward implements AutoCloseable {
   private final RemoteHost host;
   private final List<Integer> ports;
   private final List<Integer> localPorts = new ArrayList<>();
-  private volatile Optional<ProgramDialogue> kubectl = Optional.empty();
+  private volatile Optional<InteractiveProcess> kubectl = Optional.empty();
   private volatile boolean isClosed;
 
   PortForward(PodAccess pod, RemoteHost host, List<Integer> ports) throws IOException {
@@ -66,7 +66,7 @@ final class PortForward implements AutoCloseable {
 
   private void keepOpen() {
     while (!isClosed) {
-      boolean isForwarding = kubectl.filter(ProgramDialogue::isAlive).isPresent();
+      boolean isForwarding = kubectl.filter(InteractiveProcess::isAlive).isPresent();
       if (!isForwarding
           && host.isConnected()
           && ports.stream().anyMatch(port -> host.canConnectTo(host.address(), port))) {
@@ -86,7 +86,7 @@ final class PortForward implements AutoCloseable {
       if (!isClosed) {
         kubectl =
             Optional.of(
-                new ProgramDialogue(
+                new InteractiveProcess(
                     LocalProgram.of("sh", "-c", EXIT_WITH_MINOS_SCRIPT, "sh")
                         .withArguments(pod.portForward().withArguments(portMappings).commandLine())
                         .detached()));
@@ -98,7 +98,7 @@ final class PortForward implements AutoCloseable {
 
   /** Closes the ports until the server listens again. */
   synchronized void closePorts() {
-    kubectl.ifPresent(ProgramDialogue::close);
+    kubectl.ifPresent(InteractiveProcess::close);
   }
 
   @Override

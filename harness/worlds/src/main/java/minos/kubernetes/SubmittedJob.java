@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import minos.cluster.ClusterFailed;
 import minos.cluster.FaultNotInjected;
-import minos.host.remote.ProgramDialogue;
+import minos.host.remote.InteractiveProcess;
 import minos.json.JsonTrees;
 import minos.local.CommandResult;
 import minos.local.FileArchives;
@@ -91,14 +91,14 @@ public final class SubmittedJob {
     Kubectl cluster = Kubectl.current();
     try {
       KubernetesRights.forJob(request.runsClusters).require(cluster);
-      OwnNamespace.removeLeftovers().forEach(lineSink);
+      TemporaryNamespace.removeLeftovers().forEach(lineSink);
       FileArchives.pack(
           Path.of("/"),
           request.files.stream()
               .map(file -> file.toAbsolutePath().normalize().toString().substring(1))
               .toList(),
           localFolder.resolve("files.tar"));
-      try (OwnNamespace namespace = OwnNamespace.create(cluster)) {
+      try (TemporaryNamespace namespace = TemporaryNamespace.create(cluster)) {
         Thread onExit = new Thread(namespace::close);
         Runtime.getRuntime().addShutdownHook(onExit);
         namespace.kubectl().create(manifests(request, namespace));
@@ -113,7 +113,7 @@ public final class SubmittedJob {
     }
   }
 
-  private static List<Object> manifests(Request request, OwnNamespace namespace)
+  private static List<Object> manifests(Request request, TemporaryNamespace namespace)
       throws FaultNotInjected, IOException {
     JsonNode job =
         JsonTrees.parse(
@@ -128,7 +128,7 @@ public final class SubmittedJob {
                     "--filename=-"));
     ObjectNode pod =
         ((ObjectNode) job.at("/spec/template/spec"))
-            .put("serviceAccountName", OwnNamespace.SERVICE_ACCOUNT)
+            .put("serviceAccountName", TemporaryNamespace.SERVICE_ACCOUNT)
             .putPOJO("volumes", List.of(Map.of("name", "results", "emptyDir", Map.of())));
     ObjectNode container =
         ((ObjectNode) pod.at("/containers/0"))
@@ -144,7 +144,7 @@ public final class SubmittedJob {
     String reference = namespace.reference();
     container
         .withArray("env")
-        .addPOJO(Map.of("name", OwnNamespace.PARENT_VARIABLE, "value", reference))
+        .addPOJO(Map.of("name", TemporaryNamespace.PARENT_VARIABLE, "value", reference))
         .addPOJO(Map.of("name", Pods.TOOLS_IMAGE_ENV, "value", Pods.toolsImage()));
     if (!request.runsClusters) {
       return List.of(job);
@@ -152,9 +152,15 @@ public final class SubmittedJob {
     String name = namespace.kubectl().namespace();
     String group = "rbac.authorization.k8s.io";
     Map<String, Object> metadata =
-        Map.of("name", name, "ownerReferences", OwnNamespace.ownerReferences(reference));
+        Map.of("name", name, "ownerReferences", TemporaryNamespace.ownerReferences(reference));
     Object account =
-        Map.of("kind", "ServiceAccount", "name", OwnNamespace.SERVICE_ACCOUNT, "namespace", name);
+        Map.of(
+            "kind",
+            "ServiceAccount",
+            "name",
+            TemporaryNamespace.SERVICE_ACCOUNT,
+            "namespace",
+            name);
     return List.of(
         Kubectl.newManifest(group + "/v1", "ClusterRole")
             .putPOJO("metadata", metadata)
@@ -244,8 +250,8 @@ public final class SubmittedJob {
     int printedLines = 0;
     while (PodStatus.list(kubectl, "").stream()
         .anyMatch(it -> it.uid().equals(pod.uid()) && it.isUp())) {
-      try (ProgramDialogue log =
-          new ProgramDialogue(kubectl.program("logs", "--follow", pod.name()))) {
+      try (InteractiveProcess log =
+          new InteractiveProcess(kubectl.program("logs", "--follow", pod.name()))) {
         int readLines = 0;
         for (Optional<String> line = log.await("", IDLE_TIMEOUT).markerLine();
             line.isPresent();

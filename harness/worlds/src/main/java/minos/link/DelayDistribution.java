@@ -7,9 +7,10 @@ import java.util.random.RandomGenerator;
  * A random delay: uniform in [max, tailMax] with probability {@code tail}, and otherwise in [min,
  * max].
  */
-public record DelayDistribution(long minNanos, long maxNanos, double tail, long tailMaxNanos) {
+public record DelayDistribution(
+    long minNanos, long maxNanos, double tailProbability, long tailMaxNanos) {
   public DelayDistribution {
-    Fractions.require("tail", tail);
+    Fractions.require("tail", tailProbability);
     if (minNanos < 0 || maxNanos < minNanos || tailMaxNanos < maxNanos) {
       throw new IllegalArgumentException(
           "a delay needs 0 <= min <= max <= tailMax, not %d, %d, %d"
@@ -20,9 +21,10 @@ public record DelayDistribution(long minNanos, long maxNanos, double tail, long 
   /** Describes the delay for users: {@code 0.2 to 1 ms, 2 % up to 10 ms}. */
   public String describe() {
     String usual = "%s to %s ms".formatted(millis(minNanos), millis(maxNanos));
-    return tail == 0
+    return tailProbability == 0
         ? usual
-        : "%s, %s up to %s ms".formatted(usual, Fractions.percent(tail), millis(tailMaxNanos));
+        : "%s, %s up to %s ms"
+            .formatted(usual, Fractions.percent(tailProbability), millis(tailMaxNanos));
   }
 
   private static String millis(long nanos) {
@@ -31,7 +33,7 @@ public record DelayDistribution(long minNanos, long maxNanos, double tail, long 
 
   /** Draws a delay in nanoseconds. */
   public long draw(RandomGenerator random) {
-    boolean isTail = random.nextDouble() < tail;
+    boolean isTail = random.nextDouble() < tailProbability;
     long from = isTail ? maxNanos : minNanos;
     long to = isTail ? tailMaxNanos : maxNanos;
     return from + (long) (random.nextDouble() * (to - from + 1));

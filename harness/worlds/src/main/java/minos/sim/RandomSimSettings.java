@@ -33,7 +33,7 @@ public final class RandomSimSettings {
     Retransmission tcp =
         new Retransmission(
             retransmitRate,
-            SimSettings.RELIABLE.tcp().retransmitDelay(),
+            SimSettings.RELIABLE.retransmission().retransmitDelay(),
             pickOne(random, 0.0, 0.1, 1.0));
     return new SimSettings(
         networkDelay, tcp, loss, resets, duplication, fsyncDelay, powerLoss, extraDelay);

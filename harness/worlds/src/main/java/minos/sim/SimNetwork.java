@@ -41,7 +41,7 @@ final class SimNetwork {
     this.links =
         new FaultyLinks(
             nodes,
-            () -> this.settings.tcp().retransmitDelay(),
+            () -> this.settings.retransmission().retransmitDelay(),
             time::nanos,
             "the simulated network");
   }
@@ -114,7 +114,7 @@ final class SimNetwork {
             to,
             target,
             message,
-            betweenNodes && chance(settings.tcp().partitionRetryRate()));
+            betweenNodes && chance(settings.retransmission().partitionRetryRate()));
     from.recordSend(to, packet.id);
     emitTrace(() -> new Traced.Sent(time.nanos(), packet.id, from.name(), to, message));
     if (betweenNodes && chance(settings.lossRate())) {
@@ -162,8 +162,8 @@ final class SimNetwork {
 
   private long drawLatency() {
     long latency = settings.networkDelay().draw(random);
-    return chance(settings.tcp().retransmitRate())
-        ? latency + settings.tcp().retransmitDelay().draw(random)
+    return chance(settings.retransmission().retransmitRate())
+        ? latency + settings.retransmission().retransmitDelay().draw(random)
         : latency;
   }
 
@@ -264,7 +264,8 @@ final class SimNetwork {
     /** Resends the message with exponential backoff, as TCP does, unless the sender has ended. */
     void retry() {
       long pause =
-          Math.max(settings.tcp().retransmitDelay().draw(random), time.nanos() - sentNanos);
+          Math.max(
+              settings.retransmission().retransmitDelay().draw(random), time.nanos() - sentNanos);
       // Not counted as in transit during the backoff: the message sits in the sender's memory.
       time.after(
           pause,

@@ -10,7 +10,7 @@ import minos.link.Fractions;
  * The latency and failure rates of the simulated network, disks and kills, when no fault is active.
  *
  * @param networkDelay delay of a message
- * @param tcp which messages arrive late because TCP repeats them
+ * @param retransmission which messages arrive late because TCP repeats them
  * @param lossRate fraction of the messages between nodes that are lost, 0 to 1
  * @param resetRate fraction of the messages to and from clients that are lost because their
  *     connection breaks; the client is notified
@@ -22,7 +22,7 @@ import minos.link.Fractions;
  */
 public record SimSettings(
     DelayDistribution networkDelay,
-    Retransmission tcp,
+    Retransmission retransmission,
     double lossRate,
     double resetRate,
     double duplicationRate,
@@ -52,7 +52,7 @@ public record SimSettings(
   public static final SimSettings DEFAULT =
       new SimSettings(
           RELIABLE.networkDelay,
-          new Retransmission(0.001, RELIABLE.tcp.retransmitDelay(), 0),
+          new Retransmission(0.001, RELIABLE.retransmission.retransmitDelay(), 0),
           0.002,
           0.002,
           RELIABLE.duplicationRate,
@@ -83,14 +83,14 @@ public record SimSettings(
             .formatted(
                 networkDelay.describe(),
                 Fractions.percent(lossRate),
-                Fractions.percent(tcp.retransmitRate()),
-                tcp.retransmitDelay().describe(),
+                Fractions.percent(retransmission.retransmitRate()),
+                retransmission.retransmitDelay().describe(),
                 Fractions.percent(duplicationRate)));
-    if (tcp.partitionRetryRate() > 0) {
+    if (retransmission.partitionRetryRate() > 0) {
       description.put(
           "simulated-partitions",
           "%s of the messages that a partition stops arrive after it"
-              .formatted(Fractions.percent(tcp.partitionRetryRate())));
+              .formatted(Fractions.percent(retransmission.partitionRetryRate())));
     }
     description.put(
         "simulated-clients",

@@ -219,7 +219,7 @@ public final class Machines extends RemoteServers<MachineNode> {
                 launch.files(),
                 launch.dataFolder(),
                 launch.logs(),
-                launch.layout()));
+                launch.fileKindMatcher()));
   }
 
   /** Checks that a node's ports are free; otherwise another server would be tested by mistake. */

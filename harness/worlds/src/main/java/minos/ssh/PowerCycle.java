@@ -69,7 +69,7 @@ final class PowerCycle {
     isDown =
         isDown
             || (offResult.isPresent()
-                && Polling.untilAnswered(timeout, () -> !isReachable.getAsBoolean()));
+                && Polling.untilWithBackoff(timeout, () -> !isReachable.getAsBoolean()));
     return isDown;
   }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import minos.cluster.FaultNotInjected;
-import minos.host.remote.ProgramDialogue;
+import minos.host.remote.InteractiveProcess;
 import minos.local.CommandResult;
 import minos.local.Folders;
 import minos.local.LocalProgram;
@@ -22,7 +22,7 @@ final class SshConnection implements AutoCloseable {
 
   private final String destination;
   private final Path socket;
-  private volatile Optional<ProgramDialogue> master = Optional.empty();
+  private volatile Optional<InteractiveProcess> master = Optional.empty();
 
   /**
    * Creates a connection that is not open yet.
@@ -42,8 +42,8 @@ final class SshConnection implements AutoCloseable {
   /** Logs in, without ever asking for a password. */
   void open() throws FaultNotInjected {
     close();
-    ProgramDialogue login =
-        new ProgramDialogue(
+    InteractiveProcess login =
+        new InteractiveProcess(
             ssh(
                     "ControlMaster=yes",
                     "ControlPersist=no",
@@ -51,7 +51,7 @@ final class SshConnection implements AutoCloseable {
                     "ServerAliveInterval=2",
                     "ServerAliveCountMax=10")
                 .withArguments("--", destination, "echo " + LOGIN_MARKER + "; exec cat"));
-    ProgramDialogue.Answer answer = login.await(LOGIN_MARKER, LOGIN_TIMEOUT);
+    InteractiveProcess.Answer answer = login.await(LOGIN_MARKER, LOGIN_TIMEOUT);
     if (answer.markerLine().isEmpty()) {
       login.close();
       throw new FaultNotInjected(
@@ -115,7 +115,7 @@ final class SshConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    master.ifPresent(ProgramDialogue::close);
+    master.ifPresent(InteractiveProcess::close);
     master = Optional.empty();
     Folders.deleteTemporary(socket);
   }

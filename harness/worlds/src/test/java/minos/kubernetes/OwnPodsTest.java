@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class OwnPodsTest {
   private static List<String> remarks(String policy) {
     return new OwnPods(
-            new OwnNamespace(new Kubectl("", "minos-1")),
+            new TemporaryNamespace(new Kubectl("", "minos-1")),
             Map.of(),
             Optional.of(
                 JsonTrees.toTree(

@@ -21,7 +21,7 @@ final class CalmSettings {
   static SimSettings withLossAndDuplication(double loss, double duplication) {
     return new SimSettings(
         RELIABLE.networkDelay(),
-        RELIABLE.tcp(),
+        RELIABLE.retransmission(),
         loss,
         RELIABLE.resetRate(),
         duplication,
@@ -33,7 +33,7 @@ final class CalmSettings {
   static SimSettings withResets(double share) {
     return new SimSettings(
         RELIABLE.networkDelay(),
-        RELIABLE.tcp(),
+        RELIABLE.retransmission(),
         RELIABLE.lossRate(),
         share,
         RELIABLE.duplicationRate(),
@@ -45,7 +45,7 @@ final class CalmSettings {
   static SimSettings withPowerLoss(double share) {
     return new SimSettings(
         RELIABLE.networkDelay(),
-        RELIABLE.tcp(),
+        RELIABLE.retransmission(),
         RELIABLE.lossRate(),
         RELIABLE.resetRate(),
         RELIABLE.duplicationRate(),

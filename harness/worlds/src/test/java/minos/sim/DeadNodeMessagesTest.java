@@ -80,7 +80,7 @@ class DeadNodeMessagesTest {
         toy.start(
             1,
             CalmSettings.with(
-                new Retransmission(0, SimSettings.RELIABLE.tcp().retransmitDelay(), 1)));
+                new Retransmission(0, SimSettings.RELIABLE.retransmission().retransmitDelay(), 1)));
 
     cluster.network().drop(N2_IGNORES_N1);
     toy.host("n1").send("n2", "late");

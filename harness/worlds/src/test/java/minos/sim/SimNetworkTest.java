@@ -97,7 +97,7 @@ class SimNetworkTest {
         toy.start(
             1,
             CalmSettings.with(
-                new Retransmission(0, SimSettings.RELIABLE.tcp().retransmitDelay(), 1)));
+                new Retransmission(0, SimSettings.RELIABLE.retransmission().retransmitDelay(), 1)));
 
     cluster.network().drop(N2_IGNORES_N1);
     toy.host("n1").send("n2", "late");
@@ -326,7 +326,7 @@ class SimNetworkTest {
         toy.start(
             1,
             CalmSettings.with(
-                new Retransmission(1, SimSettings.RELIABLE.tcp().retransmitDelay(), 0)));
+                new Retransmission(1, SimSettings.RELIABLE.retransmission().retransmitDelay(), 0)));
 
     toy.host("n1").send("n2", "late");
     cluster.open(7).invoke(asking("echo"), done -> {});

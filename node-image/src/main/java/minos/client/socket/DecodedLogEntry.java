@@ -12,12 +12,12 @@ import minos.raft.MembershipCodec;
  * A decoded entry of the replicated log. A retried command appears several times with the same
  * session and sequence number; only the first was executed.
  *
- * @param lsn the log index: from 1, without gaps
+ * @param index the log index: from 1, without gaps
  * @param command empty for Raft's internal entries
  * @param membership the new membership, if the entry changes it
  */
 public record DecodedLogEntry(
-    long lsn,
+    long index,
     long term,
     Entry.Kind kind,
     Optional<Command> command,

@@ -57,7 +57,7 @@ public final class IdentityFile {
   static void requireSupported(Disk.File file) throws IOException {
     if (file.size() > FILE_BYTES && file.size() <= VolatileDisk.SECTOR_BYTES) {
       Optional<ByteBuffer> ignored =
-          VersionedBlock.open(FILE, file.read(0, (int) file.size()), MAGIC, VERSION);
+          VersionedBlock.verifyAndRead(FILE, file.read(0, (int) file.size()), MAGIC, VERSION);
     }
   }
 

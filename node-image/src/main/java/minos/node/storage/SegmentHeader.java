@@ -47,7 +47,7 @@ record SegmentHeader(
     buffer.put((byte) (resetsLog ? 1 : 0)).putLong(base.term()).putLong(base.index());
     buffer.putLong(priorBatches).putInt(prevChecksum);
     VersionedBlock.putName(buffer, owner.name());
-    return VersionedBlock.seal(buffer.putLong(fileBytes));
+    return VersionedBlock.finishWithChecksum(buffer.putLong(fileBytes));
   }
 
   /**
@@ -60,7 +60,8 @@ record SegmentHeader(
   static Optional<SegmentHeader> read(String name, Disk.File file) throws IOException {
     return file.size() < BYTES
         ? Optional.empty()
-        : VersionedBlock.open(name, file.read(0, BYTES), MAGIC, VERSION).map(SegmentHeader::decode);
+        : VersionedBlock.verifyAndRead(name, file.read(0, BYTES), MAGIC, VERSION)
+            .map(SegmentHeader::decode);
   }
 
   private static SegmentHeader decode(ByteBuffer buffer) {

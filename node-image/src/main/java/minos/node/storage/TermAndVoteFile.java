@@ -172,7 +172,7 @@ public final class TermAndVoteFile implements AutoCloseable {
     buffer.putLong(slot.extent.batches);
     VersionedBlock.putName(buffer, slot.owner.name());
     VersionedBlock.putName(buffer, slot.termAndVote.votedFor().map(NodeId::name).orElse(""));
-    return VersionedBlock.seal(buffer);
+    return VersionedBlock.finishWithChecksum(buffer);
   }
 
   /**
@@ -185,7 +185,7 @@ public final class TermAndVoteFile implements AutoCloseable {
     long position = (long) slotIndex * SLOT_DISTANCE;
     return file.size() < position + SLOT_BYTES
         ? Optional.empty()
-        : VersionedBlock.open(FILE, file.read(position, SLOT_BYTES), MAGIC, VERSION)
+        : VersionedBlock.verifyAndRead(FILE, file.read(position, SLOT_BYTES), MAGIC, VERSION)
             .map(TermAndVoteFile::decode);
   }
 

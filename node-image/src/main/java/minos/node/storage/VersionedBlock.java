@@ -15,12 +15,15 @@ final class VersionedBlock {
 
   private VersionedBlock() {}
 
-  /** Creates a block of this size, to be filled with content and then {@link #seal sealed}. */
+  /**
+   * Creates a block of this size, to be filled with content and then {@link #finishWithChecksum
+   * sealed}.
+   */
   static ByteBuffer allocate(int bytes, long magic, int version) {
     return ByteBuffer.allocate(bytes).putLong(magic).putInt(version);
   }
 
-  static byte[] seal(ByteBuffer block) {
+  static byte[] finishWithChecksum(ByteBuffer block) {
     byte[] bytes = new byte[block.capacity()];
     block.get(0, bytes);
     int end = bytes.length - CHECKSUM_BYTES;
@@ -36,7 +39,7 @@ final class VersionedBlock {
    * @return the content; empty if the block is damaged or has another magic number
    * @throws UnsupportedFormatException if the block is intact but has another version
    */
-  static Optional<ByteBuffer> open(String file, byte[] bytes, long magic, int supported)
+  static Optional<ByteBuffer> verifyAndRead(String file, byte[] bytes, long magic, int supported)
       throws UnsupportedFormatException {
     ByteBuffer block = ByteBuffer.wrap(bytes);
     int end = bytes.length - CHECKSUM_BYTES;

@@ -20,7 +20,7 @@ import minos.cluster.StoreChoices;
 import minos.generate.Generator;
 import minos.history.Op;
 import minos.run.Workload;
-import minos.store.client.PositionedClient;
+import minos.store.client.OffsetTrackingClient;
 import minos.store.client.RunKeys;
 import minos.store.description.StoreDescription;
 import minos.store.description.StoreWorkloads;
@@ -83,7 +83,7 @@ class RunKeysPropertyTest {
         RunKeys keys = new RunKeys(store);
         List<Op> sent = new ArrayList<>();
         try (Client client =
-            PositionedClient.of(workload.name(), new RealTime())
+            OffsetTrackingClient.of(workload.name(), new RealTime())
                 .apply(keys.wrap(new Recorder(sent)))) {
           operations(workload, seed).forEach(op -> client.invoke(op, completion -> {}));
         }

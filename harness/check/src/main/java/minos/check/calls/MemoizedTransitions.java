@@ -134,7 +134,7 @@ final class MemoizedTransitions<S> implements StateTransitions {
   }
 
   @Override
-  public boolean isOpaque() {
+  public boolean isCustomModel() {
     return isOpaque;
   }
 

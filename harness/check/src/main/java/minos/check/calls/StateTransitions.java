@@ -50,7 +50,7 @@ public sealed interface StateTransitions permits RegisterTransitions, MemoizedTr
   }
 
   /** Whether the model is user-defined, so that only its step function is known. */
-  default boolean isOpaque() {
+  default boolean isCustomModel() {
     return false;
   }
 

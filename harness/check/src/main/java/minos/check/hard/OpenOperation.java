@@ -17,7 +17,7 @@ final class OpenOperation {
   boolean failed;
 
   /** State saved at the invocation, used later to choose a provably wrong result. */
-  long knownAtInvocation;
+  long stateAtInvocation;
 
   OpenOperation(int worker, int process, boolean crashes, long invokedAt) {
     this.worker = worker;

@@ -20,7 +20,7 @@ final class SimulatedAppendableText extends SimulatedObject {
   @Override
   void begin(OpenOperation op) {
     int choice = random.nextInt(10);
-    op.knownAtInvocation = acknowledged.size();
+    op.stateAtInvocation = acknowledged.size();
     if (choice < 5) {
       op.f = "get";
     } else {
@@ -59,10 +59,10 @@ final class SimulatedAppendableText extends SimulatedObject {
       op.result = text + "?";
       return true;
     }
-    if (op.knownAtInvocation == 0) {
+    if (op.stateAtInvocation == 0) {
       return false;
     }
-    op.result = text.replace(acknowledged.get((int) op.knownAtInvocation - 1), "");
+    op.result = text.replace(acknowledged.get((int) op.stateAtInvocation - 1), "");
     return true;
   }
 }

@@ -20,7 +20,7 @@ final class SimulatedCollection extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    op.knownAtInvocation = acknowledged.size();
+    op.stateAtInvocation = acknowledged.size();
     boolean isRead = random.nextInt(Math.max(READS, shape.operations() / shape.keyCount())) < READS;
     if (isRead) {
       op.f = "read";
@@ -50,10 +50,10 @@ final class SimulatedCollection extends SimulatedObject {
   /** Makes a read miss an element that was added before the read began. */
   @Override
   boolean falsify(OpenOperation op) {
-    if (op.argument != null || op.knownAtInvocation == 0 || !(op.result instanceof List<?> all)) {
+    if (op.argument != null || op.stateAtInvocation == 0 || !(op.result instanceof List<?> all)) {
       return false;
     }
-    Object missed = acknowledged.get((int) op.knownAtInvocation - 1);
+    Object missed = acknowledged.get((int) op.stateAtInvocation - 1);
     op.result = all.stream().filter(element -> !element.equals(missed)).toList();
     return true;
   }

@@ -13,7 +13,7 @@ final class SimulatedCounter extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    op.knownAtInvocation = acknowledgedAdds;
+    op.stateAtInvocation = acknowledgedAdds;
     boolean isRead = random.nextBoolean();
     op.f = isRead ? "read" : "add";
     op.argument = isRead ? null : 1L;
@@ -39,10 +39,10 @@ final class SimulatedCounter extends SimulatedObject {
   /** Makes a read miss one addition that completed before the read began. */
   @Override
   boolean falsify(OpenOperation op) {
-    if (op.argument != null || op.knownAtInvocation == 0) {
+    if (op.argument != null || op.stateAtInvocation == 0) {
       return false;
     }
-    op.result = op.knownAtInvocation - 1;
+    op.result = op.stateAtInvocation - 1;
     return true;
   }
 }

@@ -33,11 +33,11 @@ final class SimulatedLock extends SimulatedObject {
     isAbandoned |= isHolder && op.crashes;
     if ((isHolder || isAbandoned) && random.nextBoolean()) {
       op.f = "release";
-      op.knownAtInvocation = token;
+      op.stateAtInvocation = token;
       op.argument = releasesPassToken && maxKnownToken == token ? token : null;
     } else {
       op.f = isHolder || (holder != NO_HOLDER && random.nextBoolean()) ? "read" : "acquire";
-      op.knownAtInvocation = maxAcquiredToken;
+      op.stateAtInvocation = maxAcquiredToken;
     }
   }
 
@@ -54,7 +54,7 @@ final class SimulatedLock extends SimulatedObject {
         }
       }
       default -> {
-        op.failed = holder == NO_HOLDER || op.knownAtInvocation != token;
+        op.failed = holder == NO_HOLDER || op.stateAtInvocation != token;
         holder = op.failed ? holder : NO_HOLDER;
         isAbandoned &= op.failed;
       }
@@ -73,10 +73,10 @@ final class SimulatedLock extends SimulatedObject {
   /** Makes an acquire repeat the token of an earlier, completed acquire. */
   @Override
   boolean falsify(OpenOperation op) {
-    if (!op.f.equals("acquire") || op.failed || op.knownAtInvocation == 0) {
+    if (!op.f.equals("acquire") || op.failed || op.stateAtInvocation == 0) {
       return false;
     }
-    op.result = op.knownAtInvocation;
+    op.result = op.stateAtInvocation;
     return true;
   }
 }

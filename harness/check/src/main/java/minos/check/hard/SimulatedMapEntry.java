@@ -23,7 +23,7 @@ final class SimulatedMapEntry extends SimulatedObject {
 
   @Override
   void begin(OpenOperation op) {
-    op.knownAtInvocation = lastWriteInvocation;
+    op.stateAtInvocation = lastWriteInvocation;
     op.f =
         switch (random.nextInt(6)) {
           case 0, 1, 2 -> "get";
@@ -61,7 +61,7 @@ final class SimulatedMapEntry extends SimulatedObject {
   @Override
   boolean falsify(OpenOperation op) {
     Map.Entry<Object, Long> oldest = completedPuts.peekFirst();
-    if (!op.f.equals("get") || oldest == null || oldest.getValue() >= op.knownAtInvocation) {
+    if (!op.f.equals("get") || oldest == null || oldest.getValue() >= op.stateAtInvocation) {
       return false;
     }
     op.result = oldest.getKey();

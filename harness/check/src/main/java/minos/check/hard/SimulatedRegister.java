@@ -34,7 +34,7 @@ final class SimulatedRegister extends SimulatedObject {
   void begin(OpenOperation op) {
     int choice = random.nextInt(10);
     Object old = random.nextInt(10) < 6 ? content : lastRead;
-    op.knownAtInvocation = lastWriteInvocation;
+    op.stateAtInvocation = lastWriteInvocation;
     if (choice < 5) {
       op.f = "read";
       return;
@@ -88,7 +88,7 @@ final class SimulatedRegister extends SimulatedObject {
     }
     for (Map.Entry<Object, Long> write : lastWrittenAt.entrySet()) {
       if (!openWrites.containsKey(write.getKey())
-          && write.getValue() < op.knownAtInvocation
+          && write.getValue() < op.stateAtInvocation
           && !write.getKey().equals(op.result)) {
         op.result = write.getKey();
         return true;

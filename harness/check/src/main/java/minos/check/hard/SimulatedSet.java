@@ -49,7 +49,7 @@ final class SimulatedSet extends SimulatedObject {
     if (op.f.equals("contains")) {
       boolean isStateKnown =
           element.openUpdates == 0 && !element.overlapped && !element.everCrashed;
-      op.knownAtInvocation = isStateKnown ? element.updates : UNSURE;
+      op.stateAtInvocation = isStateKnown ? element.updates : UNSURE;
       return;
     }
     element.overlapped = element.openUpdates > 0;
@@ -80,8 +80,8 @@ final class SimulatedSet extends SimulatedObject {
   boolean falsify(OpenOperation op) {
     Element element = element(op);
     if (!op.f.equals("contains")
-        || op.knownAtInvocation <= 0
-        || op.knownAtInvocation != element.updates) {
+        || op.stateAtInvocation <= 0
+        || op.stateAtInvocation != element.updates) {
       return false;
     }
     op.result = List.of(Objects.requireNonNull(op.argument), !element.isPresent);

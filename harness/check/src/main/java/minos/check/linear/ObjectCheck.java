@@ -256,7 +256,7 @@ record ObjectCheck(
       case SearchResult.Exhausted exhausted ->
           Verdict.unknown(name, exhausted.reason(input.calls(), budget));
       case SearchResult.Refused refused when options.brief() -> invalid();
-      case SearchResult.Refused refused when input.transitions().isOpaque() ->
+      case SearchResult.Refused refused when input.transitions().isCustomModel() ->
           Verdict.invalid(name, new OpaqueRefutation(input, refused, budget).explain());
       case SearchResult.Refused refused -> invalid(refutation(input, refused).explain(budget));
     };

@@ -43,7 +43,7 @@ public record LinearizabilityViolation(
     return Reason.of("No order explains this result: %s%s%s.")
         .formatted(
             hasCustomModel
-                ? OperationFormatter.neutralPhrase(refused)
+                ? OperationFormatter.genericPhrase(refused)
                 : OperationFormatter.phrase(refused),
             refused.key() == null ? "" : " on key " + refused.key(),
             possibleStates.isEmpty()

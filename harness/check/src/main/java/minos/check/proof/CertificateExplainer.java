@@ -50,7 +50,7 @@ final class CertificateExplainer {
         Reason.of(
                 "No operation, not even one of unknown outcome, had %s %s by then, and the object"
                     + " did not begin with it.")
-            .formatted(OperationFormatter.writeVerb(certificate), value(certificate.value())));
+            .formatted(OperationFormatter.verbForWrite(certificate), value(certificate.value())));
     return lines;
   }
 

@@ -29,7 +29,7 @@ enum ObjectAnomalyType {
               .formatted(
                   phrase(it.finder()),
                   value(it.value()),
-                  OperationFormatter.writeVerb(it),
+                  OperationFormatter.verbForWrite(it),
                   OperationFormatter.processAndPosition(it.puts().getFirst()))),
   WRONG_TYPE(
       "wrong type",
@@ -55,7 +55,7 @@ enum ObjectAnomalyType {
               .formatted(
                   phrase(it.finder()),
                   value(it.value()),
-                  OperationFormatter.writeVerb(it),
+                  OperationFormatter.verbForWrite(it),
                   list(it.puts()))),
   LOCK_NEVER_ACQUIRED(
       "a lock released that was free",
@@ -67,7 +67,8 @@ enum ObjectAnomalyType {
       Certificate.Unfounded.class,
       it ->
           Reason.of("%s, but nobody had %s %s before")
-              .formatted(phrase(it.finder()), OperationFormatter.writeVerb(it), value(it.value()))),
+              .formatted(
+                  phrase(it.finder()), OperationFormatter.verbForWrite(it), value(it.value()))),
 
   LOST_WRITE(
       "lost write",
@@ -175,9 +176,11 @@ enum ObjectAnomalyType {
       "an empty stack that was not",
       Certificate.NeverEmpty.class,
       it -> it.dequeue().f().equals("pop"),
-      OperationFormatter::neverEmpty),
+      OperationFormatter::explainNeverEmpty),
   EMPTY_THAT_WAS_NOT(
-      "an empty queue that was not", Certificate.NeverEmpty.class, OperationFormatter::neverEmpty),
+      "an empty queue that was not",
+      Certificate.NeverEmpty.class,
+      OperationFormatter::explainNeverEmpty),
   NOT_SMALLEST(
       "wrong order",
       Certificate.NotSmallest.class,

@@ -39,7 +39,7 @@ public record OpaqueExplanation(
     Reason evidence =
         Reason.of("%s, which fits no order. When it returned, the state was %s.%s%s")
             .formatted(
-                OperationFormatter.neutralPhrase(refused),
+                OperationFormatter.genericPhrase(refused),
                 formatStates(possibleStates),
                 rejection.map(this::quoted).orElse(""),
                 describeOmitted());
@@ -59,13 +59,13 @@ public record OpaqueExplanation(
           Reason.of("%s %s; the state is then %s.")
               .formatted(
                   lines.size() == 1 ? "In one legal order," : "Next,",
-                  OperationFormatter.neutralPhrase(step.operation()),
+                  OperationFormatter.genericPhrase(step.operation()),
                   OperationFormatter.truncate(step.state())));
     }
     lines.add(
         Reason.of(
             "This operation cannot be linearized: ",
-            OperationFormatter.neutralPhrase(refused),
+            OperationFormatter.genericPhrase(refused),
             ".",
             rejection.map(this::quoted).orElse("")));
     if (omitted.unknownCount() > 0) {

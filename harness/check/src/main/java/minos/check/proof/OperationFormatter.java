@@ -34,7 +34,7 @@ public final class OperationFormatter {
    * Formats an operation whose meaning only its model knows: {@code process 3 called release(2) and
    * got true}.
    */
-  public static Reason neutralPhrase(Operation operation) {
+  public static Reason genericPhrase(Operation operation) {
     Object argument = operation.invocation().value();
     return Reason.of("process %d called %s(%s)%s%s")
         .formatted(
@@ -88,7 +88,7 @@ public final class OperationFormatter {
   }
 
   /** Describes why the object was not empty during a removal. */
-  static Reason neverEmpty(Certificate.NeverEmpty it) {
+  static Reason explainNeverEmpty(Certificate.NeverEmpty it) {
     List<Operation> puts =
         it.inside().stream().filter(operation -> operation.invocation().value() != null).toList();
     return Reason.of("%s, although it was never empty during that %s: %s")
@@ -182,7 +182,7 @@ public final class OperationFormatter {
   }
 
   /** The verb for adding a value to the object, such as {@code written}. */
-  static String writeVerb(Certificate.Unfounded it) {
+  static String verbForWrite(Certificate.Unfounded it) {
     return switch (it.puts().isEmpty() ? it.finder().f() : it.puts().getFirst().f()) {
       case "dequeue", "enqueue" -> "enqueued";
       case "pop", "push" -> "pushed";

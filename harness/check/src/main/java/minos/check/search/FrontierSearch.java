@@ -184,7 +184,7 @@ final class FrontierSearch {
    * recur.
    */
   private void evictOldStates() {
-    if (transitions.isOpaque() && budget.isCacheTooLarge(transitions.bytes())) {
+    if (transitions.isCustomModel() && budget.isCacheTooLarge(transitions.bytes())) {
       BitSet live = new BitSet();
       frontier.stream().forEach(configuration -> live.set(SearchMoves.state(configuration)));
       transitions.retainOnly(live);

@@ -49,7 +49,7 @@ public final class LinearizationSearch {
       SearchBudget budget,
       SearchOptimizations reductions) {
     List<ResumeState> starts = List.of(ResumeState.quiescent(transitions.initial()));
-    if (transitions.isOpaque() && reductions.depthFirst()) {
+    if (transitions.isCustomModel() && reductions.depthFirst()) {
       return bestFirst(calls, transitions, budget, reductions, starts);
     }
     return tryStrategies(
@@ -81,7 +81,7 @@ public final class LinearizationSearch {
   public static SearchResult searchLastSegment(
       Calls calls, StateTransitions transitions, SearchBudget budget, List<ResumeState> starts) {
     SearchOptimizations all = SearchOptimizations.ALL;
-    if (transitions.isOpaque()) {
+    if (transitions.isCustomModel()) {
       return bestFirst(calls, transitions, budget, all, starts);
     }
     return tryStrategies(
@@ -155,7 +155,7 @@ public final class LinearizationSearch {
   public static Optional<int[]> findOrder(
       Calls calls, StateTransitions transitions, SearchBudget budget) {
     Optional<int[]> result =
-        transitions.isOpaque()
+        transitions.isCustomModel()
             ? BestFirstSearch.order(calls, transitions, budget)
             : GoalDirectedSearch.order(calls, transitions, budget, Style.IN_TIME)
                 .or(() -> GoalDirectedSearch.order(calls, transitions, budget, Style.AS_FOUND));

@@ -97,7 +97,7 @@ final class SearchMoves {
     for (int kind = 0; reductions.settling() && kind < isWriteKind.length; kind++) {
       isWriteKind[kind] = transitions.overwrites(kind);
       mayApplyAfterSettling[kind] =
-          isWriteKind[kind] || (transitions.isOpaque() && !transitions.onlyReads(kind));
+          isWriteKind[kind] || (transitions.isCustomModel() && !transitions.onlyReads(kind));
       needsUsedBits |= mayApplyAfterSettling[kind];
     }
     boolean[] needsExactMatch = new boolean[isWriteKind.length];
@@ -265,7 +265,7 @@ final class SearchMoves {
   }
 
   private void linearizeReads(long[] configuration) {
-    if (transitions.isOpaque()) {
+    if (transitions.isCustomModel()) {
       prefetch(configuration);
     }
     for (int i = 0; i < open.size(); i++) {

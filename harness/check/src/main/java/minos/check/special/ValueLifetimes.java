@@ -140,7 +140,7 @@ public final class ValueLifetimes {
    *
    * @param values values that satisfy {@link #isCertainlyPresent}
    */
-  public int[] countsByMoment(int[] values) {
+  public int[] presentCountsByMoment(int[] values) {
     int[] changes = new int[end() + 1];
     for (int value : values) {
       changes[putEnded(value)]++;
@@ -216,7 +216,7 @@ public final class ValueLifetimes {
   }
 
   /** The latest visible return among the takes of these values. */
-  public int lastTaken(int[] values) {
+  public int lastTakeReturn(int[] values) {
     return IntStream.of(values)
         .map(this::takeEnded)
         .filter(event -> event != Calls.NEVER)

@@ -22,7 +22,7 @@ public record TimeAxis(List<Segment> segments) {
   /** A period in nanoseconds. */
   public record Interval(long from, long to) {}
 
-  public static TimeAxis uncut(long from, long to) {
+  public static TimeAxis linear(long from, long to) {
     return new TimeAxis(
         List.of(
             new Segment(from, Math.max(to, from + 1), ChartFrame.LEFT, ChartFrame.RIGHT, false)));

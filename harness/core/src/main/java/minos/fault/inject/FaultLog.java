@@ -61,7 +61,7 @@ final class FaultLog {
             new FaultRecord.Proof(null, List.of(), trigger),
             FaultRecord.Proof.NONE,
             List.of(),
-            FaultRecord.Service.NONE,
+            FaultRecord.StoreAvailability.NONE,
             FaultExposure.FULL);
     entries.add(new Entry(fault, requested));
     int index = entries.size() - 1;
@@ -93,7 +93,7 @@ final class FaultLog {
                 .with(outcome.isSuccess() ? progress.nanos() : null, outcome.evidence()),
             FaultRecord.Proof.NONE,
             outcome.errors(),
-            new FaultRecord.Service(0, 0, leavesMajority),
+            new FaultRecord.StoreAvailability(0, 0, leavesMajority),
             outcome.exposure());
   }
 
@@ -238,7 +238,7 @@ final class FaultLog {
         outcome.disprovesFault() ? previous.injection().asUnproven() : previous.injection(),
         new FaultRecord.Proof(outcome.isSuccess() ? progress.nanos() : null, outcome.evidence()),
         Stream.concat(previous.errors().stream(), outcome.errors().stream()).distinct().toList(),
-        new FaultRecord.Service(
+        new FaultRecord.StoreAvailability(
             previous.injectedNanos() == null ? 0 : progress.startedOps() - entry.opsCompletedBefore,
             previous.injectedNanos() == null ? 0 : progress.okOps() - entry.opsOkBefore,
             previous.availability().leavesMajority()),

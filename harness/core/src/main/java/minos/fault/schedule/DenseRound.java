@@ -55,7 +55,7 @@ final class DenseRound {
 
   private static final List<Family> BACKGROUND_FAMILIES =
       Stream.of(BuiltInFaultType.values())
-          .filter(hasDenseUse(DenseUse.BACKGROUND))
+          .filter(hasDenseRole(DenseUse.BACKGROUND))
           .map(FaultType::family)
           .distinct()
           .toList();
@@ -83,7 +83,7 @@ final class DenseRound {
   }
 
   boolean canIsolate() {
-    return faults.has(hasDenseUse(DenseUse.SEPARATE));
+    return faults.has(hasDenseRole(DenseUse.SEPARATE));
   }
 
   /** Isolates the leader beyond the failover time, so that leases and sessions expire. */
@@ -91,7 +91,7 @@ final class DenseRound {
     FaultType type =
         faults
             .draw(FaultType::isNodePartition)
-            .or(() -> faults.draw(hasDenseUse(DenseUse.SEPARATE)))
+            .or(() -> faults.draw(hasDenseRole(DenseUse.SEPARATE)))
             .orElseThrow();
     moveHeals.add(steps.inject(type, DenseTargets::leader));
     steps.awaitElection();
@@ -113,7 +113,7 @@ final class DenseRound {
   List<RoundStep> singleFault() {
     roundHeals.add(
         steps.inject(
-            faults.draw(hasDenseUse(DenseUse.ALONE)).orElseThrow(), DenseTargets::onAnyTarget));
+            faults.draw(hasDenseRole(DenseUse.ALONE)).orElseThrow(), DenseTargets::onAnyTarget));
     steps.await(Kind.WRITE, Purpose.TRIGGER);
     steps.add(new RoundStep.RunLoad(2));
     return finish();
@@ -146,7 +146,7 @@ final class DenseRound {
 
   private void addBackground(Family family, int percent) {
     Predicate<FaultType> filter =
-        hasDenseUse(DenseUse.BACKGROUND).and(type -> type.family() == family);
+        hasDenseRole(DenseUse.BACKGROUND).and(type -> type.family() == family);
     if (!faults.hasUntested(filter) && canIsolate() && !steps.percentChance(percent)) {
       return;
     }
@@ -176,12 +176,12 @@ final class DenseRound {
     boolean losesLeader = isolate(target);
     boolean followsEarlierMove = !earlierHeals.isEmpty();
     boolean damagesFile =
-        faults.has(hasDenseUse(DenseUse.DAMAGE))
+        faults.has(hasDenseRole(DenseUse.DAMAGE))
             && (!canIsolate() || (losesLeader && followsEarlierMove && drawWhetherToDamage()));
     if (damagesFile) {
       roundHeals.addFirst(
           steps.inject(
-              faults.draw(hasDenseUse(DenseUse.DAMAGE)).orElseThrow(),
+              faults.draw(hasDenseRole(DenseUse.DAMAGE)).orElseThrow(),
               DenseTargets::onConnectedNodes));
     } else if (target == MoveTarget.NOBODY || steps.percentChance(style.restartPercent())) {
       restart(
@@ -200,7 +200,7 @@ final class DenseRound {
   }
 
   private boolean drawWhetherToDamage() {
-    return faults.hasUntested(hasDenseUse(DenseUse.DAMAGE))
+    return faults.hasUntested(hasDenseRole(DenseUse.DAMAGE))
         || steps.percentChance(style.restartPercent() / 2);
   }
 
@@ -251,17 +251,17 @@ final class DenseRound {
 
   private Optional<FaultType> drawIsolationType() {
     boolean isPartition =
-        !faults.hasUntested(hasDenseUse(DenseUse.SEPARATE).and(type -> !type.isNodePartition()))
+        !faults.hasUntested(hasDenseRole(DenseUse.SEPARATE).and(type -> !type.isNodePartition()))
             && steps.percentChance(style.partitionPercent());
     return faults
-        .draw(hasDenseUse(DenseUse.SEPARATE).and(type -> type.isNodePartition() == isPartition))
-        .or(() -> faults.draw(hasDenseUse(DenseUse.SEPARATE)));
+        .draw(hasDenseRole(DenseUse.SEPARATE).and(type -> type.isNodePartition() == isPartition))
+        .or(() -> faults.draw(hasDenseRole(DenseUse.SEPARATE)));
   }
 
   /** Kills and immediately restarts nodes, if a kill fault is selected. */
   private void restart(BiFunction<DenseTargets, FaultType, Fault> target) {
     Optional<FaultType> type =
-        faults.draw(hasDenseUse(DenseUse.SEPARATE).and(it -> it.family() == Family.KILL));
+        faults.draw(hasDenseRole(DenseUse.SEPARATE).and(it -> it.family() == Family.KILL));
     type.ifPresent(it -> steps.add(steps.inject(it, target)));
   }
 
@@ -299,8 +299,8 @@ final class DenseRound {
     return steps.finish();
   }
 
-  static Predicate<FaultType> hasDenseUse(DenseUse use) {
-    return type -> type.denseUse() == use;
+  static Predicate<FaultType> hasDenseRole(DenseUse use) {
+    return type -> type.denseRole() == use;
   }
 
   private static boolean isPause(FaultType type) {

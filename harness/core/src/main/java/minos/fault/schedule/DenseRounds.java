@@ -192,7 +192,7 @@ record DenseRounds(
       return new DrawnRound(round.longIsolation(), afterRound(steps, RoundKind.LONG, lag));
     }
     boolean isSolo =
-        types.stream().anyMatch(DenseRound.hasDenseUse(DenseUse.ALONE))
+        types.stream().anyMatch(DenseRound.hasDenseRole(DenseUse.ALONE))
             && (customUntested || isSoloRoundDue(types, untested, overdue));
     return new DrawnRound(
         isSolo ? round.singleFault() : round.randomWalk(), afterRound(steps, RoundKind.OTHER, lag));
@@ -200,11 +200,12 @@ record DenseRounds(
 
   private boolean isSoloRoundDue(
       List<FaultType> types, List<FaultType> untested, List<FaultType> overdue) {
-    List<FaultType> solo = types.stream().filter(DenseRound.hasDenseUse(DenseUse.ALONE)).toList();
+    List<FaultType> solo = types.stream().filter(DenseRound.hasDenseRole(DenseUse.ALONE)).toList();
     boolean isOverdue = !Collections.disjoint(solo, overdue);
     boolean isUntested = !Collections.disjoint(solo, untested);
     boolean isOnlyChoice =
-        types.stream().allMatch(type -> solo.contains(type) || type.denseUse() == DenseUse.AT_CALL);
+        types.stream()
+            .allMatch(type -> solo.contains(type) || type.denseRole() == DenseUse.AT_CALL);
     return isOverdue || isOnlyChoice || oneIn(isUntested ? 2 : SOLO_ROUND_ONE_IN, "alone");
   }
 
@@ -212,7 +213,7 @@ record DenseRounds(
     List<FaultType> all = selectedFaults.stream().map(Fault::type).distinct().toList();
     List<FaultType> allowedTypes =
         all.stream().filter(type -> !view.coverage().avoidedTypes().contains(type)).toList();
-    return allowedTypes.stream().anyMatch(DenseRound.hasDenseUse(DenseUse.SEPARATE))
+    return allowedTypes.stream().anyMatch(DenseRound.hasDenseRole(DenseUse.SEPARATE))
         ? allowedTypes
         : all;
   }
@@ -281,11 +282,11 @@ record DenseRounds(
   }
 
   private boolean isCallRoundDue(StoreView view) {
-    if (selectedFaults.stream().allMatch(fault -> fault.type().denseUse() == DenseUse.AT_CALL)) {
+    if (selectedFaults.stream().allMatch(fault -> fault.type().denseRole() == DenseUse.AT_CALL)) {
       return true;
     }
     List<FaultType> untested = untestedTypes(view);
-    boolean othersTested = untested.stream().allMatch(DenseRound.hasDenseUse(DenseUse.AT_CALL));
+    boolean othersTested = untested.stream().allMatch(DenseRound.hasDenseRole(DenseUse.AT_CALL));
     if (roles.nodeCount() == 1) {
       // Most bugs of a single server are in its file handling.
       return othersTested ? !oneIn(4, "calls") : oneIn(4, "calls");

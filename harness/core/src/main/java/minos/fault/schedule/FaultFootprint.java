@@ -40,7 +40,7 @@ public record FaultFootprint(Set<String> resources) {
     if (family == Family.MEMBERS) {
       return new FaultFootprint(Set.of(MEMBERS));
     }
-    if (fault.type().denseUse() == DenseUse.AT_CALL) {
+    if (fault.type().denseRole() == DenseUse.AT_CALL) {
       return of(nodes(fault), !fault.isArmed()).withResource(CALLS);
     }
     if (family == Family.CUSTOM && !nodes(fault).isEmpty()) {

@@ -36,10 +36,10 @@ final class MaintenanceRound {
     this.targets = targets;
     this.steps = steps;
     this.isKill =
-        DenseRound.hasDenseUse(DenseUse.SEPARATE)
+        DenseRound.hasDenseRole(DenseUse.SEPARATE)
             .and(type -> type.family() == Family.KILL)
             .and(targets::hitsMainRole);
-    this.isCallFault = DenseRound.hasDenseUse(DenseUse.AT_CALL).and(targets::hitsMainRole);
+    this.isCallFault = DenseRound.hasDenseRole(DenseUse.AT_CALL).and(targets::hitsMainRole);
     // A custom fault must first run alone, to show that its command works.
     this.isCustomFault =
         type ->

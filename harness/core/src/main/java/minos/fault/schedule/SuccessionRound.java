@@ -69,7 +69,7 @@ final class SuccessionRound {
     this.steps = steps;
     this.maintenance = new MaintenanceRound(faults, targets, steps);
     this.followers = targets.followers();
-    this.isolatesNodes = DenseRound.hasDenseUse(DenseUse.SEPARATE).and(targets::hitsMainRole);
+    this.isolatesNodes = DenseRound.hasDenseRole(DenseUse.SEPARATE).and(targets::hitsMainRole);
     // A paused node does not lag: missed messages wait in its sockets.
     this.causesLag = isolatesNodes.and(type -> type.family() != Family.PAUSE);
     this.isKill = isolatesNodes.and(type -> type.family() == Family.KILL);
@@ -79,7 +79,7 @@ final class SuccessionRound {
                     || (hasSnapshots()
                         && BugClass.DAMAGED_SNAPSHOTS.topic().types().contains(type)))
                 && targets.hitsMainRole(type);
-    this.isCallFault = DenseRound.hasDenseUse(DenseUse.AT_CALL).and(targets::hitsMainRole);
+    this.isCallFault = DenseRound.hasDenseRole(DenseUse.AT_CALL).and(targets::hitsMainRole);
   }
 
   /** A majority must remain without the lagging followers. */

@@ -17,7 +17,7 @@ import minos.generate.Seed;
 import minos.history.Op;
 import minos.run.Depth;
 import minos.run.RunPlan;
-import minos.run.SideClient;
+import minos.run.UnrecordedClient;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +41,8 @@ public final class BallastLoad implements AutoCloseable {
   private final BallastLedger ledger = new BallastLedger();
   private final BallastChanges changeGenerator;
   private final Map<String, Reader> readers = new LinkedHashMap<>();
-  private final List<SideClient> clients = new ArrayList<>();
-  private final List<SideClient> writers = new ArrayList<>();
+  private final List<UnrecordedClient> clients = new ArrayList<>();
+  private final List<UnrecordedClient> writers = new ArrayList<>();
   private final List<BallastViolation> violations = new ArrayList<>();
   private Runnable onFirstChange = () -> {};
   private Optional<BallastReadBack> readBack = Optional.empty();
@@ -64,7 +64,7 @@ public final class BallastLoad implements AutoCloseable {
   public record LoadContext(
       RunPlan.BackgroundPlan plan,
       List<String> nodes,
-      SideClient.Factory clients,
+      UnrecordedClient.Factory clients,
       Time time,
       LongSupplier clock) {}
 
@@ -103,7 +103,7 @@ public final class BallastLoad implements AutoCloseable {
     List.copyOf(writers).forEach(this::write);
   }
 
-  private SideClient openClient() {
+  private UnrecordedClient openClient() {
     clients.add(context.clients().open());
     return clients.getLast();
   }
@@ -127,7 +127,7 @@ public final class BallastLoad implements AutoCloseable {
     readers.values().forEach(Reader::startBurst);
   }
 
-  private void write(SideClient client) {
+  private void write(UnrecordedClient client) {
     if (isStopped || !changeGenerator.hasMore() || !writers.contains(client)) {
       client.close();
       return;
@@ -176,7 +176,7 @@ public final class BallastLoad implements AutoCloseable {
   /** Reads random keys at one node. */
   private final class Reader {
     private final String node;
-    private final SideClient client = openClient();
+    private final UnrecordedClient client = openClient();
     private Time.@Nullable Timer pauseTimer;
     private int burstReadsLeft;
 
@@ -250,7 +250,7 @@ public final class BallastLoad implements AutoCloseable {
    * @param timeout how long a node may return old values or fail
    */
   public void startReadBack(Set<String> responsiveNodes, Duration timeout) {
-    clients.forEach(SideClient::close);
+    clients.forEach(UnrecordedClient::close);
     readBack =
         Optional.of(new BallastReadBack(context, ledger, responsiveNodes, timeout, violations));
   }
@@ -294,7 +294,7 @@ public final class BallastLoad implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    clients.forEach(SideClient::close);
+    clients.forEach(UnrecordedClient::close);
     readBack.ifPresent(BallastReadBack::close);
   }
 }

@@ -14,7 +14,7 @@ import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.run.BallastLimits;
 import minos.run.RunPlan;
-import minos.run.SideClient;
+import minos.run.UnrecordedClient;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,7 @@ public final class BallastProbe {
 
   private final Cluster cluster;
   private final Time time;
-  private final SideClient client;
+  private final UnrecordedClient client;
   private final List<String> nodes;
   private final BooleanSupplier isStopped;
   private long key = BallastLedger.FIRST_KEY;
@@ -61,7 +61,8 @@ public final class BallastProbe {
    */
   public record Result(BallastLimits limits, boolean mayHaveBrokenStore) {}
 
-  private BallastProbe(Cluster cluster, Time time, SideClient client, BooleanSupplier isStopped) {
+  private BallastProbe(
+      Cluster cluster, Time time, UnrecordedClient client, BooleanSupplier isStopped) {
     this.cluster = cluster;
     this.time = time;
     this.client = client;
@@ -71,8 +72,8 @@ public final class BallastProbe {
 
   /** Runs the event loop until the probe has found the store's limits. */
   public static Result run(Cluster cluster, Time time, RunPlan plan, BooleanSupplier isStopped) {
-    try (SideClient client =
-        new SideClient.Factory(cluster, time, plan.timeouts().opTimeout()).open()) {
+    try (UnrecordedClient client =
+        new UnrecordedClient.Factory(cluster, time, plan.timeouts().opTimeout()).open()) {
       return new BallastProbe(cluster, time, client, isStopped)
           .findLimits(plan.background().ballast());
     }
@@ -158,7 +159,7 @@ public final class BallastProbe {
       if (completion.type() == Op.Type.OK) {
         return readUntil(isExpected);
       }
-      errors.add("%.100s".formatted(SideClient.errorOf(completion)));
+      errors.add("%.100s".formatted(UnrecordedClient.errorOf(completion)));
       nodeIndex = (nodeIndex + 1) % nodes.size();
       if (isStopped.getAsBoolean() || cluster.isExtinct()) {
         break;
@@ -180,7 +181,7 @@ public final class BallastProbe {
         return Optional.of(
             isOk
                 ? "a read returned " + BallastValue.describe(read.value())
-                : "it could not be read: %.100s".formatted(SideClient.errorOf(read)));
+                : "it could not be read: %.100s".formatted(UnrecordedClient.errorOf(read)));
       }
     }
   }

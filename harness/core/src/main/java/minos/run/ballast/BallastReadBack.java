@@ -13,7 +13,7 @@ import java.util.Set;
 import minos.cluster.Client.Completion;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.readback.ReadBackLoop;
 import minos.run.readback.SideReaders;
 
@@ -70,7 +70,9 @@ final class BallastReadBack implements AutoCloseable {
     }
 
     void start() {
-      ledger.keys().forEach(key -> unread.put(NodeSwitches.routeTo(name, key.beginRead()), key));
+      ledger
+          .keys()
+          .forEach(key -> unread.put(NodeSwitchingGenerator.routeTo(name, key.beginRead()), key));
       readers.start(List.copyOf(unread.keySet()));
     }
 

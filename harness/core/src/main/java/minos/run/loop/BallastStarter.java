@@ -7,14 +7,14 @@ import minos.cluster.StoreEvent;
 import minos.fault.schedule.FaultScript;
 import minos.fault.schedule.StoreView;
 import minos.run.RunPlan;
-import minos.run.SideClient;
+import minos.run.UnrecordedClient;
 import minos.run.ballast.BallastLoad;
 import minos.time.Time;
 
 /** Starts the ballast (background writes), and forwards store events to it. */
 record BallastStarter(RunPlan plan, Cluster cluster, Time time, HistoryRecorder recorder) {
   /** Creates the ballast load; empty if the run has no ballast. */
-  Optional<BallastLoad> create(SideClient.Factory clients) {
+  Optional<BallastLoad> create(UnrecordedClient.Factory clients) {
     List<String> nodes = cluster.roles().clientNodes();
     var context =
         new BallastLoad.LoadContext(plan.background(), nodes, clients, time, recorder::nanos);

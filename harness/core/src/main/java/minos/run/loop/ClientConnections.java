@@ -10,7 +10,7 @@ import minos.cluster.Client;
 import minos.cluster.capability.ClientSource;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.RunPlan;
 import minos.time.Time;
 
@@ -51,7 +51,7 @@ final class ClientConnections {
     int[] waiting = {0};
     for (int process = 0; process < clients.size() && !reads.isEmpty(); process++) {
       waiting[0]++;
-      Op read = NodeSwitches.routeAnywhere(reads.getFirst()).op(0, 0, process);
+      Op read = NodeSwitchingGenerator.routeAnywhere(reads.getFirst()).op(0, 0, process);
       clients.get(process).prepare(read, () -> waiting[0]--);
     }
     if (waiting[0] > 0) {

@@ -21,7 +21,7 @@ import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.run.readback.ChangedObjects;
@@ -103,7 +103,9 @@ final class FinalReadRunner implements ReadBackLoop.Check {
    */
   static Generator workloadReads(RunPlan plan, List<String> nodes, Generator readsFromLoad) {
     Generator extraReads =
-        plan.clients().areRouted() ? NodeSwitches.atEachNode(nodes, readsFromLoad) : readsFromLoad;
+        plan.clients().areRouted()
+            ? NodeSwitchingGenerator.atEachNode(nodes, readsFromLoad)
+            : readsFromLoad;
     return Generators.sequence(plan.operations().finalReads(), extraReads);
   }
 
@@ -295,7 +297,7 @@ final class FinalReadRunner implements ReadBackLoop.Check {
             && recorder.nanos() - startNanos < SAME_NODE_RETRY_NANOS
             && failed.extra().get(Client.CONTINUE_AT) instanceof String node
             && recorder.successesByNode().containsKey(node)
-        ? NodeSwitches.routeTo(node, next)
+        ? NodeSwitchingGenerator.routeTo(node, next)
         : next;
   }
 

@@ -54,7 +54,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
     }
     Map<String, String> unanswered = new TreeMap<>();
     // Stores may deduplicate requests by index, so the index must differ from all earlier ones.
-    long index = 2 * result.totalCounts().begun() + UNUSED_PROCESS;
+    long index = 2 * result.totalCounts().invoked() + UNUSED_PROCESS;
     for (List<Invocation> requests : sampleRequests(result, remainingLoad).values()) {
       String error = sendUntilAnswered(requests, index, recovery.limitNanos());
       if (!error.isEmpty()) {
@@ -62,7 +62,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
       }
       index += STEPS_MAX;
     }
-    return isStopped.getAsBoolean() ? result : result.withUnanswered(unanswered);
+    return isStopped.getAsBoolean() ? result : result.withPersistentErrors(unanswered);
   }
 
   /** Sample requests by f, for each f that succeeded during the run and is not a final read. */

@@ -14,7 +14,7 @@ import minos.cluster.ClientContractViolationException;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
 import minos.run.ClientPool;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -212,7 +212,7 @@ final class LogicalProcesses implements ClientPool, AutoCloseable {
         process += slots.size();
       }
       node = next;
-      return NodeSwitches.routeTo(next, invocation);
+      return NodeSwitchingGenerator.routeTo(next, invocation);
     }
 
     private void onAnswer(Pending operation, Completion completion) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.OpScript;
 import minos.run.OperationEffect;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ final class OverwriteGuard {
       lastChangedKey = key;
     } else {
       readByKey.computeIfAbsent(
-          key, any -> NodeSwitches.routeAnywhere(OpScript.invocation(invocation)));
+          key, any -> NodeSwitchingGenerator.routeAnywhere(OpScript.invocation(invocation)));
     }
     if (effect.reads() && key.equals(guardedKey) && invocation.time() >= healedNanos) {
       guardedKey = null;

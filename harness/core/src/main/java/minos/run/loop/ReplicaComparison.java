@@ -13,9 +13,9 @@ import minos.cluster.Node;
 import minos.cluster.StateRequest;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.RunPlan;
-import minos.run.SideClient;
+import minos.run.UnrecordedClient;
 import minos.run.readback.ChangedObjects;
 import minos.run.readback.ObjectReads;
 import minos.run.readback.ReplicaAgreement;
@@ -27,7 +27,7 @@ final class ReplicaComparison implements AutoCloseable {
   private final Cluster cluster;
   private final Time time;
   private final ChangedObjects changedObjects;
-  private final SideClient.Factory clients;
+  private final UnrecordedClient.Factory clients;
   private Optional<ReplicaAgreement> convergence = Optional.empty();
   private Optional<ReplicaAgreement> stateComparison = Optional.empty();
 
@@ -36,7 +36,7 @@ final class ReplicaComparison implements AutoCloseable {
       Cluster cluster,
       Time time,
       ChangedObjects changedObjects,
-      SideClient.Factory clients) {
+      UnrecordedClient.Factory clients) {
     this.plan = plan;
     this.cluster = cluster;
     this.time = time;
@@ -76,7 +76,9 @@ final class ReplicaComparison implements AutoCloseable {
 
   private List<Invocation> settlingReads(Generator finalReads) {
     List<Invocation> workloadReads =
-        FinalRequestCheck.sample(finalReads).stream().map(NodeSwitches::routeAnywhere).toList();
+        FinalRequestCheck.sample(finalReads).stream()
+            .map(NodeSwitchingGenerator::routeAnywhere)
+            .toList();
     ObjectReads reads = new ObjectReads();
     workloadReads.forEach(reads::addTemplate);
     return Stream.concat(workloadReads.stream(), reads.readsFor(changedObjects.all()))

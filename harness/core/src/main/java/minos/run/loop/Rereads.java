@@ -7,7 +7,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.OperationEffect;
 
 /**
@@ -85,7 +85,7 @@ final class Rereads {
       recordChange(key, outcome, nanos - startNanos);
       return outcome == Op.Type.OK ? readAtFormerLeader(key) : Optional.empty();
     }
-    readTemplate = Optional.of(NodeSwitches.routeAnywhere(invocation));
+    readTemplate = Optional.of(NodeSwitchingGenerator.routeAnywhere(invocation));
     pendingKeys.remove(key);
     if (outcome != Op.Type.OK || startNanos < electionNanos) {
       return Optional.empty();
@@ -108,8 +108,8 @@ final class Rereads {
     if (changesSinceFault >= CHANGES_AROUND_FAULT) {
       formerLeader = Optional.empty();
     }
-    return node.flatMap(
-        former -> readTemplate.map(read -> NodeSwitches.routeTo(former, withKey(read, key))));
+    return node.flatMap(former ->
+        readTemplate.map(read -> NodeSwitchingGenerator.routeTo(former, withKey(read, key))));
   }
 
   private void recordChange(Object key, Op.Type outcome, long latencyNanos) {

@@ -24,7 +24,7 @@ import minos.run.RunResult;
 import minos.run.RunResult.Phase;
 import minos.run.RunStatus;
 import minos.run.RunnableTest;
-import minos.run.SideClient;
+import minos.run.UnrecordedClient;
 import minos.run.ballast.BallastLoad;
 import minos.run.ballast.BallastProbe;
 import minos.run.loop.RunSteps.Step;
@@ -121,7 +121,7 @@ public final class Runner {
     this.clockRecorder = new ClockOffsetRecorder(cluster, time, nemesis, recorder);
     this.leaders = new LeaderRecorder(cluster, time, recorder);
     var sideClients =
-        new SideClient.Factory(cluster, time, plan.timeouts().opTimeout())
+        new UnrecordedClient.Factory(cluster, time, plan.timeouts().opTimeout())
             .skipIndices(BallastProbe.OPERATIONS_MAX);
     this.ballastStarter = new BallastStarter(plan, cluster, time, recorder);
     this.ballast = ballastStarter.create(sideClients);

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minos.generate.Generator.Invocation;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.OperationEffect;
 
 /**
@@ -28,7 +28,7 @@ public final class ObjectReads {
     if (isSingleKeyRead || (read.f().equals("txn") && isReadOnly(read))) {
       templates.merge(
           ChangedObjects.kind(read.f(), read.extra()),
-          Optional.of(NodeSwitches.routeAnywhere(read)),
+          Optional.of(NodeSwitchingGenerator.routeAnywhere(read)),
           (first, next) -> first.filter(it -> it.f().equals(read.f())));
     }
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import minos.cluster.Client;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 
 /**
  * Reads every changed object at each responsive node, in rounds. A node that fails a whole round
@@ -52,7 +52,10 @@ public final class ReadBackRounds {
     this.failoverNanos = failoverNanos;
     for (String name : names) {
       NodeReads node = new NodeReads();
-      reads.apply(name).map(read -> NodeSwitches.routeTo(name, read)).forEach(node.pending::add);
+      reads
+          .apply(name)
+          .map(read -> NodeSwitchingGenerator.routeTo(name, read))
+          .forEach(node.pending::add);
       node.lastSuccessNanos = nanos;
       node.hasAnswered = answeringNodes.contains(name);
       node.answeredLastRound = node.hasAnswered;

@@ -18,8 +18,8 @@ import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
 import minos.run.Depth;
-import minos.run.NodeSwitches;
-import minos.run.SideClient;
+import minos.run.NodeSwitchingGenerator;
+import minos.run.UnrecordedClient;
 import minos.run.readback.ReadBackLoop.Decision;
 import minos.run.readback.ReadBackLoop.Round;
 import minos.time.Time;
@@ -52,7 +52,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
   public ReplicaAgreement(
       List<Invocation> pendingReads,
       List<String> nodes,
-      SideClient.Factory source,
+      UnrecordedClient.Factory source,
       Time time,
       Duration timeout) {
 
@@ -92,7 +92,9 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
       return Optional.empty();
     }
     List<Invocation> reads =
-        nodes.stream().map(node -> NodeSwitches.routeTo(node, pendingReads.getFirst())).toList();
+        nodes.stream()
+            .map(node -> NodeSwitchingGenerator.routeTo(node, pendingReads.getFirst()))
+            .toList();
     return Optional.of(new Round(Generators.each(reads), decision == Decision.RETRY));
   }
 
@@ -177,7 +179,7 @@ public final class ReplicaAgreement implements ReadBackLoop.Check, AutoCloseable
                       node,
                       state,
                       seconds,
-                      SideClient.errorOf(Objects.requireNonNull(lastAnswers.get(node))))));
+                      UnrecordedClient.errorOf(Objects.requireNonNull(lastAnswers.get(node))))));
     }
     String differences =
         nodesByAnswer(lastAnswers).entrySet().stream()

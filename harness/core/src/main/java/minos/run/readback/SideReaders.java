@@ -11,7 +11,7 @@ import minos.generate.Generator.Invocation;
 import minos.generate.Generators;
 import minos.history.Op;
 import minos.run.ClientPool;
-import minos.run.SideClient;
+import minos.run.UnrecordedClient;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class SideReaders implements ClientPool, AutoCloseable {
   private static final long RETRY_NANOS = 100_000_000;
 
-  private final List<SideClient> clients;
+  private final List<UnrecordedClient> clients;
   private final BitSet busy = new BitSet();
   private final Time time;
   private final ReadBackLoop loop;
@@ -27,7 +27,8 @@ public final class SideReaders implements ClientPool, AutoCloseable {
   private int pendingCount;
   private boolean closed;
 
-  public SideReaders(int count, SideClient.Factory source, Time time, ReadBackLoop.Check check) {
+  public SideReaders(
+      int count, UnrecordedClient.Factory source, Time time, ReadBackLoop.Check check) {
     this.clients = Stream.generate(source::open).limit(Math.max(1, count)).toList();
     this.time = time;
     this.loop = new ReadBackLoop(check, this, time, time::nanos, RETRY_NANOS);
@@ -94,6 +95,6 @@ public final class SideReaders implements ClientPool, AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    clients.forEach(SideClient::close);
+    clients.forEach(UnrecordedClient::close);
   }
 }

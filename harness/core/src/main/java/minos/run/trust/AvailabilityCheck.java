@@ -19,7 +19,7 @@ public final class AvailabilityCheck {
    * @param required the share of operations that must succeed
    */
   public static Verdict check(Counts operations, double required) {
-    if (operations.ok() >= required * operations.begun()) {
+    if (operations.ok() >= required * operations.invoked()) {
       return Verdict.valid(NAME);
     }
     String reason =
@@ -27,8 +27,8 @@ public final class AvailabilityCheck {
             Locale.ROOT,
             "Only %,d of %,d operations succeeded (%.2f %%), but the test requires %s.",
             operations.ok(),
-            operations.begun(),
-            PERCENT * operations.ok() / operations.begun(),
+            operations.invoked(),
+            PERCENT * operations.ok() / operations.invoked(),
             required == 1 ? "all" : String.format(Locale.ROOT, "%.2f %%", PERCENT * required));
     return Verdict.invalid(NAME, reason);
   }

@@ -62,7 +62,7 @@ public record ClientRecoveryCheck(
     return wasServing
         && areFaultsHealed
         && (!result.stopped() || recovery.allNodesExited())
-        && !(reads.missing().isEmpty() && recovery.unanswered().isEmpty());
+        && !(reads.missing().isEmpty() && recovery.persistentErrors().isEmpty());
   }
 
   /** Whether all servers are down, and at least one crashed on its own. */
@@ -78,7 +78,7 @@ public record ClientRecoveryCheck(
           ? List.of()
           : List.of("No final read was made after the faults were healed.");
     }
-    if (reads.missing().isEmpty() && recovery.unanswered().isEmpty()) {
+    if (reads.missing().isEmpty() && recovery.persistentErrors().isEmpty()) {
       return List.of();
     }
     List<String> reasons = new ArrayList<>();
@@ -92,7 +92,7 @@ public record ClientRecoveryCheck(
       reasons.add("Last answers of the servers: " + describeAnswers() + ".");
     }
     recovery
-        .unanswered()
+        .persistentErrors()
         .forEach((f, error) ->
             reasons.add(
                 "No server answered %s within %s, although reads succeeded; last error: %s."

@@ -106,7 +106,7 @@ record CoverageGaps(
               Importance.HIGH,
               "many keys and large values",
               limits
-                  .reason()
+                  .reductionReason()
                   .orElse(isOff ? "the run had no ballast" : "no write of ballast succeeded"),
               isOff ? "use --set ballast=1m" : "ballast needs 'read' and 'write' of any key"));
     }
@@ -121,16 +121,16 @@ record CoverageGaps(
       entries.add(
           entry(Importance.REQUIRED, "keys of ballast", count, "look at the logs of the nodes"));
     }
-    if (limits.reason().isPresent()
+    if (limits.reductionReason().isPresent()
         || written.largestBytes() < BallastLimits.DEFAULT_VALUE_SIZE.bytes() / 2) {
       entries.add(
           entry(
               Importance.HIGH,
               "large values",
               limits
-                  .reason()
+                  .reductionReason()
                   .orElse("the largest had " + BallastLimits.formatSize(written.largestBytes())),
-              limits.reason().isPresent()
+              limits.reductionReason().isPresent()
                   ? "if the store takes more, let 'write' and 'read' pass strings"
                   : "raise --time, or --set ballast"));
     }

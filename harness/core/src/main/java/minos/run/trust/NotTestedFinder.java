@@ -105,11 +105,11 @@ public record NotTestedFinder(RunnableTest run, FaultSupport support, RunPlan pl
             new NotTested(
                 Kind.OPERATIONS,
                 describedStore().isPresent()
-                        && counts.getValue().begun() >= SuccessRate.MIN_ATTEMPTS
+                        && counts.getValue().invoked() >= SuccessRate.MIN_ATTEMPTS
                     ? Importance.REQUIRED
                     : Importance.HIGH,
                 counts.getKey(),
-                "none of " + counts.getValue().begun() + " succeeded",
+                "none of " + counts.getValue().invoked() + " succeeded",
                 "look at their errors in history.jsonl, or raise --time"));
   }
 

@@ -73,7 +73,7 @@ public final class RunTrustCheck {
   private static List<Doubt> progressDoubts(RunResult result) {
     Optional<String> lowSuccessReason =
         new SuccessRate(result.operations().counts(), result.operations().errors())
-            .tooFewReason(result.recovery().reads().succeeded(), " under load");
+            .lowSuccessReason(result.recovery().reads().succeeded(), " under load");
     if (lowSuccessReason.isPresent()) {
       return Doubt.of(RunCheck.PROGRESS, Doubt.Rank.CAUSE, List.of(lowSuccessReason.get()));
     }
@@ -121,7 +121,7 @@ public final class RunTrustCheck {
     SuccessRate rate = new SuccessRate(result.operations().counts(), result.operations().errors());
     // With no acknowledged write, reads prove nothing, so report even a few failed attempts.
     return hasNoAckedWrite(result)
-        ? rate.noSuccessReasons(it -> it.begun() > 0)
+        ? rate.noSuccessReasons(it -> it.invoked() > 0)
         : rate.noSuccessReasons();
   }
 
@@ -132,7 +132,7 @@ public final class RunTrustCheck {
   private static boolean endedBeforeFirstWrite(RunResult result) {
     Counts total = Counts.total(result.operations().counts().values());
     return hasNoAckedWrite(result)
-        && total.ok() < total.begun()
+        && total.ok() < total.invoked()
         && total.ok() - result.recovery().reads().succeeded() < OPERATIONS_MIN;
   }
 

@@ -70,7 +70,7 @@ class ScenarioTest {
             FaultRecord.Proof.NONE,
             FaultRecord.Proof.NONE,
             List.of(),
-            FaultRecord.Service.NONE,
+            FaultRecord.StoreAvailability.NONE,
             FaultExposure.FULL);
 
     assertEquals("n2", NodeMapping.IDENTITY.withLeader("n2", "n1", List.of(cut)).resolve("n2"));

@@ -259,6 +259,7 @@ class BallastRunTest {
 
     assertEquals(OptionalInt.of(taken), found.limits().valueBytes());
     assertEquals(mayHaveHarmed, found.mayHaveBrokenStore());
-    assertEquals(taken < 1 << 20, found.limits().reason().orElse("").endsWith("(too large)"));
+    assertEquals(
+        taken < 1 << 20, found.limits().reductionReason().orElse("").endsWith("(too large)"));
   }
 }

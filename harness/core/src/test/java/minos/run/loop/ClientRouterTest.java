@@ -75,7 +75,7 @@ class ClientRouterTest {
     RunResult result = runs.run();
 
     assertTrue(
-        result.totalCounts().ok() > 0.8 * result.totalCounts().begun(),
+        result.totalCounts().ok() > 0.8 * result.totalCounts().invoked(),
         result.totalCounts()::toString);
     assertTrue(
         Objects.requireNonNull(result.operations().coverage().nodes().get("n5")).changes() > 20,

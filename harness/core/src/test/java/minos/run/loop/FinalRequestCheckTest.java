@@ -40,8 +40,8 @@ class FinalRequestCheckTest {
     RunResult result = check(Vice.NONE, false);
     int operations = runs.history.size();
 
-    assertEquals(Map.of(), result.recovery().unanswered());
-    assertEquals(operations, result.totalCounts().begun() * 2 + runs.nemesisOps().size());
+    assertEquals(Map.of(), result.recovery().persistentErrors());
+    assertEquals(operations, result.totalCounts().invoked() * 2 + runs.nemesisOps().size());
   }
 
   /** With the index of an earlier write, a store may take it for that one, and not execute it. */
@@ -70,7 +70,7 @@ class FinalRequestCheckTest {
     RunResult result = check(Vice.NEVER_ANSWERS, false);
     Outcome outcome = RunTrustCheck.check(result);
 
-    assertEquals(Map.of("write", "no answer"), result.recovery().unanswered());
+    assertEquals(Map.of("write", "no answer"), result.recovery().persistentErrors());
     assertEquals(Optional.of(StoreFailure.DID_NOT_RECOVER), outcome.storeFailure());
     assertEquals(
         "No server answered write within 30.0 s after the load ended, although reads succeeded;"
@@ -84,7 +84,8 @@ class FinalRequestCheckTest {
     runs.load = new WritesOfOddProcesses();
 
     assertEquals(
-        Map.of("write", "no answer"), check(Vice.NEVER_ANSWERS, false).recovery().unanswered());
+        Map.of("write", "no answer"),
+        check(Vice.NEVER_ANSWERS, false).recovery().persistentErrors());
   }
 
   private record WritesOfOddProcesses() implements Generator {
@@ -99,18 +100,18 @@ class FinalRequestCheckTest {
   void counts_the_refusal_of_a_plain_write_as_no_answer() {
     RunResult result = check(Vice.REFUSES_WRITES, false);
 
-    assertEquals(Map.of("write", "404"), result.recovery().unanswered());
+    assertEquals(Map.of("write", "404"), result.recovery().persistentErrors());
   }
 
   @Test
   void is_not_sent_in_a_run_that_the_user_has_stopped() {
-    assertEquals(Map.of(), check(Vice.NEVER_ANSWERS, true).recovery().unanswered());
+    assertEquals(Map.of(), check(Vice.NEVER_ANSWERS, true).recovery().persistentErrors());
   }
 
   @Test
   void is_not_sent_if_it_never_succeeded_during_the_run() {
     runs.system.vice = Vice.REFUSES_WRITES;
 
-    assertEquals(Map.of(), check(Vice.REFUSES_WRITES, false).recovery().unanswered());
+    assertEquals(Map.of(), check(Vice.REFUSES_WRITES, false).recovery().persistentErrors());
   }
 }

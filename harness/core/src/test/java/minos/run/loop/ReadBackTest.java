@@ -21,7 +21,7 @@ import minos.history.Op;
 import minos.outcome.StoreFailure;
 import minos.run.Coverage;
 import minos.run.MapSystem.Vice;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import minos.run.RunResult;
 import minos.run.RunTimeouts;
 import minos.run.SimulatedMapRun;
@@ -44,12 +44,12 @@ class ReadBackTest {
   /** Writes each key once, for 5 s; the workload itself reads only key 0. */
   ReadBackTest() {
     runs.routesClients = true;
-    runs.nextAttempt = NodeSwitches::routeAnywhere;
+    runs.nextAttempt = NodeSwitchingGenerator::routeAnywhere;
     runs.length = Duration.ofSeconds(5);
     runs.load =
         Generators.draw(new Seed(1), (number, seed) -> new Invocation("write", number, number));
     runs.finalReads =
-        NodeSwitches.atEachNode(NODES, Generators.once(new Invocation("read", 0L, null)));
+        NodeSwitchingGenerator.atEachNode(NODES, Generators.once(new Invocation("read", 0L, null)));
   }
 
   private Set<Object> keys(String f, Op.Type type) {

@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minos.generate.Generator.Invocation;
 import minos.history.Op;
-import minos.run.NodeSwitches;
+import minos.run.NodeSwitchingGenerator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
@@ -83,7 +83,8 @@ class RereadsTest {
 
     assertEquals(
         LongStream.rangeClosed(1, 3)
-            .mapToObj(key -> NodeSwitches.routeTo("n2", new Invocation("read", key, null)))
+            .mapToObj(
+                key -> NodeSwitchingGenerator.routeTo("n2", new Invocation("read", key, null)))
             .toList(),
         reads);
   }

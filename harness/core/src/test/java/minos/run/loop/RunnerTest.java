@@ -170,7 +170,7 @@ class RunnerTest {
     assertEquals("no answer within 5000 ms", lost.extra().get("error"));
     assertEquals(0, result.totalCounts().ok());
     assertEquals(
-        result.totalCounts().begun(), result.totalCounts().fail() + result.totalCounts().info());
+        result.totalCounts().invoked(), result.totalCounts().fail() + result.totalCounts().info());
   }
 
   @Test
@@ -180,7 +180,7 @@ class RunnerTest {
 
     RunResult result = runs.run();
 
-    assertTrue(result.totalCounts().begun() > 20);
+    assertTrue(result.totalCounts().invoked() > 20);
     assertEquals(0, result.totalCounts().ok());
   }
 

@@ -103,7 +103,8 @@ class SuccessRateTest {
 
   private List<String> doubts() {
     SuccessRate successes = SuccessRate.of(history.columns());
-    return Stream.concat(successes.tooFewReason().stream(), successes.noSuccessReasons()).toList();
+    return Stream.concat(successes.lowSuccessReason().stream(), successes.noSuccessReasons())
+        .toList();
   }
 
   /** Each by a process of its own. */

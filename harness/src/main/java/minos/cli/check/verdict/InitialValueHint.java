@@ -22,6 +22,7 @@ import minos.check.proof.Certificate;
 import minos.check.proof.OperationFormatter;
 import minos.check.proof.Reason;
 import minos.history.Columns;
+import minos.history.Events;
 import minos.model.Counter;
 import minos.model.Model;
 import minos.model.MultiRegister;
@@ -71,11 +72,11 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
     Map<String, Object> values = new TreeMap<>();
     Set<String> seenRegisters = new HashSet<>();
     for (int event = 0; event < columns.events(); event++) {
-      int operation = columns.event(event) >> 1;
+      int operation = Events.operationOf(columns.event(event));
       if (!columns.isOk(operation)) {
         continue;
       }
-      boolean isCompletion = (columns.event(event) & 1) == 1;
+      boolean isCompletion = Events.isCompletion(columns.event(event));
       if (isCompletion) {
         microOps(columns.argument(operation), "w")
             .forEach(write -> seenRegisters.add(String.valueOf(write.getFirst())));

@@ -13,7 +13,8 @@ public final class Html {
   public static MarkupWriter openPage(String title, PageScript script, String moreStyle) {
     MarkupWriter markup = new MarkupWriter();
     markup.open("html", "lang", "en").open("head").emptyTag("meta", "charset", "utf-8");
-    markup.emptyTag("meta", "http-equiv", "Content-Security-Policy", "content", script.policy());
+    markup.emptyTag(
+        "meta", "http-equiv", "Content-Security-Policy", "content", script.securityPolicy());
     markup.emptyTag("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
     markup.textTag("title", title).style(StyleSheet.CSS + moreStyle).close().open("body");
     FillPatterns.writeForPage(markup);

@@ -16,7 +16,7 @@ public final class OverviewChart {
   private OverviewChart() {}
 
   public static void draw(Timeline timeline, MarkupWriter markup) {
-    TimeAxis axis = TimeAxis.uncut(0, timeline.end());
+    TimeAxis axis = TimeAxis.linear(0, timeline.end());
     Svg.open(
         markup,
         BOTTOM + 22,

@@ -20,7 +20,7 @@ public enum PageScript {
   }
 
   /** Content security policy: the page loads nothing and runs only this script. */
-  public String policy() {
+  public String securityPolicy() {
     return "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none';"
         + " script-src 'sha256-"
         + Base64.getEncoder().encodeToString(Sha256.of(text))

@@ -74,7 +74,7 @@ public final class ZoomChart {
     this.timeline = timeline;
     this.markup = markup;
     ZoomWindow window = ZoomWindow.of(timeline);
-    axis = TimeAxis.uncut(window.from(), window.to());
+    axis = TimeAxis.linear(window.from(), window.to());
     List<OperationSpan> spans = timeline.spansOf(window.key(timeline));
     operationsOnKey = spans.size();
     List<OperationSpan> nearbySpans = nearest(spans, window);

@@ -32,7 +32,7 @@ class ChartFrameTest {
     MarkupWriter markup = new MarkupWriter();
     markup.open("svg");
 
-    ChartFrame.drawBands(markup, TimeAxis.uncut(0, 120_000_000_000L), faults(), 2, 100);
+    ChartFrame.drawBands(markup, TimeAxis.linear(0, 120_000_000_000L), faults(), 2, 100);
 
     assertApart(LABEL.matcher(markup.close().document()), 6);
   }

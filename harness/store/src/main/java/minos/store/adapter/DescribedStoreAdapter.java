@@ -33,7 +33,7 @@ import minos.store.client.AnswerGuard;
 import minos.store.client.ClientProgramPool;
 import minos.store.client.DescribedStoreClient;
 import minos.store.client.ExternalProgramClient;
-import minos.store.client.PositionedClient;
+import minos.store.client.OffsetTrackingClient;
 import minos.store.client.RunKeys;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
@@ -114,7 +114,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.outputWatch =
         new ServerOutputWatch(
             store.profile().logFormat(),
-            store.profile().logLines().triggers(),
+            store.profile().logLineRules().triggers(),
             roles.nodes(role -> role.use() != NodeRole.Use.HELPER).stream()
                 .<Node>map(servers::node)
                 .toList());
@@ -126,7 +126,7 @@ public final class DescribedStoreAdapter implements StoreAdapter {
     this.clientPool =
         programs.map(it ->
             new ClientProgramPool(store.clients().program().orElseThrow(), placeholders, it, time));
-    this.positionTracker = PositionedClient.of(setup.workload(), time);
+    this.positionTracker = OffsetTrackingClient.of(setup.workload(), time);
   }
 
   private List<String> faultTargetNodes() {

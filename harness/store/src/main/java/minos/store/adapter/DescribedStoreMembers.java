@@ -186,7 +186,7 @@ final class DescribedStoreMembers implements Members {
       servers.start(node);
       sender.addServer(node);
       // Wait for the node: the next fault assumes that all voters can vote.
-      boolean unused = Polling.untilAnswered(CHANGE_TIMEOUT, () -> servers.isServing(node));
+      boolean unused = Polling.untilWithBackoff(CHANGE_TIMEOUT, () -> servers.isServing(node));
       requireVoterStatus(node, true);
     }
   }

@@ -97,7 +97,7 @@ final class MembershipRequestSender {
       RequestDescription request, Predicate<Set<String>> condition) {
     AtomicReference<SortedSet<String>> listed = new AtomicReference<>();
     boolean unused =
-        Polling.untilAnswered(
+        Polling.untilWithBackoff(
             TIMEOUT,
             () -> {
               try {

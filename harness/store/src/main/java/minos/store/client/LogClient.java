@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
-import minos.store.request.PositionedRequests;
+import minos.store.request.OffsetRequests;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /** A client for the {@code kafka} workload. Tracks its offset in each assigned log. */
-final class LogClient extends PositionedClient {
+final class LogClient extends OffsetTrackingClient {
   private static final String FORMAT_HINT =
       "a poll returns pairs of offset and message by log: {\"3\": [[0, 7]]}";
 
@@ -31,8 +31,7 @@ final class LogClient extends PositionedClient {
 
   @Override
   public void prepare(Op read, Runnable ready) {
-    delegate.prepare(
-        PositionedRequests.exampleRequest(read, PositionedRequests.LOG_WORKLOAD), ready);
+    delegate.prepare(OffsetRequests.exampleRequest(read, OffsetRequests.LOG_WORKLOAD), ready);
   }
 
   @Override
@@ -114,7 +113,7 @@ final class LogClient extends PositionedClient {
 
     @Override
     public Op request() {
-      return PositionedRequests.poll(invocation, offsets);
+      return OffsetRequests.poll(invocation, offsets);
     }
 
     @Override

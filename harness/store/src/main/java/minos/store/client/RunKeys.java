@@ -66,7 +66,7 @@ public final class RunKeys {
   }
 
   /** Tells the user where the data of the run is; empty if the store is not attached. */
-  public Optional<String> notice() {
+  public Optional<String> dataLocationNote() {
     if (store.attachment().isEmpty()) {
       return Optional.empty();
     }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import minos.cluster.Client;
 import minos.cluster.Client.Completion;
 import minos.history.Op;
-import minos.store.request.PositionedRequests;
+import minos.store.request.OffsetRequests;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A client for the workload {@code watch}: resumes after the last revision that it received, on any
  * server.
  */
-final class WatchClient extends PositionedClient {
+final class WatchClient extends OffsetTrackingClient {
   private final SharedState shared;
   private long position;
 
@@ -39,8 +39,7 @@ final class WatchClient extends PositionedClient {
 
   @Override
   public void prepare(Op read, Runnable ready) {
-    delegate.prepare(
-        PositionedRequests.exampleRequest(read, PositionedRequests.WATCH_WORKLOAD), ready);
+    delegate.prepare(OffsetRequests.exampleRequest(read, OffsetRequests.WATCH_WORKLOAD), ready);
   }
 
   @Override
@@ -83,7 +82,7 @@ final class WatchClient extends PositionedClient {
 
     @Override
     public Op request() {
-      return PositionedRequests.watch(invocation, lastRevision);
+      return OffsetRequests.watch(invocation, lastRevision);
     }
 
     @Override

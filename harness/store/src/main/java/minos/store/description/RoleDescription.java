@@ -33,13 +33,13 @@ public record RoleDescription(
   /**
    * When and whether Minos starts the servers of a role.
    *
-   * @param after the roles that must be ready first
+   * @param dependsOn the roles that must be ready first
    * @param spareFor the role for which these nodes are spares
    * @param isJob whether the programs exit when they have done their work
    * @param attached where the servers are already running; empty if Minos starts them
    */
   public record Startup(
-      List<String> after,
+      List<String> dependsOn,
       Optional<String> spareFor,
       boolean isJob,
       Optional<Attachment> attached) {}

@@ -89,7 +89,7 @@ public final class StartOrder {
   }
 
   private Stream<String> predecessors(String node) {
-    return store.roleOf(node).startup().after().stream()
+    return store.roleOf(node).startup().dependsOn().stream()
         .flatMap(role -> store.role(role).nodes().stream())
         .filter(nodes::contains);
   }
@@ -112,7 +112,7 @@ public final class StartOrder {
 
   private String sourceLine(String node) {
     RoleDescription role = store.roleOf(node);
-    return role.startup().after().isEmpty()
+    return role.startup().dependsOn().isEmpty()
         ? service(node).orElseThrow().location().toString()
         : role.sourceLine("after");
   }

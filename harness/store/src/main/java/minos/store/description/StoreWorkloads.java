@@ -15,7 +15,7 @@ import minos.generate.Generator;
 import minos.history.Op;
 import minos.run.Workload;
 import minos.run.WorkloadSource;
-import minos.store.request.PositionedRequests;
+import minos.store.request.OffsetRequests;
 import minos.store.request.StoreOperations;
 
 /**
@@ -139,7 +139,7 @@ public record StoreWorkloads(StoreDescription store) {
                     workload,
                     name ->
                         sample(Objects.requireNonNull(Installed.BY_NAME.get(name))).stream()
-                            .map(op -> PositionedRequests.exampleRequest(op, name))
+                            .map(op -> OffsetRequests.exampleRequest(op, name))
                             .toList())
                 : List.of());
   }

@@ -24,7 +24,7 @@ import minos.yaml.YamlNode;
  * Parses the roles of a store description; a file without {@code roles} has a single unnamed role.
  *
  * @param nodeCounts the node counts that the user has chosen, see {@link
- *     minos.cluster.StoreChoices#counts}
+ *     minos.cluster.StoreChoices#nodeCounts}
  */
 record RoleParser(
     YamlFields root,

@@ -63,7 +63,7 @@ public final class StoreDescriptionParser {
         new DescriptionContext(
             name(root), folder, variables, RequestDescriptionParser.of(root, folder));
     compose = ComposeSelectionParser.of(root, context);
-    roles = new RoleParser(root, context, compose, choices.counts()).parse();
+    roles = new RoleParser(root, context, compose, choices.nodeCounts()).parse();
   }
 
   /**
@@ -105,8 +105,9 @@ public final class StoreDescriptionParser {
     StoreDescription.Source source = store.source();
     boolean changesCounts =
         store.hasRoles()
-            ? !choices.counts().isEmpty() && !choices.counts().equals(store.nodeRoles().counts())
-            : choices.counts().keySet().stream().anyMatch(role -> !role.isEmpty());
+            ? !choices.nodeCounts().isEmpty()
+                && !choices.nodeCounts().equals(store.nodeRoles().counts())
+            : choices.nodeCounts().keySet().stream().anyMatch(role -> !role.isEmpty());
     if (!changesCounts
         && source.variables().entrySet().containsAll(choices.variables().entrySet())) {
       return store;

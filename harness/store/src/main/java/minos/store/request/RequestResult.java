@@ -24,10 +24,10 @@ public sealed interface RequestResult {
    * @param status the HTTP or gRPC status, or the exit code of a command
    * @param text the body of the response, or standard output
    * @param errors the standard error of a command, or the name and message of a gRPC status
-   * @param unframedUri the request URI, present only if the response had no length and may be
+   * @param maybeTruncatedUri the request URI, present only if the response had no length and may be
    *     truncated
    */
-  record Answer(int status, String text, String errors, Optional<URI> unframedUri)
+  record Answer(int status, String text, String errors, Optional<URI> maybeTruncatedUri)
       implements RequestResult {
     public Answer(int status, String text, String errors) {
       this(status, text, errors, Optional.empty());

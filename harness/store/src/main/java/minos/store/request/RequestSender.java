@@ -112,13 +112,13 @@ public final class RequestSender implements AutoCloseable {
         call.request() instanceof RequestTemplate.Command
             && !call.mayChangeState()
             && answer.text().isBlank();
-    boolean mayBeCutOff = answer.unframedUri().isPresent() || isEmptyCommandRead;
+    boolean mayBeCutOff = answer.maybeTruncatedUri().isPresent() || isEmptyCommandRead;
     if (!mayBeCutOff || !call.needsBody(answer)) {
       return result;
     }
     boolean isComplete;
     if (call.mayChangeState()) {
-      isComplete = staysUp(answer.unframedUri().orElseThrow());
+      isComplete = staysUp(answer.maybeTruncatedUri().orElseThrow());
     } else {
       RequestResult secondRead = sendOnce(call.request(), placeholders, timeout);
       isComplete =

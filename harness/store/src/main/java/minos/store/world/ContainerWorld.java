@@ -53,7 +53,7 @@ public final class ContainerWorld implements StoreWorld {
   public Map<Capability, String> unavailableFaults(Optional<StoreDescription> store) {
     Map<Capability, String> missing = EngineFaultLimits.of(ToolsImage.NAME);
     missing.putAll(ALWAYS_UNAVAILABLE);
-    Optional<String> clockLibraryObstacle = store.flatMap(ServerContainerSpecs::clockObstacle);
+    Optional<String> clockLibraryObstacle = store.flatMap(ServerContainerSpecs::whyNoClockFaults);
     EngineFaultLimits.markUnavailable(missing, clockLibraryObstacle, Capability.CLOCK_RATE);
     EngineFaultLimits.markUnavailable(
         missing,

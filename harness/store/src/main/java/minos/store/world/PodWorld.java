@@ -26,9 +26,9 @@ import minos.host.cluster.FileGlob;
 import minos.host.cluster.ServerLocation;
 import minos.host.remote.ServerLaunch;
 import minos.kubernetes.Kubectl;
-import minos.kubernetes.OwnNamespace;
 import minos.kubernetes.PodSpec;
 import minos.kubernetes.Pods;
+import minos.kubernetes.TemporaryNamespace;
 import minos.store.description.Attachment;
 import minos.store.description.ClusterPlaceholders;
 import minos.store.description.RoleDescription;
@@ -71,7 +71,7 @@ public final class PodWorld implements StoreWorld {
 
   @Override
   public List<String> removeLeftovers(List<BrokenOff> abandonedRuns) {
-    return OwnNamespace.removeLeftovers();
+    return TemporaryNamespace.removeLeftovers();
   }
 
   @Override

@@ -127,7 +127,7 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
             hasOwnDisk ? DISK_MEGABYTES : 0);
     boolean loadsFaketime =
         needs(node, Capability.CLOCK_WALL, Capability.CLOCK_RATE)
-            && clockObstacle(images.image(node, version).name(), description).isEmpty();
+            && whyNoClockFaults(images.image(node, version).name(), description).isEmpty();
     return new ContainerLayout.Container(
         container.with(loadsFaketime ? settings.withClocks() : settings), files);
   }
@@ -178,17 +178,17 @@ record ServerContainerSpecs(StoreDescription store, Setup setup, VersionImages i
   }
 
   /** Why the clocks of the servers cannot be changed; empty if they can, or if that is unknown. */
-  static Optional<String> clockObstacle(StoreDescription store) {
+  static Optional<String> whyNoClockFaults(StoreDescription store) {
     return store.faultTargetRoles().stream()
         .flatMap(role ->
             role
                 .image("", role.versions().initial(1), store.name())
-                .flatMap(image -> clockObstacle(image.name(), role.server()))
+                .flatMap(image -> whyNoClockFaults(image.name(), role.server()))
                 .stream())
         .findFirst();
   }
 
-  private static Optional<String> clockObstacle(String image, ServerDescription server) {
+  private static Optional<String> whyNoClockFaults(String image, ServerDescription server) {
     return Containers.clockObstacle(
         image, server.program().command().stream().map(TextTemplate::text).toList());
   }

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 /**
  * An IPv4 CIDR block.
  *
- * @param bits the network address as an unsigned 32-bit number, host part zero
+ * @param networkAddress the network address as an unsigned 32-bit number, host part zero
  * @param prefix the prefix length
  */
-public record Subnet(long bits, int prefix) {
+public record Subnet(long networkAddress, int prefix) {
   private static final int FIRST_NODE_OCTET = 2;
   private static final int SUBNET_COUNT = 256;
   private static final int PREFIX_LENGTH = 24;
@@ -51,7 +51,7 @@ public record Subnet(long bits, int prefix) {
 
   boolean overlaps(Subnet other) {
     long mask = mask(Math.min(prefix, other.prefix));
-    return (bits & mask) == (other.bits & mask);
+    return (networkAddress & mask) == (other.networkAddress & mask);
   }
 
   /** The addresses of {@code count} nodes, in order; they follow the gateway's address. */
@@ -77,7 +77,7 @@ public record Subnet(long bits, int prefix) {
   }
 
   private String address(int host) {
-    long address = bits + host;
+    long address = networkAddress + host;
     return "%s.%s.%s.%s"
         .formatted(address >> 24 & 255, address >> 16 & 255, address >> 8 & 255, address & 255);
   }

@@ -90,7 +90,7 @@ public record ClusterReadiness(Servers servers, Time time, StartProgress progres
     List<Attempt<Boolean>> results = new ArrayList<>();
     time.offload(
         () ->
-            Polling.untilAnswered(
+            Polling.untilWithBackoff(
                 timeout,
                 () -> {
                   if (abandoned.get() || isDone.holds()) {

@@ -23,7 +23,7 @@ final class HostLease {
 
   private final String name = "lease-" + UniqueNumber.next();
   private final String folder;
-  private final ProgramDialogue guard;
+  private final InteractiveProcess guard;
   private volatile boolean hasEnded;
 
   /**
@@ -33,8 +33,9 @@ final class HostLease {
    */
   HostLease(RemoteAccess access, String folder, boolean keepsData) throws FaultNotInjected {
     this.folder = folder;
-    this.guard = new ProgramDialogue(access.asRoot(RemoteHost.SCRIPT_PRELUDE + script(keepsData)));
-    ProgramDialogue.Answer answer = guard.await("minos: leased", GUARD_TIMEOUT);
+    this.guard =
+        new InteractiveProcess(access.asRoot(RemoteHost.SCRIPT_PRELUDE + script(keepsData)));
+    InteractiveProcess.Answer answer = guard.await("minos: leased", GUARD_TIMEOUT);
     if (answer.markerLine().isEmpty()) {
       guard.close();
       throw new FaultNotInjected(answer.lastLine());
@@ -96,7 +97,7 @@ final class HostLease {
   Optional<String> end() {
     hasEnded = true;
     guard.closeStdin();
-    ProgramDialogue.Answer answer = guard.await("minos: ended", GUARD_TIMEOUT);
+    InteractiveProcess.Answer answer = guard.await("minos: ended", GUARD_TIMEOUT);
     guard.close();
     if (answer.markerLine().isEmpty()) {
       return Optional.of(
@@ -106,7 +107,7 @@ final class HostLease {
     return firstLeftover(answer).map(line -> "it is not healed: " + line);
   }
 
-  private static Optional<String> firstLeftover(ProgramDialogue.Answer answer) {
+  private static Optional<String> firstLeftover(InteractiveProcess.Answer answer) {
     return answer
         .priorOutput()
         .lines()

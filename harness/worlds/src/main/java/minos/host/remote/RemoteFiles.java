@@ -22,7 +22,7 @@ record RemoteFiles(RemoteHost host, ServerLaunch launch, Path tempFile) implemen
   @Override
   public List<String> list(Kind kind) throws FaultNotInjected {
     return listFilesUnder(launch.dataFolder()).stream()
-        .filter(name -> launch.layout().test(kind, name))
+        .filter(name -> launch.fileKindMatcher().test(kind, name))
         .toList();
   }
 

@@ -20,8 +20,8 @@ final class RemoteShells implements AutoCloseable {
   private final String endMarker = "minos-" + UniqueNumber.next() + " ";
   private final RemoteAccess access;
   private final Semaphore shellPermits = new Semaphore(SHELLS_MAX, true);
-  private final Deque<ProgramDialogue> idleShells = new ConcurrentLinkedDeque<>();
-  private final Set<ProgramDialogue> openShells = ConcurrentHashMap.newKeySet();
+  private final Deque<InteractiveProcess> idleShells = new ConcurrentLinkedDeque<>();
+  private final Set<InteractiveProcess> openShells = ConcurrentHashMap.newKeySet();
 
   RemoteShells(RemoteAccess access) {
     this.access = access;
@@ -35,9 +35,9 @@ final class RemoteShells implements AutoCloseable {
   CommandResult run(Duration timeout, String script) throws FaultNotInjected {
     shellPermits.acquireUninterruptibly();
     try {
-      ProgramDialogue shell = borrowShell();
+      InteractiveProcess shell = borrowShell();
       shell.send(Math.max(1, timeout.toSeconds()) + "\0" + script + "\0");
-      ProgramDialogue.Answer answer = shell.await(endMarker, timeout.plus(TIMEOUT_MARGIN));
+      InteractiveProcess.Answer answer = shell.await(endMarker, timeout.plus(TIMEOUT_MARGIN));
       if (answer.markerLine().isEmpty()) {
         shell.close();
         openShells.remove(shell);
@@ -55,15 +55,15 @@ final class RemoteShells implements AutoCloseable {
     }
   }
 
-  private ProgramDialogue borrowShell() throws FaultNotInjected {
-    for (ProgramDialogue shell = idleShells.poll(); shell != null; shell = idleShells.poll()) {
+  private InteractiveProcess borrowShell() throws FaultNotInjected {
+    for (InteractiveProcess shell = idleShells.poll(); shell != null; shell = idleShells.poll()) {
       if (shell.isAlive()) {
         return shell;
       }
       openShells.remove(shell);
     }
-    ProgramDialogue shell =
-        new ProgramDialogue(access.asRoot(RemoteHost.SCRIPT_PRELUDE + loopScript()));
+    InteractiveProcess shell =
+        new InteractiveProcess(access.asRoot(RemoteHost.SCRIPT_PRELUDE + loopScript()));
     openShells.add(shell);
     return shell;
   }
@@ -81,6 +81,6 @@ final class RemoteShells implements AutoCloseable {
 
   @Override
   public void close() {
-    openShells.forEach(ProgramDialogue::close);
+    openShells.forEach(InteractiveProcess::close);
   }
 }

@@ -16,7 +16,7 @@ import minos.local.ShellText;
  * @param prelude shell lines that precede the command, such as a {@code cd}
  * @param files the files to upload before the start, unless they exist already
  * @param logs files that are collected after the run
- * @param layout whether the file with a given name in {@code data} is of a given kind
+ * @param fileKindMatcher whether the file with a given name in {@code data} is of a given kind
  */
 public record ServerLaunch(
     String prelude,
@@ -25,7 +25,7 @@ public record ServerLaunch(
     List<ServerFile> files,
     Path dataFolder,
     List<FileGlob> logs,
-    BiPredicate<StoredFiles.Kind, String> layout) {
+    BiPredicate<StoredFiles.Kind, String> fileKindMatcher) {
 
   /** Returns the {@code launch} script that {@code node.sh} runs. */
   String script(String folder) {

@@ -134,7 +134,7 @@ final class WatchedData {
   }
 
   void recordSyncElsewhere(CallListener.Call call) {
-    unsynced.syncElsewhere(call.procFile("fd/" + call.descriptor()));
+    unsynced.syncExternalFile(call.procFile("fd/" + call.descriptor()));
   }
 
   /** Records a sync that hit the {@link RepeatedCalls} cache. */

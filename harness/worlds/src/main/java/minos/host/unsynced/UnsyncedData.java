@@ -260,7 +260,7 @@ public final class UnsyncedData {
    * Syncs a file outside the data folder. Does not commit the journal, since in production the file
    * may be on another file system.
    */
-  public void syncElsewhere(Path handle) {
+  public void syncExternalFile(Path handle) {
     FileStatus.ofRegular(handle).ifPresent(files::sync);
   }
 

@@ -139,7 +139,8 @@ public final class RelayedServers implements Servers {
     public StoredFiles files(String node) throws FaultNotInjected {
       ServerLocation location = Objects.requireNonNull(locationsByNode.get(node));
       supervisor(node).ifPresent(ProcessSupervisor::expectExternalChanges);
-      return new VolumeFiles(location.dataFolder(), plans.apply(node).layout().apply(location));
+      return new VolumeFiles(
+          location.dataFolder(), plans.apply(node).fileKindMatcher().apply(location));
     }
 
     @Override

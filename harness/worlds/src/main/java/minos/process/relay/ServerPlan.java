@@ -15,7 +15,7 @@ import minos.local.LocalProgram;
  * How to run one server of a store as a process.
  *
  * @param logs the log files that the server writes itself
- * @param layout classifies the files in its data folder
+ * @param fileKindMatcher classifies the files in its data folder
  * @param startTimeout how long it may take to listen on its ports
  * @param shouldRestart whether it is restarted if it exits, as a service manager would do
  * @param usesRelayPorts whether servers are configured with the relay's ports; otherwise their
@@ -25,7 +25,7 @@ public record ServerPlan(
     List<ServerPort> ports,
     Launch launch,
     Function<ServerLocation, List<FileGlob>> logs,
-    Function<ServerLocation, BiPredicate<StoredFiles.Kind, String>> layout,
+    Function<ServerLocation, BiPredicate<StoredFiles.Kind, String>> fileKindMatcher,
     Duration startTimeout,
     boolean shouldRestart,
     boolean usesRelayPorts) {

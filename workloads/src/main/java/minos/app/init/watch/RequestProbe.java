@@ -95,7 +95,8 @@ final class RequestProbe {
     List<Answer> appliedWrites = new ArrayList<>(List.of(send(write, leaderPort, writtenKey)));
     RealTime clock = new RealTime();
     BadArguments.unless(
-        Polling.untilAnswered(ELECTION_TIMEOUT, () -> hasValue(send(read, leaderPort, writtenKey))),
+        Polling.untilWithBackoff(
+            ELECTION_TIMEOUT, () -> hasValue(send(read, leaderPort, writtenKey))),
         "--write took effect only once. If the leader has changed, try again; if each write needs"
             + " an id of its own, put {request-id} in its place");
     Duration maxLag = REQUEST_TIMEOUT.dividedBy(2).plusNanos(2 * clock.nanos());
@@ -110,13 +111,14 @@ final class RequestProbe {
       long freshKey = nextKey++;
       Answer answer = send(write, port, freshKey);
       boolean tookEffect =
-          Polling.untilAnswered(
+          Polling.untilWithBackoff(
               maxLag,
               () ->
                   hasValue(send(read, leaderPort, freshKey))
                       || hasValue(send(read, port, freshKey)));
       (tookEffect ? appliedWrites : refusedWrites).add(answer);
-      boolean unused = Polling.untilAnswered(maxLag, () -> hasValue(send(read, port, writtenKey)));
+      boolean unused =
+          Polling.untilWithBackoff(maxLag, () -> hasValue(send(read, port, writtenKey)));
       reads.add(send(read, port, writtenKey));
     }
     text.line("read:");
@@ -153,7 +155,7 @@ final class RequestProbe {
     Answer unused = send(requests.write(), working.leaderPort(), nextKey++);
     long secondKey = nextKey++;
     unused = send(requests.write(), working.leaderPort(), secondKey);
-    return !Polling.untilAnswered(
+    return !Polling.untilWithBackoff(
         REQUEST_TIMEOUT,
         () -> hasValue(send(withId(requests.read()), working.leaderPort(), secondKey)));
   }
@@ -163,7 +165,7 @@ final class RequestProbe {
     List<WorkingRequests> matches = new ArrayList<>();
     long firstKey = nextKey;
     boolean unused =
-        Polling.untilAnswered(
+        Polling.untilWithBackoff(
             ELECTION_TIMEOUT,
             () -> {
               nextKey = firstKey; // reuse keys, to catch delayed writes

@@ -19,7 +19,7 @@ final class LogEntryText {
 
   /** Formats one entry: index, term and command in columns. */
   static String line(DecodedLogEntry entry) {
-    return "%7d  %4d  %s".formatted(entry.lsn(), entry.term(), content(entry));
+    return "%7d  %4d  %s".formatted(entry.index(), entry.term(), content(entry));
   }
 
   /** Formats the headings of the columns. */

@@ -125,13 +125,13 @@ record AnomalyText(Transactions transactions) {
     for (MicroOp step : transactions.get(reader).steps()) {
       boolean isRead = step.isRead() && step.key() == link.key();
       List<?> valuesRead =
-          transactions.areLists() ? step.list() : Collections.singletonList(step.value());
+          transactions.hasListValues() ? step.list() : Collections.singletonList(step.value());
       for (Object value : isRead ? valuesRead.reversed() : List.of()) {
         if (transactions
             .findWrite(link.key(), value)
             .filter(write -> write.transaction() == link.transaction())
             .isPresent()) {
-          return transactions.areLists()
+          return transactions.hasListValues()
               ? "%s read %s as %s, with %s, which %s appended"
                   .formatted(toName, key, valuesRead, value, fromName)
               : "%s read %s as %s, which %s wrote".formatted(toName, key, format(value), fromName);
@@ -147,7 +147,7 @@ record AnomalyText(Transactions transactions) {
       TransactionKeyEffect writer,
       String fromName,
       String toName) {
-    if (!transactions.areLists()) {
+    if (!transactions.hasListValues()) {
       return "%s read %s as %s, before %s wrote %s"
           .formatted(
               fromName,

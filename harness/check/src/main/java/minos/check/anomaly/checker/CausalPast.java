@@ -122,7 +122,7 @@ final class CausalPast {
   }
 
   private boolean isObservedAppend(int step) {
-    return transactions.areLists()
+    return transactions.hasListValues()
         && !steps.isRead(step)
         && readSources.version(step) != ReadSources.UNREAD;
   }
@@ -170,7 +170,7 @@ final class CausalPast {
     if (source < 0) {
       return NO_TRANSACTION;
     }
-    return transactions.areLists()
+    return transactions.hasListValues()
         ? lastSeenByVersion[readSources.version(read) - 1]
         : lastSeen[source];
   }

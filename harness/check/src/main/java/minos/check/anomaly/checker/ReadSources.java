@@ -47,7 +47,7 @@ final class ReadSources {
     this.transactions = transactions;
     steps = transactions.steps();
     sources = new int[steps.size()];
-    appends = new int[transactions.areLists() ? steps.size() : 0];
+    appends = new int[transactions.hasListValues() ? steps.size() : 0];
     versions = new int[appends.length];
     keyStarts = new int[transactions.keyCount() + 1];
     writeByValue = new int[transactions.values().size()];
@@ -56,7 +56,7 @@ final class ReadSources {
     IntStream.range(0, transactions.size())
         .filter(transactions::isCommitted)
         .forEach(tookEffect::set);
-    int[] lengths = transactions.areLists() ? transactions.values().lengths() : new int[0];
+    int[] lengths = transactions.hasListValues() ? transactions.values().lengths() : new int[0];
     for (int key = 0; key < transactions.keyCount() && isWellFormed; key++) {
       findWrites(key, lengths);
       findSources(key, lengths);
@@ -70,7 +70,7 @@ final class ReadSources {
       int value = steps.value(byKey.member(at));
       if (!steps.isRead(byKey.member(at))) {
         writeByValue[value] = byKey.member(at);
-      } else if (transactions.areLists() && lengths[value] > lengths[longest]) {
+      } else if (transactions.hasListValues() && lengths[value] > lengths[longest]) {
         longest = value;
       }
     }
@@ -104,7 +104,7 @@ final class ReadSources {
 
   private void findSources(int key, int[] lengths) {
     Indices.Groups byKey = transactions.stepsByKey();
-    int initial = transactions.areLists() ? Values.NONE : transactions.initialValueId(key);
+    int initial = transactions.hasListValues() ? Values.NONE : transactions.initialValueId(key);
     int transaction = NONE;
     int ownWriteCount = 0;
     int lastWrite = NONE;
@@ -120,7 +120,7 @@ final class ReadSources {
       if (!steps.isRead(step)) {
         ownWriteCount++;
         lastWrite = step;
-      } else if (transactions.areLists()) {
+      } else if (transactions.hasListValues()) {
         versions[step] = keyStarts[key] + lengths[value] - ownWriteCount;
         isWellFormed =
             versions[step] >= keyStarts[key]

@@ -91,7 +91,7 @@ final class ReadToWriteAssignments {
   ReadToWriteAssignments(Transactions transactions, Isolation isolation) {
     this.transactions = transactions;
     numbering = new RepeatedValueNumbering(transactions, isolation);
-    if (transactions.areLists()) {
+    if (transactions.hasListValues()) {
       matchLists(isolation.level() == Isolation.Level.READ_UNCOMMITTED);
     } else {
       transactions.all().forEach(it -> matchRegisters(it, isolation));
@@ -252,7 +252,7 @@ final class ReadToWriteAssignments {
   }
 
   private @Nullable Object assignedValue(MicroOp step, RepeatedRead repeatedRead) {
-    if (!transactions.areLists()) {
+    if (!transactions.hasListValues()) {
       return repeatedRead.slots().values().iterator().next().chosenWrite();
     }
     List<@Nullable Object> list = new ArrayList<>(step.list());
@@ -296,7 +296,7 @@ final class ReadToWriteAssignments {
         repeatedReads.stream().filter(RepeatedRead::isAmbiguous).findFirst().orElseThrow();
     MicroOp step = transactions.get(repeatedRead.transaction()).steps().get(repeatedRead.step());
     Object value =
-        transactions.areLists()
+        transactions.hasListValues()
             ? step.list().stream()
                 .filter(it -> transactions.isRepeated(step.key(), it))
                 .findFirst()

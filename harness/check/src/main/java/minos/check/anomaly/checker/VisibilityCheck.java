@@ -122,7 +122,7 @@ final class VisibilityCheck {
       int key = steps.key(step);
       if (readSources.source(step) >= 0) {
         graph.addEdge(readSources.source(step), transaction, DependencyGraph.WR, key);
-      } else if (transactions.areLists() && !steps.isRead(step)) {
+      } else if (transactions.hasListValues() && !steps.isRead(step)) {
         int version = Math.min(readSources.version(step), readSources.firstVersion(key + 1));
         if (version > readSources.firstVersion(key)) {
           graph.addEdge(readSources.appender(version - 1), transaction, DependencyGraph.WW, key);
@@ -186,7 +186,7 @@ final class VisibilityCheck {
       }
       // The read-committed check already covers single-key readers.
       for (int step = first; step < end && keyCount > 1; step++) {
-        if (readSources.source(step) >= 0 && !transactions.areLists()) {
+        if (readSources.source(step) >= 0 && !transactions.hasListValues()) {
           markWritesVisible(readSources.source(step), reader, readByKey, seenBy);
         } else if (readSources.source(step) >= 0) {
           for (int version = readSources.firstVersion(steps.key(step));
@@ -240,13 +240,13 @@ final class VisibilityCheck {
   private void markVisible(int read, int write) {
     int source = readSources.source(read);
     boolean isMissed =
-        transactions.areLists()
+        transactions.hasListValues()
             ? readSources.version(write) >= readSources.version(read)
             : source == ReadSources.INITIAL;
     if (isMissed && staleRead == NONE) {
       staleRead = read;
       missedWrite = write;
-    } else if (!isMissed && !transactions.areLists() && steps.transaction(write) != source) {
+    } else if (!isMissed && !transactions.hasListValues() && steps.transaction(write) != source) {
       graph.addEdge(steps.transaction(write), source, DependencyGraph.VISIBILITY, read);
       hasNewEdges = true;
     }
@@ -323,7 +323,7 @@ final class VisibilityCheck {
   }
 
   private IntStream sources(int step) {
-    return transactions.areLists() && readSources.source(step) >= 0
+    return transactions.hasListValues() && readSources.source(step) >= 0
         ? IntStream.range(readSources.firstVersion(steps.key(step)), readSources.version(step))
             .map(readSources::appender)
         : IntStream.of(readSources.source(step));

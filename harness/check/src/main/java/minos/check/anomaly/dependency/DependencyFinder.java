@@ -54,7 +54,7 @@ public abstract class DependencyFinder {
     graph = new DependencyGraph.Builder(transactions.size());
     accesses =
         transactions.all().stream()
-            .map(transaction -> TransactionKeyEffect.of(transaction, transactions.areLists()))
+            .map(transaction -> TransactionKeyEffect.of(transaction, transactions.hasListValues()))
             .toList();
   }
 
@@ -76,7 +76,7 @@ public abstract class DependencyFinder {
   public static Result of(Transactions transactions, Isolation isolation) {
     Order order = isolation.order();
     DependencyFinder dependencies =
-        transactions.areLists()
+        transactions.hasListValues()
             ? new ListDependencyFinder(transactions)
             : new RegisterDependencyFinder(transactions, order);
     dependencies.isCursorStability = isolation.level() == Isolation.Level.CURSOR_STABILITY;

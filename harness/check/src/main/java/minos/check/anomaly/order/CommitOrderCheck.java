@@ -78,7 +78,7 @@ public final class CommitOrderCheck {
       committed[transaction] = transactions.isCommitted(transaction) || isSeen;
     }
     lists = new CommittedLists(transactions);
-    registers = new int[transactions.areLists() ? 0 : transactions.keyCount()];
+    registers = new int[transactions.hasListValues() ? 0 : transactions.keyCount()];
     Arrays.setAll(registers, transactions::initialValueId);
     initialValues = registers.clone();
     lastCommitByKey = new int[transactions.keyCount()];
@@ -162,7 +162,7 @@ public final class CommitOrderCheck {
         int[] ownWrites = ownWrites(first, step);
         boolean anyVersion = allowsStale && !isCursorRead(step);
         boolean isValid =
-            transactions.areLists()
+            transactions.hasListValues()
                 ? isListReadValid(steps.value(step), steps.key(step), ownWrites, anyVersion)
                 : isValueReadValid(steps.value(step), steps.key(step), ownWrites, anyVersion);
         if (!isValid) {
@@ -233,7 +233,7 @@ public final class CommitOrderCheck {
     boolean mayOverlap = isolation.level() == Level.PREFIX;
     // A read that includes the transaction's own appends fixes their final position in the list.
     if (snapshotAt[transaction] == 0
-        || (mayOverlap && transactions.areLists() && !areReadsValid(transaction, true))) {
+        || (mayOverlap && transactions.hasListValues() && !areReadsValid(transaction, true))) {
       return false;
     }
     commitCount++;
@@ -265,7 +265,7 @@ public final class CommitOrderCheck {
   }
 
   private void write(int key, int value) {
-    if (transactions.areLists()) {
+    if (transactions.hasListValues()) {
       lists.append(key, value);
     } else {
       registers[key] = value;
@@ -274,7 +274,7 @@ public final class CommitOrderCheck {
 
   /** Makes a transaction's writes to a key visible to other transactions. */
   private void publish(int key) {
-    if (transactions.areLists()) {
+    if (transactions.hasListValues()) {
       lists.publish(key);
     } else if (isolation.level().readsAnyVersion()) {
       committedValues.add(pair(key, registers[key]));
@@ -291,7 +291,7 @@ public final class CommitOrderCheck {
       for (int step = steps.firstStep(transaction);
           step < steps.firstStep(transaction + 1);
           step++) {
-        if (!steps.isRead(step) && (!transactions.areLists() || !committed[transaction])) {
+        if (!steps.isRead(step) && (!transactions.hasListValues() || !committed[transaction])) {
           writeCounts.merge(pair(steps.key(step), steps.value(step)), 1, Integer::sum);
         }
       }
@@ -305,7 +305,7 @@ public final class CommitOrderCheck {
   }
 
   private boolean isInOrder(int key, int read, Map<Long, Integer> writeCounts) {
-    if (!transactions.areLists()) {
+    if (!transactions.hasListValues()) {
       return read == initialValues[key] || writeCounts.containsKey(pair(key, read));
     }
     if (lists.length(read) == 0) {

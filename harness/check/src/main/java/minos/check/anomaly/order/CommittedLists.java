@@ -27,7 +27,7 @@ final class CommittedLists {
   /** Creates empty lists. If the transactions use registers, no method may be called. */
   CommittedLists(Transactions transactions) {
     values = transactions.values();
-    lengths = transactions.areLists() ? values.lengths() : new int[0];
+    lengths = transactions.hasListValues() ? values.lengths() : new int[0];
     Indices.Groups byKey = transactions.stepsByKey();
     starts = new int[transactions.keyCount() + 1];
     for (int key = 0; key < transactions.keyCount(); key++) {

@@ -87,7 +87,7 @@ public final class SerialOrderSearch {
     order = new int[transactions.size()];
     completionIndices = new int[transactions.size()];
     store =
-        transactions.areLists()
+        transactions.hasListValues()
             ? new ListStoreState(transactions)
             : new RegisterStoreState(transactions);
   }

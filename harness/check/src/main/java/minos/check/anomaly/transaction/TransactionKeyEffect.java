@@ -29,14 +29,14 @@ public final class TransactionKeyEffect {
 
   /** Returns the effects of a transaction, one for each key. */
   public static Collection<TransactionKeyEffect> of(
-      RecordedTransaction transaction, boolean areLists) {
+      RecordedTransaction transaction, boolean hasListValues) {
     Map<Integer, TransactionKeyEffect> effects = new LinkedHashMap<>();
     for (MicroOp step : transaction.steps()) {
       TransactionKeyEffect effect = effects.computeIfAbsent(step.key(), TransactionKeyEffect::new);
       if (!step.isRead()) {
         effect.write(step.value());
       } else if (transaction.isCommitted()) {
-        effect.read(areLists ? step.list() : step.value(), areLists);
+        effect.read(hasListValues ? step.list() : step.value(), hasListValues);
       }
     }
     return List.copyOf(effects.values()); // the map would need much more memory
@@ -47,8 +47,8 @@ public final class TransactionKeyEffect {
     writesSinceRead++;
   }
 
-  private void read(@Nullable Object value, boolean areLists) {
-    if (areLists && value instanceof List<?> list) {
+  private void read(@Nullable Object value, boolean hasListValues) {
+    if (hasListValues && value instanceof List<?> list) {
       readList(list);
     } else {
       readRegister(value);

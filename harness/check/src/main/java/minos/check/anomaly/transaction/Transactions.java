@@ -42,7 +42,7 @@ public final class Transactions {
       InitialValues initialValues,
       int[] operations,
       DenseNumbering keyIds,
-      boolean areLists,
+      boolean hasListValues,
       boolean hasReads,
       String noun) {}
 
@@ -89,8 +89,8 @@ public final class Transactions {
   }
 
   /** Whether the keys have lists; otherwise they are registers. */
-  public boolean areLists() {
-    return source.areLists();
+  public boolean hasListValues() {
+    return source.hasListValues();
   }
 
   /** Whether any committed transaction has a read. */
@@ -183,7 +183,7 @@ public final class Transactions {
 
   /** What a transaction did to one of its keys. */
   public TransactionKeyEffect effect(int transaction, int key) {
-    return TransactionKeyEffect.of(get(transaction), areLists()).stream()
+    return TransactionKeyEffect.of(get(transaction), hasListValues()).stream()
         .filter(effect -> effect.key() == key)
         .findFirst()
         .orElseThrow();
@@ -204,7 +204,7 @@ public final class Transactions {
 
   /** Whether the value is the initial value of a register. */
   public boolean isInitial(int key, @Nullable Object value) {
-    return !areLists() && Objects.equals(value, source.initialValues().forKey(key(key)));
+    return !hasListValues() && Objects.equals(value, source.initialValues().forKey(key(key)));
   }
 
   /** The last write of a value to a key; empty if there is none. */

@@ -29,7 +29,7 @@ final class WriteIndex {
     Indices.Groups byKey = transactions.stepsByKey();
     int[] writtenTo = new int[transactions.values().size()];
     for (int key = 0; key < transactions.keyCount(); key++) {
-      int initial = transactions.areLists() ? Values.NONE : transactions.initialValueId(key);
+      int initial = transactions.hasListValues() ? Values.NONE : transactions.initialValueId(key);
       for (int at = byKey.start(key); at < byKey.start(key + 1); at++) {
         int step = byKey.member(at);
         if (!steps.isRead(step)) {

@@ -61,7 +61,8 @@ record FifoMatch(
 
   /** For each moment t, the latest moment up to t when the queue may have been empty. */
   int[] lastEmptyMoments() {
-    int[] inside = lifetimes.countsByMoment(lifetimes.valuesWhere(lifetimes::isCertainlyPresent));
+    int[] inside =
+        lifetimes.presentCountsByMoment(lifetimes.valuesWhere(lifetimes::isCertainlyPresent));
     int[] lastEmpty = new int[inside.length];
     int emptyMoment = NONE;
     for (int moment = 0; moment < inside.length; moment++) {

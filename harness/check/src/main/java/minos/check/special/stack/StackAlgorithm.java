@@ -162,7 +162,7 @@ public final class StackAlgorithm extends PutAndTakeAlgorithm {
     }
     if (!nesting.nest()) {
       int[] values = nesting.unnestableValues();
-      return OrderAttempt.failed(values, lifetimes.lastTaken(values));
+      return OrderAttempt.failed(values, lifetimes.lastTakeReturn(values));
     }
     nesting.addTo(order);
     for (int value : lifetimes.valuesWhere(lifetimes::hasCompletedCall)) {

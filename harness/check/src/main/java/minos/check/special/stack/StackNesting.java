@@ -57,7 +57,7 @@ final class StackNesting {
   StackNesting(ValueLifetimes lifetimes, int[] values, int valueCount) {
     this.lifetimes = lifetimes;
     this.values = Indices.sorted(values, lifetimes::putEnded);
-    coverage = new CoverageTree(lifetimes.countsByMoment(values));
+    coverage = new CoverageTree(lifetimes.presentCountsByMoment(values));
     candidates = new int[values.length];
     order = new int[values.length];
     pushedAt = new int[valueCount];

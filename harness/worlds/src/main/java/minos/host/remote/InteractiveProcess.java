@@ -18,7 +18,7 @@ import minos.local.LocalProgram;
 /**
  * A long-running child process. Callers send it input, then read its output up to a marker line.
  */
-public final class ProgramDialogue implements AutoCloseable {
+public final class InteractiveProcess implements AutoCloseable {
   private final Process process;
 
   /** The output lines; an empty Optional marks the end of the stream. */
@@ -37,7 +37,7 @@ public final class ProgramDialogue implements AutoCloseable {
     }
   }
 
-  public ProgramDialogue(LocalProgram program) throws FaultNotInjected {
+  public InteractiveProcess(LocalProgram program) throws FaultNotInjected {
     try {
       process = program.start();
     } catch (IOException e) {

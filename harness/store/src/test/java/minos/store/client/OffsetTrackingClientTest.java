@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A client that keeps its position")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class PositionedClientTest {
+class OffsetTrackingClientTest {
   private final VirtualTime time = new VirtualTime();
   private final Deque<Object> answers = new ArrayDeque<>();
   private final List<String> requests = new ArrayList<>();
 
   @Test
   void goes_on_after_the_last_revision_and_waits_for_a_server_that_lags() {
-    Client client = PositionedClient.of("watch", time).apply(new Store());
+    Client client = OffsetTrackingClient.of("watch", time).apply(new Store());
     answers.addAll(
         List.of(
             7L,
@@ -62,7 +62,7 @@ class PositionedClientTest {
 
   @Test
   void keeps_an_offset_for_each_log_and_gives_up_on_a_lost_message() {
-    Client client = PositionedClient.of("kafka", time).apply(new Store());
+    Client client = OffsetTrackingClient.of("kafka", time).apply(new Store());
     answers.addAll(
         List.of(
             4L,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A client for operations that are not part of the history. It performs one operation at a time,
  * each with a timeout. Used on the run's event loop.
  */
-public final class SideClient implements AutoCloseable {
+public final class UnrecordedClient implements AutoCloseable {
   /**
    * Far above the history's indices, since a store may use the index to detect duplicate requests.
    */
@@ -56,12 +56,12 @@ public final class SideClient implements AutoCloseable {
       return this;
     }
 
-    public SideClient open() {
-      return new SideClient(this);
+    public UnrecordedClient open() {
+      return new UnrecordedClient(this);
     }
   }
 
-  private SideClient(Factory factory) {
+  private UnrecordedClient(Factory factory) {
     this.factory = factory;
   }
 
@@ -78,7 +78,7 @@ public final class SideClient implements AutoCloseable {
         client = factory.cluster.open(process);
       }
       client.invoke(
-          NodeSwitches.routeTo(node, request).op(factory.nextIndex++, 0, process),
+          NodeSwitchingGenerator.routeTo(node, request).op(factory.nextIndex++, 0, process),
           completion -> factory.time.after(0, () -> call.end(completion)));
     } catch (ClientContractViolationException e) {
       factory.time.after(0, () -> call.giveUp(String.valueOf(e.getMessage())));

@@ -11,7 +11,7 @@ import minos.local.UniqueNumber;
 import minos.log.MinosLog;
 
 /** A namespace that Minos makes for one run, and removes afterwards. */
-public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
+public record TemporaryNamespace(Kubectl kubectl) implements AutoCloseable {
   /**
    * A dedicated account: Kubernetes creates the default account late, and rejects pods until it
    * exists.
@@ -24,7 +24,7 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
    */
   static final String PARENT_VARIABLE = "MINOS_PARENT_NAMESPACE";
 
-  private static final MinosLog LOG = MinosLog.of(OwnNamespace.class);
+  private static final MinosLog LOG = MinosLog.of(TemporaryNamespace.class);
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   private static final String OWNER_ANNOTATION = "minos-owner";
 
@@ -32,7 +32,7 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
    * Creates a namespace at the Pod Security level "privileged", because network faults need
    * NET_ADMIN.
    */
-  public static OwnNamespace create(Kubectl cluster) throws FaultNotInjected {
+  public static TemporaryNamespace create(Kubectl cluster) throws FaultNotInjected {
     String name = "minos-" + UniqueNumber.next();
     ObjectNode namespace = Kubectl.newManifest("v1", "Namespace");
     ObjectNode metadata = namespace.putObject("metadata").put("name", name);
@@ -44,7 +44,7 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
     ObjectNode account = Kubectl.newManifest("v1", "ServiceAccount");
     account.putObject("metadata").put("name", SERVICE_ACCOUNT).put("namespace", name);
     cluster.create(List.of(namespace, account));
-    return new OwnNamespace(cluster.withNamespace(name));
+    return new TemporaryNamespace(cluster.withNamespace(name));
   }
 
   /** The value for {@link #PARENT_VARIABLE} and {@link #ownerReferences}. */
@@ -82,7 +82,7 @@ public record OwnNamespace(Kubectl kubectl) implements AutoCloseable {
             && OwnerProcess.parse(metadata.path("annotations").path(OWNER_ANNOTATION).asText())
                 .filter(OwnerProcess::hasExited)
                 .isPresent()) {
-          new OwnNamespace(cluster.withNamespace(metadata.path("name").asText())).close();
+          new TemporaryNamespace(cluster.withNamespace(metadata.path("name").asText())).close();
           messages.add("removed the namespace of a killed run: " + metadata.path("name").asText());
         }
       }

@@ -8,12 +8,12 @@ import minos.history.Op;
  * Builds requests for workloads that read from an offset or revision. Minos tracks these positions,
  * so that requests are stateless.
  */
-public final class PositionedRequests {
+public final class OffsetRequests {
   public static final String LOG_WORKLOAD = "kafka";
   public static final String LOG_TXN_WORKLOAD = "kafka-txn";
   public static final String WATCH_WORKLOAD = "watch";
 
-  private PositionedRequests() {}
+  private OffsetRequests() {}
 
   /** Returns a sample of the request that the store receives for an operation. */
   public static Op exampleRequest(Op op, String workload) {

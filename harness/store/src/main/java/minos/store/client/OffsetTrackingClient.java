@@ -12,7 +12,7 @@ import minos.cluster.Client.Completion;
 import minos.cluster.ClientContractViolationException;
 import minos.history.Op;
 import minos.store.request.ClientProgramProtocol;
-import minos.store.request.PositionedRequests;
+import minos.store.request.OffsetRequests;
 import minos.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * A wrapper that tracks a read position and adds it to each request, so the underlying client can
  * be stateless.
  *
- * @see PositionedRequests
+ * @see OffsetRequests
  */
-public abstract class PositionedClient implements Client {
+public abstract class OffsetTrackingClient implements Client {
   private static final long RETRY_PAUSE_NANOS = 100_000_000;
 
   /** Empty answers to tolerate from a lagging server before missing data counts as lost. */
@@ -32,7 +32,7 @@ public abstract class PositionedClient implements Client {
   private final Time time;
   private boolean closed;
 
-  PositionedClient(Client delegate, Time time) {
+  OffsetTrackingClient(Client delegate, Time time) {
     this.delegate = delegate;
     this.time = time;
   }
@@ -44,9 +44,9 @@ public abstract class PositionedClient implements Client {
         new WatchClient.SharedState(new HashSet<>(), new AtomicLong());
     return client ->
         switch (workload) {
-          case PositionedRequests.LOG_WORKLOAD, PositionedRequests.LOG_TXN_WORKLOAD ->
+          case OffsetRequests.LOG_WORKLOAD, OffsetRequests.LOG_TXN_WORKLOAD ->
               new LogClient(client, time, logEnds);
-          case PositionedRequests.WATCH_WORKLOAD -> new WatchClient(client, time, watchState);
+          case OffsetRequests.WATCH_WORKLOAD -> new WatchClient(client, time, watchState);
           default -> client;
         };
   }

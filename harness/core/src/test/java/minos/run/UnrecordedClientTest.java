@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A side client")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class SideClientTest {
+class UnrecordedClientTest {
   private static final Invocation READ = new Invocation("read", 1L, null);
 
   /** Refuses the operations of other processes, like a store with a session for each. */
@@ -34,12 +34,12 @@ class SideClientTest {
 
   @Test
   void sends_operations_as_the_process_that_opened_its_connection() {
-    SideClient.Factory source =
-        new SideClient.Factory(SessionClient::new, new VirtualTime(), Duration.ofSeconds(1));
+    UnrecordedClient.Factory source =
+        new UnrecordedClient.Factory(SessionClient::new, new VirtualTime(), Duration.ofSeconds(1));
 
-    try (SideClient first = source.open();
-        SideClient second = source.open()) {
-      for (SideClient client : List.of(first, second, first)) {
+    try (UnrecordedClient first = source.open();
+        UnrecordedClient second = source.open()) {
+      for (UnrecordedClient client : List.of(first, second, first)) {
         assertEquals(Op.Type.OK, client.sendAndWait(READ, "n1").type());
       }
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Clients that continue at another node")
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
-class NodeSwitchesTest {
+class NodeSwitchingGeneratorTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final Invocation READ = new Invocation("read", 1L, null);
   private static final Invocation WRITE = new Invocation("write", 1L, 7L);
@@ -32,7 +32,7 @@ class NodeSwitchesTest {
     List<Invocation> load =
         operations(
             1000,
-            new NodeSwitches(
+            new NodeSwitchingGenerator(
                 new Seed(1), 5, NODES, Generators.repeat(Generators.each(List.of(READ, WRITE)))));
 
     Set<Object> nodes = load.stream().flatMap(op -> node(op).stream()).collect(Collectors.toSet());
@@ -58,7 +58,8 @@ class NodeSwitchesTest {
           }
         };
 
-    List<Invocation> reads = new NodeSwitches(new Seed(1), 5, NODES, readTwice).after(WRITE);
+    List<Invocation> reads =
+        new NodeSwitchingGenerator(new Seed(1), 5, NODES, readTwice).after(WRITE);
 
     assertEquals(
         Set.copyOf(NODES),
@@ -80,7 +81,7 @@ class NodeSwitchesTest {
           }
         };
 
-    Generator surging = new NodeSwitches(new Seed(1), 5, NODES, writesInSurges).surge(10);
+    Generator surging = new NodeSwitchingGenerator(new Seed(1), 5, NODES, writesInSurges).surge(10);
 
     assertEquals(List.of(WRITE), operations(2, surging));
   }
@@ -88,20 +89,21 @@ class NodeSwitchesTest {
   @Test
   void read_every_object_at_each_node_in_the_end() {
     List<Invocation> reads =
-        operations(9, NodeSwitches.atEachNode(NODES, Generators.each(List.of(READ, WRITE))));
+        operations(
+            9, NodeSwitchingGenerator.atEachNode(NODES, Generators.each(List.of(READ, WRITE))));
 
     assertEquals(
         List.of(List.of("n1"), List.of("n2"), List.of("n3"), List.of()),
-        reads.stream().map(NodeSwitchesTest::node).toList());
+        reads.stream().map(NodeSwitchingGeneratorTest::node).toList());
   }
 
   @Test
   void try_another_node_after_a_failed_read() {
     Invocation first =
-        operations(1, NodeSwitches.atEachNode(NODES, Generators.once(READ))).getFirst();
+        operations(1, NodeSwitchingGenerator.atEachNode(NODES, Generators.once(READ))).getFirst();
 
     assertFalse(node(first).isEmpty());
-    assertEquals(READ, NodeSwitches.routeAnywhere(first));
+    assertEquals(READ, NodeSwitchingGenerator.routeAnywhere(first));
   }
 
   private static List<Object> node(Invocation invocation) {

@@ -20,7 +20,7 @@ import minos.generate.Seed;
  * @param nodes the node names
  * @param operations the workload's generator
  */
-public record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator operations)
+public record NodeSwitchingGenerator(Seed seed, int reads, List<String> nodes, Generator operations)
     implements Generator {
 
   @Override
@@ -31,9 +31,9 @@ public record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator o
               isRead(invocation) && seed.child("switch").below(reads) == 0
                   ? routeTo(seed.child("node").pick(nodes), invocation)
                   : invocation,
-              new NodeSwitches(seed.next(), reads, nodes, rest));
+              new NodeSwitchingGenerator(seed.next(), reads, nodes, rest));
       case Next.Wait(long until, Generator rest) ->
-          new Next.Wait(until, new NodeSwitches(seed, reads, nodes, rest));
+          new Next.Wait(until, new NodeSwitchingGenerator(seed, reads, nodes, rest));
       case Next.Done done -> done;
     };
   }
@@ -54,7 +54,7 @@ public record NodeSwitches(Seed seed, int reads, List<String> nodes, Generator o
 
   @Override
   public Generator surge(int factor) {
-    return new NodeSwitches(seed, reads, nodes, operations.surge(factor));
+    return new NodeSwitchingGenerator(seed, reads, nodes, operations.surge(factor));
   }
 
   /** Repeats each read of a generator at every node. */
