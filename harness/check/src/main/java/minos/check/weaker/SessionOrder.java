@@ -29,6 +29,7 @@ final class SessionOrder {
   private final Set<Integer> decrementedCounters = new HashSet<>();
 
   private final Set<Integer> counters = new HashSet<>();
+  private final Set<Integer> registers = new HashSet<>();
 
   private record State(int key, @Nullable Object value) {}
 
@@ -59,6 +60,7 @@ final class SessionOrder {
           decrementedCounters.add(key);
         }
       } else if (!history.isFailed(op) && setsRegister(op)) {
+        registers.add(key);
         int end = history.isOk(op) ? history.completed(op) : Integer.MAX_VALUE;
         writeSpans.merge(
             new State(key, state(op)), new Span(history.invoked(op), end), Span::union);
@@ -97,7 +99,7 @@ final class SessionOrder {
   private boolean isOlderThanSeen(int earlierOp, int read) {
     int key = history.key(read);
     Object readValue = state(read);
-    if (readValue instanceof List<?> elements) {
+    if (readValue instanceof List<?> elements && !registers.contains(key)) {
       return isRead.test(earlierOp)
           ? state(earlierOp) instanceof List<?> earlierValue
               && !new HashSet<>(elements).containsAll(earlierValue)

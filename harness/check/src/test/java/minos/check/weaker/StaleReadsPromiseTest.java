@@ -114,6 +114,17 @@ class StaleReadsPromiseTest {
   }
 
   @Test
+  void may_replace_one_list_with_another_in_a_register() {
+    done(0, "n1", "write", List.of(1L));
+    done(1, "n2", "read", List.of(1L));
+    done(0, "n1", "write", List.of(2L));
+    done(1, "n2", "read", List.of(2L));
+    finalRead(9, List.of(2L));
+
+    assertEquals(List.of(Validity.VALID, Validity.VALID), staleAndSequential());
+  }
+
+  @Test
   void must_not_return_a_value_before_it_is_written() {
     done(1, "n2", "read", 2L);
     twoWrites();
