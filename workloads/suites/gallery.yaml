@@ -189,16 +189,16 @@ scenarios:
     nodes: 3
     faults: partition-leader
     time: 10s
-    seed: 4
+    seed: 31
     expect: invalid
-    attempts: 99
+    attempts: 1
   - name: "without the bug: a former leader with a snapshot never catches up"
     system: "microraft@0.9"
     in: sim
     nodes: 3
     faults: partition-leader
     time: 10s
-    seed: 4
+    seed: 31
   - name: "known bug: with the write concern 1, a primary that is cut off acknowledges writes, which are rolled back"
     system: "mongodb@8.0.23-w1"
     nodes: 3

@@ -22,6 +22,6 @@ bugs:
     fixed: 0.8
     report: https://github.com/MicroRaft/MicroRaft/pull/54
     # It shows only if the load ends soon after the partition, which few seeds do.
-    run: {in: sim, nodes: 3, faults: partition-leader, time: 10s, seed: 4}
-    attempts: 99
+    run: {in: sim, nodes: 3, faults: partition-leader, time: 10s, seed: 31}
+    attempts: 1
     clean: {version: 0.9}
