@@ -113,8 +113,7 @@ final class ServerState {
   void becomeLeader() {
     Assertion.that(role == Role.CANDIDATE, "only a candidate can become leader");
     Assertion.that(
-        termAndVote.votedFor().equals(Optional.of(self())),
-        "a new leader must have voted for itself");
+        termAndVote.votedFor().equals(Optional.of(self())), "a leader must have voted for itself");
     role = Role.LEADER;
     leader = Optional.of(self());
     leaderState =

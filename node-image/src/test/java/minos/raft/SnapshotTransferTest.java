@@ -40,10 +40,8 @@ class SnapshotTransferTest {
     return follower;
   }
 
-  private static List<SnapshotMetadata> taken(SingleServer server) {
-    return server.of(Effect.TakeSnapshot.class).stream()
-        .map(Effect.TakeSnapshot::metadata)
-        .toList();
+  private static List<SnapshotMetadata> taken(SingleServer node) {
+    return node.of(Effect.TakeSnapshot.class).stream().map(Effect.TakeSnapshot::metadata).toList();
   }
 
   // When and what

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A suite with a budget")
 @DisplayNameGeneration(ReplaceUnderscores.class)
-class SuiteBudgetTest extends SuiteTestFolder {
+class SuiteWithinBudgetTest extends SuiteTestFolder {
   @Test
   void begins_nothing_that_would_not_be_over_in_time_and_lists_it() throws IOException {
     TestCommandLine.Result result = suite(FOUR, "--budget", "900ms");

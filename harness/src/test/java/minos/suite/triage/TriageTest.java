@@ -193,7 +193,7 @@ class TriageTest {
     assertEquals(
         List.of(List.of("power-loss")),
         new FindingMatcher(FindingMemory.EMPTY, last).quarantinedTriggers("raft-kv"));
-    assertTrue(last.notTested().toString().contains("power-loss: left out"));
+    assertTrue(last.notTested().toString().contains("power-loss: omitted"));
     nights = 100;
     night(failed(seen(MISSING, "power-loss")));
     assertEquals(1, exitCode());

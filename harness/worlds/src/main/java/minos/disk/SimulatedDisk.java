@@ -17,11 +17,11 @@ import java.util.random.RandomGenerator;
 public final class SimulatedDisk extends ForwardingDisk {
   private final VolatileDisk cache;
   private final SabotagedDisk sabotagedDisk;
-  private Optional<DiskAction> pendingFsync = Optional.empty();
+  private Optional<Work> pendingFsync = Optional.empty();
   private boolean defersFsyncs;
 
   /** An operation on the disk, such as an fsync. */
-  public interface DiskAction {
+  public interface Work {
     void run() throws IOException;
   }
 
@@ -76,7 +76,7 @@ public final class SimulatedDisk extends ForwardingDisk {
   }
 
   /** Runs an operation without deferring its fsyncs. Their virtual time has already elapsed. */
-  public void withInstantFsyncs(DiskAction work) throws IOException {
+  public void withInstantFsyncs(Work work) throws IOException {
     boolean wasDeferring = defersFsyncs;
     defersFsyncs = false;
     work.run();
@@ -104,7 +104,7 @@ public final class SimulatedDisk extends ForwardingDisk {
     }
   }
 
-  private void requestFsync(DiskAction fsync) throws IOException {
+  private void requestFsync(Work fsync) throws IOException {
     finishFsyncs(); // fsyncs take effect in the order of the calls
     if (defersFsyncs) {
       pendingFsync = Optional.of(fsync);

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.function.LongSupplier;
 import minos.disk.Disk;
 import minos.disk.SimulatedDisk;
-import minos.disk.SimulatedDisk.DiskAction;
+import minos.disk.SimulatedDisk.Work;
 
 /**
  * Simulates a program's disk writer threads, so that the program handles messages during an fsync.
@@ -17,7 +17,7 @@ public final class SimDiskThread {
   private final SimProgramEnvironment host;
   private final SimulatedDisk disk;
   private final LongSupplier fsyncNanos;
-  private final Deque<DiskAction> queued = new ArrayDeque<>();
+  private final Deque<Work> queued = new ArrayDeque<>();
   private boolean isCommitting;
 
   SimDiskThread(SimProgramEnvironment host, SimulatedDisk disk, LongSupplier fsyncNanos) {
@@ -34,7 +34,7 @@ public final class SimDiskThread {
   /**
    * Runs work now. Its last fsync stays pending until the next fsync starts or a commit completes.
    */
-  public void run(DiskAction work) {
+  public void run(Work work) {
     disk.beginSlowFsyncs();
     try {
       work.run();
@@ -49,7 +49,7 @@ public final class SimDiskThread {
    *
    * @throws IllegalStateException if the previous commit has not ended
    */
-  public void commit(DiskAction work, Runnable onDurable) {
+  public void commit(Work work, Runnable onDurable) {
     if (isCommitting) {
       throw new IllegalStateException(host.name() + " began a commit during another one");
     }
@@ -72,7 +72,7 @@ public final class SimDiskThread {
    * Queues background work that is independent of commits, such as a snapshot step. Items run in
    * order, each after one fsync delay.
    */
-  public void queue(DiskAction work) {
+  public void queue(Work work) {
     queued.addLast(work);
     if (queued.size() == 1) {
       host.after(fsyncNanos.getAsLong(), this::runQueued);

@@ -65,7 +65,7 @@ class TransfersAndWatchCheckTest {
     "5:1 7:2, 5:1 7:2 8:3, ''",
     "5:1 8:3, 5:1 7:2 8:3, it has missed that change",
     "7:2, 5:1 7:2 8:3, it has missed that change",
-    "5:1 5:1, 5:1 7:2 8:3, 'again, or out of order'",
+    "5:1 5:1, 5:1 7:2 8:3, 'duplicate or out of order'",
     "5:1, 5:1 7:2 8:3 9:3, but process 0's watch-all",
     "5:2, 5:1 7:2 8:3, but process 0's watch",
     "5:2, 5:2 7:1 8:3, which began only when",

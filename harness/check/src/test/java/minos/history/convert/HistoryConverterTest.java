@@ -139,8 +139,8 @@ class HistoryConverterTest {
     assertEquals(
         List.of(
             "porcupine's kv omits completions of unknown outcome (1)",
-            "porcupine's kv omits index and time (3)",
-            "porcupine's kv omits failed operations (2)"),
+            "porcupine's kv omits failed operations (2)",
+            "porcupine's kv omits index and time (3)"),
         notes);
   }
 

@@ -79,8 +79,8 @@ class ClientReserveTest {
         reasons
             .getFirst()
             .endsWith(
-                "began after the first 3.0 s; if the store needs longer to elect a leader, raise"
-                    + " 'takeover'."),
+                "started after the first 3.0 s succeeded; if the store needs longer to elect a"
+                    + " leader, raise 'takeover'."),
         reasons::toString);
   }
 

@@ -61,19 +61,22 @@ final class HighDescriptors {
       return false;
     }
     int flags = (int) openCall.sizeOrFlags();
-    int modeArgument =
-        switch (call.syscall) {
-          case CREAT -> 1;
-          case OPEN -> 2;
-          default -> 3;
-        };
-    int mode = (int) call.argument(modeArgument) & ~umask(status(call.procFile("")));
+
+    int mode =
+        (int) call.argument(modeArgumentIndex(call.syscall)) & ~umask(status(call.procFile("")));
     int localDescriptor = Libc.open(FileCall.rawPath(call), flags | O_CLOEXEC, mode);
     if (localDescriptor < 0) {
       call.proceed(); // let the kernel report the error
       return true;
     }
     return call.completeWithFd(localDescriptor, fd.getAsInt(), flags & O_CLOEXEC);
+  }
+
+  private static int modeArgumentIndex(SystemCall syscall) {
+    if (syscall == SystemCall.CREAT) {
+      return 1;
+    }
+    return syscall == SystemCall.OPEN ? 2 : 3;
   }
 
   private static boolean opensRegularFile(FileCall openCall) {

@@ -109,13 +109,13 @@ final class LogReplay {
     for (Change change : log.changesAt(revision)) {
       Integer writer = log.writer(change).orElse(null);
       boolean matchesModel =
-          writer != null && history.f(writer).equals("txn")
+          (writer != null && history.f(writer).equals("txn"))
               ? produces(writer, state, after)
               : change.value() != null || before.containsKey(change.key());
       if (!matchesModel) {
         violations.add(
             Violations.Rule.RESULTS,
-            Reason.of("%s, but no transaction produces that revision from state %s.")
+            Reason.of("%s, but no transaction produces that revision from %s.")
                 .formatted(change.describe(history), MODEL.describe(state)),
             change.observer());
       }

@@ -73,7 +73,7 @@ class WatchCheckTest {
               ["a","version",2]              | ["a","version",1]                  | the preceding changes produce
           "changes":[[6,4,"c"] ]         | "changes":[[6,4,"c"],[7,null,"a"]] | which nobody made
           {"after":5,"changes":[[6,4,"c"] ] | {"after":3,"changes":[]         | had made revision 5 before
-          [["put","c",4]]                | [["put","c",4],["put","d",5]]      | no transaction makes that revision
+          [["put","c",4]]                | [["put","c",4],["put","d",5]]      | no transaction produces that revision
           """)
   void finds_one_wrong_result(String right, String wrong, String reason) throws Exception {
     Verdict verdict = check(HISTORY.replace(right, wrong));
