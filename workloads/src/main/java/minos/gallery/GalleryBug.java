@@ -55,7 +55,7 @@ record GalleryBug(
    */
   record CleanRun(String version, Map<String, String> options) {}
 
-  /** Whether this bug fully accounts for the violation. */
+  /** Whether this bug fully accounts for a violation. The caller must check the version. */
   boolean explains(ObservedViolation violation) {
     return violation.workload().equals(options.getOrDefault("workload", violation.workload()))
         && symptoms.match(violation);

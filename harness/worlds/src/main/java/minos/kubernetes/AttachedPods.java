@@ -16,8 +16,8 @@ import minos.local.UniqueNumber;
 import minos.time.Polling;
 
 /**
- * Finds externally deployed pods, and adds an ephemeral tools container to each. That container
- * survives server restarts, so it can always heal faults.
+ * Finds externally deployed pods, and adds an ephemeral tools container to each. That container has
+ * its own processes, so it can heal faults even if Kubernetes restarts the server.
  */
 final class AttachedPods implements PodSource {
   private static final String CONTAINER_PREFIX = "minos-";

@@ -25,7 +25,7 @@ interface PodSource extends AutoCloseable {
 
   Kubectl kubectl();
 
-  /** Provides a new pod for each given node, in the same order. */
+  /** Provides a new pod for each given node, in the same order. The nodes must have no pod. */
   List<ReadyPod> providePods(List<String> nodes) throws FaultNotInjected;
 
   /** Why pods cannot be deleted safely; empty if they can. */

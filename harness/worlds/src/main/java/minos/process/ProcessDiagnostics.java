@@ -57,8 +57,8 @@ final class ProcessDiagnostics {
   }
 
   /**
-   * The crashes so far. Once a crash has a core dump, omits later crashes with the same exit
-   * status.
+   * The crashes so far. Only the first fatal signal has a core dump, so later crashes with the same
+   * exit status are omitted.
    *
    * @param diagnosis describes the first crash, including the node's protocol violations
    */

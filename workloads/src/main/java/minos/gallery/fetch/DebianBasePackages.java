@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The Debian packages to skip when fetching. They are either needed only at install time, or
- * present on every machine.
+ * The Debian packages to skip when fetching. They are needed only at install time, or every machine
+ * has their programs. An unpacked store uses the machine's programs.
  */
 final class DebianBasePackages {
   private static final Set<String> NAMES =

@@ -184,7 +184,7 @@ record InitialValueHint(Columns columns, Checker checker, Limits limits) {
 
   /**
    * Whether the new initial value delays or removes some violations, and moves none earlier. If
-   * there were garbage reads, they must all disappear.
+   * there were garbage reads, the only test is that they all disappear.
    */
   private static boolean isImprovement(Verdict trial, Verdict before) {
     if (hasGarbageReads(before)) {

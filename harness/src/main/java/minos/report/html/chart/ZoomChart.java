@@ -98,7 +98,10 @@ public final class ZoomChart {
     bottom = lanesTop + laneByClient.size() * LANE_HEIGHT;
   }
 
-  /** Selects the operations nearest to the window, always including the contradiction. */
+  /**
+   * Selects up to {@link #OPS_MAX} operations: the contradiction's first, then those nearest to the
+   * window.
+   */
   private List<OperationSpan> nearest(List<OperationSpan> spans, ZoomWindow window) {
     Set<Long> core =
         timeline.contradiction().stream()

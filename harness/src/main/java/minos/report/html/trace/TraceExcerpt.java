@@ -24,7 +24,7 @@ import minos.trace.TracedNodeEvent;
 
 /**
  * The part of a trace that is drawn, limited to a few screens. It has the contradiction's clients,
- * and the messages closest in time to their operations.
+ * and the messages closest in time to the contradiction's operations.
  *
  * @param clients the processes that have a lane, sorted
  * @param nodes the nodes that have a lane

@@ -310,7 +310,8 @@ final class RedisConnection implements StoreConnection {
    * Sends the commands and {@code EXEC}, after an earlier {@code MULTI}.
    *
    * @return their replies; empty if a change to a watched key aborted the transaction
-   * @throws IOException if any command failed, since the others still took effect
+   * @throws IOException also if a command failed during {@code EXEC}, since the others still took
+   *     effect
    */
   private Optional<List<?>> execTransaction(List<List<String>> commands)
       throws IOException, DefiniteFailureException {

@@ -63,7 +63,10 @@ public final class ContainerLogs {
         });
   }
 
-  /** The last {@code TAIL_LENGTH} lines of output, which is enough for {@link #lastOutput}. */
+  /**
+   * The last {@code TAIL_LENGTH} lines of output; {@link #lastOutput} needs only that many
+   * characters.
+   */
   public static String tail(Engine engine, String container) {
     ByteArrayOutputStream tail = new ByteArrayOutputStream();
     copy(engine.client().logContainerCmd(container).withTail(TAIL_LENGTH), tail::writeBytes);

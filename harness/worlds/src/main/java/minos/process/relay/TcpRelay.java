@@ -33,9 +33,9 @@ import minos.time.Polling;
 import minos.time.Time;
 
 /**
- * A TCP proxy that carries all traffic between servers. Faults behave as they would over real TCP:
- * a lost packet delays all later bytes, and a partition holds data until it heals. The calling node
- * is identified by its redirect port, or by looking up the socket's owner.
+ * A TCP proxy between servers, which reach each other through its ports. Faults behave as they
+ * would over real TCP: a lost packet delays all later bytes, and a partition holds data until it
+ * heals. The calling node is identified by its redirect port, or by looking up the socket's owner.
  */
 final class TcpRelay implements Network, AutoCloseable {
   private static final int PACKET_BYTES = 1500;

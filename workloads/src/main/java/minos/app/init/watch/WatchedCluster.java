@@ -125,8 +125,8 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   /**
-   * Whether this command has opened as many ports as the first command. If so, the quiet period is
-   * skipped. Some stores elect a leader only if their servers start close together, as in a run.
+   * Whether a later command has opened as many ports as the first command. If so, the quiet period
+   * is skipped. Some stores elect a leader only if their servers start close together, as in a run.
    */
   private boolean hasOpenedAllPorts(StartedCommand started) throws IOException {
     StartedCommand first = commands.getFirst();
