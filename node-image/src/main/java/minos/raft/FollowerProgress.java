@@ -156,7 +156,8 @@ final class FollowerProgress {
   /**
    * Starts probing a silent follower, since sent batches may be lost.
    *
-   * @param base the leader's last compacted index; probing starts no lower than this
+   * @param base the leader's last compacted index; probing starts no lower than this, since only a
+   *     rejection proves that the follower lacks that entry
    */
   void onUnresponsive(long base) {
     probeFrom(Math.max(matchIndex, base) + 1);

@@ -19,7 +19,7 @@ final class IncomingSnapshot {
 
   /**
    * Whether to keep this transfer. True if the request is for the same snapshot, or for an older
-   * one from the same term.
+   * one from the same term. The latter is stale, since a leader never goes back.
    */
   boolean staysValidAfter(Message.InstallRequest request) {
     return request.mark().equals(metadata)

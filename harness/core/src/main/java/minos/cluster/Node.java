@@ -98,7 +98,7 @@ public interface Node {
 
   /**
    * Whether kills and pauses are known to hit the process that clients talk to. False if Minos does
-   * not know its ports.
+   * not know the program's ports, since that program may not be the server.
    */
   default boolean isKnownToServe() {
     return true;

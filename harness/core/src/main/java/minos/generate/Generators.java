@@ -259,7 +259,10 @@ public final class Generators {
       return generator.after(succeeded);
     }
 
-    /** Clears the due time, so that a surge starts at once. */
+    /**
+     * Clears the due time, so that a surge starts at once. At the usual rate, the next operation
+     * might be due only after the surge.
+     */
     @Override
     public Generator surge(int newFactor) {
       OptionalLong due = newFactor > factor ? OptionalLong.empty() : dueNanos;

@@ -36,7 +36,8 @@ public record RunPlan(
    * The checks outside the history.
    *
    * @param clients number of clients that write ballast (background data)
-   * @param forbidsStaleReads whether any stale ballast read is a violation
+   * @param forbidsStaleReads whether any stale ballast read is a violation; if false, only
+   *     staleness that persists after healing is
    * @param awaitsConvergence whether the final reads wait until the nodes agree
    */
   public record BackgroundPlan(

@@ -31,7 +31,7 @@ record DamagedFile(
     byte[] damagedContent,
     String evidence) {
   /**
-   * Bit flips avoid a log's last sector: a store cannot tell damage there from a torn,
+   * Bit flips avoid this many final bytes of a log: a store cannot tell damage there from a torn,
    * unacknowledged write.
    */
   private static final int SECTOR_BYTES = 512;

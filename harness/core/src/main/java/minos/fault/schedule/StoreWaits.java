@@ -9,7 +9,7 @@ import minos.cluster.StoreEvent;
  * @param startNanos when the step began
  */
 record StoreWaits(StoreView view, ElectionTime electionTime, long startNanos) {
-  /** Give up on an event after this many election durations. */
+  /** Give up on an event after this many election durations: it probably cannot come. */
   private static final int ELECTIONS_TO_WAIT = 4;
 
   /** A new cluster's first write may take much longer than a failover. */

@@ -26,8 +26,9 @@ import minos.results.RunInfo;
 
 /**
  * Reads the logs and events of a run's nodes. Times are relative to the run's start; without a
- * start time, nothing is returned. A line uses its own timestamp if the node's clock was accurate.
- * Otherwise it uses its arrival time, or the previous line's time.
+ * start time, nothing is returned. A line uses its own timestamp if the node's clock was accurate
+ * or its arrival time is unknown. Otherwise it uses its arrival time. A line with neither gets the
+ * previous line's time.
  *
  * @param correction corrects for clock faults
  */

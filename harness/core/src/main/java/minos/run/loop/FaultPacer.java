@@ -131,7 +131,8 @@ final class FaultPacer {
     untestedKinds.removeIf(kind ->
         nemesis.records().stream()
             .anyMatch(fault -> kind.covers(fault.fault()) && countsAsTested(fault)));
-    // Count other runs' coverage only if the store is slow or time is up.
+    // Count other runs' coverage only if the store is slow or time is up. A fast store has time for
+    // every kind in every run.
     if (failoverNanos >= StoreView.SLOW_FAILOVER_NANOS || nanos >= plan.loadDuration().toNanos()) {
       Set<FaultType> testedByOthers = plan.faults().skippableTypes();
       untestedKinds.removeIf(

@@ -39,8 +39,8 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
       Set.of("write", "put", "add", "append", "enqueue");
 
   /**
-   * Retries each operation type that succeeded during the run, and records which go unanswered.
-   * Skipped if a final read failed.
+   * Retries each operation type that succeeded during the run and is not a final read, and records
+   * which go unanswered. Skipped if a final read failed.
    *
    * @param remainingLoad supplies a fresh operation for each attempt, since a store may reject
    *     duplicates

@@ -15,7 +15,7 @@ final class LoadLength {
   /** With slow elections, the overtime limit is this multiple of the failover time. */
   private static final int OVERTIME_FAILOVERS = 15;
 
-  /** Shorter runs are never extended to get more writes. */
+  /** Shorter runs should be quick, so they are never extended to get more writes. */
   private static final Duration EXTENDABLE_RUN_MIN = Duration.ofSeconds(30);
 
   private final RunPlan plan;

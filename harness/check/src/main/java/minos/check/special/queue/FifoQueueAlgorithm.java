@@ -14,8 +14,8 @@ import minos.check.special.SpecializedAlgorithm;
  *
  * <ul>
  *   <li>a value was dequeued twice, or dequeued but never enqueued;
- *   <li>A was enqueued before B, but B was dequeued before A; or
- *   <li>a dequeue returned nothing although the queue was non-empty throughout.
+ *   <li>A was certainly enqueued before B, but B was certainly dequeued before A; or
+ *   <li>a dequeue returned nothing although the queue was certainly non-empty throughout.
  * </ul>
  *
  * <p>A crashed enqueue counts only if its value was dequeued; otherwise it would only add

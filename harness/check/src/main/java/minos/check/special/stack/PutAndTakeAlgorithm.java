@@ -8,7 +8,8 @@ import minos.check.special.ValueLifetimes;
 
 /**
  * Checks a stack or priority queue with unique values. A crashed take (pop or dequeue) may have
- * removed any value. Tries matchings of crashed takes to values until one is linearizable.
+ * removed a value that no other take returned. Tries matchings of crashed takes to values until one
+ * is linearizable.
  */
 abstract class PutAndTakeAlgorithm implements SpecializedAlgorithm {
   private static final int ATTEMPTS_MAX = 100;
