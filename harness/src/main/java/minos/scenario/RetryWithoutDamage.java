@@ -8,11 +8,12 @@ import java.util.stream.Collectors;
 import minos.execution.RunRequest;
 import minos.fault.FaultRecord;
 import minos.fault.schedule.FaultScript;
+import minos.history.History;
 import minos.results.FaultsJson;
 import minos.results.FileAccessException;
-import minos.results.RecordedRun;
 import minos.results.RunFolder;
 import minos.run.FaultSelection;
+import minos.shrink.RecordedSchedules;
 import minos.shrink.WeakerFaults;
 
 /**
@@ -25,11 +26,16 @@ public final class RetryWithoutDamage {
 
   /** Returns the retry with the recorded faults; unchanged if all damaged nodes restarted. */
   public static RunRequest of(RunRequest retry, RunFolder unknownRun) throws FileAccessException {
-    if (!hasUnhealedDamagedNode(FaultsJson.readRecords(unknownRun))) {
+    List<FaultRecord> records = FaultsJson.readRecords(unknownRun);
+    if (!hasUnhealedDamagedNode(records)) {
       return retry;
     }
+    // Unlike the entries of a written script, the records name the nodes that were hit.
+    List<FaultScript.Entry> applied =
+        records.stream().flatMap(it -> FaultScript.Entry.of(it).stream()).toList();
+    History history = RunFolder.readHistory(unknownRun.historyFile());
     List<FaultScript.Entry> faults =
-        RecordedFailure.schedule(RecordedRun.read(unknownRun), retry.system()).faults().stream()
+        RecordedSchedules.of(retry.test(), history, applied, true).faults().stream()
             .map(WeakerFaults::withoutDamage)
             .toList();
     FaultScript script = new FaultScript(FaultScript.SHRUNK_SOURCE, faults).withoutConflicts();

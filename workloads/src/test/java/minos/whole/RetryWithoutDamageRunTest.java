@@ -66,15 +66,15 @@ class RetryWithoutDamageRunTest {
             folder.resolve("faults.json"),
             """
             {"schemaVersion": 1, "faults": [
-              {"fault": "disk-truncate-snapshot-n1", "askedNanos": 1000000000, "healedNanos": 2000000000, "leader": "n1"},
-              {"fault": "kill-n1", "askedNanos": 5000000000, "healedNanos": 5500000000}]}
+              {"fault": "disk-truncate-snapshot-n1", "askedNanos": 1000000000, "healedNanos": 2000000000},
+              {"fault": "kill-n1", "askedNanos": 5000000000, "healedNanos": 7000000000}]}
             """);
     Path suite =
         Files.writeString(
             folder.resolve("suite.yaml"),
             """
             suite: damage
-            defaults: {system: exec, in: process, workload: read-write, nodes: 3, time: 7s, rate: 30}
+            defaults: {system: exec, in: process, workload: read-write, nodes: 3, time: 8s, rate: 30}
             matrix: {program: %s, fault-script: %s}
             """
                 .formatted(store, script));
