@@ -254,7 +254,7 @@ class MachinesRunTest {
       try (MinosProcess run =
           MinosProcess.start(
               folder.resolve("results"), machines.environment(), (command + seed).split(" "))) {
-        run.awaitSaid("logging in");
+        run.awaitSaid("starting 3 nodes");
         Polling.pause(Duration.ofMillis(new Seed(seed).below(10_000)));
         run.kill();
       }
