@@ -361,10 +361,11 @@ public final class SuiteCommand implements Callable<Integer> {
       Optional<SuiteFolder> resumedFolder) {
     SuiteReport.Request request = initialReport.request();
     console.say(
-        "%s: %,d cases%s%s"
+        "%s: %,d %s%s%s"
             .formatted(
                 request.suite(),
                 initialReport.cases().size(),
+                initialReport.cases().size() == 1 ? "case" : "cases",
                 request.shard().map(it -> ", shard " + it.label()).orElse(""),
                 request.budget().map(time -> ", at most " + Durations.label(time)).orElse("")));
     if (resumedFolder.isPresent()) {
