@@ -19,6 +19,8 @@ class ProgramProcessesTest {
   void end_with_the_run() throws Exception {
     List<String> words =
         List.of(InstalledInterpreter.needed("python3"), "src/test/programs/maelstrom/echo.py");
+    // The first run in a JVM starts the watchdog of ProcessGroups, which outlives it.
+    ProgramRun.of("echo", words, 3, "pause-one", 1);
     Set<Long> before = children();
 
     ProgramRun.of("echo", words, 3, "pause-one,kill-one", 1);
