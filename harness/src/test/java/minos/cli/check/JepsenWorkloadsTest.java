@@ -90,6 +90,7 @@ class JepsenWorkloadsTest {
         "| 1 | lacks the row | 0 add nil > ok {:val 1 :sts 5}; 0 add nil > ok {:val 2 :sts 6}; 1"
             + " read nil > ok [{:val 1 :sts 5}]",
         "| 0 | adya-g2 | 0 insert [0 [nil 1]]; 1 insert [0 [2 nil]] > fail; 1 insert [1 [3 nil]]",
+        "--checks adya-g2 | 2 | at index 2, an insert takes | 0 insert [0 [nil 1]]; 1 insert 7",
         "| 0 | causal | 0 read-init nil > ok 0 + :link :init :position 1; 0 write 1 + :link 1"
             + " :position 2; 0 read nil > ok 1 + :link 2 :position 2",
         "| 1 | the register held 1 | 0 read-init nil > ok 0 + :link :init :position 1; 0 write 1 +"

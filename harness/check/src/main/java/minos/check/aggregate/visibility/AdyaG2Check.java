@@ -4,6 +4,7 @@ import java.util.List;
 import minos.check.aggregate.CheckFindings;
 import minos.check.aggregate.ObjectHistory;
 import minos.check.proof.Reason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks Jepsen's test of Adya's anomaly G2: two transactions each {@code insert} a row into a
@@ -24,7 +25,15 @@ public final class AdyaG2Check {
     if (history
         .operations()
         .anyMatch(insert -> history.columns().keyAt(history.columns().key(insert)) == null)) {
-      throw history.badInput(0, "an insert takes [key, [id, id]], not " + history.argument(0));
+      // One operation without a key keeps the whole history from being split by keys.
+      int malformed =
+          history
+              .operations()
+              .filter(operation -> !isPair(history.argument(operation)))
+              .findFirst()
+              .orElse(0);
+      throw history.badInput(
+          malformed, "an insert takes [key, [id, id]], not " + history.argument(malformed));
     }
     CheckFindings findings = new CheckFindings(history);
     List<Integer> inserts = history.okByCompletion("insert");
@@ -60,5 +69,9 @@ public final class AdyaG2Check {
                   insert));
     }
     return findings;
+  }
+
+  private static boolean isPair(@Nullable Object value) {
+    return value instanceof List<?> list && list.size() == 2;
   }
 }
