@@ -14,6 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -69,6 +70,21 @@ class HistoryLimitsTest {
         String.valueOf(refused.getMessage())
             .endsWith("more than " + limit + " nested brackets, the limit"),
         refused.getMessage());
+  }
+
+  @Test
+  @Tag("long")
+  void is_refused_although_escapes_divide_its_string() {
+    String text = "{:process \"" + ("x".repeat(1 << 20) + "\\n").repeat(51);
+    InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+
+    MalformedHistoryException refused =
+        assertThrows(
+            MalformedHistoryException.class,
+            () -> HistoryReader.load(in, "h", false, FieldNames.DEFAULT));
+
+    assertTrue(
+        String.valueOf(refused.getMessage()).contains("more than 50 MB"), refused.getMessage());
   }
 
   /** The letter x without end. */

@@ -2,6 +2,7 @@ package minos.history.read.edn;
 
 import java.io.IOException;
 import minos.history.format.MalformedHistoryException;
+import minos.history.read.text.InputLimits;
 import minos.history.read.text.TextInput;
 
 /** Splits EDN into words and strings, which {@link EdnReader} interprets. */
@@ -49,6 +50,9 @@ record EdnTokenizer(TextInput in) {
       }
       if (c == '\\') {
         decoded.append(in.token()).append(readEscape());
+        if (decoded.length() > InputLimits.BYTES_MAX) {
+          throw in.limitExceeded(TOKEN_KIND + " of more than 50 MB");
+        }
         in.beginToken();
       } else {
         in.appendToToken(c, TOKEN_KIND);
