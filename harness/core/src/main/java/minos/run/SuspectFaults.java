@@ -1,6 +1,7 @@
 package minos.run;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,13 +16,15 @@ import minos.generate.Seed;
  * Thread-safe.
  */
 final class SuspectFaults {
-  private final Map<FaultType, Integer> runs = new HashMap<>();
-  private final Map<FaultType, Integer> failedRuns = new HashMap<>();
+  private final Set<FaultType> injectedTypes = new HashSet<>();
+  private final Map<String, Integer> runsByGroup = new HashMap<>();
+  private final Map<String, Integer> failedRunsByGroup = new HashMap<>();
 
   synchronized void addRun(Set<FaultType> injected, boolean hasFailed) {
-    for (FaultType type : injected) {
-      runs.merge(type, 1, Integer::sum);
-      failedRuns.merge(type, hasFailed ? 1 : 0, Integer::sum);
+    injectedTypes.addAll(injected);
+    for (String group : injected.stream().map(SuspectFaults::group).distinct().toList()) {
+      runsByGroup.merge(group, 1, Integer::sum);
+      failedRunsByGroup.merge(group, hasFailed ? 1 : 0, Integer::sum);
     }
   }
 
@@ -30,15 +33,20 @@ final class SuspectFaults {
    * ruled out.
    */
   synchronized Set<FaultType> drawSkippedTypes(Seed seed) {
-    return runs.keySet().stream()
+    return injectedTypes.stream()
         .filter(SuspectFaults::isSkippable)
-        .filter(type -> {
-          // All power loss types share one draw, since they reveal the same bugs.
-          double drawn =
-              seed.child(discardsUnsyncedData(type) ? "power loss" : type.label()).uniform();
-          return drawn * (runs.getOrDefault(type, 0) + 1) < failedRuns.getOrDefault(type, 0);
-        })
+        .filter(type -> isSkipped(group(type), seed))
         .collect(Collectors.toSet());
+  }
+
+  private boolean isSkipped(String group, Seed seed) {
+    double failures = failedRunsByGroup.getOrDefault(group, 0);
+    return seed.child(group).uniform() < failures / (runsByGroup.getOrDefault(group, 0) + 1);
+  }
+
+  /** All types of power loss are skipped together, since they reveal the same bugs. */
+  private static String group(FaultType type) {
+    return discardsUnsyncedData(type) ? "power loss" : type.label();
   }
 
   /** Rounds are built from partitions, kills and pauses, so those are never left out. */

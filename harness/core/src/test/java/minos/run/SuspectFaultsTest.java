@@ -24,6 +24,15 @@ class SuspectFaultsTest {
     assertEquals(0, shareWithout(BuiltInFaultType.KILL));
   }
 
+  @Test
+  void count_all_types_of_power_loss_as_one() {
+    suspects.addRun(Set.of(BuiltInFaultType.POWER_LOSS), true);
+    suspects.addRun(Set.of(BuiltInFaultType.POWER_LOSS_TORN), true);
+    suspects.addRun(Set.of(BuiltInFaultType.POWER_LOSS_AT_CALL), true);
+
+    assertEquals(0.75, shareWithout(BuiltInFaultType.POWER_LOSS), 0.05);
+  }
+
   private double shareWithout(FaultType type) {
     return LongStream.range(0, 1_000)
             .filter(seed -> suspects.drawSkippedTypes(new Seed(seed)).contains(type))
