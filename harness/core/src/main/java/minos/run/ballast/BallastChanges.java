@@ -74,6 +74,11 @@ final class BallastChanges {
         : write(key, 1, oneIn(8) ? MEDIUM_BYTES : SMALL_BYTES);
   }
 
+  /** A write of 4 KB to a new key, so that an unknown outcome costs no existing key. */
+  BallastLedger.Change nextForCutOffLeader() {
+    return write(ledger.addKey(), MEDIUM_BYTES, MEDIUM_BYTES);
+  }
+
   private static boolean hasWriteOnceValue(List<BallastLedger.Key> keys) {
     return IntStream.range(0, keys.size())
         .anyMatch(at -> at % 2 == 0 && keys.get(at).isAcknowledged());

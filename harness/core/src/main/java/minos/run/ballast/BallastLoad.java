@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -53,6 +54,7 @@ public final class BallastLoad implements AutoCloseable {
   private long deletes;
   private int largestBytes;
   private int pendingChanges;
+  private int pendingAtCutOffLeader;
   private boolean isStopped;
 
   /**
@@ -122,6 +124,32 @@ public final class BallastLoad implements AutoCloseable {
     Optional.ofNullable(readers.get(node)).ifPresent(Reader::startBurst);
   }
 
+  /**
+   * Sends a few extra writes to a leader that a partition has just cut off. It has to discard them
+   * later, and truncating many bytes, perhaps across log files, takes more steps than truncating a
+   * few.
+   */
+  public void onLeaderCutOff(String node) {
+    if (isStopped
+        || !readers.containsKey(node)
+        || pendingAtCutOffLeader > 0
+        || !changeGenerator.hasMore()) {
+      return;
+    }
+    for (int writer = 0; writer < context.plan().clients(); writer++) {
+      UnrecordedClient client = openClient();
+      pendingAtCutOffLeader++;
+      send(
+          changeGenerator.nextForCutOffLeader(),
+          client,
+          node,
+          isAcknowledged -> {
+            pendingAtCutOffLeader--;
+            context.time().after(0, client::close);
+          });
+    }
+  }
+
   /** Reads old keys from all nodes, since some have just come back. */
   public void onHealed() {
     readers.values().forEach(Reader::startBurst);
@@ -132,9 +160,27 @@ public final class BallastLoad implements AutoCloseable {
       client.close();
       return;
     }
-    BallastLedger.Change change = changeGenerator.next();
-    Invocation request = change.request();
     String node = writeNode;
+    long startNanos = nanos();
+    send(
+        changeGenerator.next(),
+        client,
+        node,
+        isAcknowledged -> {
+          long pause = RETRY_NANOS;
+          if (isAcknowledged) {
+            pause = backoffNanos(nanos() - startNanos);
+          } else if (node.equals(writeNode)) {
+            List<String> nodes = context.nodes();
+            writeNode = nodes.get((nodes.indexOf(node) + 1) % nodes.size());
+          }
+          context.time().after(pause, () -> write(client));
+        });
+  }
+
+  private void send(
+      BallastLedger.Change change, UnrecordedClient client, String node, Consumer<Boolean> onDone) {
+    Invocation request = change.request();
     long startNanos = nanos();
     pendingChanges++;
     client.send(
@@ -143,15 +189,11 @@ public final class BallastLoad implements AutoCloseable {
         completion -> {
           pendingChanges--;
           change.complete(BallastCall.of(node, startNanos, nanos(), completion));
-          long pause = RETRY_NANOS;
-          if (completion.type() == Op.Type.OK) {
+          boolean isAcknowledged = completion.type() == Op.Type.OK;
+          if (isAcknowledged) {
             recordAcknowledged(request.value());
-            pause = backoffNanos(nanos() - startNanos);
-          } else if (node.equals(writeNode)) {
-            List<String> nodes = context.nodes();
-            writeNode = nodes.get((nodes.indexOf(node) + 1) % nodes.size());
           }
-          context.time().after(pause, () -> write(client));
+          onDone.accept(isAcknowledged);
         });
   }
 

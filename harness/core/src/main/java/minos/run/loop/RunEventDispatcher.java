@@ -9,6 +9,7 @@ import minos.fault.FaultRecord;
 import minos.fault.Situation;
 import minos.fault.schedule.StoreView;
 import minos.run.FaultPlan;
+import minos.run.ballast.BallastLoad;
 
 /**
  * Forwards faults and store events to the components that react to them. Used on the run's event
@@ -22,6 +23,9 @@ final class RunEventDispatcher {
   private final SituationCounter situations;
   private final SteadyLeaderTracker steadyLeader;
   private final boolean isReactive;
+  private final List<String> nodes;
+  private Optional<BallastLoad> ballast = Optional.empty();
+  private Optional<String> cutOffLeader = Optional.empty();
 
   RunEventDispatcher(
       FaultPlan plan,
@@ -34,17 +38,19 @@ final class RunEventDispatcher {
     this.leaders = leaders;
     this.router = router;
     this.rereads = rereads;
-    this.situations = new SituationCounter(cluster.roles().mainRole().nodes(), plan.storeMemory());
+    this.nodes = cluster.roles().mainRole().nodes();
+    this.situations = new SituationCounter(nodes, plan.storeMemory());
     this.steadyLeader = new SteadyLeaderTracker(cluster);
     this.isReactive = plan.schedule().isReactive();
   }
 
   /** Begins to watch the store, if the schedule or the ballast needs its events. */
-  void watch(ClientReserve reserve, boolean hasBallast) {
+  void watch(ClientReserve reserve, Optional<BallastLoad> ballastLoad) {
+    ballast = ballastLoad;
     if (isReactive) {
       leaders.watchStore(() -> onElection(reserve));
       recorder.observer().events().listen(this::onEvent);
-    } else if (hasBallast) {
+    } else if (ballast.isPresent()) {
       leaders.watchStore(() -> {});
     }
   }
@@ -53,10 +59,25 @@ final class RunEventDispatcher {
   void onFaultsChanged(List<FaultRecord> faults) {
     router.ifPresent(ClientRouter::probeAllNodes);
     rereads.ifPresent(Rereads::afterFault);
+    ballast.ifPresent(load -> reportCutOffLeader(faults, load));
     if (isReactive) {
       situations.onFaultsChanged(faults, recorder.nanos());
       steadyLeader.onFault(recorder.nanos());
     }
+  }
+
+  private void reportCutOffLeader(List<FaultRecord> faults, BallastLoad load) {
+    Optional<String> previous = cutOffLeader;
+    cutOffLeader = leaders.lastLeader().filter(leader -> isCutOff(leader, faults));
+    if (!cutOffLeader.equals(previous)) {
+      cutOffLeader.ifPresent(load::onLeaderCutOff);
+    }
+  }
+
+  private boolean isCutOff(String node, List<FaultRecord> faults) {
+    return faults.stream()
+        .filter(fault -> !fault.healed() && fault.fault().type().isNodePartition())
+        .anyMatch(fault -> fault.unavailableNodes(nodes).contains(node));
   }
 
   private void onElection(ClientReserve reserve) {

@@ -140,7 +140,7 @@ public final class Runner {
         new NemesisProcess(nemesis, pacer, onChange, time, recorder, surges, plan.timeouts());
     this.steps = new RunSteps(time, this::afterTask, recorder::nanos, this::reportStatus);
     this.loadLength = new LoadLength(plan, cluster, nemesisProcess, recorder);
-    dispatcher.watch(processes.reserve(), ballast.isPresent());
+    dispatcher.watch(processes.reserve(), ballast);
   }
 
   private GeneratedOperationStarter generatedLoad() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -114,6 +115,25 @@ class BallastRunTest {
                 : done;
 
     assertEquals(List.of(), verdict(true).reasons());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"partition-leader, true", "kill-leader, false"})
+  void sends_a_burst_of_large_writes_to_a_leader_that_is_cut_off(
+      String faults, boolean expectsBurst) {
+    run.faults = faults;
+    run.length = Duration.ofSeconds(20);
+    List<Op> burst = new ArrayList<>();
+    run.system.distortion =
+        (op, done) -> {
+          if (op.value() instanceof String text && text.length() == 4_096) {
+            burst.add(op);
+          }
+          return done;
+        };
+
+    assertEquals(List.of(), verdict(true).reasons());
+    assertEquals(expectsBurst, burst.size() >= 4, burst.size() + " writes");
   }
 
   @Test
