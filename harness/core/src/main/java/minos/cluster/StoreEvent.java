@@ -17,6 +17,8 @@ public record StoreEvent(Kind kind, String node) {
     VOTE,
     /** A client's change was acknowledged. */
     WRITE,
+    /** A change that a healthy store always accepts has failed or timed out. */
+    FAILED_WRITE,
     /** Killed nodes are running again. */
     RESTART,
     /** Any other fault was healed. */

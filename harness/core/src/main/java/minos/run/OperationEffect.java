@@ -80,4 +80,15 @@ public record OperationEffect(boolean reads, boolean mayWrite) {
   private static boolean isRead(List<?> step) {
     return "r".equals(step.getFirst());
   }
+
+  /**
+   * Whether a healthy store accepts this change in any state; others, such as a cas, may keep
+   * failing.
+   */
+  public static boolean isUnconditionalWrite(String f) {
+    return switch (f) {
+      case "write", "put", "add", "append", "enqueue" -> true;
+      default -> false;
+    };
+  }
 }

@@ -37,7 +37,10 @@ record RoundSchedule(
 
   @Override
   public boolean hasPendingFaults() {
-    return rounds.hasPendingFaults(view, position);
+    boolean isHopeless =
+        position.stepStartNanos().stream()
+            .anyMatch(start -> new StoreWaits(view, electionTime, start).isHopeless());
+    return !isHopeless && rounds.hasPendingFaults(view, position);
   }
 
   @Override

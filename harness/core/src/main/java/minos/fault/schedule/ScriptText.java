@@ -51,6 +51,7 @@ public final class ScriptText {
         + switch (event) {
           case LEADER -> "an election";
           case HEAL -> "a healing";
+          case FAILED_WRITE -> "a failed write";
           case BALLAST -> "ballast has begun";
           case VOTE, WRITE, RESTART, LOG_LINE, SNAPSHOT, SNAPSHOT_INSTALL, LOG_ROLL, COMPACTION ->
               "a " + event.label().replace('-', ' ');

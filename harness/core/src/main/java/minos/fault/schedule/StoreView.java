@@ -76,6 +76,21 @@ public record StoreView(
     return latest != null && latest.beganNanos() >= sinceNanos;
   }
 
+  /**
+   * For how long, counted from the given time, writes have only failed; 0 while a fault is active.
+   */
+  long stuckNanos(long sinceNanos) {
+    SeenEvent failure = events.get(StoreEvent.Kind.FAILED_WRITE);
+    boolean wasServing = events.containsKey(StoreEvent.Kind.WRITE);
+    if (failure == null
+        || !wasServing
+        || hasWriteSince(sinceNanos)
+        || !activeFaults.stream().allMatch(FaultRecord::hitNoNode)) {
+      return 0;
+    }
+    return Math.max(0, failure.nanos() - sinceNanos);
+  }
+
   /** The node of the latest event of a kind; empty if that is unknown. */
   Optional<String> nodeOf(StoreEvent.Kind event) {
     return Optional.ofNullable(events.get(event))

@@ -91,6 +91,9 @@ final class FaultObserver {
     startsByPeriod.merge(invocation.time() / PERIOD_NANOS, 1, Integer::sum);
     requests.slots.set(slot(invocation.time()), slot(nanos) + 1);
     if (outcome != Op.Type.OK) {
+      if (OperationEffect.isUnconditionalWrite(invocation.f())) {
+        events.add(new StoreEvent(StoreEvent.Kind.FAILED_WRITE, node), nanos);
+      }
       return;
     }
     overwriteGuard.onSuccess(invocation);

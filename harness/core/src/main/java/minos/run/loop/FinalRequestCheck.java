@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -13,6 +12,7 @@ import minos.cluster.Client.Completion;
 import minos.cluster.Cluster;
 import minos.generate.Generator;
 import minos.generate.Generator.Invocation;
+import minos.run.OperationEffect;
 import minos.run.RunPlan;
 import minos.run.RunResult;
 import minos.time.Time;
@@ -31,12 +31,6 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
 
   /** A process number that no client of the run has. */
   private static final int UNUSED_PROCESS = 3_000_000;
-
-  /**
-   * Operations that a healthy store accepts in any state; other operations may fail permanently.
-   */
-  private static final Set<String> UNCONDITIONAL_OPERATIONS =
-      Set.of("write", "put", "add", "append", "enqueue");
 
   /**
    * Retries each operation type that succeeded during the run and is not a final read, and records
@@ -108,7 +102,7 @@ record FinalRequestCheck(Cluster cluster, Time time, RunPlan plan, BooleanSuppli
   private static boolean isAnswer(Invocation request, Completion completion) {
     return switch (completion.type()) {
       case OK -> true;
-      case FAIL -> !UNCONDITIONAL_OPERATIONS.contains(request.f());
+      case FAIL -> !OperationEffect.isUnconditionalWrite(request.f());
       case INVOKE, INFO -> false;
     };
   }
